@@ -54,6 +54,7 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
   database,
 }) => {
   const cohort = await makeCohort(database, account, punctual);
+  await database.account.update({ where: { id: punctual.id }, data: { emailConfirmedAt: new Date() } });
   const learner = await (await anotherBrowser()).newPage();
   const workbench = new Workbench(learner);
 

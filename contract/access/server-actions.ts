@@ -104,7 +104,7 @@ export const serverActions = {
   'roster/mailInvitationsByForm': formOf(managers),
   'roster/mailInvitationByForm': formOf(managers),
   'roster/signUpByLink': doneBy(roles),
-  'roster/joinByLink': formOf(['stranger', 'operator']),
+  'roster/joinByLink': formOf(signedIn.filter((role) => !instructors.includes(role))),
 
   // What a cohort works on, when, and for how long: mayManageCohort (cohort/policy.ts).
   'assignment/setDatesByForm': formOf(managers),

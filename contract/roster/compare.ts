@@ -11,8 +11,8 @@ export interface Comparison {
 }
 
 /**
- * Matches by the email on the previous roster, then by the account's email, then by student ID, then by name. The last
- * two catch an email that the new roster changes or corrects.
+ * Matches by the email on the previous roster, then by the account's confirmed email, then by that roster's student ID
+ * or name, which catch a changed email. Nothing that a learner has merely typed matches them to a row.
  */
 export function compareRoster(rows: readonly RosterRow[], people: readonly Person[]): Comparison {
   const addressed = rows.map(byAddress(people));
@@ -45,9 +45,11 @@ export function compareRoster(rows: readonly RosterRow[], people: readonly Perso
   return { known, missing };
 }
 
-/** Finds a person by the email on the previous roster, or else by their account's. */
+/** Finds a person by the email on the previous roster, or else by their account's if that is confirmed. */
 export function byAddress(people: readonly Person[]): (row: Pick<RosterRow, 'email'>) => Person | null {
-  const byAccount = new Map(people.flatMap((person) => (person.account ? [[person.account.email, person]] : [])));
+  const byAccount = new Map(
+    people.flatMap((person) => (person.account?.confirmed ? [[person.account.email, person]] : [])),
+  );
   const byRoster = new Map(people.flatMap((person) => (person.invitation ? [[person.email, person]] : [])));
   return ({ email }) => {
     const address = plainEmail(email);
@@ -61,7 +63,7 @@ export const mayDrop = (person: Person | null, known: ReadonlySet<Person | null>
 
 /** Someone who joined with the roster's exact email cannot have had it mistyped. */
 const mayHaveMoved = ({ place, invitation, email, account, listed }: Person): boolean =>
-  listed && (place === 'invited' || (place === 'learner' && (invitation === null || account?.email !== email)));
+  listed && (place === 'invited' || (place === 'learner' && invitation !== null && account?.email !== email));
 
 /** Reduces a name to letters and digits, for comparison. */
 export const plainName = (name: string): string =>

@@ -10,8 +10,8 @@ export interface Person {
   /** From the roster. Null if no list has given them. */
   studentId: string | null;
   section: string | null;
-  /** Their account, once they have joined. */
-  account: { id: string; email: string } | null;
+  /** Their account, once they have joined. `confirmed`: they have proved that its address is theirs. */
+  account: { id: string; email: string; confirmed: boolean } | null;
   place: 'invited' | 'learner' | 'instructor' | 'left';
   /** Whether they are on the latest roster, or were never on one. */
   listed: boolean;

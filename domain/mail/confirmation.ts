@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
+import { linkRows } from '../cohort/link-rows.ts';
 import { hashToken } from '../hash-token.ts';
 
 export const confirmationDays = 3;
@@ -46,5 +47,7 @@ export async function confirmAddress(
   if (state !== 'open') return state;
   // The address may have changed since it was read.
   const { count } = await database.account.updateMany({ where: { id, email }, data: { emailConfirmedAt: now() } });
-  return count > 0 ? 'confirmed' : 'moved';
+  if (count === 0) return 'moved';
+  await linkRows(database, { accountId: id });
+  return 'confirmed';
 }

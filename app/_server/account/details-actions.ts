@@ -37,6 +37,12 @@ export async function changeEmailByForm(_state: FormState, data: FormData): Prom
         // Counted after the password check, so that a mistyped password costs no change.
         const tooMany = await overLimit('ownEmail', actor.id);
         if (tooMany !== null) return tooMany;
+        if (await belongsToClassmate(actor.id, email))
+          return {
+            kind: 'refused',
+            field: 'email',
+            message: 'Your cohort’s roster has this email for someone else. If it’s yours, tell your instructor.',
+          };
         const advice =
           (await ownWaysIn(actor.id)).password === 'set' ? ' Use the new address to sign in from now on.' : '';
         return (await changeEmail(database(), actor.id, email))
@@ -51,4 +57,12 @@ export async function changeEmailByForm(_state: FormState, data: FormData): Prom
     },
     data,
   );
+}
+
+/** A personal link refuses another row's address, because its owner could then not sign up. So does a later change. */
+async function belongsToClassmate(accountId: string, email: string): Promise<boolean> {
+  const rows = await database().invitation.findMany({
+    where: { email, unlistedAt: null, cohort: { archivedAt: null, invitations: { some: { accountId } } } },
+  });
+  return rows.some((row) => row.accountId !== accountId);
 }

@@ -76,3 +76,14 @@ it('an email change refuses a taken address, even a removed account’s, and lim
   for (let tries = answers.length; tries < 10; tries += 1) await send(lin, other.email);
   expect(await send(lin, other.email)).toMatchObject({ message: expect.stringMatching(/^Too many changes/) });
 });
+
+it('a learner can change to their own row’s address, but not to a classmate’s', async () => {
+  const lin = await withPassword();
+  const create = [
+    { code: 'LIN', name: 'Lin', email: 'lin@uni.test', invitedAt: new Date(), accountId: lin.id },
+    { code: 'BOB', name: 'Bob', email: 'bob@uni.test', invitedAt: new Date() },
+  ];
+  await database().cohort.create({ data: { name: 'Class', joinCode: 'ROWS', invitations: { create } } });
+  expect(await send(lin, 'bob@uni.test')).toMatchObject({ kind: 'refused', field: 'email' });
+  expect(await send(lin, 'lin@uni.test')).toMatchObject({ kind: 'done' });
+});

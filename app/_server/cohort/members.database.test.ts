@@ -1,8 +1,8 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { selectOptionalCohortChanges } from '../change/queries.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { someActor, someConfirmedActor, withServerDatabase } from '../testing/database.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode } from './cohorts.ts';
 import { appointInstructor, dismissMember, findAppointee, joinCohort, stepDown } from './members.ts';
 import { selectOptionalCohort } from './queries.ts';
@@ -37,11 +37,22 @@ describe('an instructor', () => {
     const { createdAt } = await database().account.findUniqueOrThrow({ where: { id: learner.id } });
     expect(await findAppointee(instructor, id, learner.email)).toEqual({
       kind: 'done',
-      appointee: { name: 'Somebody', email: learner.email, since: createdAt, learnsHere: true },
+      appointee: { name: 'Somebody', email: learner.email, confirmed: false, since: createdAt, learnsHere: true },
     });
     expect(await findAppointee(instructor, id, 'nobody@example.test')).toEqual(refused('No account uses this email'));
     expect(await findAppointee(instructor, id, instructor.email)).toEqual(refused('is already an instructor'));
     expect(await findAppointee(learner, id, instructor.email)).toEqual(refused('Cohort not found'));
+  });
+
+  it('a site that sends mail appoints only a confirmed address or an operator', async () => {
+    const { id, instructor, learner } = await someClass();
+    vi.stubEnv('DOJO_MAIL_SERVER', '127.0.0.1, port 25');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    for (const step of [findAppointee, appointInstructor])
+      expect(await step(instructor, id, learner.email)).toEqual(refused('isn’t confirmed'));
+    expect(await selectOptionalCohort(learner, id)).toBeNull();
+    for (const { email } of [await someConfirmedActor(), await someActor(true)])
+      expect(await appointInstructor(instructor, id, email)).toEqual(done);
   });
 
   it('an instructor can step down, unless they are the only one', async () => {

@@ -1,14 +1,16 @@
 /** Adds and removes a cohort's members. A membership is never deleted, so work done during it stays reviewed. */
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
+import { linkRows } from '#domain/cohort/link-rows.ts';
 import { tell } from '#domain/queue.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
+import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
-import { mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
+import { mayBeAppointed, mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
 import { roleIn } from './roles.ts';
 
 /** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
@@ -19,19 +21,19 @@ export async function joinCohort(actor: Actor, typed: string): Promise<CohortDon
   const decision = mayJoin(cohort && { archived: cohort.archivedAt !== null }, role);
   if (decision.kind === 'denied' || cohort === null)
     return refused(decision.kind === 'denied' ? decision.message : 'This join code isn’t valid.');
-  await database().$transaction((transaction) => addLearner(transaction, cohort.id, actor));
+  await database().$transaction(async (transaction) => {
+    await addLearner(transaction, cohort.id, actor);
+    await linkRows(transaction, { accountId: actor.id });
+  });
   return { kind: 'done', name: cohort.name };
 }
 
-/**
- * Adds a learner who shares their work: every page that offers to join lists what is shared. Returns true if the roster
- * had their email, in which case they are no longer awaited.
- */
+/** Adds a learner who shares their work: every page that offers to join lists what is shared. */
 export async function addLearner(
   transaction: Prisma.TransactionClient,
   cohortId: string,
-  { id: accountId, email }: Pick<Actor, 'id' | 'email'>,
-): Promise<boolean> {
+  { id: accountId }: Pick<Actor, 'id'>,
+): Promise<void> {
   const sharesSince = now();
   await transaction.membership.upsert({
     where: { cohortId_accountId: { cohortId, accountId } },
@@ -39,49 +41,42 @@ export async function addLearner(
     // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
     update: { role: 'learner', leftAt: null, sharesSince, declinedAt: null },
   });
-  const { count } = await transaction.invitation.updateMany({
-    where: { cohortId, email, accountId: null },
-    data: { accountId, joinedAt: sharesSince },
-  });
   await tell(transaction, { kind: 'cohort', id: cohortId });
-  return count > 0;
 }
 
 /** The owner of an email address, whom an instructor must see before appointing them. */
 export interface Appointee {
   name: string;
   email: string;
+  /** Whether they have proved that the address is theirs. */
+  confirmed: boolean;
   /** When the account was created. */
   since: Date;
   /** Whether they are a learner in this cohort, which the appointment would end. */
   learnsHere: boolean;
 }
 
-/**
- * Refuses if the actor does not manage the cohort, no account has this email, or its owner already instructs the
- * cohort.
- */
+/** Refuses whenever the appointment would, and if the account already instructs the cohort. */
 export async function findAppointee(
   actor: Actor,
   cohortId: string,
   email: string,
 ): Promise<CohortDone<{ appointee: Appointee }>> {
-  const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
-  if (decision.kind === 'denied') return refused(decision.message);
-  const account = await database().account.findUnique({ where: { email, removedAt: null } });
-  if (account === null) return refused('No account uses this email. Ask them to create an account first.');
+  const found = await findCandidate(actor, cohortId, email);
+  if (found.kind === 'refused') return found;
+  const { account } = found;
   const role = await roleIn(cohortId, account.id);
   if (role === 'instructor') return refused(`${account.name} is already an instructor in this cohort.`);
   const { name, createdAt: since } = account;
-  return { kind: 'done', appointee: { name, email, since, learnsHere: role === 'learner' } };
+  const confirmed = account.emailConfirmedAt !== null;
+  return { kind: 'done', appointee: { name, email, confirmed, since, learnsHere: role === 'learner' } };
 }
 
 /** Makes the owner of this email an instructor of the cohort. */
 export async function appointInstructor(actor: Actor, cohortId: string, email: string): Promise<CohortDone> {
-  const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
-  if (decision.kind === 'denied') return refused(decision.message);
-  const account = await database().account.findUnique({ where: { email, removedAt: null }, select: { id: true } });
-  if (account === null) return refused('No account uses this email.');
+  const found = await findCandidate(actor, cohortId, email);
+  if (found.kind === 'refused') return found;
+  const { account } = found;
   await database().$transaction(async (transaction) => {
     await transaction.membership.upsert({
       where: { cohortId_accountId: { cohortId, accountId: account.id } },
@@ -93,6 +88,15 @@ export async function appointInstructor(actor: Actor, cohortId: string, email: s
     await tell(transaction, { kind: 'cohort', id: cohortId });
   });
   return { kind: 'done' };
+}
+
+async function findCandidate(actor: Actor, cohortId: string, email: string): Promise<CohortDone<{ account: Account }>> {
+  const managing = mayManageCohort(actor, await roleIn(cohortId, actor.id));
+  if (managing.kind === 'denied') return refused(managing.message);
+  const account = await database().account.findUnique({ where: { email, removedAt: null } });
+  if (account === null) return refused('No account uses this email. Ask them to create an account first.');
+  const decision = mayBeAppointed(account, mailIsOn());
+  return decision.kind === 'denied' ? refused(decision.message) : { kind: 'done', account };
 }
 
 /** Removes the actor as a learner. Reviews of the work they submitted in the cohort are kept. */

@@ -21,6 +21,20 @@ export function mayJoin(cohort: { archived: boolean } | null, role: Role): Decis
   return role === 'learner' ? denied('You’re already in this cohort.') : allowed;
 }
 
+/**
+ * Anyone can sign up with a colleague's address, so an account that the site can mail must confirm it first. An
+ * operator manages every cohort already.
+ */
+export function mayBeAppointed(
+  account: { emailConfirmedAt: Date | null; operator: boolean; demo: boolean },
+  siteMails: boolean,
+): Decision {
+  if (account.emailConfirmedAt !== null || account.operator || account.demo || !siteMails) return allowed;
+  return denied(
+    'This address isn’t confirmed, so the account may be someone else’s. Ask them to confirm it in Settings.',
+  );
+}
+
 /** `instructors` is how many the cohort has. One must remain to review the learners' prose. */
 export function mayStepDown(role: Role, instructors: number): Decision {
   if (role !== 'instructor') return denied('You aren’t an instructor in this cohort.');

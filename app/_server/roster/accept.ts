@@ -1,27 +1,28 @@
-/** Joins a cohort through a personal link, with or without an account. Each link admits one learner. */
+/** Joins a cohort through a personal link, with or without an account. A link admits one account, to its own row. */
 import { now } from '#domain/clock.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { hashAccount, insertAccount, type NewAccount } from '../account/create-account.ts';
 import { addLearner } from '../cohort/members.ts';
-import type { Role } from '../cohort/policy.ts';
+import { roleIn } from '../cohort/roles.ts';
 import { database } from '../database.ts';
-import type { Refused } from '../refusal.ts';
+import { refused, type Refused } from '../refusal.ts';
 import { insertLinkedAccount } from '../sign-on/identities.ts';
 import type { Person as Identified } from '../sign-on/person.ts';
 import { mayAccept } from './policy.ts';
+import { holdsRow } from './queries.ts';
 
 type Person = { id: string; email: string };
+type Row = { id: string; cohortId: string; name: string; email: string };
 export type Accepted = { kind: 'done' } | { kind: 'email-taken' } | Refused;
 
 /** Adds the signed-in user to the link's cohort. */
 export const joinInvited = (typed: string, person: Person): Promise<Accepted> =>
   database().$transaction(async (transaction) => {
-    const membership = await transaction.membership.findFirst({
-      where: { accountId: person.id, leftAt: null, cohort: { invitations: { some: { code: codeOf(typed) } } } },
-    });
-    return accept(transaction, typed, membership?.role ?? null, async () => person);
+    // Without the lock, one account could use two links at once.
+    await transaction.$queryRaw`select id from "Account" where id = ${person.id}::uuid for no key update`;
+    return accept(transaction, typed, person, async () => person);
   });
 
 /**
@@ -32,7 +33,7 @@ export async function signUpInvited(typed: string, account: NewAccount): Promise
   // Hash first, so that the transaction does not wait for the CPU.
   const row = await hashAccount(account);
   return database().$transaction((transaction) =>
-    accept(transaction, typed, null, async () => {
+    accept(transaction, typed, { email: account.email }, async () => {
       const creation = await insertAccount(transaction, row);
       return creation.kind === 'created' ? { id: creation.accountId, email: account.email } : null;
     }),
@@ -42,29 +43,49 @@ export async function signUpInvited(typed: string, account: NewAccount): Promise
 /** The same for a person whom the provider has identified. */
 export const signOnInvited = (typed: string, person: Identified): Promise<Accepted> =>
   database().$transaction((transaction) =>
-    accept(transaction, typed, null, () => insertLinkedAccount(transaction, person)),
+    accept(transaction, typed, { email: person.email }, () => insertLinkedAccount(transaction, person)),
   );
 
 const codeOf = (typed: string): string => readJoinCode(typed, personalLength) ?? '';
 
-/** Locks the invitation throughout, so that only one of two concurrent users joins. */
+/** `comer` has an id if they are signed in. `account` finds or creates their account, once nothing else can refuse. */
 async function accept(
   transaction: Prisma.TransactionClient,
   typed: string,
-  role: Role,
-  who: () => Promise<Person | null>,
+  comer: { id?: string; email: string | null },
+  account: (row: Row) => Promise<Person | null>,
 ): Promise<Accepted> {
-  const [found] = await transaction.$queryRaw<{ id: string; cohortId: string; used: boolean; archived: boolean }[]>`
-    select invitation.id, "cohortId", "accountId" is not null as used, "closedAt" is not null as archived
-    from "Invitation" invitation join "Cohort" cohort on cohort.id = "cohortId"
-    where code = ${codeOf(typed)} for update of invitation`;
-  const decision = mayAccept(found ?? null, role);
-  if (decision.kind === 'denied' || !found)
-    return { kind: 'refused', message: decision.kind === 'denied' ? decision.message : '' };
-  const person = await who();
+  const row = await lockRow(transaction, codeOf(typed));
+  const decision =
+    row && comer.id
+      ? mayAccept(
+          row,
+          await roleIn(row.cohortId, comer.id, transaction),
+          await holdsRow(row.cohortId, comer.id, transaction),
+        )
+      : mayAccept(row, null);
+  if (decision.kind === 'denied' || row === null) return refused(decision.kind === 'denied' ? decision.message : '');
+  const { id, cohortId } = row;
+  const addressed = await transaction.invitation.findFirst({ where: { cohortId, email: comer.email ?? row.email } });
+  if (addressed !== null && addressed.id !== id && addressed.accountId !== comer.id)
+    return refused('This email belongs to another invitation. Use that invitation’s link, or ask your instructor.');
+  const person = await account(row);
   if (person === null) return { kind: 'email-taken' };
-  // A user who has their own invitation uses that one, which leaves this one for its intended recipient.
-  if (!(await addLearner(transaction, found.cohortId, person)))
-    await transaction.invitation.update({ where: { id: found.id }, data: { accountId: person.id, joinedAt: now() } });
+  await addLearner(transaction, cohortId, person);
+  await transaction.invitation.update({ where: { id }, data: { accountId: person.id, joinedAt: now() } });
   return { kind: 'done' };
+}
+
+type LockedRow = Row & { used: boolean; archived: boolean };
+
+/** The row's lock lets only one of two concurrent users join. The cohort's keeps imports and matches out meanwhile. */
+async function lockRow(transaction: Prisma.TransactionClient, code: string): Promise<LockedRow | null> {
+  await transaction.$queryRaw`
+    select id from "Cohort" where id = (select "cohortId" from "Invitation" where code = ${code}) for share`;
+  const [row] = await transaction.$queryRaw<LockedRow[]>`
+    select invitation.id, "cohortId", invitation.name, email, "accountId" is not null as used,
+      "closedAt" is not null as archived
+    from "Invitation" invitation join "Cohort" cohort on cohort.id = "cohortId"
+    where code = ${code} for update of invitation`;
+  return row ?? null;
 }

@@ -1,6 +1,7 @@
 /** Corrects one person's name, email, student ID or section. Their link stays the same. */
 import { plainEmail } from '#contract/account/email-address.ts';
 import { nameSchema } from '#contract/account/fields.ts';
+import { byAddress } from '#contract/roster/compare.ts';
 import { detailsOf } from '#contract/roster/details.ts';
 import { isUnmatched } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
@@ -26,8 +27,9 @@ export const correctInvitation = (
     const [problem] = findProblems([{ row: 1, ...typed }], new Set());
     if (problem) return refused(problem.message);
     const email = plainEmail(typed.email);
-    const owner = others.find((person) => person.email === email || person.account?.email === email);
-    // Someone who joined by the join code, under a different email from their invitation's, now becomes one person.
+    const instructor = others.find(({ place, account }) => place === 'instructor' && account?.email === email);
+    const owner = email === invitation.email ? undefined : (byAddress(others)({ email }) ?? instructor);
+    // Someone who joined by the join code, and has confirmed the new email, now gets this row.
     const isSame = owner !== undefined && isUnmatched(owner);
     if (owner && !isSame) return { kind: 'refused', field: 'email', message: `${owner.name} already uses this email.` };
     const name = typed.name.trim() === '' ? invitation.name : nameSchema.parse(typed.name);
@@ -42,7 +44,7 @@ export const correctInvitation = (
       ...(typed.section !== undefined && { section }),
     };
     // Someone who joined with this email keeps it, but the rest can still be corrected.
-    const where = email === invitation.email && !owner ? { id } : isOpen(invitation);
+    const where = email === invitation.email ? { id } : isOpen(invitation);
     const { count } = await transaction.invitation.updateMany({ where, data: { name, email, ...details, ...joined } });
     if (count === 0) return { kind: 'refused', message: `${invitation.name} has already joined.` };
     const detail = { from: invitation.email, to: email };

@@ -5,7 +5,7 @@ import { makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
 import { selectOptionalLinks } from '../export/invitation-links.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { someActor, someConfirmedActor, withServerDatabase } from '../testing/database.ts';
 import { joinInvited } from './accept.ts';
 import { correctInvitation } from './correct-invitation.ts';
 import { importRoster } from './import-roster.ts';
@@ -28,7 +28,7 @@ async function someCohort() {
   const rowOf = async (name: string) =>
     (await selectOptionalInvitation((await people()).find((person) => person.name === name)!.invitation!))!;
   const joined = async () => {
-    const learner = await someActor();
+    const learner = await someConfirmedActor();
     await joinCohort(learner, joinCode);
     return learner;
   };
@@ -62,9 +62,9 @@ it.each([
   expect(answer).toEqual({ kind: 'refused', message: `No one was invited. Row 2: ${message}` });
 });
 
-it('a learner gets their roster row, whether they join before or after the import', async () => {
+it('a confirmed address gets its roster row, whether it joins before or after the import', async () => {
   const { invite, joined, joinCode, idsOf } = await someCohort();
-  const [early, late] = [await joined(), await someActor()];
+  const [early, late] = [await joined(), await someConfirmedActor()];
   await invite([
     { name: 'Early', email: early.email, studentId: '1' },
     { name: 'Late', email: late.email, studentId: '2' },
@@ -96,7 +96,7 @@ it('a matching name alone gives nobody a roster row, until an instructor matches
 
 it('an import gives a learner who used a classmate’s link their own row at the next import', async () => {
   const { invite, people, operator, rowOf, idsOf } = await someCohort();
-  const learner = await someActor();
+  const learner = await someConfirmedActor();
   await invite([{ ...ada, studentId: '1' }]);
   await joinInvited((await people())[0]!.code!, learner);
   const rows = [

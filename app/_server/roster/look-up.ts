@@ -7,6 +7,7 @@ import { overLimit } from '../limit/over-limit.ts';
 import { refused, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import { mayAccept } from './policy.ts';
+import { holdsRow } from './queries.ts';
 
 export type OpenedLink = { kind: 'open'; cohort: string; instructors: string[]; name: string; email: string } | Refused;
 
@@ -33,6 +34,7 @@ export async function lookUpInvitation(typed: string, actor: Actor | null, addre
   const decision = mayAccept(
     invitation && { used: invitation.accountId !== null, archived: invitation.cohort.archivedAt !== null },
     members.find(({ accountId }) => accountId === actor?.id)?.role ?? null,
+    invitation !== null && actor !== null && (await holdsRow(invitation.cohortId, actor.id)),
   );
   if (decision.kind === 'denied') return refused(decision.message);
   const { cohort, name, email } = invitation!;

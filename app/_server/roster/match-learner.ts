@@ -1,4 +1,4 @@
-/** Links a row of the roster to a learner who joined by the join code, under another email. */
+/** Links a row of the roster to a learner who joined by the join code, under another or an unconfirmed email. */
 import { isUnmatched } from '#contract/roster/person.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { tell } from '#domain/queue.ts';

@@ -15,13 +15,17 @@ export async function countInvitations(cohortId: string): Promise<{ invited: num
 
 type Reader = Pick<Prisma.TransactionClient, 'invitation' | 'membership'>;
 
+/** Whether the account holds a row of the cohort's latest roster. */
+export const holdsRow = async (cohortId: string, accountId: string, from: Reader = database()): Promise<boolean> =>
+  (await from.invitation.count({ where: { cohortId, accountId, unlistedAt: null } })) > 0;
+
 /** Lists everyone known to a cohort, by name. Omits people who left and were never on a roster. */
 export async function listPeople(cohortId: string, from: Reader = database()): Promise<Person[]> {
   const [invitations, memberships] = [
     await from.invitation.findMany({ where: { cohortId } }),
     await from.membership.findMany({
       where: { cohortId },
-      include: { account: { select: { name: true, email: true } } },
+      include: { account: { select: { name: true, email: true, emailConfirmedAt: true } } },
     }),
   ];
   const places = new Map(memberships.map((membership) => [membership.accountId, membership]));
@@ -35,7 +39,14 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
   const onRoster = new Set(invitations.map(({ accountId }) => accountId));
   const others = memberships
     .filter(({ accountId, leftAt }) => !onRoster.has(accountId) && leftAt === null)
-    .map((one): Person => ({ invitation: null, ...one.account, ...noDetails, listed: true, ...placeOf(one) }));
+    .map((one): Person => ({
+      invitation: null,
+      name: one.account.name,
+      email: one.account.email,
+      ...noDetails,
+      listed: true,
+      ...placeOf(one),
+    }));
   return [...invited, ...others].toSorted((one, other) => byName.compare(one.name, other.name));
 }
 
@@ -43,10 +54,12 @@ const noDetails = { studentId: null, section: null };
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
-type Membership = Prisma.MembershipGetPayload<{ include: { account: { select: { name: true; email: true } } } }>;
+type Membership = Prisma.MembershipGetPayload<{
+  include: { account: { select: { name: true; email: true; emailConfirmedAt: true } } };
+}>;
 
 const placeOf = ({ accountId, account, role, leftAt, joinedAt }: Membership) => ({
-  account: { id: accountId, email: account.email },
+  account: { id: accountId, email: account.email, confirmed: account.emailConfirmedAt !== null },
   place: leftAt === null ? role : ('left' as const),
   code: null,
   sinceMs: +(leftAt ?? joinedAt),

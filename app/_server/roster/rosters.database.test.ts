@@ -4,7 +4,7 @@ import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
-import { someActor, withServerDatabase } from '../testing/database.ts';
+import { someActor, someConfirmedActor, withServerDatabase } from '../testing/database.ts';
 import { joinInvited, signUpInvited } from './accept.ts';
 import { correctInvitation } from './correct-invitation.ts';
 import { importRoster } from './import-roster.ts';
@@ -85,15 +85,6 @@ it('an import matches a corrected address by name, unless the instructor marks a
   expect(await linkOf('ada lovelace')).toBe(link);
 });
 
-it('an import does not invite a learner again who joined by code with another address', async () => {
-  const { invite, people, joinCode } = await someCohort();
-  const learner = await someActor();
-  await joinCohort(learner, joinCode);
-  const { name } = await database().account.findUniqueOrThrow({ where: { id: learner.id } });
-  await invite(rowsOf(`${name} <student.7@example.test>`));
-  expect(await people()).toMatchObject([{ place: 'learner', email: 'student.7@example.test', code: null }]);
-});
-
 it('an instructor can correct an address, but not to another person’s', async () => {
   const { invite, people, linkOf, operator } = await someCohort();
   await invite(rowsOf(ada, 'Grace Hopper <grace@exmaple.test>'));
@@ -108,10 +99,10 @@ it('an instructor can correct an address, but not to another person’s', async 
   expect(await linkOf('Grace Hopper')).toBe(link);
 });
 
-it('an instructor merges an invitation with the address that its learner joined with', async () => {
+it('an instructor merges an invitation with the confirmed address that its learner joined with', async () => {
   const { invite, people, operator, joinCode } = await someCohort();
   await invite(rowsOf('Tia <tia@example.test>'));
-  const tia = await someActor();
+  const tia = await someConfirmedActor();
   await joinCohort(tia, joinCode);
   const invited = (await people()).find(({ place }) => place === 'invited')!;
   const invitation = (await selectOptionalInvitation(invited.invitation!))!;
@@ -169,7 +160,7 @@ it('an invitation link stays usable if its email already has an account', async 
 
 it('an import knows people who are in the cohort already, and gives them no new link', async () => {
   const { invite, people, joinCode, cohortId, linkOf } = await someCohort();
-  const [early, late] = [await someActor(), await someActor()];
+  const [early, late] = [await someConfirmedActor(), await someActor()];
   await joinCohort(early, joinCode);
   await invite(rowsOf(`Early <${early.email}>`, `Late <${late.email}>`, edsger));
   expect(await people()).toMatchObject([
@@ -177,8 +168,7 @@ it('an import knows people who are in the cohort already, and gives them no new 
     { name: 'Edsger' },
     { name: 'Late', place: 'invited' },
   ]);
-  // Late has their own link but uses someone else's, which stays valid for its recipient.
-  await joinInvited(await linkOf('Edsger'), late);
+  await joinInvited(await linkOf('Late'), late);
   expect(await people()).toMatchObject([
     { name: 'Early' },
     { name: 'Edsger', place: 'invited' },

@@ -1,5 +1,6 @@
 /** Writes a roster's invitations, in one statement for all rows. With 2,000, Prisma would hold up the site. */
 import type { Details } from '#contract/roster/details.ts';
+import { linkRows } from '#domain/cohort/link-rows.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 
 export type Kept = Details & { name: string; email: string };
@@ -33,17 +34,6 @@ export async function updateInvitations(
     where invitation.id = given.id`;
 }
 
-/**
- * Gives each learner without a row the unused one that has their email. Joining does the same, but not for someone who
- * used a classmate's link, which was then replaced.
- */
-export async function linkMembers(transaction: Prisma.TransactionClient, cohortId: string) {
-  await transaction.$executeRaw`
-    update "Invitation" invitation set "accountId" = account.id, "joinedAt" = membership."joinedAt"
-    from "Membership" membership join "Account" account on account.id = membership."accountId"
-    where invitation."cohortId" = ${cohortId}::uuid and invitation."accountId" is null
-      and membership."cohortId" = invitation."cohortId" and membership.role = 'learner' and membership."leftAt" is null
-      and account.email = invitation.email
-      and not exists (
-        select from "Invitation" own where own."cohortId" = invitation."cohortId" and own."accountId" = account.id)`;
-}
+/** Joining and confirming link a learner too, but not one who used a classmate's link, which was then replaced. */
+export const linkMembers = (transaction: Prisma.TransactionClient, cohortId: string): Promise<void> =>
+  linkRows(transaction, { cohortId });

@@ -3,6 +3,7 @@ import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
 import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { replacePassword } from '#domain/account/set-password.ts';
 import { now } from '#domain/clock.ts';
+import { linkRows } from '#domain/cohort/link-rows.ts';
 import { hashToken } from '#domain/hash-token.ts';
 import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { insertAccount } from '../account/create-account.ts';
@@ -24,11 +25,12 @@ export const isLinked = async (accountId: string, issuer: string): Promise<boole
 /** Notes a sign-on. The account keeps its own address, which counts as confirmed if the provider vouches for it. */
 export async function keepSignOn(accountId: string, { issuer, subject, email, verified }: Person): Promise<void> {
   await database().identity.updateMany({ where: { issuer, subject }, data: { email, signedOnAt: now() } });
-  if (verified && email !== null)
-    await database().account.updateMany({
-      where: { id: accountId, email, emailConfirmedAt: null },
-      data: { emailConfirmedAt: now() },
-    });
+  if (!verified || email === null) return;
+  const { count } = await database().account.updateMany({
+    where: { id: accountId, email, emailConfirmedAt: null },
+    data: { emailConfirmedAt: now() },
+  });
+  if (count > 0) await linkRows(database(), { accountId });
 }
 
 /** Creates an ordinary account without a password. Null if the address is missing, or it or the identity is taken. */

@@ -29,6 +29,13 @@ export async function someActor(operator = false): Promise<Actor> {
   return account;
 }
 
+/** The same, with a confirmed address. */
+export async function someConfirmedActor(): Promise<Actor> {
+  const actor = await someActor();
+  await database().account.update({ where: { id: actor.id }, data: { emailConfirmedAt: new Date() } });
+  return actor;
+}
+
 /** A session that an account of `someActor` could have in its cookie. */
 export const sessionFor = (actor: Actor | null): Session | null =>
   actor && { id: actor.id, accountId: actor.id, version: 1, endsAt: new Date(8e15) };

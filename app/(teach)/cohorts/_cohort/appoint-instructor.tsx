@@ -65,9 +65,14 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
         >
           <p>
             <bdi>{found.appointee.email}</bdi> has had an account here since{' '}
-            <Moment ms={found.appointee.since.getTime()} />. Email addresses aren’t verified, so make sure you know this
-            person.
+            <Moment ms={found.appointee.since.getTime()} />.
           </p>
+          {!found.appointee.confirmed && (
+            <p className="note note-ochre">
+              This address isn’t confirmed, so anyone could have typed it, and the name too. First ask your colleague
+              whether they can sign in with it.
+            </p>
+          )}
           <p>
             Instructors can see and review learners’ work, grant extra time, appoint instructors and remove members.
             {found.appointee.learnsHere && ' This person will no longer be a learner in this cohort.'}

@@ -62,7 +62,7 @@ function ask(change: LinkChange, person: Person, unmatched: readonly Person[]): 
       };
     case 'match':
       return {
-        question: <>Has {name} joined with another email?</>,
+        question: <>Has {name} already joined by the code?</>,
         yes: 'Match',
         action: matchLearnerByForm,
         children: <MatchField person={person} unmatched={unmatched} />,

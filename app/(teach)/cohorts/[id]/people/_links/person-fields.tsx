@@ -51,11 +51,13 @@ function Field({ label, initial, ...input }: ComponentProps<'input'> & { label: 
 
 export function MatchField({ person, unmatched }: { person: Person; unmatched: readonly Person[] }) {
   const namesakes = unmatched.filter(({ name }) => plainName(name) === plainName(person.name));
-  const [learner, setLearner] = useState(namesakes.length === 1 ? namesakes[0]!.account!.id : '');
+  const likely =
+    unmatched.find(({ email }) => email === person.email) ?? (namesakes.length === 1 ? namesakes[0] : null);
+  const [learner, setLearner] = useState(likely?.account!.id ?? '');
   return (
     <>
       <p>
-        The learner’s work will count under this row’s student ID and section. Names and addresses aren’t verified, so
+        The learner’s work will count under this row’s student ID and section. Anyone can type a name or an address, so
         be sure it’s them.
       </p>
       <label>
