@@ -28,7 +28,7 @@ import { startInspections, sweepInspections } from './inspections.ts';
 import { startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { judgeJob } from './jobs/judge-job.ts';
-import { bury, sendLost, takeOver } from './jobs/lost-jobs.ts';
+import { bury, rejudgeDue, sendLost, takeOver } from './jobs/lost-jobs.ts';
 import { startWorking } from './other-queues.ts';
 import { backoff } from './outage/backoff.ts';
 import { createCalmLog } from './outage/calm-log.ts';
@@ -56,6 +56,7 @@ const environment = z.object({
 const graceMs = 5000;
 const beatMs = 3000;
 const takeOverMs = 2000;
+const rejudgeMs = 15_000;
 /** How often the worker looks for jobs that the queue failed to deliver. */
 const netMs = 60_000;
 const sweepMs = 600_000;
@@ -169,6 +170,7 @@ async function start(): Promise<void> {
   });
   every(netMs, () => expireOverdue(expiring));
   every(netMs, findLost);
+  every(rejudgeMs, () => rejudgeDue(expiring));
   every(netMs, () => sweepInspections(database));
   every(sweepMs, () => store.sweep());
   await store.sweep();

@@ -33,10 +33,14 @@ export const newsSchema = z.object({
 export type PieceOfNews = z.infer<typeof newsSchema>;
 
 export const jobQueue = 'judging';
-/**
- * Receives jobs that no worker could finish. Their verdict becomes an internal error, which costs the learner nothing.
- */
+/** Receives jobs that no worker could finish. Their verdict becomes an internal error. */
 export const deadJobQueue = 'judging-dead';
+
+/**
+ * The wait before each further try of a submission that got an internal error: about a day in all. It waits outside
+ * the queue, so that its learner can submit again meanwhile.
+ */
+export const rejudgeWaitsMinutes = [1, 2, 5, 15, 60, 240, 1080];
 
 /** Holds an entry per attempt, due after its deadline, so that the attempt ends even if every browser is closed. */
 export const deadlineQueue = 'deadlines';

@@ -42,7 +42,7 @@ const submissionRowSchema = z.object({
   attempt: z.uuid(),
   by: z.enum(['learner', 'deadline']),
   pastedPercent: z.number().nullable(),
-  /** An older suite failed it, and it passed when judged again. */
+  /** A regrade replaced its verdict: an older suite's failure, or an internal error. */
   regraded: z.boolean(),
 });
 export type SubmissionRow = z.infer<typeof submissionRowSchema>;

@@ -1,6 +1,6 @@
 /**
  * Judges again the submissions that an older suite failed, and adds any passes, dated at submission. It never removes a
- * pass.
+ * pass. A submission with an internal error gets its verdict, whatever that is.
  *
  *     npm run regrade                            shows who would gain a pass, and why; changes nobody's standing
  *     npm run regrade -- --apply                 shows the same, then adds the passes
@@ -14,6 +14,7 @@ import { judgedKatas } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ensure, prismaClient } from '../build/products.ts';
 import { withExistingDatabase } from '../server/database/reach-database.ts';
@@ -38,7 +39,7 @@ async function main(): Promise<void> {
   await ensure(prismaClient, log, signal);
   await withExistingDatabase(settings, (url) =>
     withPrisma(url, async (database) => {
-      await requireTable(database);
+      await requireSchema(database);
       await regrade(database, flags, signal);
     }),
   );
@@ -47,23 +48,32 @@ async function main(): Promise<void> {
 async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags, signal: AbortSignal): Promise<void> {
   // The judge's processes inherit this priority, so all other work on the machine goes first.
   setPriority(constants.priority.PRIORITY_LOW);
-  const [{ createJudge }, { readSeedKey }, { findGains }, { addPass }, { passesOf, reportText }] = await Promise.all([
-    import('#grader/judge.ts'),
-    import('#domain/seed-key.ts'),
-    import('./regrade/regrade.ts'),
-    import('./regrade/add-pass.ts'),
-    import('./regrade/report.ts'),
-  ]);
+  const [{ createJudge }, { readSeedKey }, { findGains }, { addPass, settleError }, { passesOf, reportText }] =
+    await Promise.all([
+      import('#grader/judge.ts'),
+      import('#domain/seed-key.ts'),
+      import('./regrade/regrade.ts'),
+      import('./regrade/add-pass.ts'),
+      import('./regrade/report.ts'),
+    ]);
   const judge = createJudge({ katas: suiteFiles(), children: 1, log, seedKey: () => readSeedKey(database) });
   const report = await findGains({ ...scope, database, judge, signal, log }).finally(() => judge.close());
   if (!json) console.log(reportText(report));
+  const { gains, settled = [] } = report;
   let added = 0;
+  let replaced = 0;
   // An interrupted run has not shown everything yet.
-  if (apply && !signal.aborted) for (const { id } of report.gains) if (await addPass(database, id)) added += 1;
-  if (json) console.log(JSON.stringify({ ...report, added }, null, 2));
-  else if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
-  else if (report.gains.length > 0)
-    console.log(`Nothing was changed. To add these passes: ${commandLine('regrade', '--apply')}`);
+  if (apply && !signal.aborted) {
+    for (const { id } of gains) if (await addPass(database, id)) added += 1;
+    for (const id of settled) if (await settleError(database, id)) replaced += 1;
+  }
+  if (json) return console.log(JSON.stringify({ ...report, added }, null, 2));
+  if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
+  if (replaced > 0) console.log(`Replaced ${counted(replaced, 'internal error')} with a failing verdict.`);
+  if (added + replaced === 0 && gains.length + settled.length > 0)
+    console.log(
+      `Nothing was changed. To add these ${settled.length > 0 ? 'verdicts' : 'passes'}: ${commandLine('regrade', '--apply')}`,
+    );
 }
 
 function readFlags(): Flags {
@@ -92,8 +102,9 @@ const isDay = (text: string, day: Date): boolean =>
   !Number.isNaN(day.getTime()) && day.toISOString().slice(0, 10) === text;
 
 /** A running site has migrated the database only to its own version, which may be older. */
-async function requireTable(database: PrismaClient): Promise<void> {
-  const [row] = await database.$queryRaw<{ there: boolean }[]>`select to_regclass('"Regrade"') is not null as there`;
+async function requireSchema(database: PrismaClient): Promise<void> {
+  const [row] = await database.$queryRaw<{ there: boolean }[]>`
+    select exists (select from pg_attribute where attrelid = to_regclass('"Submission"') and attname = 'rejudgeAt') as there`;
   if (!row!.there) throw new OperatorError('the site is running an older version. Restart it with this version first.');
 }
 

@@ -3,7 +3,7 @@
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
 import { findKata } from '#content/catalogue.ts';
-import { jobQueue, pagesChannel, type Job, type PieceOfNews } from '#contract/job/queue.ts';
+import { jobQueue, pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews } from '#contract/job/queue.ts';
 import { lackedWith, lineSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
@@ -156,10 +156,16 @@ export async function takeTurn(whose: Whose, { database, workerId, languages }: 
   return { id, retryCount, account, more, input: row.kind === null ? null : inputOf(id, row) };
 }
 
+/** Past the array's end, PostgreSQL gives null. */
+const rejudgeAt = ({ kind }: Verdict): Prisma.Sql =>
+  kind === 'internal-error'
+    ? Prisma.sql`now() + (${rejudgeWaitsMinutes}::int[])[rejudgings + 1] * interval '1 minute'`
+    : Prisma.sql`null`;
+
 const outcomeColumns = (finished: Finished): Prisma.Sql =>
   finished.kind === 'run'
     ? Prisma.sql`report = ${JSON.stringify(finished.report)}::jsonb`
-    : Prisma.sql`verdict = ${JSON.stringify(finished.verdict)}::jsonb,
+    : Prisma.sql`verdict = ${JSON.stringify(finished.verdict)}::jsonb, "rejudgeAt" = ${rejudgeAt(finished.verdict)},
         "schedulesExplored" = ${finished.verdict.schedules}::int, "judgedAt" = ${new Date()}::timestamptz`;
 
 /** `charged` adds to the owner's CPU time for the current minute, or starts a new minute. */

@@ -1,8 +1,10 @@
 /** The queue's safety nets: for a job whose worker died, a row that lost its job, and a job that fails on every try. */
-import { fromPrisma, type PgBoss } from 'pg-boss';
+import { fromPrisma, type PgBoss, type SendOptions } from 'pg-boss';
+import { commandLine } from '#contract/command/command-line.ts';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { tell } from '#domain/queue.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import type { Presence } from '../status/presence.ts';
 import type { JobStore } from './job-store.ts';
 import { nameOf } from './judge-job.ts';
@@ -62,18 +64,23 @@ export async function sendLost({ database, boss, now }: Searching): Promise<numb
     )
     order by "createdAt" limit 1000`;
   let count = 0;
-  for (const job of lost) if (await sendAgain(job, database, boss)) count += 1;
+  for (const job of lost)
+    if (await database.$transaction((transaction) => sendAgain(job, transaction, boss))) count += 1;
   return count;
 }
 
 /** Returns false if another worker was faster. */
-const sendAgain = (job: Job, database: PrismaClient, boss: Searching['boss']): Promise<boolean> =>
-  database.$transaction(async (transaction) => {
-    // pg-boss keeps a finished job for a while, and refuses another with the same id.
-    await transaction.$executeRaw`
-      delete from pgboss.job where name = ${jobQueue} and id = ${job.id}::uuid and state > 'active'`;
-    return (await boss.send(jobQueue, job, { id: job.id, db: fromPrisma(transaction) })) !== null;
-  });
+async function sendAgain(
+  job: Job,
+  transaction: Prisma.TransactionClient,
+  boss: Searching['boss'],
+  options: SendOptions = {},
+): Promise<boolean> {
+  // pg-boss keeps a finished job for a while, and refuses another with the same id.
+  await transaction.$executeRaw`
+    delete from pgboss.job where name = ${jobQueue} and id = ${job.id}::uuid and state > 'active'`;
+  return (await boss.send(jobQueue, job, { ...options, id: job.id, db: fromPrisma(transaction) })) !== null;
+}
 
 /** Ends a job that failed on every try as an internal error, unless it has an outcome, and alerts the operator. */
 export async function bury(job: Job, store: JobStore, alert: (line: string) => void): Promise<void> {
@@ -85,6 +92,28 @@ export async function bury(job: Job, store: JobStore, alert: (line: string) => v
       ? { kind: 'submission', id: job.id, verdict: internalErrorVerdict(about) }
       : { kind: 'run', id: job.id, report: internalErrorReport(about) },
   );
-  if (written)
-    alert(`ALERT internal-error ${job.id}: gave up judging ${nameOf(job)} (${task.kata}): every try failed to finish`);
+  if (!written) return;
+  const failure = `ALERT internal-error ${job.id}: gave up judging ${nameOf(job)} (${task.kata}): every try failed to finish`;
+  const remedy = `Workers try again for about a day after the first failure. To judge it yourself: ${commandLine('regrade', '--apply')}`;
+  alert(job.kind === 'submission' ? `${failure}. ${remedy}` : failure);
+}
+
+/**
+ * Requeues the submissions whose wait after an internal error is over. Each keeps its row, and so its time and its
+ * seed. Any number of workers may do this at once: only one changes a row.
+ */
+export async function rejudgeDue({ database, boss, now }: Searching): Promise<void> {
+  const isDue = { state: 'done', rejudgeAt: { lte: now() } } as const;
+  for (const { id } of await database.submission.findMany({ where: isDue, select: { id: true }, take: 1000 }))
+    await database.$transaction(async (transaction) => {
+      const { count } = await transaction.submission.updateMany({
+        where: { id, ...isDue },
+        data: { state: 'queued', verdict: Prisma.DbNull, judgedAt: null, rejudgings: { increment: 1 } },
+      });
+      if (count === 0) return;
+      const job = { kind: 'submission', id } as const;
+      // One try per wait, because the program itself may be what brings the judge down.
+      await sendAgain(job, transaction, boss, { retryLimit: 0 });
+      await tell(transaction, job);
+    });
 }

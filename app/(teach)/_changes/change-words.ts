@@ -114,7 +114,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'minutes-granted':
       return `Granted ${counted(detail.minutes, 'minute')} for ${kataTitle(detail.kata)}`;
     case 'pass-added':
-      return `Added a pass for ${kataTitle(detail.kata)} on a submission that an older suite had failed`;
+      return `Added a pass for ${kataTitle(detail.kata)} on a submission that ${detail.outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`;
     case 'comment-written':
       return `Commented on a submission for ${kataTitle(detail.kata)}`;
     case 'request-closed':

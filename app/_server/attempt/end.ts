@@ -74,7 +74,7 @@ async function mayEnd(transaction: Transaction, attempt: Attempt, as: EndRequest
 /** One statement reads both, so a verdict that arrives meanwhile is seen as one or the other. */
 async function stakeOf(transaction: Transaction, { id }: Attempt): Promise<Stake> {
   const rows = await transaction.submission.findMany({
-    where: { attemptId: id, OR: [{ outcome: 'passed' }, { state: { not: 'done' } }] },
+    where: { attemptId: id, OR: [{ outcome: 'passed' }, { state: { not: 'done' } }, { rejudgeAt: { not: null } }] },
     select: { outcome: true },
   });
   if (rows.length === 0) return null;

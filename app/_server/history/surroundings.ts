@@ -16,7 +16,7 @@ export type Surroundings = {
   hintsBefore: number;
   /** Milliseconds, granted minutes included; null in practice. */
   limitMs: number | null;
-  /** Set if an older suite failed it and regrading passed it. `outcome` and `said` come from the older verdict. */
+  /** Set if a regrade replaced its verdict. `outcome` and `said` come from the older verdict. */
   regraded: Regraded | null;
 };
 

@@ -27,12 +27,13 @@ type QueueRow = Queue['waiting'] & Omit<Queue, 'waiting'>;
 export async function readQueue(): Promise<Queue> {
   const [row] = await database().$queryRaw<QueueRow[]>`
     with unfinished as (
-      select 'submission' as kind, "accountId", language, state, "workerId", "createdAt" from "Submission" where state in ('queued', 'running')
+      select 'submission' as kind, "accountId", language, state, "workerId", coalesce("rejudgeAt", "createdAt") as "queuedAt"
+      from "Submission" where state in ('queued', 'running')
       union all
       select 'run', "accountId", language, state, "workerId", "createdAt" from "Run" where state in ('queued', 'running')
     ), line as (
-      select unfinished.*, extract(epoch from now() - "createdAt")::float8 as waited,
-        lacked, not lacked and row_number() over (partition by "accountId" order by state desc, lacked, "createdAt") = 1
+      select unfinished.*, extract(epoch from now() - "queuedAt")::float8 as waited,
+        lacked, not lacked and row_number() over (partition by "accountId" order by state desc, lacked, "queuedAt") = 1
           and not coalesce("usedMs" > ${budgetMs} and "minuteFrom" > now() - interval '1 minute', false) as "hasTurn",
         extract(epoch from now() - "begunAt")::float8 as "sinceServed"
       from unfinished left join "JudgingShare" using ("accountId"),

@@ -13,6 +13,7 @@ export type Versions = ReadonlyMap<string, string>;
 /**
  * `xmin` names the transaction that last wrote a row, so no writer has to remember to raise a version. Submissions are
  * too many for that, but a judged one changes only with its `Regrade`, so their number and the unjudged ones will do.
+ * An internal error counts as unjudged while it has a try left.
  */
 export async function readVersions(ids: readonly string[]): Promise<Versions> {
   const [{ versions }] = await database().$queryRaw<[{ versions: string | null }]>`
@@ -24,7 +25,7 @@ export async function readVersions(ids: readonly string[]): Promise<Versions> {
         union all select "accountId", xmin from "Writing"
         union all select "accountId", r.xmin from "Review" r join "Writing" w on w.id = r."writingId"
         union all select "accountId", r.xmin from "Regrade" r join "Submission" s on s.id = r."submissionId"
-        union all select "accountId", xmin from "Submission" where state in ('queued', 'running')) as work
+        union all select "accountId", xmin from "Submission" where state in ('queued', 'running') or "rejudgeAt" is not null) as work
       where "accountId" in (select id from learner) group by 1) as rows on "accountId" = learner.id`;
   const found = JSON.parse(versions ?? '{}') as Record<string, string>;
   return new Map(ids.map((id) => [id, found[id]!]));

@@ -8,7 +8,7 @@ const reasons: Record<WhyNot, string> = {
   'given-up': 'given up, not counted',
   'not-passed': 'not passed',
   'being-judged': 'being judged',
-  'our-fault': 'judge error, no penalty',
+  'our-fault': 'judge error, no verdict yet',
   'no-argument': 'no argument, not counted',
   'argument-in-overtime': 'argument in overtime, not counted',
   'argument-too-short': 'argument under 50 words, not counted',

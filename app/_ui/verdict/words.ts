@@ -46,7 +46,10 @@ export function explainEnding(ended: Ending): string {
       // A compiler's message has no full stop.
       return `${visibleText(ended.message).replace(/(?<![.?!…])$/, '.')} Nothing was judged.`;
     case 'internal-error':
-      return 'The judge failed, not your code. This doesn’t count against you. Try again, and tell the operator if it keeps happening.';
+      // Only a submission's verdict names a suite. A run is not tried again.
+      return 'suite' in ended
+        ? 'The judge failed, not your code. The site keeps trying for about a day, and a pass counts from when you submitted. Reload to check. If this message stays, ask the operator to run “regrade --apply”.'
+        : 'The judge failed, not your code. Try again, and tell the operator if it keeps happening.';
   }
 }
 

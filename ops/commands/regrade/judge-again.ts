@@ -29,11 +29,11 @@ export async function suiteOfToday(
  * nothing is recorded and the next run tries again. `onJudged` gets the new verdict's kind.
  */
 export async function judgeAgain(
-  failures: readonly Pick<StoredFailure, 'id' | 'kata' | 'part'>[],
+  failures: readonly Pick<StoredFailure, 'id' | 'kata' | 'part' | 'outcome'>[],
   { database, judge, signal }: Regrading,
   onJudged: (submission: string, outcome: string) => void,
 ): Promise<void> {
-  for (const { id, kata, part } of failures) {
+  for (const { id, kata, part, outcome } of failures) {
     await untilNobodyWaits(database, signal);
     if (signal.aborted) return;
     const { language, source } = await database.submission.findUniqueOrThrow({
@@ -48,7 +48,8 @@ export async function judgeAgain(
     };
     const verdict = await judge.grade(request);
     if (verdict.kind !== 'internal-error') {
-      const pass = verdict.kind === 'passed' ? (verdict as Prisma.InputJsonObject) : Prisma.DbNull;
+      const replaces = verdict.kind === 'passed' || outcome === 'internal-error';
+      const pass = replaces ? (verdict as Prisma.InputJsonObject) : Prisma.DbNull;
       const data = { suite: verdict.suite, at: new Date(), outcome: verdict.kind, pass };
       await database.regrade.upsert({
         where: { submissionId: id },

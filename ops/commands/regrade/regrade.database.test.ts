@@ -19,7 +19,7 @@ import { selectStanding } from '#server/standing/work.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/submission/queries.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { addPass } from './add-pass.ts';
+import { addPass, settleError } from './add-pass.ts';
 import { someoneWaits } from './judge-again.ts';
 import { findGains } from './regrade.ts';
 import type { Report } from './report.ts';
@@ -41,6 +41,7 @@ const find = (over: { judge?: Pick<Judge, 'grade'>; signal?: AbortSignal } = {})
 async function regrade(): Promise<Report> {
   const report = await find();
   for (const { id } of report.gains) await addPass(database(), id);
+  for (const id of report.settled ?? []) await settleError(database(), id);
   return report;
 }
 
@@ -177,6 +178,29 @@ it('a regrade reports an internal error, changes nothing and tries again next ti
   expect(await find({ judge: broken })).toMatchObject({ judged: 1, unjudged: [id], gains: [] });
   expect(await find()).toMatchObject({ judged: 1, unjudged: [], gains: [{ id }] });
   await addPass(database(), id);
+});
+
+it('a regrade gives each stored internal error its verdict, even after the learner gave up', async () => {
+  const actor = await someActor();
+  const { id: attempt } = await started(actor, 'timed');
+  const error = internalErrorVerdict({ id: '', kata });
+  const bad = await failed(actor, wrong, error);
+  const good = await failed(actor, right, error);
+  await withClock(after(startedAt, 6 * minuteMs), () => end(actor, { attempt, as: 'abandoned' }));
+  await database().submission.updateMany({ where: { attemptId: attempt }, data: { rejudgeAt: startedAt } });
+
+  expect(await find()).toMatchObject({ judged: 2, gains: [{ id: good, worth: 'counts' }], settled: [bad] });
+  expect(await addPass(database(), bad)).toBe(false);
+  expect(await outcomeOf(bad)).toBe('internal-error');
+
+  await regrade();
+  expect(await outcomeOf(bad)).toBe((await judge.grade({ kata, language: 'typescript', source: wrong })).kind);
+  expect(await clocksStanding(actor)).toMatchObject({
+    counting: { kind: 'counts' },
+    submission: { id: good, usedMs: 5 * minuteMs },
+  });
+  expect(await database().submission.count({ where: { rejudgeAt: { not: null } } })).toBe(0);
+  expect(await find()).toMatchObject({ judged: 0, gains: [], settled: [] });
 });
 
 it('an interrupted regrade resumes, and starts with the submissions that count', async () => {

@@ -7,7 +7,7 @@ import type { Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
 import type { Report } from './report.ts';
-import { listGains, listLeft, type TodaysSuite } from './stored-failures.ts';
+import { listGains, listLeft, listSettled, type TodaysSuite } from './stored-failures.ts';
 
 export interface Asked {
   database: PrismaClient;
@@ -60,5 +60,7 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
   } finally {
     clearInterval(telling);
   }
-  return { judged, left: left.length - judged, unjudged, gains: await listGains(database, { suites, since }) };
+  const gains = await listGains(database, { suites, since });
+  const settled = (await listSettled(database, { suites, since })).map(({ id }) => id);
+  return { judged, left: left.length - judged, unjudged, gains, settled };
 }

@@ -13,6 +13,8 @@ export interface Report {
   unjudged: readonly string[];
   /** The submissions that now pass, by learner. */
   gains: readonly StoredFailure[];
+  /** Ids of the submissions that had an internal error, and now get a verdict other than a pass. */
+  settled?: readonly string[];
 }
 
 const worthWords: Record<Worth, string> = {
@@ -21,7 +23,7 @@ const worthWords: Record<Worth, string> = {
   'is-earlier': 'earlier than this attempt’s existing pass',
 };
 
-export function reportText({ judged, left, unjudged, gains }: Report): string {
+export function reportText({ judged, left, unjudged, gains, settled = [] }: Report): string {
   const learners = [...Map.groupBy(gains, ({ email }) => email).values()];
   return [
     ...learners.flatMap((own) => [
@@ -34,6 +36,7 @@ export function reportText({ judged, left, unjudged, gains }: Report): string {
       '',
     ]),
     `Rejudged ${counted(judged, 'submission')}. ${gains.length === 0 ? 'No new passes.' : `${passesOf(gains.length)} for ${counted(learners.length, 'learner')}.`}`,
+    ...(settled.length > 0 ? [`${counted(settled.length, 'submission')} with an internal error did not pass.`] : []),
     ...(unjudged.length > 0
       ? [
           `The judge hit an internal error on ${counted(unjudged.length, 'submission')}, which the next run will retry: ${unjudged.join(', ')}`,

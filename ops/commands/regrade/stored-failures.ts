@@ -1,4 +1,4 @@
-/** The submissions that an older suite failed: those left to judge again, and those that today's suite passes. */
+/** The submissions that an older suite failed, or that got an internal error, and what today's suite makes of them. */
 import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
@@ -47,13 +47,28 @@ export const listLeft = (database: PrismaClient, scope: Scope): Promise<StoredFa
   read(
     database,
     scope,
-    Prisma.sql`s.verdict->>'suite' is distinct from today.suite and r.suite is distinct from today.suite`,
+    Prisma.sql`(s.outcome = 'internal-error' or s.verdict->>'suite' is distinct from today.suite)
+      and r.suite is distinct from today.suite`,
     Prisma.sql`array_position(array['counts', 'is-kept', 'is-earlier'], worth), at, id`,
   );
 
 /** Those that today's suite passes and that still have the old verdict, learner by learner. */
 export const listGains = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
-  read(database, scope, Prisma.sql`r.suite = today.suite and r.pass is not null`, Prisma.sql`name, email, at, id`);
+  read(
+    database,
+    scope,
+    Prisma.sql`r.suite = today.suite and r.pass->>'kind' = 'passed'`,
+    Prisma.sql`name, email, at, id`,
+  );
+
+/** The internal errors to which today's suite gives a verdict other than a pass. */
+export const listSettled = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
+  read(
+    database,
+    scope,
+    Prisma.sql`s.outcome = 'internal-error' and r.suite = today.suite and r.pass->>'kind' <> 'passed'`,
+    Prisma.sql`at, id`,
+  );
 
 /** Only an attempt's first pass counts, so adding an earlier pass of a part would take a whole pass away. */
 const wholePassInTime = Prisma.sql`
@@ -83,7 +98,7 @@ function read(
         as today (kata text, language text, "fromMemory" boolean, part text, suite text)
         on today.kata = s.kata and today.language = s.language and today."fromMemory" = (attempt.mode = 'from-memory')
       left join "Regrade" r on r."submissionId" = s.id
-      where s.outcome in ('failed', 'crashed', 'rejected', 'exhausted')
+      where s.outcome in ('failed', 'crashed', 'rejected', 'exhausted', 'internal-error')
         and (${since}::timestamptz is null or s."createdAt" >= ${since}) and ${which}
         and (today.part is null or not exists (${wholePassInTime}))
     ) as failure

@@ -52,7 +52,9 @@ export function SubmissionFacts({ submission, surroundings, learner }: Submissio
           <Moment ms={regraded.at.getTime()} />
           <span className="unit">
             {' '}
-            The earlier verdict was wrong: {outcomes[regraded.outcome].word}
+            {regraded.outcome === 'internal-error'
+              ? 'The judge had failed'
+              : `The earlier verdict was wrong: ${outcomes[regraded.outcome].word}`}
             {regraded.said && `, ${visibleText(regraded.said)}`}
           </span>
         </Fact>

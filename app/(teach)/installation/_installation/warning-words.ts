@@ -90,8 +90,10 @@ export function warningWords(warning: Warning): WarningWords {
     case 'internal-errors':
       return {
         title: `The judge gave up on ${counted(warning.count, 'job')} in the last hour`,
-        detail: 'Learners saw an internal error. It doesn’t count against them.',
-        fix: 'Search the log for “ALERT”. The lines before it give the cause.',
+        detail:
+          'Learners saw an internal error. Workers try each submission again for about a day. Until it has a verdict, it earns nothing.',
+        fix: 'Search the log for “ALERT”. The lines before it give the cause. Once that is fixed, judge the submissions that are left:',
+        command: commandLine('regrade', '--apply'),
       };
     case 'mail-stuck':
       return {

@@ -119,7 +119,7 @@ function mendText({ outcome, unfinished, headline }: SubmissionItem, violation: 
     case 'rejected':
       return 'Your last submission couldn’t be judged. The verdict explains why.';
     case 'internal-error':
-      return 'The judge hit an internal error on your last submission. This doesn’t count against you. Submit it again.';
+      return 'The judge hit an internal error on your last submission. If it passes when it’s judged again, it counts from when you submitted.';
     case 'failed':
       return 'Your last submission broke a rule. The verdict shows which one.';
     case 'passed':
