@@ -57,7 +57,7 @@ test('a learner joins, confirms their address, hears of a review and resets thei
   await press(page, 'Import 2 people');
   await expect(page.getByRole('row', { name: 'Grace' })).toContainText('Emailed');
   const refused = page.getByRole('row', { name: 'Alan' });
-  await expect(refused).toContainText('refused the address (550). It said: No such <b>user</b> here');
+  await expect(refused).toContainText('refused the address (550 5.1.1). It said: No such <b>user</b> here');
   await expect(refused.getByRole('button', { name: 'Copy link' })).toBeVisible();
   await takeScreenshots(page, 'mail-people', expectAccessible);
   mail.refusals.clear();

@@ -5,6 +5,8 @@ import { readSmtpUrl } from './mail-settings.ts';
 it.each([
   ['smtp://mail.test', { port: 25, tls: 'if-offered', from: { name: 'Quorum Dojo', address: 'no-reply@dojo.test' } }],
   ['smtp://[::1]:1025/', { host: '::1', port: 1025, tls: 'none' }],
+  ['smtp://key:word@mail.test:465', { port: 465, tls: 'implicit' }],
+  ['smtp://mail.test:465', { tls: 'implicit' }],
   ['smtp://127.0.0.1.mail.test', { tls: 'if-offered' }],
   ['smtp://key:a%2Fb@localhost', { port: 587, tls: 'required', credentials: { user: 'key', pass: 'a/b' } }],
   [

@@ -7,6 +7,8 @@ export interface MailSettings {
   tls: 'implicit' | 'required' | 'if-offered' | 'none';
   credentials: { user: string; pass: string } | undefined;
   from: { name: string; address: string };
+  /** The site's name in EHLO. `undefined`: the machine's. */
+  greeting: string | undefined;
 }
 
 const lengthMax = 4000;
@@ -25,10 +27,20 @@ export function readSmtpUrl(text: string | undefined, publicUrl = 'http://localh
   if (from === null) return null;
 
   const host = url.hostname.toLowerCase().replace(/^\[|\]$/g, '');
+  const isTlsPort = url.protocol === 'smtps:' || url.port === '465';
   // A relay on this machine rarely has a valid certificate, and nothing crosses a network on the way to it.
-  const tls = url.protocol === 'smtps:' ? 'implicit' : user ? 'required' : isLoopback(host) ? 'none' : 'if-offered';
+  const tls = isTlsPort ? 'implicit' : user ? 'required' : isLoopback(host) ? 'none' : 'if-offered';
   const port = Number(url.port) || { implicit: 465, required: 587, 'if-offered': 25, none: 25 }[tls];
-  return { host, port, tls, credentials: user ? { user, pass } : undefined, from };
+  return { host, port, tls, credentials: user ? { user, pass } : undefined, from, greeting: greetingOf(publicUrl) };
+}
+
+/** Relays want a full name or an address in brackets (RFC 5321, section 4.1.3), and a container's name is neither. */
+function greetingOf(publicUrl: string): string | undefined {
+  const host = new URL(publicUrl).hostname.replace(/^\[|[\].]$/g, '');
+  if (isLoopback(host)) return undefined;
+  if (host.includes(':')) return `[IPv6:${host}]`;
+  if (/^[\d.]+$/.test(host)) return `[${host}]`;
+  return host.includes('.') ? host : undefined;
 }
 
 function decoded(text: string): string | null {

@@ -6,8 +6,9 @@ import type { Log } from '#contract/log/log.ts';
 import { now } from '#domain/clock.ts';
 import { type Mail, Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { compose } from './compose.ts';
+import type { Failure } from './failure.ts';
 import type { Letters } from './letters.ts';
-import { type Failure, type Send, tryMs } from './smtp.ts';
+import { type Send, tryMs } from './smtp.ts';
 
 export interface Delivering {
   database: PrismaClient;
@@ -23,12 +24,15 @@ const keptMs = 7 * 86_400_000;
 const isStale = () => Prisma.sql`"createdAt" < ${now()}::timestamptz
   - case when kind in ('password', 'test') then interval '1 hour' else interval '1 day' end`;
 
-/** Tries the most urgent mail that is due. Returns false if there is none. */
+/**
+ * Tries one mail that is due, or returns false. New mail goes by urgency. Retries go in turn, or an urgent mail that
+ * makes the server hang up would hold up the others again and again.
+ */
 export async function deliverNext({ database, letters, send, log }: Delivering): Promise<boolean> {
   const [mail] = await database.$queryRaw<Mail[]>`
     update "Mail" set "dueAt" = ${new Date(+now() + leaseMs)} where id = (
       select id from "Mail" where state = 'waiting' and "dueAt" <= ${now()} and not ${isStale()}
-      order by kind, "dueAt" limit 1 for update skip locked)
+      order by case when "triedAt" is null then kind end nulls last, "dueAt" limit 1 for update skip locked)
     returning *`;
   if (mail === undefined) return false;
   const letter = await compose(database, letters, mail);

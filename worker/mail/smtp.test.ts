@@ -54,6 +54,7 @@ it.each<[string, MailSettings['tls'], SMTPServerOptions]>([
   ['encrypt', 'required', { disabledCommands: ['STARTTLS'] }],
   ['encrypt', 'implicit', {}],
   ['certificate', 'required', {}],
+  ['certificate', 'implicit', { secure: true }],
 ])('the mail worker gives no password to a server that it cannot trust: %s, %s', async (words, tls, options) => {
   const onAuth = vi.fn(refusing(535));
   const outcome = await outcomeAt({ ...options, allowInsecureAuth: true, onAuth }, { tls, credentials });
@@ -67,4 +68,86 @@ it('a mail’s error hides a password or link that the server repeats', async ()
   const spam = reply(554, `Spam: /confirm/0123abcd ${'x'.repeat(400)}`);
   const filtered = await outcomeAt({ onData: (stream, _, answer) => stream.resume().on('end', () => answer(spam)) });
   expect(filtered).toMatchObject({ kind: 'refused', reply: 'Spam: /confirm/[hidden] '.padEnd(200, 'x') });
+});
+
+type Step = 'greeting' | 'AUTH' | 'MAIL' | 'RCPT' | 'DATA';
+
+function outcomeOf(step: Step, line: string) {
+  const refusal = reply(Number(line.slice(0, 3)), line.slice(4));
+  const refuse = refusing(Number(line.slice(0, 3)), refusal.message);
+  const servers: Record<Step, SMTPServerOptions> = {
+    greeting: { onConnect: (_, answer) => answer(refusal) },
+    AUTH: { allowInsecureAuth: true, onAuth: refuse },
+    MAIL: { onMailFrom: refuse },
+    RCPT: { onRcptTo: refuse },
+    DATA: { onData: (stream, _, answer) => stream.resume().on('end', () => answer(refusal)) },
+  };
+  return outcomeAt(servers[step], step === 'AUTH' ? { credentials } : {});
+}
+
+it.concurrent.each([
+  ['553 5.7.1 <dojo@uni.test>: Sender address rejected: not yours', 'refused the sender (553 5.7.1)'],
+  ['550 5.1.8 No', 'refused the sender (550 5.1.8)'],
+  ['550 5.7.60 No', 'refused the sender (550 5.7.60)'],
+  ['554 5.2.252 No', 'refused the sender (554 5.2.252)'],
+  ['554 5.2.0 Exception:SendAsDeniedException', 'refused the sender (554 5.2.0)'],
+  ['550 Sender verify failed', 'refused the sender (550)'],
+  ['550 5.4.5 Enough for today', 'sending limit (550 5.4.5)'],
+  ['554 5.2.0 SubmissionQuotaExceeded', 'sending limit (554 5.2.0)'],
+  ['550 5.7.57 Who are you?', 'requires a login or encryption (550 5.7.57)'],
+  ['554 5.7.1 Client host rejected', 'refused this site (554 5.7.1)'],
+])('all mail waits after “%s”, at any step', async (line, words) => {
+  for (const step of ['MAIL', 'RCPT', 'DATA'] as const)
+    expect(await outcomeOf(step, line)).toMatchObject({ kind: 'unavailable', reason: expect.stringContaining(words) });
+});
+
+it.concurrent.each<[string, Step, string, string]>([
+  ['550 5.1.1 Unknown in the relay table', 'RCPT', 'refused', 'the address (550 5.1.1)'],
+  ['550 5.1.1 Nobody here', 'DATA', 'refused', 'the address (550 5.1.1)'],
+  ['552 5.2.2 Over the daily quota', 'RCPT', 'refused', 'the address (552 5.2.2)'],
+  ['550 5.7.1 Recipient address rejected', 'RCPT', 'refused', 'the address (550 5.7.1)'],
+  ['550 ratelimit@uni.test is unknown', 'RCPT', 'refused', 'the address (550)'],
+  ['554 5.7.1 This looks like spam', 'DATA', 'refused', 'the message (554 5.7.1)'],
+  ['552 5.3.4 Too large', 'MAIL', 'refused', 'the message (552 5.3.4)'],
+  ['450 4.7.1 Sender address greylisted', 'RCPT', 'deferred', 'try later (450 4.7.1)'],
+  ['554 5.7.1 Relay access denied', 'RCPT', 'deferred', 'pass this mail on (554 5.7.1)'],
+  ['550 5.7.1 Sender not welcome to this recipient', 'RCPT', 'deferred', 'the sender (550 5.7.1)'],
+])('“%s” at %s holds up no other mail', async (line, step, kind, words) => {
+  expect(await outcomeOf(step, line)).toMatchObject({ kind, reason: expect.stringContaining(words) });
+});
+
+it.concurrent.each<[string, Step, string, string]>([
+  ['535 5.7.139 Not hunter2', 'AUTH', 'password logins turned off (535 5.7.139)', ''],
+  ['535 5.7.8 Not hunter2', 'AUTH', 'user name or password (535 5.7.8)', ''],
+  ['454 4.7.0 Busy', 'AUTH', 'log in later (454 4.7.0)', ''],
+  ['554 5.7.1 Not from there', 'greeting', 'isn’t taking mail (554 5.7.1)', 'Not from there'],
+])('the operator learns the cause of “%s” at %s', async (line, step, words, shown) => {
+  expect(await outcomeOf(step, line)).toEqual({
+    kind: 'unavailable',
+    reason: expect.stringContaining(words),
+    reply: shown,
+  });
+});
+
+it.concurrent.each([
+  ['https://dojo.uni.test:8443', 'dojo.uni.test'],
+  ['http://192.0.2.7:3000', '[192.0.2.7]'],
+  ['http://[2001:db8::7]', '[ipv6:2001:db8::7]'],
+])('the site at %s greets the mail server as %s', async (publicUrl, name) => {
+  let heard = '';
+  await using server = await startMailServer({
+    onMailFrom(_from, { hostNameAppearsAs }, answer) {
+      heard = hostNameAppearsAs;
+      answer();
+    },
+  });
+  await createSend(readSmtpUrl(server.url, publicUrl)!)(address, letters.test('Ada'));
+  expect(heard).toBe(name);
+});
+
+it('a relay without a login gets encrypted mail, even if its certificate is not trusted', async () => {
+  const insisting: SMTPServerOptions = {
+    onMailFrom: (_from, { secure }, answer) => answer(secure ? undefined : reply(530, 'Encrypt first')),
+  };
+  expect(await outcomeAt(insisting, { tls: 'if-offered' })).toEqual({ kind: 'sent' });
 });

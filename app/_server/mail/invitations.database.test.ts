@@ -111,6 +111,16 @@ it('the mail worker backs off from a server that is down, for all mail, and warn
   expect(await inMinutes(15, readMailFigures)).toMatchObject({ stuck: false, sent: 2 });
 });
 
+it('an urgent mail that makes the server hang up does not go first again', async () => {
+  const { by, invite } = await someCohort();
+  await invite(['ada', 'bo']);
+  const { email } = await database().account.findUniqueOrThrow({ where: { id: by } });
+  const { createdAt, dueAt } = await database().mail.findFirstOrThrow();
+  await database().mail.create({ data: { kind: 'confirmation', accountId: by, email, createdAt, dueAt } });
+  expect(await inMinutes(2, () => deliver(down))).toMatchObject([{ to: email }]);
+  expect((await inMinutes(10, deliver)).map(({ to }) => to === email)).toEqual([false, false, true]);
+});
+
 it('the mail worker gives up on a refusal at once, and on anything else after a day', async () => {
   const { by, cohortId, invite, shown } = await someCohort();
   await invite(['ada']);

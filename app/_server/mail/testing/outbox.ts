@@ -6,8 +6,9 @@ import { now, withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { deliverNext, sweepMail } from '#worker/mail/deliver.ts';
+import type { Failure } from '#worker/mail/failure.ts';
 import { type Letter, lettersOf } from '#worker/mail/letters.ts';
-import type { Failure, Send } from '#worker/mail/smtp.ts';
+import type { Send } from '#worker/mail/smtp.ts';
 
 export function setMail(on: boolean): void {
   const variables = mailEnvironment(on ? readSmtpUrl('smtp://127.0.0.1') : null);
