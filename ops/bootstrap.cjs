@@ -335,6 +335,25 @@ function handOver() {
   });
 }
 
+/** Cleans the whole environment, because Node, npm and pg read variables too, such as NODE_EXTRA_CA_CERTS. */
+function dropLineEnds() {
+  var hasOne = function (name) {
+    return /\r$/.test(process.env[name]);
+  };
+  // The Dockerfile installs packages with this file alone, so load no other without need.
+  if (!Object.keys(process.env).some(hasOne)) return;
+  Object.assign(process.env, require('./server/line-ends.cjs').withoutLineEnds(process.env, root));
+  Object.keys(process.env)
+    .filter(hasOne)
+    .forEach(function (name) {
+      say(
+        'Warning: ' +
+          name +
+          ' names a folder that ends in a carriage return. Stop the site, and rename it without one.',
+      );
+    });
+}
+
 /** Answers for every npm script, so that a question installs nothing, reads no setting and starts no work. */
 function answerHelp() {
   var args = process.argv.slice(2);
@@ -347,6 +366,7 @@ function answerHelp() {
 if (Number(process.versions.node.split('.')[0]) < leastNode)
   fail('Node.js ' + leastNode + ' or newer is required; found ' + process.versions.node + '.');
 answerHelp();
+dropLineEnds();
 var locked = readPackages(path.join(root, 'package-lock.json'));
 if (!locked) fail('cannot read package-lock.json; clone the repository or install the package again.');
 if (!agree(locked[''])) fail('package.json and package-lock.json are out of sync; run npm install and commit both.');

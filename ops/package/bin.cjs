@@ -10,7 +10,9 @@ const { join, resolve } = require('node:path');
 const { version } = require('../../package.json');
 const { help, readCommand } = require('../commands/npx/commands.cjs');
 const { readyCopy } = require('../commands/npx/copies.cjs');
+const { withoutLineEnds } = require('../server/line-ends.cjs');
 
+Object.assign(process.env, withoutLineEnds(process.env, process.cwd()));
 const home = resolve(process.env.QUORUM_DOJO_HOME || join(homedir(), '.quorum-dojo'));
 
 async function main() {

@@ -14,6 +14,7 @@ import {
 import { optionalLanguages } from '#contract/language/languages.ts';
 import { logLevelOf, type LogLevel } from '#contract/log/log-level.ts';
 import { root } from '../build/root.ts';
+import { withoutLineEnds } from './line-ends.cjs';
 
 export interface Settings {
   /** The address the site binds to. */
@@ -88,11 +89,17 @@ const lenient = {
   },
 };
 
+/** The variables that have a value. */
+const givenIn = (env: Record<string, string | undefined>) =>
+  Object.fromEntries(Object.entries(withoutLineEnds(env, root)).filter(([, value]) => value !== ''));
+
 /** A line for each variable that `readSettings` cannot use, and does without. */
-export const settingWarnings = (env: Record<string, string | undefined> = process.env): string[] =>
-  Object.entries(lenient)
-    .filter(([name, { schema }]) => env[name] && !schema.safeParse(env[name]).success)
+export function settingWarnings(env: Record<string, string | undefined> = process.env): string[] {
+  const given = givenIn(env);
+  return Object.entries(lenient)
+    .filter(([name, { schema }]) => given[name] && !schema.safeParse(given[name]).success)
     .map(([, { warning }]) => warning);
+}
 
 export const environment = z.object({
   HOST: z.string().default('127.0.0.1'),
@@ -125,7 +132,7 @@ export const environment = z.object({
  * machine signs nothing, so it needs no secret. Throws an OperatorError that names the first invalid variable.
  */
 export function readSettings(env: Record<string, string | undefined> = process.env, { signs = true } = {}): Settings {
-  const given = Object.fromEntries(Object.entries(env).filter(([, value]) => value !== ''));
+  const given = givenIn(env);
   const parsed = environment.safeParse(given);
   if (!parsed.success) {
     const issue = parsed.error.issues[0]!;
@@ -142,7 +149,7 @@ export function readSettings(env: Record<string, string | undefined> = process.e
     databaseUrl: value.DATABASE_URL,
     dataDir,
     signUp: value.SIGN_UP,
-    signOn: readSignOnSettings(env),
+    signOn: readSignOnSettings(given),
     trustProxy: value.TRUST_PROXY === '1',
     authSecret: value.AUTH_SECRET,
     judgeChildren: value.JUDGE_CHILDREN,

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -15,8 +15,8 @@ const { scripts, bin } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 let copy: string;
 beforeAll(() => {
   copy = mkdtempSync(join(tmpdir(), 'quorum-dojo-help-'));
-  for (const path of ['package.json', 'ops/bootstrap.cjs', 'ops/package', 'ops/commands/help', 'ops/commands/npx'])
-    cpSync(join(root, path), join(copy, path), { recursive: true });
+  for (const path of globSync(['package.json', 'ops/**/*.cjs'], { cwd: root }))
+    cpSync(join(root, path), join(copy, path));
 });
 afterAll(() => rmSync(copy, { recursive: true }));
 

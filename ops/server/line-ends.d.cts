@@ -1,0 +1,3 @@
+type Environment = Record<string, string | undefined>;
+
+export function withoutLineEnds(env: Environment, base: string): Environment;
