@@ -5,10 +5,11 @@
  *     node ops/commands/backup.ts verify FILE     checks a file, without a database
  *     node ops/commands/backup.ts restore FILE    fills an empty DATA_DIR or DATABASE_URL from it
  */
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
+import { ledgerIn } from '#domain/erasure/ledger.ts';
 import { verifyBackup } from '#prisma/backup/read.ts';
 import { type LastStep, refuseNewerBackup, restoreBackup } from '#prisma/backup/restore.ts';
 import { requireFreeName, writeBackup } from '#prisma/backup/write.ts';
@@ -44,7 +45,7 @@ async function restore(file: string, signal: AbortSignal, withoutChecksum: boole
   const { authSecret, migrations } = summary.manifest;
   await refuseNewerBackup(file, summary.manifest);
   const { databaseUrl, dataDir } = settings;
-  let erased = 0;
+  let erased = null as number | null;
   const lastStep: LastStep = async (client) => {
     erased = await carryErasures(client, settings, file);
   };
@@ -53,7 +54,11 @@ async function restore(file: string, signal: AbortSignal, withoutChecksum: boole
     : restoreBackup(databaseUrl, file, signal, lastStep));
   const place = databaseUrl === undefined ? dataDir : new URL(databaseUrl).host + new URL(databaseUrl).pathname;
   console.log(`Restored the backup from ${momentOf(summary)} into ${place}: ${contentsOf(summary)}.`);
-  if (erased > 0)
+  if (erased === null)
+    console.log(
+      `Found no list of erasures at ${ledgerIn(dirname(file))}, so anyone who was erased after this backup is back. If the old installation has that folder, copy it into ${settings.backupDir} before you start.`,
+    );
+  else if (erased > 0)
     console.log(
       `It holds ${counted(erased, 'erased account')}, which the next start erases again before the site opens.`,
     );

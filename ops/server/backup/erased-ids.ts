@@ -50,9 +50,10 @@ export async function noteErased(client: pg.Client, ids: readonly string[]): Pro
 
 /**
  * The last step of a restore: hands the next start every erased id, including those beside the backup, which are all
- * that a new machine has. The start erases, because an older backup must be migrated first. Returns how many it will.
+ * that a new machine has. The start erases, because an older backup must be migrated first. Returns how many it will,
+ * or null if no ledger lists anybody.
  */
-export async function carryErasures(client: pg.Client, folders: Folders, file: string): Promise<number> {
+export async function carryErasures(client: pg.Client, folders: Folders, file: string): Promise<number | null> {
   const own = ledgersOf(folders);
   const beside = ledgerIn(dirname(file));
   const ids = await readLedger(beside).catch((error: unknown) => {
@@ -60,7 +61,7 @@ export async function carryErasures(client: pg.Client, folders: Folders, file: s
   });
   // The start warns of these if it cannot read them.
   for (const ledger of own) ids.push(...(await readLedger(ledger).catch(() => [])));
-  if (ids.length === 0) return 0;
+  if (ids.length === 0) return null;
   // The site may start on another machine, so the database gets them too, unless its schema is too old.
   const hasList = await hasTable(client, 'Erasure');
   if (hasList) await noteErased(client, ids);

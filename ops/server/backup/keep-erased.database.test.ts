@@ -87,9 +87,25 @@ test('a restore passes erasures on to a site on another machine, unless it is re
   expect(await restore(url)).toMatchObject({ code: 1 });
   expect(await start(url, settings)).toEqual([]);
   const empty = await scratchDatabase('empty');
-  await restore(empty);
+  expect((await restore(empty)).stdout).not.toContain('no list of erasures');
   await start(empty);
   expect(await names(empty)).toEqual([{ name: 'Olu' }]);
+});
+
+test('a restore says that it found no list of erasures, and where the list still helps', async () => {
+  const { url, id } = await twoPeople();
+  const folder = scratchFolder();
+  const file = join(folder, 'alone.dojo.gz');
+  await writeBackup({ databaseUrl: url, file, authSecret: null, now: new Date(), byHand: true });
+  const settings = newMachine();
+  const env = { DATA_DIR: settings.dataDir, DATABASE_URL: await scratchDatabase('empty') };
+  const { code, stdout } = await runModule(['ops/commands/backup.ts', 'restore', file], env);
+  expect(code).toBe(0);
+  expect(stdout).toContain(`Found no list of erasures at ${ledgerIn(folder)}`);
+  expect(stdout).toContain(`copy it into ${settings.backupDir} `);
+  await addToLedger(ledgerIn(settings.backupDir), [id]);
+  await start(env.DATABASE_URL, settings);
+  expect(await names(env.DATABASE_URL)).toEqual([{ name: 'Olu' }]);
 });
 
 test('a start erases a person again even if other tools mangled their ledger entry', async () => {
