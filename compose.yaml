@@ -14,32 +14,26 @@ x-dojo: &dojo
       condition: service_healthy
 
 x-settings: &settings
-  DATABASE_URL: postgresql://dojo:${POSTGRES_PASSWORD:?set it in .env}@database/dojo
+  DATABASE_URL: postgresql://dojo@database:5432/dojo
+  # Outside the URL, so that it may hold any character.
+  PGPASSWORD: ${POSTGRES_PASSWORD:?set it in .env}
   LOG_LEVEL: ${LOG_LEVEL:-}
   ADDED_LANGUAGES: ${ADDED_LANGUAGES:-go}
+  DATA_DIR: /data
   BACKUP_DIR: /data/backups
 
 services:
   site:
     <<: *dojo
     command: [web]
+    # Only the site gets this file. The mail worker runs here too, so the judging workers need no way out.
+    env_file: .env
+    # These override the file, because the port, the volume and the database below depend on them.
     environment:
       <<: *settings
       AUTH_SECRET: ${AUTH_SECRET:?set it in .env}
-      PUBLIC_URL: ${PUBLIC_URL:-}
-      TRUST_PROXY: ${TRUST_PROXY:-}
-      SIGN_UP: ${SIGN_UP:-}
-      SIGN_ON_ISSUER: ${SIGN_ON_ISSUER:-}
-      SIGN_ON_CLIENT_ID: ${SIGN_ON_CLIENT_ID:-}
-      SIGN_ON_CLIENT_SECRET: ${SIGN_ON_CLIENT_SECRET:-}
-      SIGN_ON_NAME: ${SIGN_ON_NAME:-}
-      SIGN_ON_DOMAINS: ${SIGN_ON_DOMAINS:-}
-      SIGN_ON_HOURS: ${SIGN_ON_HOURS:-}
-      SIGN_ON_ONLY: ${SIGN_ON_ONLY:-}
-      METRICS_TOKEN: ${METRICS_TOKEN:-}
-      DAILY_BACKUPS: ${DAILY_BACKUPS:-}
-      # The mail worker runs in this container, so the judging workers need no way out.
-      SMTP_URL: ${SMTP_URL:-}
+      HOST: 0.0.0.0
+      PORT: 3000
     # Only a proxy on this machine can reach it.
     ports: ['127.0.0.1:3000:3000']
     networks: [outside, inside]

@@ -34,7 +34,7 @@ const log = (line: string): void => console.error(line);
 
 async function main(): Promise<void> {
   const flags = readFlags();
-  const settings = readSettings();
+  const settings = readSettings(process.env, { signs: false });
   const signal = stopSignal();
   await ensure(prismaClient, log, signal);
   await withExistingDatabase(settings, (url) =>

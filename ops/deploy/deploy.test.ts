@@ -1,11 +1,11 @@
 /** The files for service managers and proxies, compared with what they run. No test here has their engines. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { bodyTooLarge, draftLimit, reportLimit } from '#contract/access/body-limits.ts';
 import { root } from '../build/root.ts';
 import { captures } from '../checks/manual/testing/pages.ts';
-import { environment, readSettings } from '../server/settings.ts';
+import { readSettings } from '../server/settings.ts';
 
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
 
@@ -15,9 +15,47 @@ test('the image builds and starts modules that exist', () => {
   expect(modules.filter((module) => !existsSync(join(root, module)))).toEqual([]);
 });
 
-test('the compose file passes on exactly the settings that the image leaves open', () => {
-  const passed = captures(read('compose.yaml'), /^ +([A-Z_]+): /gm).filter((name) => !name.startsWith('POSTGRES_'));
-  expect([...passed, 'HOST', 'PORT', 'DATA_DIR'].toSorted()).toEqual(Object.keys(environment.shape).toSorted());
+/** The lines below one of compose.yaml's keys, which is given with its indentation. */
+function composed(key: string): string {
+  const indent = key.search(/\S/);
+  return captures(read('compose.yaml'), new RegExp(`^${key}:.*\n((?: {${indent + 1}}.*\n)+)`, 'gm'))[0]!;
+}
+
+function environmentOf(service: string): Record<string, string> {
+  const lines = composed(`  ${service}`).replace('<<: *settings', () => composed('x-settings'));
+  return Object.fromEntries([...lines.matchAll(/^ +([A-Z_]+): (.*)$/gm)].map(([, name, value]) => [name, value]));
+}
+
+test('the site’s container gets all of .env, except what its port, volume and database depend on', () => {
+  expect(composed('  site')).toContain('env_file: .env\n');
+  expect(environmentOf('site')).toMatchObject({
+    HOST: '0.0.0.0',
+    PORT: '3000',
+    DATA_DIR: '/data',
+    BACKUP_DIR: '/data/backups',
+    DATABASE_URL: 'postgresql://dojo@database:5432/dojo',
+  });
+});
+
+test('a worker’s container gets its own settings, and none of the site’s secrets', () => {
+  expect(read('compose.yaml').match(/env_file/g)).toHaveLength(1);
+  const taken = captures(Object.values(environmentOf('worker')).join(), /\$\{(\w+)/g);
+  expect(taken.toSorted()).toEqual(['ADDED_LANGUAGES', 'JUDGE_CHILDREN', 'LOG_LEVEL', 'POSTGRES_PASSWORD']);
+});
+
+test.each(['site', 'worker'])(
+  'the %s gets the database’s password outside the URL, which a slash would end',
+  (name) => {
+    expect(environmentOf(name).PGPASSWORD).toBe(environmentOf('database').POSTGRES_PASSWORD);
+  },
+);
+
+test('the manual’s Docker restore mounts the whole folder of backups, with its list of erasures', () => {
+  const manual = read('docs/operating.md');
+  // Without the last dot, a second copy would land inside the first, and leave the old list in place.
+  const [copy] = captures(manual, /^docker compose cp site:\/data\/backups\/\. (\S+)$/gm);
+  const [file] = captures(manual, /^docker compose run .* restore -- (\S+)$/gm);
+  expect(manual).toContain(`--volume "$PWD/${copy}:${dirname(file!)}:ro"`);
 });
 
 test('neither data nor secrets get into an image', () => {
