@@ -4,8 +4,11 @@ import { readApart } from './read-apart.ts';
 
 const odd = { name: 'odd.html', bytes: Buffer.from('<b>'.repeat(3e6)) };
 
-it.each([{ timeLimitMs: 1 }, { heapLimitMiB: 32 }])('the reader refuses a file that exceeds %j', async (limit) => {
-  expect(await readApart(odd, limit)).toEqual({ kind: 'refused', message: expect.stringContaining('too complex') });
+it.each([
+  [{ timeLimitMs: 1 }, 'may be busy. Wait a minute and try again'],
+  [{ heapLimitMiB: 32 }, 'too complex'],
+])('a reader that exceeds %j says “%s”', async (limit, words) => {
+  expect(await readApart(odd, limit)).toEqual({ kind: 'refused', message: expect.stringContaining(words) });
 });
 
 it('the reader refuses a file over 50 MB', async () => {

@@ -23,6 +23,9 @@ const readingSchema: z.ZodType<Reading> = z.discriminatedUnion('kind', [
 ]);
 
 const tooComplex = refused('The file is too complex to read. Copy the report’s text into a .txt file and import that.');
+const stopped = refused(
+  'The server ran out of time, and may be busy. Wait a minute and try again. If this keeps happening, import the report’s text as a .txt file.',
+);
 
 /**
  * `root` is the repository: the child runs from source, also beside a built site. The time limit is below a proxy's
@@ -35,6 +38,7 @@ export async function readApart(
   if (bytes.byteLength > fileLimitBytes) return fileTooLarge;
   const reader = join(/* turbopackIgnore: true */ root, 'domain/publication/reading/reader.ts');
   const limits = { timeLimitMs, heapLimitMiB, outputLimitBytes: 4 * textLimitBytes };
-  const printed = await runReader([reader, printable(name)], bytes, limits);
-  return printed === null ? tooComplex : readingSchema.parse(JSON.parse(printed));
+  const end = await runReader([reader, printable(name)], bytes, limits);
+  if (end.kind === 'stopped') return stopped;
+  return end.kind === 'too-complex' ? tooComplex : readingSchema.parse(JSON.parse(end.text));
 }

@@ -13,10 +13,10 @@ it('an import reads a file in the chosen encoding, and a pasted text', async () 
   ]);
 }, 60_000);
 
-it('an import gives up on a list that takes too long, and still reads the next', async () => {
+it('an import that runs out of time asks for another try, and the next one works', async () => {
   const list = { kind: 'text', text: 'ada@example.test' } as const;
   expect(await Promise.all([readApart(list, {}, 1), readApart(list)])).toMatchObject([
-    { kind: 'refused', message: expect.stringContaining('too complex') },
+    { kind: 'refused', message: expect.stringContaining('may be busy. Wait a minute and try again') },
     { kind: 'read' },
   ]);
 }, 60_000);

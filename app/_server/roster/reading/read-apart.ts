@@ -6,6 +6,9 @@ import { refused } from '#server/refusal.ts';
 import type { Read } from './read-roster.ts';
 
 const tooComplex = refused('This list is too complex to read. Keep only the names and emails, then try again.');
+const stopped = refused(
+  'The server ran out of time, and may be busy. Wait a minute and try again. If this keeps happening, paste the list’s columns instead.',
+);
 
 /** Lists take turns, so that many at once cost no more than one core and one heap. */
 let previous: Promise<unknown> = Promise.resolve();
@@ -16,6 +19,7 @@ export async function readApart(list: GivenList, choice: Choice = {}, timeLimitM
   const limits = { timeLimitMs, heapLimitMiB: 512, outputLimitBytes: 64 * 2 ** 20 };
   const turn = previous.then(() => runReader([reader], JSON.stringify({ list, choice }), limits));
   previous = turn.catch(() => undefined);
-  const printed = await turn;
-  return printed === null ? tooComplex : (JSON.parse(printed) as Read);
+  const end = await turn;
+  if (end.kind === 'stopped') return stopped;
+  return end.kind === 'too-complex' ? tooComplex : (JSON.parse(end.text) as Read);
 }
