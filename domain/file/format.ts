@@ -24,10 +24,11 @@ export function formatOf(file: Buffer): Format | null {
   return signatures.find(([, signature]) => signature.test(head))?.[0] ?? null;
 }
 
-/** A ZIP archive stores its entries' names uncompressed. */
+/** A ZIP archive stores its entries' names uncompressed. Office accepts them in any case, and with either slash. */
 function zipFormat(file: Buffer): ZipFormat {
-  if (file.includes('word/document.')) return 'docx';
-  if (file.includes('xl/workbook.')) return 'xlsx';
+  const text = file.toString('latin1');
+  if (/word[/\\]document\./i.test(text)) return 'docx';
+  if (/xl[/\\]workbook\./i.test(text)) return 'xlsx';
   if (file.includes('opendocument.spreadsheet')) return 'ods';
   if (file.includes('opendocument.text')) return 'odt';
   return file.includes('.iwa') ? 'iwork' : 'zip';

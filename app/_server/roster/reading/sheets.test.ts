@@ -1,5 +1,5 @@
 /** Workbooks and web pages. The workbooks are written part by part, because each program writes them differently. */
-import { strToU8, zipSync } from 'fflate';
+import { strToU8, unzipSync, zipSync } from 'fflate';
 import iconv from 'iconv-lite';
 import { expect, it } from 'vitest';
 import { readApart } from './read-apart.ts';
@@ -69,6 +69,57 @@ it('an import reads ids that are stored as numbers, with the zeros that their fo
     `${tomas} #12345678`,
     `${dale} #20310000000000043`,
   ]);
+});
+
+it.each([
+  ['&quot;S&quot;0000000', 'S0012345'],
+  ['000-000-000', '000-012-345'],
+  ['\\A00\\.000\\.000', 'A00.012.345'],
+  ['00&#34;/0;&#x22;00', '123/0;45'],
+  ['[Blue][$-409]\\u######_);\\-0', 'u12345'],
+  ['[&lt;=9999]0000;[&gt;12345]0;000\\ 000', '012 345'],
+  ['&quot;S&quot;General', 'S12345'],
+  ['#,##0.00', '12345'],
+  ['0E+00', '12345'],
+  [';;;', '12345'],
+  ['&quot;S&quot;@', 'S12345', 'str'],
+  ['0000000', '12345', 'str'],
+])('an import reads 12345 in the format %s as %s', async (format, id, type = 'n') => {
+  const styles = `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="${format}"/></numFmts><cellXfs><xf numFmtId="0"/><xf numFmtId="164"/></cellXfs></styleSheet>`;
+  const ids = sheet(
+    [],
+    ['<c/>', 'Student ID', 'Name', 'Email'],
+    ['<c/>', `<c s="1" t="${type}"><v>12345</v></c>`, 'Nneka Okafor', n],
+  );
+  expect(linesOf(await readFile(workbook({ ids }, { 'xl/styles.xml': styles })))).toEqual([`${nneka} #${id}`]);
+});
+
+it.each([
+  '<c t="d"><v>14:15:00</v></c>',
+  '<c t="d"><v>PT1H30M</v></c>',
+  '<c t="b"><v>true</v></c>',
+  '<c t="str"><f>A1</f></c>',
+  '<c t="s"><v/></c>',
+  '<c t="e"><f>1/0</f></c>',
+  '<c t="inlineStr"><v>late</v></c>',
+  '<c t="text"><v>late</v></c>',
+])('an import reads a workbook that has the cell %s', async (odd) => {
+  const cells = sheet(['Note', 'Name', 'Email'], [odd, 'Nneka Okafor', n]);
+  expect(linesOf(await readFile(workbook({ cells })))).toEqual([nneka]);
+});
+
+it.each<[string, (path: string) => string]>([
+  ['backslashes', (path) => path.replaceAll('/', '\\')],
+  ['capitals', (path) => path.toUpperCase()],
+  ['a leading dot', (path) => `./${path}`],
+])('an import reads a workbook whose paths have %s', async (_, spell) => {
+  const parts = {
+    'xl/sharedStrings.xml': '<sst><si><t>Nneka Okafor</t></si></sst>',
+    'xl/_rels/workbook.xml.rels': relations([['s0', 'worksheet', spell('worksheets/0.xml')]]),
+  };
+  const entries = Object.entries(unzipSync(workbook({ Roster: sheet(['<c t="s"><v>0</v></c>', n]) }, parts)));
+  const file = zipSync(Object.fromEntries(entries.map(([path, part]) => [spell(path), part])));
+  expect(linesOf(await readFile(file))).toEqual([nneka]);
 });
 
 it('an import reads rich text, links and formulas under a merged title', async () => {

@@ -42,7 +42,7 @@ export function kindOfFile(bytes: Uint8Array): FileKind {
   const format = formatOf(file);
   if (format === null) return { kind: 'text' };
   if (format === 'xlsx')
-    return file.includes('xl/workbook.bin') ? { kind: 'foreign', advice: messages.xlsb } : { kind: 'workbook' };
+    return file.includes('workbook.bin') ? { kind: 'foreign', advice: messages.xlsb } : { kind: 'workbook' };
   // Office wraps an encrypted workbook in its old container.
   const locked = format === 'xls' && file.includes(Buffer.from('EncryptedPackage', 'utf16le'));
   return { kind: 'foreign', advice: locked ? messages.locked : (byFormat[format] ?? messages.other) };

@@ -17,15 +17,35 @@ export function isWhole(xml: string): boolean {
   return tag !== undefined && (tag.endsWith('/>') || xml.includes(`</${name}>`));
 }
 
-/** How many digits each cell style pads a number to. A format of 0000000 is how a workbook keeps an id's zeros. */
-export function paddings(styles: string): number[] {
+const entities: Readonly<Record<string, string>> = { quot: '"', apos: "'", lt: '<', gt: '>', amp: '&' };
+
+const unescaped = (text: string): string =>
+  text.replaceAll(
+    /&(?:(quot|apos|lt|gt|amp)|#(\d+|x[\da-fA-F]+));/g,
+    (_, name: string, code: string) => entities[name] ?? String.fromCodePoint(Number(`0${code}`)),
+  );
+
+/** Excel allows no longer format. */
+const formatLengthMax = 255;
+
+/** Each cell style's number format. It is empty for a built-in one, none of which adds anything to an ID. */
+export function numberFormats(styles: string): string[] {
+  // Conditional styles, further down, may use the same ids.
+  const [above = '', cellStyles = ''] = styles.split(/<\/?(?:\w+:)?cellXfs\b/);
   const formats = new Map(
-    elements(styles, 'numFmt').map((one) => [attribute(one, 'numFmtId'), attribute(one, 'formatCode')]),
+    elements(above, 'numFmt').map((one) => [
+      attribute(one, 'numFmtId'),
+      unescaped(attribute(one, 'formatCode') ?? '').slice(0, formatLengthMax),
+    ]),
   );
-  const [, cellStyles = ''] = styles.split(/<\/?(?:\w+:)?cellXfs\b/);
-  return elements(cellStyles, 'xf').map(
-    (one) => /^0+$/.exec(formats.get(attribute(one, 'numFmtId')) ?? '')?.[0].length ?? 0,
-  );
+  return elements(cellStyles, 'xf').map((one) => formats.get(attribute(one, 'numFmtId')) ?? '');
+}
+
+export interface FormattedCell {
+  row: number;
+  column: number;
+  format: string;
+  isText: boolean;
 }
 
 export interface Link {
@@ -46,6 +66,7 @@ export interface PreparedSheet {
   span: number;
   links: Link[];
   merges: Merge[];
+  formatted: FormattedCell[];
 }
 
 /** Counts from 1. */
@@ -61,7 +82,7 @@ const lettersOf = (column: number): string =>
 const rowOrCell = /<(?:\w+:)?row(\s[^<>]*)?>|<(?:\w+:)?c(\s[^<>]*?)?(?:\/>|>([^]*?)<\/(?:\w+:)?c>)/g;
 
 /** Keeps only the cells that hold something, within the columns that a roster may have. */
-export function prepareSheet(xml: string, relations: string, digits: readonly number[]): PreparedSheet {
+export function prepareSheet(xml: string, relations: string, formats: readonly string[]): PreparedSheet {
   const targets = new Map(
     elements(relations, 'Relationship').map((one) => [attribute(one, 'Id'), attribute(one, 'Target')]),
   );
@@ -73,6 +94,7 @@ export function prepareSheet(xml: string, relations: string, digits: readonly nu
     const [first, last] = (attribute(one, 'ref') ?? '').split(':').map(positionOf);
     return first && last ? { ...first, lastRow: last.row } : [];
   });
+  const formatted: FormattedCell[] = [];
   const rows = new Map<number, string>();
   let [row, column, height, width] = [0, 0, 0, 0];
   for (const [tag, rowAttributes = '', attributes = '', inner = ''] of xml.matchAll(rowOrCell)) {
@@ -84,15 +106,38 @@ export function prepareSheet(xml: string, relations: string, digits: readonly nu
     if (inner === '' || column > columnsMax) continue;
     const [, target] = /HYPERLINK\((?:"|&quot;)(mailto:[^"&]+)/i.exec(inner) ?? [];
     if (target !== undefined) links.push({ row, column, target });
-    const [type = 'n', style = '0'] = [attribute(attributes, 't'), attribute(attributes, 's')];
-    const padding = type === 'n' ? (digits[Number(style)] ?? 0) : 0;
-    const value = inner.replace(/(?<=<(?:\w+:)?v>)\d+(?=(?:\.0)?<)/, (number) =>
-      number.padStart(Math.min(padding, 30), '0'),
-    );
-    const styled = Number(style) < digits.length ? ` s="${style}"` : '';
-    rows.set(row, `${rows.get(row) ?? ''}<c r="${lettersOf(column)}${row}" t="${type}"${styled}>${value}</c>`);
+    const type = readableType(attribute(attributes, 't') ?? 'n', inner);
+    if (type === null) continue;
+    const style = attribute(attributes, 's') ?? '0';
+    const format = formats[Number(style)];
+    if (format) formatted.push({ row, column, format, isText: type !== 'n' });
+    const styled = format !== undefined ? ` s="${style}"` : '';
+    rows.set(row, `${rows.get(row) ?? ''}<c r="${lettersOf(column)}${row}" t="${type}"${styled}>${inner}</c>`);
     [height, width] = [Math.max(height, row), Math.max(width, column)];
   }
   const data = [...rows].map(([number, cells]) => `<row r="${number}">${cells}</row>`).join('');
-  return { xml: `<worksheet><sheetData>${data}</sheetData></worksheet>`, span: height * width, links, merges };
+  return {
+    xml: `<worksheet><sheetData>${data}</sheetData></worksheet>`,
+    span: height * width,
+    links,
+    merges,
+    formatted,
+  };
+}
+
+/**
+ * The library refuses the whole file if one value does not fit its type, such as a date that is only a time of day. Such
+ * a cell becomes text. Returns null for a cell without a value, such as a formula that was never calculated.
+ */
+function readableType(type: string, inner: string): string | null {
+  if (/<(?:\w+:)?t[\s>]/.test(inner)) return 'inlineStr';
+  const [, value] = /<(?:\w+:)?v(?:\s[^<>/]*)?>(<!\[CDATA\[|[^<]+)/.exec(inner) ?? [];
+  if (value === undefined) return null;
+  const fits =
+    type === 's' ||
+    type === 'e' ||
+    (type === 'n' && !Number.isNaN(Number(value))) ||
+    (type === 'd' && !Number.isNaN(Date.parse(value))) ||
+    (type === 'b' && /^[01]$/.test(value));
+  return fits ? type : 'str';
 }
