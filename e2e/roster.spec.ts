@@ -172,19 +172,19 @@ test('an instructor picks the address column, edits and skips rows, and includes
   const cohortId = await makeCohort(database, account);
   await page.goto(`/cohorts/${cohortId}/people`);
   const rows = [
-    'Student ID,Last Name,First Name,Email 1,Email 2,Section,Lab,Status',
-    '0041,Lovelace,Ada,annabella@home.test,ada@example.test,A,L1,Enrolled',
-    '0042,Hopper,Grace,mary@home.test,grace@example.test,A,L2,Dropped',
-    '0043,Turing,Alan,ethel@home.test,alan@example.test,B,L1,Enrolled',
-    '0044,Liskov,Barbara,jane@home.test,barbara@example.test,B,L2,Enrolled',
+    'Student ID,Last Name,First Name,Email 1,Email 2,Section,Lab,Status,Username',
+    '0041,Lovelace,Ada,annabella@home.test,ada@example.test,A,L1,Enrolled,alovelace',
+    '0042,Hopper,Grace,mary@home.test,grace@example.test,A,L2,Dropped,ghopper',
+    '0043,Turing,Alan,ethel@home.test,alan@example.test,B,L1,Enrolled,aturing',
+    '0044,Liskov,Barbara,jane@home.test,barbara@example.test,B,L2,Enrolled,bliskov',
   ];
   await paste(page, rows.join('\n'));
   await expect(page.getByRole('button', { name: 'Import 0 people' })).toHaveAttribute('aria-disabled', 'true');
   await page.getByRole('button', { name: 'Email 2 ada@example.test' }).click();
   await expect(page.getByRole('table', { name: 'Set aside' })).toContainText('Dropped');
   await page.getByRole('button', { name: 'Edit row 2' }).click();
-  await expect(page.getByLabel('Name in row 2')).toBeFocused();
-  await page.getByLabel('Name in row 2').fill('Ada King');
+  await expect(page.getByLabel('Name in row 2', { exact: true })).toBeFocused();
+  await page.getByLabel('Name in row 2', { exact: true }).fill('Ada King');
   await page.getByRole('button', { name: 'Skip row 4' }).click();
   await takeScreenshots(page, 'roster-columns', expectAccessible);
 
@@ -196,7 +196,7 @@ test('an instructor picks the address column, edits and skips rows, and includes
   await page.getByRole('button', { name: 'Import 3 people' }).click();
   await expect(page.getByRole('row', { name: 'Ada King' })).toContainText('0041');
   expect(await database.invitation.findMany({ where: { cohortId }, orderBy: { name: 'asc' } })).toMatchObject([
-    { name: 'Ada King', email: 'ada@example.test', studentId: '0041', section: 'L1' },
+    { name: 'Ada King', email: 'ada@example.test', studentId: '0041', username: 'alovelace', section: 'L1' },
     { name: 'Barbara Liskov', email: 'barbara@example.test', studentId: '0044', section: 'L2' },
     { name: 'Grace Hopper', email: 'grace@example.test', studentId: '0042', section: 'L2' },
   ]);

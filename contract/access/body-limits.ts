@@ -27,8 +27,8 @@ export const workLimit = { ...usualLimit, bytes: 2 * mebibyte } as const satisfi
 /** One source of 64 KiB. */
 export const sourceLimit = { ...usualLimit, bytes: 400 * kibibyte } as const satisfies BodyLimit;
 
-/** A list of 1 MB, or 2,000 rows of seven values and the invitations that they replace. */
-export const rosterLimit = { ...workLimit, values: 20_000 } as const satisfies BodyLimit;
+/** A list of 1 MB, or 2,000 rows of eight values and the invitations that they replace. */
+export const rosterLimit = { ...workLimit, values: 22_000 } as const satisfies BodyLimit;
 
 export const reportLimit = { kind: 'file', bytes: 50 * mebibyte } as const satisfies BodyLimit;
 

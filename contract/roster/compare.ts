@@ -1,5 +1,6 @@
 /** Matches a roster against the people that a cohort already knows, for both the preview and the import. */
 import { plainEmail } from '../account/email-address.ts';
+import { detailFields, plainIdentifier } from './details.ts';
 import type { Person } from './person.ts';
 import type { RosterRow } from './row.ts';
 
@@ -21,8 +22,8 @@ export function compareRoster(rows: readonly RosterRow[], people: readonly Perso
   const strangers = rows.filter((row, index) => addressed[index] === null && !row.namesake);
   const matches = new Map<RosterRow, Person>();
 
-  const byId = byOwn(left, ({ studentId }) => studentId ?? '');
-  for (const [id, row] of byOwn(strangers, ({ studentId }) => studentId?.trim() ?? '')) {
+  const byId = byOwn(left, ({ studentId }) => plainIdentifier(studentId));
+  for (const [id, row] of byOwn(strangers, ({ studentId }) => plainIdentifier(studentId))) {
     const person = byId.get(id);
     // Two lists may each number their rows from 1.
     if (person && shareWord(person.name, row.name)) matches.set(row, person);
@@ -35,7 +36,8 @@ export function compareRoster(rows: readonly RosterRow[], people: readonly Perso
   );
   for (const [name, row] of byName.size === 0 ? [] : byOwn(unaddressed, nameOf)) {
     const person = byName.get(name);
-    const differs = row.studentId && person?.studentId && row.studentId.trim() !== person.studentId;
+    const differs =
+      row.studentId && person?.studentId && plainIdentifier(row.studentId) !== plainIdentifier(person.studentId);
     if (person && !differs && !row.namesake) matches.set(row, person);
   }
 
@@ -91,11 +93,11 @@ function byOwn<One>(all: readonly One[], keyOf: (one: One) => string): ReadonlyM
 export type RowState = 'new' | 'moved' | 'renamed' | 'updated' | 'invited' | 'here' | 'left';
 
 /** What the import will do with a row. */
-export function stateOf({ name, email, studentId, section }: RosterRow, person: Person | null): RowState {
+export function stateOf({ name, email, ...details }: RosterRow, person: Person | null): RowState {
   if (person === null) return 'new';
   if (![person.email, person.account?.email].includes(plainEmail(email))) return 'moved';
   if (person.place === 'left') return 'left';
   if (person.place === 'invited' && name !== '' && name !== person.name) return 'renamed';
-  if ((studentId && studentId !== person.studentId) || (section && section !== person.section)) return 'updated';
+  if (detailFields.some((field) => details[field] && details[field] !== person[field])) return 'updated';
   return person.place === 'invited' ? 'invited' : 'here';
 }

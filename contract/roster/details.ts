@@ -1,4 +1,4 @@
-/** A person's student ID and section, which the registrar knows them by. */
+/** A person's student ID, username and section, by which the registrar and the learning platform know them. */
 import { z } from 'zod';
 import { withoutInvisibleMarks } from '../text/invisible-marks.ts';
 
@@ -15,16 +15,37 @@ export const studentIdSchema = detailSchema('student ID', 64).refine(
   'A spreadsheet has rounded this student ID.',
 );
 
+/** A username may be an address. */
+export const usernameSchema = detailSchema('username', 254);
+
 /** Canvas names all of a person's sections in one cell. */
 export const sectionSchema = detailSchema('section', 200);
 
 export interface Details {
   studentId: string | null;
+  username: string | null;
   section: string | null;
 }
 
+export const detailFields = ['studentId', 'username', 'section'] as const;
+
+/** The details that no two people may share. */
+export const identifiers = [
+  { field: 'studentId', label: 'student ID' },
+  { field: 'username', label: 'username' },
+] as const;
+
+/** Reduces an identifier for comparison. A platform may ignore its case, and a `#` or an apostrophe before it. */
+export const plainIdentifier = (identifier: string | null | undefined): string =>
+  withoutInvisibleMarks(identifier ?? '')
+    .normalize('NFC')
+    .trim()
+    .replace(/^[#']+/, '')
+    .toLowerCase();
+
 /** The details of a row that has no problem. Those that it lacks come from `earlier`. */
-export const detailsOf = (row: { studentId?: string; section?: string }, earlier: Details | null): Details => ({
+export const detailsOf = (row: Partial<Record<keyof Details, string>>, earlier: Details | null): Details => ({
   studentId: studentIdSchema.parse(row.studentId ?? '') || (earlier?.studentId ?? null),
+  username: usernameSchema.parse(row.username ?? '') || (earlier?.username ?? null),
   section: sectionSchema.parse(row.section ?? '') || (earlier?.section ?? null),
 });

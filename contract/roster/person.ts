@@ -9,6 +9,7 @@ export interface Person {
   email: string;
   /** From the roster. Null if no list has given them. */
   studentId: string | null;
+  username: string | null;
   section: string | null;
   /** Their account, once they have joined. `confirmed`: they have proved that its address is theirs. */
   account: { id: string; email: string; confirmed: boolean } | null;

@@ -1,20 +1,28 @@
 /** Finds what stops a row from being imported. The browser shows it during editing, and the server checks again. */
 import { isEmailAddress, plainEmail } from '../account/email-address.ts';
 import { emailSchema, nameSchema } from '../account/fields.ts';
-import { sectionSchema, studentIdSchema } from './details.ts';
+import {
+  type Details,
+  identifiers,
+  plainIdentifier,
+  sectionSchema,
+  studentIdSchema,
+  usernameSchema,
+} from './details.ts';
 import type { RosterRow } from './row.ts';
 
 export interface Problem {
-  field: 'name' | 'email' | 'studentId' | 'section';
+  field: 'name' | 'email' | keyof Details;
   message: string;
 }
 
 /**
- * Returns one entry per row, null if the row is fine. If two rows share an email or a student ID, the later one is
- * at fault. `instructors` holds the instructors' emails.
+ * Returns one entry per row, null if the row is fine. If two rows share an email, a student ID or a username, the
+ * later one is at fault. `instructors` holds the instructors' emails.
  */
 export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySet<string>): (Problem | null)[] {
-  const [rowOf, rowOfId] = [new Map<string, number>(), new Map<string, number>()];
+  const rowOf = new Map<string, number>();
+  const rowsBy = { studentId: new Map<string, number>(), username: new Map<string, number>() };
   const addresses = rows.map(({ email }) => plainEmail(email));
   const typos = new Set([...new Set(addresses.map((address) => address.split('@')[1] ?? ''))].flatMap(dotlessTypos));
   return rows.map((given, index) => {
@@ -22,13 +30,14 @@ export function findProblems(rows: readonly RosterRow[], instructors: ReadonlySe
     const wrong = addressProblem(address, typos) ?? takenProblem(rowOf.get(address), instructors.has(address));
     if (wrong !== null) return { field: 'email', message: wrong };
     rowOf.set(address, given.row);
-    const id = given.studentId?.trim() ?? '';
-    const earlier = id === '' ? undefined : rowOfId.get(id);
-    if (earlier === undefined) rowOfId.set(id, given.row);
-    return (
-      ownProblem(given) ??
-      (earlier === undefined ? null : { field: 'studentId', message: `Same student ID as row ${earlier}.` })
-    );
+    let problem = ownProblem(given);
+    for (const { field, label } of identifiers) {
+      const identifier = plainIdentifier(given[field]);
+      const earlier = rowsBy[field].get(identifier);
+      if (earlier !== undefined) problem ??= { field, message: `Same ${label} as row ${earlier}.` };
+      else if (identifier !== '') rowsBy[field].set(identifier, given.row);
+    }
+    return problem;
   });
 }
 
@@ -41,6 +50,7 @@ function ownProblem(row: RosterRow): Problem | null {
   const messages = [
     ['name', nameProblem(row.name)],
     ['studentId', studentIdSchema.safeParse(row.studentId ?? '').error?.issues[0]?.message],
+    ['username', usernameSchema.safeParse(row.username ?? '').error?.issues[0]?.message],
     ['section', sectionSchema.safeParse(row.section ?? '').error?.issues[0]?.message],
   ] as const;
   const [problem = null] = messages.flatMap(([field, message]) => (message ? { field, message } : []));

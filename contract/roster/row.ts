@@ -6,6 +6,7 @@ export interface RosterRow {
   email: string;
   /** Absent if the list has no such column. Neither that nor an empty cell erases what an earlier list gave. */
   studentId?: string;
+  username?: string;
   section?: string;
   /** The instructor confirmed that this is not the person of the same name whom the cohort knows by another email. */
   namesake?: boolean;
@@ -29,6 +30,7 @@ export interface Taken {
   /** With `each`, every address in a row is another person's. Null while the instructor has to choose. */
   email: number | 'each' | null;
   studentId: number | null;
+  username: number | null;
   section: number | null;
 }
 

@@ -32,4 +32,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261228185000_erasure':
     'Adds requests for erasure and erased ids, and lets reviews, grants and comments outlast their author.',
   '20261229052000_rejudging': 'Notes when a submission that got an internal error is judged again.',
+  '20261229052600_usernames': 'Lets a roster keep each person’s username on the learning platform.',
 };

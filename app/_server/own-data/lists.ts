@@ -43,7 +43,14 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
   rosterEntries: (accountId) =>
     database().invitation.findMany({
       where: { accountId },
-      select: { cohort: { select: { name: true } }, name: true, email: true, studentId: true, section: true },
+      select: {
+        cohort: { select: { name: true } },
+        name: true,
+        email: true,
+        studentId: true,
+        username: true,
+        section: true,
+      },
     }),
   emails: (accountId) =>
     database().mail.findMany({

@@ -41,6 +41,7 @@ const choiceSchema = z.object({
   name: z.array(column).max(namePartsMax),
   email: column.or(z.literal('each')),
   studentId: column.nullable(),
+  username: column.nullable(),
   section: column.nullable(),
 });
 const readingSchema = z.object({
@@ -67,8 +68,14 @@ export async function readRoster(given: unknown): Promise<Read> {
   );
 }
 
-const field = z.string().max(1000, 'A name, email address, student ID or section is too long.');
-const personFields = { name: field, email: field, studentId: field.optional(), section: field.optional() };
+const field = z.string().max(1000, 'A name, email address, student ID, username or section is too long.');
+const personFields = {
+  name: field,
+  email: field,
+  studentId: field.optional(),
+  username: field.optional(),
+  section: field.optional(),
+};
 const rowSchema = z.object({ row: z.int(), ...personFields, namesake: z.boolean().optional() });
 const rosterSchema = z
   .object({
@@ -143,7 +150,7 @@ export async function removeInvitationByForm(_state: FormState, data: FormData):
   );
 }
 
-/** Fields `invitation`, `name` and `email`, and optionally `studentId` and `section`. The link stays the same. */
+/** Fields `invitation`, `name` and `email`, and optionally `studentId`, `username` and `section`. */
 export async function correctInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
   return changeInvitation(invitationSchema.extend(personFields), data, correctInvitation);
 }

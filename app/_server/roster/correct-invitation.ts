@@ -1,8 +1,8 @@
-/** Corrects one person's name, email, student ID or section. Their link stays the same. */
+/** Corrects one person's name, email, student ID, username or section. Their link stays the same. */
 import { plainEmail } from '#contract/account/email-address.ts';
 import { nameSchema } from '#contract/account/fields.ts';
 import { byAddress } from '#contract/roster/compare.ts';
-import { detailsOf } from '#contract/roster/details.ts';
+import { detailsOf, identifiers, plainIdentifier } from '#contract/roster/details.ts';
 import { isUnmatched } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
 import type { RosterRow } from '#contract/roster/row.ts';
@@ -34,13 +34,16 @@ export const correctInvitation = (
     if (owner && !isSame) return { kind: 'refused', field: 'email', message: `${owner.name} already uses this email.` };
     const name = typed.name.trim() === '' ? invitation.name : nameSchema.parse(typed.name);
     const joined = owner && { accountId: owner.account!.id, joinedAt: new Date(owner.sinceMs) };
-    const { studentId, section } = detailsOf(typed, null);
-    const holder =
-      studentId === null ? undefined : others.find((person) => person.listed && person.studentId === studentId);
-    if (holder) return refused(`${holder.name} already has this student ID.`);
+    for (const { field, label } of identifiers) {
+      const identifier = plainIdentifier(typed[field]);
+      const holder = others.find((person) => person.listed && plainIdentifier(person[field]) === identifier);
+      if (identifier !== '' && holder) return refused(`${holder.name} already has this ${label}.`);
+    }
+    const { studentId, username, section } = detailsOf(typed, null);
     // An empty field erases a detail, and a form without the field leaves it.
     const details = {
       ...(typed.studentId !== undefined && { studentId }),
+      ...(typed.username !== undefined && { username }),
       ...(typed.section !== undefined && { section }),
     };
     // Someone who joined with this email keeps it, but the rest can still be corrected.

@@ -47,16 +47,30 @@ it('an import stores and updates ids and sections, and a list without them erase
   expect(links).toMatch(/name,email,link,student_id,section\r?\nAda Lovelace,ada@example.test,http\S+,0041,"?'=B/);
 });
 
+it('an instructor corrects or clears a username, but cannot give one to two people', async () => {
+  const { invite, people, operator, rowOf } = await someCohort();
+  await invite([ada, { name: 'Grace', email: 'grace@example.test', username: 'grace' }]);
+  const correct = async (username: string) =>
+    correctInvitation(operator.id, await rowOf(ada.name), { ...ada, username });
+  await correct('ada');
+  expect(await correct('GRACE')).toEqual({ kind: 'refused', message: 'Grace already has this username.' });
+  expect((await people())[0]!.username).toBe('ada');
+  await correct('');
+  expect((await people())[0]!.username).toBeNull();
+});
+
 it.each([
   [{ studentId: '1'.repeat(65) }, 'The student ID must be 64 characters or fewer.'],
   [{ studentId: '2.03E+11' }, 'A spreadsheet has rounded this student ID.'],
   [{ studentId: '0041' }, 'Same student ID as row 1.'],
+  [{ username: 'ADA' }, 'Same username as row 1.'],
+  [{ username: 'a'.repeat(255) }, 'The username must be 254 characters or fewer.'],
   [{ section: 'A'.repeat(201) }, 'The section must be 200 characters or fewer.'],
   [{ section: 'A\u0000\ud800' }, 'The section has an unreadable character.'],
 ])('an import refuses a row with %j', async (details, message) => {
   const { invite } = await someCohort();
   const answer = await invite([
-    { ...ada, studentId: '0041' },
+    { ...ada, studentId: '0041', username: 'ada' },
     { name: 'Grace', email: 'grace@example.test', ...details },
   ]);
   expect(answer).toEqual({ kind: 'refused', message: `No one was invited. Row 2: ${message}` });

@@ -2,7 +2,7 @@
 import { plainEmail } from '#contract/account/email-address.ts';
 import { nameSchema } from '#contract/account/fields.ts';
 import { byAddress, compareRoster, mayDrop } from '#contract/roster/compare.ts';
-import { detailsOf } from '#contract/roster/details.ts';
+import { detailFields, detailsOf } from '#contract/roster/details.ts';
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import type { Person } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
@@ -104,14 +104,13 @@ function changeOf(row: RosterRow, person: Person | null, emails: ReadonlySet<str
   const name = row.name.trim() === '' ? (person?.name ?? madeName(email)) : nameSchema.parse(row.name);
   const data = { name, email, ...detailsOf(row, person) };
   if (!person?.invitation) return { kind: 'make', data: madeFor(data, person) };
-  const same =
-    person.listed && (['name', 'email', 'studentId', 'section'] as const).every((key) => person[key] === data[key]);
+  const same = person.listed && (['name', 'email', ...detailFields] as const).every((key) => person[key] === data[key]);
   return same ? [] : { kind: 'update', id: person.invitation, data };
 }
 
-function madeFor({ name, email, studentId, section }: Kept, member: Person | null): Made {
+function madeFor({ name, email, studentId, username, section }: Kept, member: Person | null): Made {
   const joined = member && { accountId: member.account!.id, joinedAt: new Date(member.sinceMs) };
-  return { name, email, studentId, section, code: newJoinCode(personalLength), invitedAt: now(), ...joined };
+  return { name, email, studentId, username, section, code: newJoinCode(personalLength), invitedAt: now(), ...joined };
 }
 
 const madeName = (email: string): string => nameSchema.safeParse(nameFromAddress(email)).data ?? email.slice(0, 80);

@@ -29,9 +29,9 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
     }),
   ];
   const places = new Map(memberships.map((membership) => [membership.accountId, membership]));
-  const invited = invitations.map(({ id, name, email, studentId, section, code, ...invitation }): Person => {
+  const invited = invitations.map(({ id, name, email, studentId, username, section, code, ...invitation }): Person => {
     const membership = places.get(invitation.accountId ?? '');
-    const known = { invitation: id, name, email, studentId, section, listed: invitation.unlistedAt === null };
+    const known = { invitation: id, name, email, studentId, username, section, listed: invitation.unlistedAt === null };
     if (membership === undefined)
       return { ...known, account: null, place: 'invited', code: showJoinCode(code), sinceMs: +invitation.invitedAt };
     return { ...known, ...placeOf(membership) };
@@ -50,7 +50,7 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
   return [...invited, ...others].toSorted((one, other) => byName.compare(one.name, other.name));
 }
 
-const noDetails = { studentId: null, section: null };
+const noDetails = { studentId: null, username: null, section: null };
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 

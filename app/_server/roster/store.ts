@@ -13,9 +13,10 @@ export async function insertInvitations(
 ) {
   await transaction.$executeRaw`
     insert into "Invitation"
-      (id, "cohortId", name, email, "studentId", section, code, "invitedAt", "accountId", "joinedAt", "unlistedAt")
+      (id, "cohortId", name, email, "studentId", username, section, code, "invitedAt", "accountId", "joinedAt",
+        "unlistedAt")
     select gen_random_uuid(), ${cohortId}::uuid, given.* from json_to_recordset(${JSON.stringify(made)}::json)
-      as given(name text, email text, "studentId" text, section text, code text, "invitedAt" timestamptz,
+      as given(name text, email text, "studentId" text, username text, section text, code text, "invitedAt" timestamptz,
         "accountId" uuid, "joinedAt" timestamptz, "unlistedAt" timestamptz)`;
 }
 
@@ -27,10 +28,10 @@ export async function updateInvitations(
   const rows = changes.map(({ id, data }) => ({ id, ...data }));
   await transaction.$executeRaw`
     update "Invitation" invitation
-    set name = given.name, email = given.email, "studentId" = given."studentId", section = given.section,
-      "unlistedAt" = null
+    set name = given.name, email = given.email, "studentId" = given."studentId", username = given.username,
+      section = given.section, "unlistedAt" = null
     from json_to_recordset(${JSON.stringify(rows)}::json)
-      as given(id uuid, name text, email text, "studentId" text, section text)
+      as given(id uuid, name text, email text, "studentId" text, username text, section text)
     where invitation.id = given.id`;
 }
 

@@ -135,7 +135,7 @@ describe('a body within its size', () => {
   });
 
   test('the front admits the largest roster', async () => {
-    const person = { name: 'A', email: 'a@b', studentId: '1', section: 'A', namesake: true };
+    const person = { name: 'A', email: 'a@b', studentId: '1', username: 'a', section: 'A', namesake: true };
     const rows = Array.from({ length: 2000 }, (_, row) => ({ row, ...person }));
     const body = JSON.stringify([{ cohort: 'x', rows, gone: Array<string>(4000).fill('x') }]);
     expect(await statusOf('POST', '/cohorts/x/people', body)).toBe(200);

@@ -1,6 +1,6 @@
 /** Chooses the column of the learners' own addresses. It never guesses between two: a wrong address looks right. */
 import { bareAddress, filledIn, holdsAddress, isAddress, isBlank } from './cells.ts';
-import { type Heading, nameKinds } from './headings.ts';
+import { type Heading, type Kind, nameKinds } from './headings.ts';
 
 export interface Table {
   /** The rows under the headings. */
@@ -11,6 +11,14 @@ export interface Table {
   /** Every column's index. */
   columns: readonly number[];
 }
+
+/** The columns with such a heading that hold anything. */
+export const headed = ({ rows, headings }: Table, kind: Kind, ...whose: Heading['whose'][]): number[] =>
+  whose.flatMap((one) =>
+    headings.flatMap((heading, at) =>
+      heading.kind === kind && heading.whose === one && filledIn(rows, at).length > 0 ? at : [],
+    ),
+  );
 
 export type AddressColumn =
   | { kind: 'found'; at: number }

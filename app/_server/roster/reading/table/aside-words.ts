@@ -16,7 +16,8 @@ export const goneStatus = new RegExp(
     not (currently )?(enrol|regist|activ|current|attend), inaktiv, abgem, abmeld, abgelehnt, abgebr, storn, exmatr,
     beurlaubt, gesperrt, ausgeschieden, zuruckgetreten, rucktritt, warteliste, nicht (angem|zugel|aktiv), inactif,
     desinscri, abandon, annul, radie, demission, desist, liste d attente, non inscrit, baja, retir, anulad,
-    lista de espera, no (matric|inscri), trancad, ritirat`)}`,
+    lista de espera, no (matric|inscri), trancad, ritirat, former (student|learner), wartend, nachruck, en attente,
+    en espera`)}`,
 );
 export const goneCodes = wordSet('w d wd dd dw dc dr wl wf wp wn ab');
 export const waitingList = wordSet('waitlist waitinglist warteliste listedattente listadeespera');

@@ -77,3 +77,6 @@ export const filledIn = (rows: readonly (readonly string[])[], column: number): 
 /** Whether more than half of `all` pass the test. */
 export const mostly = <One>(all: readonly One[], is: (one: One) => boolean): boolean =>
   all.filter(is).length > all.length / 2;
+
+/** A value that most rows share names a group, not a person. */
+export const isVaried = (cells: readonly string[]): boolean => new Set(cells).size > cells.length / 2;

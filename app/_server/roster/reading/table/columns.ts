@@ -1,8 +1,9 @@
 /** Finds the columns that hold people. The instructor's choice comes first, then the headings, then the contents. */
 import { type Choice, columnsMax, type Taken } from '#contract/roster/row.ts';
-import { findAddressColumn, isShared, type Table } from './address-column.ts';
+import { findAddressColumn, headed, isShared, type Table } from './address-column.ts';
 import { filledIn, holdsAddress, isAddress, mostly, plain, wordSet } from './cells.ts';
-import { type Heading, headingOf, type Kind, nameKinds } from './headings.ts';
+import { type Heading, headingOf, nameKinds } from './headings.ts';
+import { findId, findUsername } from './key-columns.ts';
 import { findNameColumns } from './name-columns.ts';
 
 export interface Columns extends Taken {
@@ -48,10 +49,12 @@ export function findColumns(rows: readonly string[][], titles: readonly string[]
     headings.length > 0
       ? at < titles.length && !(name.includes(at) || (name.length === 0 && isNamed(at)))
       : choice.email !== undefined || isShared(rows, at) || repeats(rows, at, email);
+  const studentId = choice.studentId === undefined ? findId(table) : choice.studentId;
   return {
     name,
     email,
-    studentId: choice.studentId === undefined ? findId(table) : choice.studentId,
+    studentId,
+    username: choice.username === undefined ? findUsername(table, { name, studentId }) : choice.username,
     section: choice.section === undefined ? findSection(table) : choice.section,
     headings,
     certain: headings.length > 0 || chosen,
@@ -62,38 +65,6 @@ export function findColumns(rows: readonly string[][], titles: readonly string[]
 
 const repeats = (rows: Table['rows'], at: number, email: Taken['email']): boolean =>
   typeof email === 'number' && rows.some((row) => isAddress(row[at] ?? '') && row[at] === row[email]);
-
-/** The columns with such a heading that hold anything. */
-const headed = ({ rows, headings }: Table, kind: Kind, ...whose: Heading['whose'][]): number[] =>
-  whose.flatMap((one) =>
-    headings.flatMap((heading, at) =>
-      heading.kind === kind && heading.whose === one && filledIn(rows, at).length > 0 ? at : [],
-    ),
-  );
-
-function findId(table: Table): number | null {
-  const { rows, titles, headings, columns } = table;
-  const cells = (at: number) => filledIn(rows, at);
-  const identifies = (at: number) => !cells(at).some(holdsAddress) && new Set(cells(at)).size > cells(at).length / 2;
-  if (headings.length === 0) {
-    const numbers = columns.filter(
-      (at) => cells(at).length > 1 && cells(at).every((cell) => /^[A-Z]?\d{5,9}$/i.test(cell)),
-    );
-    return numbers.length === 1 && identifies(numbers[0]!) ? numbers[0]! : null;
-  }
-  // Under a bare "ID", Canvas has a key of its own and a form counts its answers.
-  const isCanvas = titles.some((title) => plain(title) === 'sisloginid');
-  const isCount = (at: number) =>
-    cells(at).every((cell) => /^\d{1,4}$/.test(cell)) && cells(at).some((cell) => /^[1-9]\d?$/.test(cell));
-  const any = isCanvas ? [] : headed(table, 'anyId', 'own', 'plain', 'unknown');
-  const isCivil = (at: number) => /national|passport|tax|social/i.test(titles[at]!);
-  const likely = any.filter((at) => !isCount(at) && !isCivil(at) && mostly(cells(at), (cell) => /\d/.test(cell)));
-  // A spreadsheet may have rounded them all to the same number, which the preview then points out.
-  const isRounded = (at: number) => cells(at).some((cell) => /\dE\+\d/i.test(cell));
-  return (
-    [...headed(table, 'id', 'own', 'plain', 'unknown'), ...likely].find((at) => identifies(at) || isRounded(at)) ?? null
-  );
-}
 
 /** Banner's "Class" is a year of study. */
 const years = wordSet('freshman sophomore junior senior graduate undergraduate fr so jr sr gr');

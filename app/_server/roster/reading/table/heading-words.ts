@@ -12,7 +12,9 @@ export const kindWords = {
     електроннапошта имейл имейладрес ηλεκτρονικουταχυδρομειου البريدالإلكتروني ایمیل דואל דואראלקטרוני ईमेल อีเมล`,
   /** Often an address, but less surely the one that its owner reads. */
   login: `username login loginid loginname sisloginid userprincipalname upn netid account benutzername anmeldename
-    nomdutilisateur nombredeusuario usuario gebruikersnaam`,
+    nomdutilisateur nombredeusuario usuario gebruikersnaam logonname samaccountname nutzername benutzerkennung
+    nutzerkennung nomeutente nomedeusuario nomedeutilizador anvandarnamn brukernavn brugernavn kayttajatunnus
+    nazwauzytkownika uzivatelskejmeno kullaniciadi логин имяпользователя ユーザ名 ユーザー名 用户名`,
   full: `fullname displayname sortablename student students learner participant employee attendee member trainee
     namesurname surnamename nameandsurname firstlast lastfirst firstandlastname firstandlastnames firstnamelastname
     firstnameandlastname firstnamesurname firstnameandsurname lastnamefirstname lastfirstname surnamefirstname

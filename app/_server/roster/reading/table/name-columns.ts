@@ -1,7 +1,8 @@
 /** Chooses the columns that form a name, in spoken order: by their headings, or else by their contents. */
 import type { Table } from './address-column.ts';
-import { bareAddress, filledIn, holdsAddress, mostly, plain, plainWords, wordSet } from './cells.ts';
+import { bareAddress, filledIn, holdsAddress, isVaried, mostly, plain, plainWords, wordSet } from './cells.ts';
 import type { Heading, Kind } from './headings.ts';
+import { holdsLogins } from './logins.ts';
 import { isEastern, isTitle, withoutAddress } from './names.ts';
 
 /** `table` holds only rows with an address, if there are any. `email` is null while it is in doubt. */
@@ -78,16 +79,13 @@ function byHeadings({ rows, headings }: Table, email: number | null): number[] |
   return family === undefined ? join(part, other) : join(other, part);
 }
 
-/** A value that most rows share names a group, not a person. */
-const isVaried = (cells: readonly string[]): boolean => new Set(cells).size > cells.length / 2;
-
 /**
  * A name column has letters, no digits, and mostly distinct values. An adjacent second column of single words is the
  * other half of the name. Addresses often spell their owners' names, which shows both the column and the order.
  */
 function byCells({ rows, titles, headings, columns }: Table, email: number | null): number[] {
   const isFree = (at: number) =>
-    at !== email && (headings[at]?.kind ?? null) === null && headings[at]?.whose !== 'other';
+    at !== email && (headings[at]?.kind ?? null) === null && headings[at]?.whose !== 'other' && !holdsLogins(rows, at);
   const names = columns.map((at) =>
     isFree(at) ? filledIn(rows, at).filter((cell) => isName(cell) && !/\d/.test(withoutAddress(cell))) : [],
   );

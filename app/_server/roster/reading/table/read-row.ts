@@ -65,10 +65,16 @@ function nameIn(row: readonly string[], { name, headings }: Columns): string {
   return (turned ? parts.toReversed() : parts).join(' ');
 }
 
-/** Brightspace puts a `#` before an id, and Excel users an apostrophe, to keep its leading zeros. */
-const detailsIn = (row: readonly string[], { studentId, section }: Columns): Pick<Entry, 'studentId' | 'section'> => ({
-  ...(studentId !== null && { studentId: detail(row[studentId]).replace(/^[#']/, '') }),
+const detailsIn = (
+  row: readonly string[],
+  { studentId, username, section }: Columns,
+): Omit<Entry, 'name' | 'email'> => ({
+  ...(studentId !== null && { studentId: identifier(row[studentId]) }),
+  ...(username !== null && { username: identifier(row[username]) }),
   ...(section !== null && { section: detail(row[section]) }),
 });
 
 const detail = (cell = ''): string => (isNamePart(cell) ? cell : '');
+
+/** Brightspace puts a `#` before an identifier, and Excel users an apostrophe, to keep its leading zeros. */
+const identifier = (cell = ''): string => detail(withoutAddress(cell)).replace(/^[#']/, '');

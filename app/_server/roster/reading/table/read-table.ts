@@ -92,7 +92,7 @@ function placesOf(
 function layoutOf(
   body: readonly string[][],
   titles: readonly string[],
-  { name, email, studentId, section, rivals }: Columns,
+  { name, email, studentId, username, section, rivals }: Columns,
 ): Layout {
   const people = body.filter((row) => row.some(holdsAddress));
   const columns = Array.from({ length: columnsMax }, (_, at) => ({
@@ -100,7 +100,7 @@ function layoutOf(
     heading: (titles[at] ?? '').slice(0, 80),
     sample: (filledIn(people, at).find((cell) => !rivals.includes(at) || holdsAddress(cell)) ?? '').slice(0, 80),
   }));
-  const taken = { name, email, studentId, section };
+  const taken = { name, email, studentId, username, section };
   const isTaken = (at: number) => Object.values(taken).flat().includes(at);
   return { columns: columns.filter(({ at, sample }) => sample !== '' || isTaken(at)), taken, rivals };
 }

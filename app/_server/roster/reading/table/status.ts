@@ -9,8 +9,8 @@ type Judge = (cell: string) => Aside | null;
 
 /** Builds the test of one row. It needs all the table's `rows`, because a column's other values show what it holds. */
 export function asideByStatus(rows: readonly string[][], titles: readonly string[], columns: Columns) {
-  const { headings, name, email, studentId, section } = columns;
-  const taken = new Set([...name, email, studentId]);
+  const { headings, name, email, studentId, username, section } = columns;
+  const taken = new Set([...name, email, studentId, username]);
   const found = Array.from({ length: columnsMax }, (_, at) => {
     const cells = taken.has(at)
       ? []
@@ -26,8 +26,10 @@ export function asideByStatus(rows: readonly string[][], titles: readonly string
 const reasonIn = (cell: string): string => cell.replaceAll('*', '').trim();
 
 function statusJudge(title: string, heading: Heading | undefined, values: ReadonlySet<string>): Judge {
+  // A role may carry a status, as "Waitlist Student" does.
+  const isRole = heading?.kind === 'role' || !values.isDisjointFrom(words.learners);
   const isStatus =
-    (heading?.kind === 'status' || !values.isDisjointFrom(words.present)) &&
+    (heading?.kind === 'status' || isRole || !values.isDisjointFrom(words.present)) &&
     !words.unrelated.test(plainWords(title).join(' '));
   // "DC" may be a state, and "W" a campus.
   const isCoded = isStatus && /stat(?!e)/i.test(title);
@@ -35,7 +37,11 @@ function statusJudge(title: string, heading: Heading | undefined, values: Readon
   const flag = heading?.whose === 'plain' || heading?.whose === 'own' ? heading.kind : null;
   return (cell) => {
     const word = plain(cell);
-    if (words.gone.has(word) || (isStatus && words.goneStatus.test(plainWords(cell).join(' '))))
+    if (
+      words.gone.has(word) ||
+      words.waitingList.has(word) ||
+      (isStatus && words.goneStatus.test(plainWords(cell).join(' ')))
+    )
       return { kind: 'dropped', reason: reasonIn(cell) };
     const isFlagged = (flag === 'dropped' && words.yes.test(word)) || (flag === 'active' && words.no.has(word));
     return isFlagged || (isCoded && words.goneCodes.has(word)) || (isGrade && word === 'w')

@@ -2,6 +2,7 @@
 /** Says which sheet and columns were read, and lets the instructor choose others. */
 import { type ReactNode, useId } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
+import type { Details } from '#contract/roster/details.ts';
 import {
   legacyEncodings,
   namePartsMax,
@@ -33,7 +34,7 @@ export function ColumnChoice({
   onChoose,
 }: ChoiceProps & { reading: Reading }) {
   return (
-    <div className="my-4 grid grid-cols-4 items-start gap-3 empty:hidden max-wide:grid-cols-2">
+    <div className="my-4 grid grid-cols-5 items-start gap-3 empty:hidden max-wide:grid-cols-2">
       {sheets && (
         <Field label="Sheet" className="col-span-2">
           {(id) => (
@@ -85,7 +86,7 @@ function Columns({ layout: { columns, taken, rivals }, choice, onChoose }: Choic
     onChoose({ ...choice, name: name.toSpliced(index, 1, ...(at === null ? [] : [at])) });
   // One select more than there are parts, so that a part can be added.
   const parts = [...name, null].slice(0, namePartsMax);
-  const detail = (key: 'studentId' | 'section', label: string) => (
+  const detail = (key: keyof Details, label: string) => (
     <Field label={label}>
       {(id) => (
         <Select
@@ -131,6 +132,7 @@ function Columns({ layout: { columns, taken, rivals }, choice, onChoose }: Choic
         )}
       </Field>
       {email !== 'each' && detail('studentId', 'Student ID from')}
+      {email !== 'each' && detail('username', 'Username from')}
       {email !== 'each' && detail('section', 'Section from')}
     </>
   );

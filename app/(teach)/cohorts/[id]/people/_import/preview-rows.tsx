@@ -2,6 +2,7 @@
 /** A roster's rows in three groups: those to fix, those that are ready, and those set aside. */
 import { useDeferredValue, useState } from 'react';
 import { plainName } from '#contract/roster/compare.ts';
+import { detailFields } from '#contract/roster/details.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { MendList } from './mend-list.tsx';
 import { MovedPeople } from './moved-people.tsx';
@@ -30,11 +31,9 @@ export function PreviewRows({
   const [find, setFind] = useState('');
   const sought = plainName(useDeferredValue(find));
   const matches = ({ row }: Line) =>
-    plainName(`${row.name} ${row.email} ${row.studentId ?? ''} ${row.section ?? ''}`).includes(sought);
+    plainName([row.name, row.email, row.studentId, row.username, row.section].join(' ')).includes(sought);
   const [foundReady, foundAside] = sought === '' ? [ready, aside] : [ready.filter(matches), aside.filter(matches)];
-  const details = (['studentId', 'section'] as const).filter((detail) =>
-    sheet.reading.rows.some((row) => detail in row),
-  );
+  const details = detailFields.filter((detail) => sheet.reading.rows.some((row) => detail in row));
   const onSkip = (lines: readonly Line[], skip: boolean) => onChange(withSkipped(sheet, lines, skip));
   const onEdit = (row: number) => {
     onChange(withEdit(sheet, row, {}));

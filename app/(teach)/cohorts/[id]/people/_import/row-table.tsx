@@ -3,20 +3,25 @@
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { RowState } from '#contract/roster/compare.ts';
+import type { Details } from '#contract/roster/details.ts';
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
 import type { Line } from './sheet.ts';
 
 /** Which of a person's details the list has columns for. */
-export type Detail = 'studentId' | 'section';
-export const detailLabels: Readonly<Record<Detail, string>> = { studentId: 'Student ID', section: 'Section' };
+export type Detail = keyof Details;
+export const detailLabels: Readonly<Record<Detail, string>> = {
+  studentId: 'Student ID',
+  username: 'Username',
+  section: 'Section',
+};
 
 const words: Record<RowState, string> = {
   new: 'new',
   moved: 'new email',
   renamed: 'new name',
-  updated: 'new id or section',
+  updated: 'new details',
   invited: 'already invited',
   here: 'already in the cohort',
   left: 'left the cohort',

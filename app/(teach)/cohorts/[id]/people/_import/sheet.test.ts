@@ -19,7 +19,7 @@ function open(text: string, choice: Choice = {}, before?: Sheet): Sheet {
 const imported = (sheet: Sheet) => reviewSheet(sheet, []).rows.map(({ name, section }) => `${name} ${section}`);
 
 const invited = (name: string, email: string): Person => ({
-  ...{ invitation: email, name, email, studentId: null, section: null },
+  ...{ invitation: email, name, email, studentId: null, username: null, section: null },
   ...{ account: null, place: 'invited', listed: true, code: 'ABCD', sinceMs: 0 },
 });
 

@@ -90,7 +90,8 @@ export function reviewSheet({ reading, edits, skipped, whole, namesakes }: Sheet
   const all = reading.rows.map((row) => (edits[row.row] ? { ...row, ...edits[row.row] } : row));
   const isSkipped = ({ row, aside }: ReadRow) => skipped[row] ?? aside !== undefined;
   // A duplicate is reported on the later row, so those that the instructor changed or included come last.
-  const isTouched = ({ row, aside }: ReadRow) => Boolean(aside ?? edits[row]?.email ?? edits[row]?.studentId);
+  const isTouched = ({ row, aside }: ReadRow) =>
+    Boolean(aside ?? edits[row]?.email ?? edits[row]?.studentId ?? edits[row]?.username);
   const kept = all.filter((row) => !isSkipped(row)).toSorted((one, other) => +isTouched(one) - +isTouched(other));
   const problems = findProblems(kept, instructorsOf(people));
   const sound = kept.filter((_, index) => problems[index] === null);

@@ -10,6 +10,8 @@ test.each([
 ])('the name %j stays one cell of text when the links are pasted into a spreadsheet', (name, cell) => {
   const person = { invitation: 'id', name, email: 'ann@example.test', account: null, listed: true, sinceMs: 0 };
   expect(
-    linkLines('https://dojo.test', [{ ...person, studentId: null, section: null, place: 'invited', code: 'ABCD' }]),
+    linkLines('https://dojo.test', [
+      { ...person, studentId: null, username: null, section: null, place: 'invited', code: 'ABCD' },
+    ]),
   ).toBe(`${cell}\tann@example.test\thttps://dojo.test/invited/ABCD`);
 });

@@ -30,8 +30,8 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
     ...people.filter((person) => !awaited(person)),
   ];
   const [find, setFind] = useState('');
-  const found = ordered.filter(({ name, email, studentId, section }) =>
-    plainName([name, email, studentId, section].join(' ')).includes(plainName(find)),
+  const found = ordered.filter(({ name, email, studentId, username, section }) =>
+    plainName([name, email, studentId, username, section].join(' ')).includes(plainName(find)),
   );
   const unmatched = people.filter(isUnmatched);
   const roster = { exists: unmatched.length < people.length, unmatched: unmatched.length > 0 };

@@ -27,6 +27,12 @@ export function CorrectFields({ person }: { person: Person }) {
         <Field label="Student ID" name="studentId" initial={person.studentId ?? ''} />
         <Field label="Section" name="section" initial={person.section ?? ''} />
       </div>
+      <Field
+        label="Username on your learning platform"
+        name="username"
+        initial={person.username ?? ''}
+        autoCapitalize="none"
+      />
     </>
   );
 }
