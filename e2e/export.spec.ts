@@ -28,7 +28,7 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
   await database.invitation.createMany({
     data: [
       { ...listed, code: other.id, studentId: '0012345', name: other.name, email: other.email, accountId: other.id },
-      { ...listed, code: account.id, studentId: '0012346', name: 'Never Came', email: 'never@example.test' },
+      { ...listed, code: account.id, studentId: '0012345', name: 'Never Came', email: 'never@example.test' },
     ],
   });
   const clock = { limitSeconds: 7200, deadlineAt: new Date(Date.now() + 3_600_000), endedAt: new Date() };
@@ -54,6 +54,7 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
   await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Export' }).click();
   await expect(page.getByText('1 learner has 0 points for a kata until you review')).toBeVisible();
+  await expect(page.getByText(`${other.name} shares 0012345 with Never Came.`)).toBeVisible();
   await takeScreenshots(page, 'export-menu', expectAccessible);
   async function save(name: string, as: string): Promise<Buffer> {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('link', { name }).click()]);
@@ -62,8 +63,9 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
   }
   const [, ada, absent] = await readSheet(await save('Gradebook as Excel workbook', 'gradebook.xlsx'));
   const who = ['0012345', 'Tuesday', other.name, other.email];
-  expect(ada!.slice(0, 12)).toEqual([...who, 0, 'awaiting review', 0, null, 'yes', 0, null, 'excused']);
-  expect(absent!.slice(4, 7)).toEqual([null, 'not joined', null]);
+  const note = 'awaiting review, shares 0012345 with Never Came';
+  expect(ada!.slice(0, 12)).toEqual([...who, 0, note, 0, null, 'yes', 0, null, 'excused']);
+  expect(absent!.slice(4, 7)).toEqual([null, `not joined, shares 0012345 with ${other.name}`, null]);
 
   const lines = (await save('Matrix as CSV', 'matrix.csv')).toString().split('\r\n');
   expect(lines[0]).toMatch(/^\uFEFFaccount_id,name,email,work,requirements_met,/);

@@ -49,7 +49,7 @@ test('lateness goes by when the work was submitted, and points by what an instru
     'Di|0||no|awaiting review',
     'Ed|0||yes|',
   ]);
-  expect(await caveats(term)).toEqual({ awaitingReview: 2, ungraded: 0, withoutId: 0 });
+  expect(await caveats(term)).toEqual({ awaitingReview: 2, ungraded: 0, withoutId: 0, clashes: [] });
 });
 
 test('everyone on the roster has a row, and a row without grades says why', async () => {
@@ -84,7 +84,7 @@ test('everyone on the roster has a row, and a row without grades says why', asyn
     '006|A|Gus Grissom|0|yes|',
   ]);
   expect((await exported(term, 'email'))[0]).toBe('s001@uni.test');
-  expect(await caveats(term)).toEqual({ awaitingReview: 0, ungraded: 3, withoutId: 1 });
+  expect(await caveats(term)).toEqual({ awaitingReview: 0, ungraded: 3, withoutId: 1, clashes: [] });
 });
 
 test('a learner’s page shows their row, and nothing from another cohort', async () => {

@@ -1,5 +1,6 @@
 /** A cohort's gradebook, before it is laid out as a file. */
 import type { SetKata } from '#content/course/course.ts';
+import { findClashes, type Clash } from './clashes.ts';
 import type { Grade } from './grade.ts';
 
 export interface Gradebook {
@@ -17,11 +18,15 @@ export interface Student {
   /** Their account's id, or their invitation's if they have not joined. */
   id: string;
   studentId: string | null;
+  /** Their login on the learning platform. */
+  username: string | null;
   section: string | null;
   name: string;
   email: string;
   /** Whether the cohort has a roster, and its latest import lacks them. */
   offRoster: boolean;
+  /** Whether any import has listed them. If not, only they vouch for their address. */
+  invited: boolean;
 }
 
 /** Why someone has no grades. That is not the same as having no points. */
@@ -43,6 +48,8 @@ export interface Caveats {
   ungraded: number;
   /** Among those with grades. Zero if the cohort uses no ids at all. */
   withoutId: number;
+  /** One for each person whose grades the platforms' files leave out. */
+  clashes: Clash[];
 }
 
 export function caveatsOf({ rows }: Gradebook): Caveats {
@@ -51,5 +58,6 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
     awaitingReview: rows.filter(awaitsReview).length,
     ungraded: rows.filter((row) => !isGraded(row)).length,
     withoutId: rows.filter((row) => usesIds && isGraded(row) && row.studentId === null).length,
+    clashes: [...findClashes(rows)].flatMap(([row, clash]) => (isGraded(row) ? clash : [])),
   };
 }

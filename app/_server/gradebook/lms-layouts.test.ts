@@ -29,6 +29,16 @@ describe.each(Object.entries({ canvasCsv, moodleCsv, brightspaceCsv }))('%s', (_
     expect(layout(someGradebook())).not.toMatch(/never|1E5/i);
   });
 
+  test.each([null, 0, dueMs])('an LMS file has no score for work that awaits review and is due at %j', (due) => {
+    const grades = [
+      grade('raft-election', { state: 'in-review', dueMs: due }),
+      grade('election-on-etcd', { state: 'returned' }),
+    ];
+    const table = tableOf(layout, { rows: [{ ...zoe, grades }] });
+    const at = table[0]!.findIndex((heading) => heading.startsWith(raft));
+    expect(table.at(-1)!.slice(at, at + 2)).toEqual([layout === moodleCsv ? '-' : '', '0']);
+  });
+
   test('an LMS file starts no cell with a formula', () => {
     const rows = [{ ...zoe, studentId: '=1+1', section: '@A1', name: '-1+1', email: '+1@example.test' }];
     expect(
@@ -71,7 +81,7 @@ describe('Moodle', () => {
     expect(tableOf(moodleCsv)).toEqual([
       ['Email address', 'ID number', raft, etcd],
       [zoe.email, '0012345', '20', '5'],
-      ['formula@example.test', 'formula@example.test', '0', '0'],
+      ['formula@example.test', 'formula@example.test', '-', '0'],
     ]);
   });
 
@@ -94,7 +104,7 @@ describe('Brightspace', () => {
     expect(tableOf(brightspaceCsv)).toEqual([
       ['OrgDefinedId', 'Username', ...items, 'End-of-Line Indicator'],
       ['#0012345', '', '20', '5', '#'],
-      ['', '#formula@example.test', '0', '0', '#'],
+      ['', '#formula@example.test', '', '0', '#'],
     ]);
   });
 

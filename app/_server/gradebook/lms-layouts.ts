@@ -2,22 +2,30 @@
  * The gradebook as Canvas, Moodle and Brightspace import it. docs/gradebook.md names the sources for each layout.
  *
  * They hold only points: an importer would take a total for one more assignment. People without grades are left out,
- * because an empty cell can erase a grade. No file has a byte order mark, which an importer may take for part of the
- * first heading.
+ * because an empty cell can erase a grade. So are people whose identifier may be another's. No file has a byte order
+ * mark, which an importer may take for part of the first heading.
  */
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
-import { titleOf } from './grade.ts';
+import { findClashes } from './clashes.ts';
+import { titleOf, type Grade } from './grade.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
 
 type ScoredRow = GradedRow & { scores: (number | null)[] };
 
-/** A kata has no score until it is met or due, because learners would see a 0 in their running grade. */
-const scoredRows = ({ rows, atMs }: Gradebook): ScoredRow[] =>
-  rows.filter(isGraded).map((row) => ({
-    ...row,
-    scores: row.grades.map(({ points, metMs, dueMs }) => (metMs === null && (dueMs ?? 0) > atMs ? null : points)),
-  }));
+function scoredRows({ rows, atMs }: Gradebook): ScoredRow[] {
+  const clashes = findClashes(rows);
+  return rows
+    .filter(isGraded)
+    .filter((row) => !clashes.has(row))
+    .map((row) => ({ ...row, scores: row.grades.map((grade) => scoreOf(grade, atMs)) }));
+}
+
+/** Learners would see a 0 in their running grade, so a kata has no score while it awaits review or its due date. */
+function scoreOf({ state, points, metMs, dueMs }: Grade, atMs: number): number | null {
+  const hasTime = metMs === null && dueMs !== null && dueMs > atMs;
+  return state === 'in-review' || hasTime ? null : points;
+}
 
 /** Canvas tries `ID`, `SIS User ID`, `SIS Login ID` and then the name. `ID` is its own number, so it stays empty. */
 export const canvasCsv = (gradebook: Gradebook): string =>
@@ -28,7 +36,7 @@ export const canvasCsv = (gradebook: Gradebook): string =>
       canvasName(row),
       null,
       row.studentId,
-      row.email,
+      row.username ?? row.email,
       row.section,
       ...row.scores,
     ]),
@@ -59,14 +67,15 @@ export function moodleCsv(gradebook: Gradebook): string {
 }
 
 /**
- * Brightspace needs an id or a username, and many installations use the address as the username. It ignores the `#`
- * before each, which keeps an id's leading zeros in a spreadsheet.
+ * Brightspace needs an id or a username. If the roster gave neither, the address stands in, which many installations
+ * use as the username. Brightspace ignores the `#` before each, which keeps an id's leading zeros in a spreadsheet.
  */
 export function brightspaceCsv(gradebook: Gradebook): string {
   const rows = scoredRows(gradebook);
   const keys = Object.entries({
     OrgDefinedId: ({ studentId }: GradedRow) => studentId && `#${studentId}`,
-    Username: ({ studentId, email }: GradedRow) => (studentId === null ? `#${email}` : null),
+    Username: ({ studentId, username, email }: GradedRow) =>
+      username ? `#${username}` : studentId === null ? `#${email}` : null,
   }).filter(([, keyOf]) => rows.length === 0 || rows.some(keyOf));
   const items = gradebook.katas.map((set) => `${titleOf(set)} Points Grade <Numeric MaxPoints:${set.points}>`);
   return csvLines([

@@ -6,6 +6,7 @@ import { totalOf, type Lateness } from '#content/course/credit.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
 import { wallAt } from '../cohort/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
+import { findClashes, type Clash } from './clashes.ts';
 import { titleOf, type Grade } from './grade.ts';
 import { awaitsReview, isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
 
@@ -22,7 +23,8 @@ interface Column {
 
 const lateWords: Record<Lateness, string> = { 'not-late': 'no', overdue: 'yes', late: 'yes', excused: 'excused' };
 
-export function plainColumns({ katas, zone }: Gradebook): Column[] {
+export function plainColumns({ katas, zone, rows }: Gradebook): Column[] {
+  const clashes = findClashes(rows);
   const wallOf = (ms: number | null): Date | null => (ms === null ? null : new Date(`${wallAt(ms, zone)}Z`));
   return [
     { name: 'student_id', heading: 'Student ID', cellOf: ({ studentId }) => studentId },
@@ -34,7 +36,7 @@ export function plainColumns({ katas, zone }: Gradebook): Column[] {
       heading: `Total\nout of ${totalOf(katas)}`,
       cellOf: (row) => (isGraded(row) ? totalOf(row.grades) : null),
     },
-    { name: 'note', heading: 'Note', cellOf: noteOf },
+    { name: 'note', heading: 'Note', cellOf: (row) => noteOf(row, clashes.get(row)) },
     ...katas.flatMap((set, index) => {
       const column = (name: string, heading: string, cellOf: (grade: Grade) => PlainCell): Column => ({
         name: `${set.kata.replaceAll('-', '_')}_${name}`,
@@ -50,8 +52,13 @@ export function plainColumns({ katas, zone }: Gradebook): Column[] {
   ];
 }
 
-const noteOf = (row: GradebookRow): string | null =>
-  [!isGraded(row) && row.ungraded, awaitsReview(row) && 'awaiting review', row.offRoster && 'not on the roster']
+const noteOf = (row: GradebookRow, clash: Clash | undefined): string | null =>
+  [
+    !isGraded(row) && row.ungraded,
+    awaitsReview(row) && 'awaiting review',
+    row.offRoster && 'not on the roster',
+    clash && `shares ${clash.identifier} with ${clash.rival}`,
+  ]
     .filter(Boolean)
     .join(', ') || null;
 

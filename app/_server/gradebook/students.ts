@@ -15,7 +15,16 @@ const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true }
 export async function listStudents(cohortId: string, members: readonly Member[]): Promise<Enrolled[]> {
   const invitations = await database().invitation.findMany({
     where: { cohortId, OR: [{ accountId: null }, { account: { removedAt: null } }] },
-    select: { id: true, accountId: true, studentId: true, section: true, name: true, email: true, unlistedAt: true },
+    select: {
+      id: true,
+      accountId: true,
+      studentId: true,
+      username: true,
+      section: true,
+      name: true,
+      email: true,
+      unlistedAt: true,
+    },
     orderBy: [...inOrder],
   });
   const byAccount = Map.groupBy(invitations, ({ accountId }) => accountId);
@@ -26,11 +35,13 @@ export async function listStudents(cohortId: string, members: readonly Member[])
       return {
         id,
         studentId: invited?.studentId ?? null,
+        username: invited?.username ?? null,
         section: invited?.section ?? null,
         // A roster of bare addresses has only guessed the names.
         name: invited && invited.name !== nameFromAddress(invited.email) ? invited.name : name,
         email: invited?.email ?? email,
         offRoster: invitations.length > 0 && invited?.unlistedAt !== null,
+        invited: invited !== undefined,
         ...(shares ? { accountId: id } : { ungraded: 'not shared' }),
       };
     });
@@ -38,8 +49,15 @@ export async function listStudents(cohortId: string, members: readonly Member[])
   const absent = [...byAccount]
     .flatMap(([accountId, own]) => (memberIds.has(accountId) ? [] : accountId === null ? own : own[0]!))
     .filter(({ unlistedAt }) => unlistedAt === null)
-    .map(({ id, accountId, studentId, section, name, email }): Enrolled => ({
-      ...{ id: accountId ?? id, studentId, section, name, email, offRoster: false },
+    .map(({ id, accountId, studentId, username, section, name, email }): Enrolled => ({
+      id: accountId ?? id,
+      studentId,
+      username,
+      section,
+      name,
+      email,
+      offRoster: false,
+      invited: true,
       ungraded: accountId === null ? 'not joined' : 'left',
     }));
   return [...present, ...absent].toSorted(

@@ -1,13 +1,16 @@
 /** What an instructor should know before they submit the gradebook. */
+import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Checked } from '#server/gradebook/actions.ts';
+import type { Clash } from '#server/gradebook/clashes.ts';
 import type { Caveats } from '#server/gradebook/gradebook.ts';
 
 const have = (count: number): string => `${counted(count, 'learner')} ${count === 1 ? 'has' : 'have'}`;
 
 const sentencesOf = ({ awaitingReview, ungraded, withoutId }: Caveats) =>
   [
-    awaitingReview > 0 && `${have(awaitingReview)} 0 points for a kata until you review their written work.`,
+    awaitingReview > 0 &&
+      `${have(awaitingReview)} 0 points for a kata until you review their written work. Platforms get no score for it.`,
     ungraded > 0 && `${have(ungraded)} no grades: see the gradebook’s notes for the reason.`,
     withoutId > 0 && `${have(withoutId)} no student ID.`,
   ].filter((sentence) => sentence !== false);
@@ -17,6 +20,7 @@ export function GradebookCaveats({ checked }: { checked: Checked | null }) {
   const sentences = checked === null ? [] : checked.kind === 'found' ? sentencesOf(checked.caveats) : [checked.message];
   return (
     <div aria-live="polite">
+      {checked?.kind === 'found' && <Clashes clashes={checked.caveats.clashes} />}
       {sentences.length > 0 && (
         <div className="note note-ochre mt-2 flex-col gap-1! px-2! py-2!">
           {sentences.map((sentence) => (
@@ -24,6 +28,27 @@ export function GradebookCaveats({ checked }: { checked: Checked | null }) {
           ))}
         </div>
       )}
+    </div>
+  );
+}
+
+/** A whole class may have joined by the code, and still await matching. */
+const shownMax = 5;
+
+function Clashes({ clashes }: { clashes: readonly Clash[] }) {
+  if (clashes.length === 0) return null;
+  return (
+    <div className="note note-ochre mt-2 flex-col gap-1! px-2! py-2!">
+      <p>The platforms’ files leave out {counted(clashes.length, 'learner')}. Match or correct them under People.</p>
+      <ul className="list-disc pl-4 wrap-anywhere">
+        {clashes.slice(0, shownMax).map(({ name, identifier, rival }, index) => (
+          <li key={index}>
+            <bdi className="font-medium">{visibleText(name)}</bdi> shares <bdi>{visibleText(identifier)}</bdi> with{' '}
+            <bdi>{visibleText(rival)}</bdi>.
+          </li>
+        ))}
+      </ul>
+      {clashes.length > shownMax && <p>The gradebook’s notes name them all.</p>}
     </div>
   );
 }

@@ -17,8 +17,14 @@ function met(kata: string, points: number, at: string, lateness: Grade['lateness
 }
 
 const student = (studentId: string | null, name: string, email: string): Student => ({
-  ...{ id: email, studentId, name, email },
-  ...{ section: studentId && '01', offRoster: studentId === null },
+  id: email,
+  studentId,
+  username: null,
+  name,
+  email,
+  section: studentId && '01',
+  offRoster: studentId === null,
+  invited: studentId !== null,
 });
 
 /** Berlin's clocks go back between her two passes. */

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import { caveatsOf, type GradebookRow, type Student } from './gradebook.ts';
+import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
+import { plainCsv } from './plain.ts';
+import { grade, someGradebook, zoe } from './testing/some-gradebook.ts';
+
+const owner = { ...zoe, name: 'Zoë', studentId: 'S41', username: 'zm@login.test' };
+const stranger = {
+  id: 'max',
+  name: 'Max',
+  email: 'max@example.test',
+  studentId: null,
+  username: null,
+  section: null,
+  offRoster: true,
+  invited: false,
+  grades: [grade('raft-election'), grade('election-on-etcd')],
+};
+
+const filesOf = (...rows: GradebookRow[]): string[] =>
+  [canvasCsv, moodleCsv, brightspaceCsv].map((layout) => layout(someGradebook({ rows })));
+
+test.each<[string, Partial<Student>]>([
+  [owner.email, { email: owner.email }],
+  [owner.username, { email: owner.username }],
+  [`#${owner.username}`, { email: `#${owner.username}` }],
+  ['s41', { studentId: 's41', invited: true }],
+  ['ZM@login.test', { username: 'ZM@login.test', invited: true }],
+])('the person on the roster keeps %s, and the export names the other', (identifier, claim) => {
+  const other = { ...stranger, ...claim };
+  expect(filesOf(owner, other)).toEqual(filesOf(owner));
+  expect(filesOf(other, owner)).toEqual(filesOf(owner));
+  const gradebook = someGradebook({ rows: [other, owner] });
+  expect(caveatsOf(gradebook).clashes).toEqual([{ name: 'Max', identifier, rival: 'Zoë' }]);
+  expect(plainCsv(gradebook)).toContain(`not on the roster, shares ${identifier} with Zoë`);
+});
+
+test('someone whom the roster dropped keeps their address against a stranger', () => {
+  const dropped = { ...owner, offRoster: true };
+  expect(filesOf({ ...stranger, email: owner.email }, dropped)).toEqual(filesOf(dropped));
+});
+
+test('a student without grades does not get a stranger’s', () => {
+  const { grades: _, ...student } = owner;
+  expect(filesOf({ ...student, ungraded: 'not shared' }, { ...stranger, email: owner.email })).toEqual(filesOf());
+});
+
+test('if the roster gives two people one ID, the export leaves out both and names them', () => {
+  const rows = [owner, { ...stranger, studentId: 'S41', offRoster: false, invited: true }];
+  expect(filesOf(...rows)).toEqual(filesOf());
+  expect(caveatsOf(someGradebook({ rows })).clashes.map(({ name }) => name)).toEqual(['Zoë', 'Max']);
+});
+
+test('one person’s student ID may be another’s username', () => {
+  const rows = [owner, { ...stranger, username: 'S41', invited: true }];
+  expect(caveatsOf(someGradebook({ rows })).clashes).toEqual([]);
+});

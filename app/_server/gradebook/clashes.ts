@@ -1,0 +1,49 @@
+/** Finds the people whom a learning platform would take for someone else. Pure. */
+import { plainIdentifier } from '#contract/roster/details.ts';
+
+interface Claimant {
+  id: string;
+  name: string;
+  email: string;
+  studentId: string | null;
+  username: string | null;
+  offRoster: boolean;
+  invited: boolean;
+}
+
+export interface Clash {
+  name: string;
+  /** Their address, student ID or username. */
+  identifier: string;
+  /** The name of someone who has it too, with at least as good a claim. */
+  rival: string;
+}
+
+/** The columns by which the platforms' files identify people. The address stands in for a missing value. */
+const columns: readonly ((person: Claimant) => string)[] = [
+  ({ email }) => email,
+  ({ studentId, email }) => studentId ?? email,
+  ({ username, email }) => username ?? email,
+];
+
+/** The latest roster outranks an earlier one, and that outranks an address which a learner typed. */
+const claimOf = ({ offRoster, invited }: Claimant): number => (!offRoster ? 2 : invited ? 1 : 0);
+
+/**
+ * Returns everyone who shares an identifier without having the best claim to it. Equal claims all lose, because a guess
+ * could give a student another's grade. For the same reason, `people` must include those without grades.
+ */
+export function findClashes<Person extends Claimant>(people: readonly Person[]): Map<Person, Clash> {
+  const clashes = new Map<Person, Clash>();
+  const bestFirst = people.toSorted((one, other) => claimOf(other) - claimOf(one));
+  for (const identifierOf of columns) {
+    const holders = Map.groupBy(bestFirst, (person) => plainIdentifier(identifierOf(person)));
+    for (const person of people) {
+      const identifier = identifierOf(person);
+      const rival = holders.get(plainIdentifier(identifier))!.find(({ id }) => id !== person.id);
+      if (rival && claimOf(rival) >= claimOf(person))
+        clashes.set(person, { name: person.name, identifier, rival: rival.name });
+    }
+  }
+  return clashes;
+}
