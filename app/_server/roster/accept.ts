@@ -43,7 +43,7 @@ export async function signUpInvited(typed: string, account: NewAccount): Promise
 /** The same for a person whom the provider has identified. */
 export const signOnInvited = (typed: string, person: Identified): Promise<Accepted> =>
   database().$transaction((transaction) =>
-    accept(transaction, typed, { email: person.email }, () => insertLinkedAccount(transaction, person)),
+    accept(transaction, typed, { email: person.email }, (row) => insertLinkedAccount(transaction, person, row)),
   );
 
 const codeOf = (typed: string): string => readJoinCode(typed, personalLength) ?? '';

@@ -8,7 +8,7 @@ import { mayChoosePassword } from '../account/policy.ts';
 import { refused } from '../refusal.ts';
 import { answerForm, type Outcome } from '../request/form-action.ts';
 import { requireActor, anybody } from '../session/session.ts';
-import { thisArrival } from '../sign-on/cookies.ts';
+import { answerArrivalForm } from '../sign-on/arrival-form.ts';
 import { enter } from '../sign-on/enter.ts';
 import { selectOptionalOwner } from '../sign-on/identities.ts';
 import { emailTaken, mayHaveNewAccount } from '../sign-on/new-account.ts';
@@ -40,11 +40,9 @@ export async function signUpByLink(_state: FormState, data: FormData): Promise<F
 
 /** Fields `token` and `arrival` (sign-on/actions.ts). Creates the account, signs in and redirects to the home page. */
 export async function signOnByLink(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
+  return answerArrivalForm(
     {
       schema: z.object({ token: z.string(), arrival: z.string().max(100, problems.stale) }),
-      who: anybody,
-      find: { subject: (_visitor, { arrival }) => thisArrival(arrival), orSay: problems.stale },
       may: (_visitor, _input, { person }) => mayHaveNewAccount(person, { invited: true }),
       limit: 'signUpByAddress',
       async act(_visitor, { token }, { person }): Promise<Outcome> {

@@ -11,8 +11,8 @@ import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
 import { answerForm } from '../request/form-action.ts';
 import { thisBrowser } from '../session/known-browser.ts';
-import { currentSession, requireActor, anybody } from '../session/session.ts';
-import { thisArrival } from './cookies.ts';
+import { currentSession, requireActor } from '../session/session.ts';
+import { answerArrivalForm } from './arrival-form.ts';
 import { enter } from './enter.ts';
 import { insertLinkedAccount, linkAccount, linkByResetLink, type Linking, unlinkAccount } from './identities.ts';
 import { emailTaken, mayHaveNewAccount } from './new-account.ts';
@@ -21,15 +21,12 @@ import { mayUnlink } from './policy.ts';
 import { problems } from './problems.ts';
 
 const schema = z.object({ arrival: z.string().max(100, problems.stale) });
-const find = { subject: (_: unknown, { arrival }: { arrival: string }) => thisArrival(arrival), orSay: problems.stale };
 
 /** Field `arrival`. Signs in, and redirects to the way back. */
 export async function signUpBySignOn(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
+  return answerArrivalForm(
     {
       schema,
-      who: anybody,
-      find,
       may: (_visitor, _input, { person }) => mayHaveNewAccount(person),
       limit: 'signUpByAddress',
       async act(_visitor, _input, { person, to }) {
@@ -45,12 +42,10 @@ export async function signUpBySignOn(_state: FormState, data: FormData): Promise
 
 /** Fields `arrival`, and `email` and `password` unless the person came with a reset link. Ends like a sign-up. */
 export async function linkSignOn(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm(
+  return answerArrivalForm(
     {
       // `authenticate` parses the other two fields, and limits the tries.
       schema: schema.loose(),
-      who: anybody,
-      find,
       async act({ address }, credentials, { person, to, reset }) {
         const linking = await (reset ? linkByResetLink(reset, person) : linkByPassword(credentials, address, person));
         if (linking.kind === 'refused') return linking;

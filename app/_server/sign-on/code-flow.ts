@@ -1,9 +1,11 @@
 /** OpenID Connect's code flow, with state, nonce and PKCE. Both halves throw what `failureOf` sorts. */
 import * as oidc from 'openid-client';
 import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
-import { type Person, personOf } from './person.ts';
+import { withSecret } from './client-secret.ts';
+import { isNamed, type Person, personOf, personSchema } from './person.ts';
 import { freshParameters } from './policy.ts';
-import { discover, redirectUri } from './provider.ts';
+import { discover, failureOf, ProviderError, redirectUri } from './provider.ts';
+import { claimNames } from './refusal-log.ts';
 
 type Checks = Record<'state' | 'nonce' | 'verifier', string>;
 
@@ -25,22 +27,41 @@ export async function askProvider(settings: SignOnSettings, fresh: boolean): Pro
 export interface Answer {
   person: Person;
   authTimeSeconds: number | undefined;
+  /** For the log: the names of the claims that came, and why userinfo gave none. */
+  claims: string;
 }
 
 /** Exchanges the code in `search`. The provider's tokens go no further than this function. */
 export async function readAnswer(settings: SignOnSettings, search: string, checks: Checks): Promise<Answer> {
-  const provider = await discover(settings);
-  const tokens = await oidc.authorizationCodeGrant(provider, new URL(redirectUri() + search), {
-    expectedState: checks.state,
-    expectedNonce: checks.nonce,
-    pkceCodeVerifier: checks.verifier,
-  });
-  const claims = tokens.claims()!;
+  const { provider, tokens } = await withSecret(settings, async (provider) => ({
+    provider,
+    tokens: await oidc.authorizationCodeGrant(provider, new URL(redirectUri() + search), {
+      expectedState: checks.state,
+      expectedNonce: checks.nonce,
+      pkceCodeVerifier: checks.verifier,
+    }),
+  }));
+  const token = tokens.claims()!;
+  const claims = `token (${claimNames(token)})`;
+  if (!personSchema.shape.subject.safeParse(token.sub).success)
+    throw new ProviderError({
+      problem: 'invalid',
+      detail: 'The subject must be 1 to 255 printable characters.',
+      claims,
+    });
+  const answer = { person: personOf(settings.issuer, token), authTimeSeconds: token.auth_time, claims };
   // Entra and Google put all that they tell into the token.
   const mayKnowMore =
     dialectOf(settings.issuer) === 'standard' &&
     provider.serverMetadata().userinfo_endpoint !== undefined &&
-    ['email', 'email_verified', 'name'].some((claim) => claims[claim] === undefined);
-  const userInfo = mayKnowMore ? await oidc.fetchUserInfo(provider, tokens.access_token, claims.sub) : {};
-  return { person: personOf(settings.issuer, claims, userInfo), authTimeSeconds: claims.auth_time };
+    !(answer.person.verified && isNamed(answer.person));
+  if (!mayKnowMore) return answer;
+  try {
+    const userInfo = await oidc.fetchUserInfo(provider, tokens.access_token, token.sub);
+    const person = personOf(settings.issuer, token, userInfo);
+    return { ...answer, person, claims: `${claims}; userinfo (${claimNames(userInfo)})` };
+  } catch (error) {
+    // The token alone identifies the person. AD FS, for one, lists this endpoint and then refuses its own token.
+    return { ...answer, claims: `${claims}; userinfo failed. ${failureOf(error).detail}` };
+  }
 }

@@ -29,7 +29,7 @@ const tripSchema = errandSchema.extend({
 export type Trip = z.infer<typeof tripSchema>;
 
 /** A person whom the provider has identified, and who has yet to create or link an account. */
-const arrivalSchema = errandSchema.extend({ id: z.string(), person: personSchema });
+const arrivalSchema = errandSchema.extend({ id: z.string(), person: personSchema, claims: z.string().optional() });
 export type Arrival = z.infer<typeof arrivalSchema>;
 
 async function keep(name: string, token: Trip | Arrival): Promise<void> {

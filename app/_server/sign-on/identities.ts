@@ -9,7 +9,7 @@ import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { insertAccount } from '../account/create-account.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
-import type { Person } from './person.ts';
+import { asInvited, type Person } from './person.ts';
 import { problems } from './problems.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -24,7 +24,11 @@ export const isLinked = async (accountId: string, issuer: string): Promise<boole
 
 /** Notes a sign-on. The account keeps its own address, which counts as confirmed if the provider vouches for it. */
 export async function keepSignOn(accountId: string, { issuer, subject, email, verified }: Person): Promise<void> {
-  await database().identity.updateMany({ where: { issuer, subject }, data: { email, signedOnAt: now() } });
+  // The address may be missing only because userinfo failed this time.
+  await database().identity.updateMany({
+    where: { issuer, subject },
+    data: { email: email ?? undefined, signedOnAt: now() },
+  });
   if (!verified || email === null) return;
   const { count } = await database().account.updateMany({
     where: { id: accountId, email, emailConfirmedAt: null },
@@ -33,12 +37,16 @@ export async function keepSignOn(accountId: string, { issuer, subject, email, ve
   if (count > 0) await linkRows(database(), { accountId });
 }
 
-/** Creates an ordinary account without a password. Null if the address is missing, or it or the identity is taken. */
+/**
+ * Creates an ordinary account without a password, with `invited` for what the provider left out. Null if the address is
+ * missing, or it or the identity is taken.
+ */
 export async function insertLinkedAccount(
   transaction: Transaction,
   person: Person,
+  invited?: { name: string; email: string },
 ): Promise<{ id: string; email: string } | null> {
-  const { name, email } = person;
+  const { name, email } = invited ? asInvited(person, invited) : person;
   if (email === null || !(await reserve(transaction, person))) return null;
   const emailConfirmedAt = person.verified ? now() : undefined;
   const creation = await insertAccount(transaction, {

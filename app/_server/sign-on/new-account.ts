@@ -9,12 +9,16 @@ import type { Person } from './person.ts';
 export const emailTaken =
   'An account with this email already exists. If it’s yours, link it. If not, ask the operator.';
 
-/** `invited`: the caller uses up a personal invitation, which works while sign-up is closed. */
+/** `invited`: the caller uses up a personal invitation, which works while sign-up is closed and has an address. */
 export async function mayHaveNewAccount({ email }: Person, { invited = false } = {}): Promise<Decision> {
   const decision = maySignUp({ isNew: await installationIsNew(), signUp: invited ? 'open' : signUpSetting() });
   if (decision.kind === 'denied') return decision;
   if (email === null)
-    return denied('The provider gave no email address, and a new account needs one. Tell the operator.');
+    return invited
+      ? allowed
+      : denied(
+          'The provider gave no email address, and a new account needs one. Use a personal invitation, or tell the operator.',
+        );
   const holder = await database().account.findUnique({ where: { email }, select: { removedAt: true } });
   if (holder === null) return allowed;
   return denied(

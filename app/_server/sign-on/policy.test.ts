@@ -31,6 +31,22 @@ it('single sign-on takes an address and its verified flag from the same answer',
   expect(personOf(standard, { sub: '1', email: 'dean@example.edu' }, ada).email).toBe('ada@example.edu');
 });
 
+it.each([
+  [{ upn: ada.email, unique_name: 'CAMPUS\\ada', email_verified: true }, false],
+  [{ preferred_username: 'ada', unique_name: ada.email }, false],
+  [{ upn: 'a7@example.edu', attributes: { mail: [ada.email] } }, false],
+  [{ ...ada, email: [ada.email] }, true],
+  [{ ...ada, email: [ada.email, 'ada@home.test'] }, false],
+  [{ ...ada, email: `${ada.email};ada@home.test` }, false],
+  [{ email: `none, ${ada.email} ada@home.test`, attributes: null }, false],
+  [{ attributes: ada }, true],
+  [{ email_verified: true, attributes: { email: ada.email } }, false],
+  [{ email: ada.email, attributes: { ...ada, email: 'dean@example.edu' } }, false],
+])('single sign-on finds the address in %j (verified: %s)', (claims, verified) => {
+  for (const person of [personOf(standard, { sub: '1', ...claims }), personOf(standard, { sub: '1' }, claims)])
+    expect(person).toMatchObject({ email: 'ada@example.edu', verified });
+});
+
 it('single sign-on replaces a name that cannot be shown, and refuses a subject that cannot be stored', () => {
   expect(personOf(standard, { ...ada, name: 'x'.repeat(5000), given_name: 'Ada', family_name: 'King' }).name).toBe(
     'Ada King',

@@ -4,6 +4,7 @@ import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { WaysIn } from '../account/proof.ts';
 import type { Person } from './person.ts';
 import type { Problem } from './problems.ts';
+import { printable } from './refusal-log.ts';
 
 /** Null if the person is within the operator's limit. A subdomain is another domain. */
 export function whyNotAdmitted(
@@ -13,6 +14,16 @@ export function whyNotAdmitted(
   if (person.issuer !== issuer) return 'stale';
   if (domains.length === 0 || (person.domain !== null && domains.includes(person.domain))) return null;
   return person.verified ? 'outsider' : 'unverified';
+}
+
+/** The operator's side of `whyNotAdmitted`. */
+export function explainNotAdmitted({ issuer, email, domain }: Person): string {
+  const dialect = dialectOf(issuer);
+  if (domain !== null) return `SIGN_ON_DOMAINS doesn’t list ${printable(domain, 253)}.`;
+  if (dialect === 'google') return 'SIGN_ON_DOMAINS needs the hd claim, which only a Workspace account has.';
+  if (email === null) return 'SIGN_ON_DOMAINS needs a verified address, and no address came.';
+  const flag = dialect === 'entra' ? 'xms_edov' : 'email_verified';
+  return `The address is unverified. SIGN_ON_DOMAINS needs a single address in email, with ${flag} true.`;
 }
 
 /** Asks the provider not to reuse its session. Google knows no `login` prompt, and only offers a choice of account. */

@@ -4,9 +4,11 @@ import * as oidc from 'openid-client';
 import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { now } from '#domain/clock.ts';
 import { signOnSettings } from '../settings.ts';
-import { discover, failureOf, redirectUri } from './provider.ts';
+import { withSecret } from './client-secret.ts';
+import { failureOf, redirectUri } from './provider.ts';
 
-export type SignOnStatus = { kind: 'off' | 'checking' | 'works' } | { kind: 'fails'; detail: string };
+/** `answers`: the provider's reply to the check does not tell whether it accepts the secret. */
+export type SignOnStatus = { kind: 'off' | 'checking' | 'answers' | 'works' } | { kind: 'fails'; detail: string };
 
 const keptMs = 60_000;
 const timeoutMs = 1000;
@@ -30,18 +32,19 @@ export async function signOnStatus(): Promise<SignOnStatus> {
  */
 async function check(settings: SignOnSettings): Promise<SignOnStatus> {
   try {
-    const provider = await discover(settings);
-    // Entra may reject a malformed code first, but it gives any client a token for itself.
-    if (dialectOf(settings.issuer) === 'entra')
-      await oidc.clientCredentialsGrant(provider, { scope: `${settings.clientId}/.default` });
-    else
-      await oidc.genericGrantRequest(provider, 'authorization_code', {
-        code: 'quorum-dojo-check',
-        code_verifier: oidc.randomPKCECodeVerifier(),
-        redirect_uri: redirectUri(),
-      });
+    await withSecret(settings, (provider) =>
+      // Entra may reject a malformed code first, but it gives any client a token for itself.
+      dialectOf(settings.issuer) === 'entra'
+        ? oidc.clientCredentialsGrant(provider, { scope: `${settings.clientId}/.default` })
+        : oidc.genericGrantRequest(provider, 'authorization_code', {
+            code: 'quorum-dojo-check',
+            code_verifier: oidc.randomPKCECodeVerifier(),
+            redirect_uri: redirectUri(),
+          }),
+    );
   } catch (error) {
-    const { problem, detail } = failureOf(error);
+    const { problem, detail, code } = failureOf(error);
+    if (code !== undefined && (problem === 'invalid' || problem === 'denied')) return { kind: 'answers' };
     if (problem !== 'stale') return { kind: 'fails', detail };
   }
   return { kind: 'works' };

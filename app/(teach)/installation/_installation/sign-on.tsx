@@ -5,7 +5,12 @@ import { redirectUri } from '#server/sign-on/provider.ts';
 import type { SignOnStatus } from '#server/sign-on/status.ts';
 import { Fact, Section } from './section.tsx';
 
-const words = { checking: 'checking', works: 'answers, and accepts this site', fails: 'not working' };
+const words = {
+  checking: 'checking',
+  answers: 'answers; the secret is untested',
+  works: 'answers, and accepts the secret',
+  fails: 'not working',
+};
 
 export function SignOn({ status }: { status: SignOnStatus }) {
   const settings = signOnSettings();
@@ -36,6 +41,12 @@ export function SignOn({ status }: { status: SignOnStatus }) {
           </Fact>
         ))}
       </dl>
+      <p className="py-2 text-13 text-ink-2">
+        Only a real sign-on tries the redirect URI and the claims. The log explains each refusal after{' '}
+        <code translate="no" className="whitespace-nowrap">
+          sign-on:
+        </code>
+      </p>
     </Section>
   );
 }

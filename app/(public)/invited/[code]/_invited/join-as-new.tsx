@@ -8,12 +8,18 @@ import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { signOnByLink, signUpByLink } from '#server/roster/join-actions.ts';
 import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
+import { asInvited } from '#server/sign-on/person.ts';
 import { Link } from '#ui/controls/link.tsx';
 
-export async function JoinAsNew({ code, known }: { code: string; known: { name: string; email: string } }) {
+interface JoinProps {
+  code: string;
+  known: { name: string; email: string };
+}
+
+export async function JoinAsNew({ code, known }: JoinProps) {
   const here = `/invited/${code}`;
   const arrival = await thisArrival();
-  if (arrival?.to === here) return <JoinArrived code={code} arrival={arrival} />;
+  if (arrival?.to === here) return <JoinArrived code={code} known={known} arrival={arrival} />;
   if (passwordsAreOff())
     return (
       <>
@@ -33,12 +39,12 @@ export async function JoinAsNew({ code, known }: { code: string; known: { name: 
   );
 }
 
-async function JoinArrived({ code, arrival }: { code: string; arrival: Arrival }) {
+async function JoinArrived({ code, known, arrival }: JoinProps & { arrival: Arrival }) {
   const decision = await mayHaveNewAccount(arrival.person, { invited: true });
   return (
     <>
       <h2>Create your account</h2>
-      <ArrivedAs arrival={arrival} />
+      <ArrivedAs arrival={{ ...arrival, person: asInvited(arrival.person, known) }} />
       {decision.kind === 'allowed' ? (
         <ArrivalForm action={signOnByLink} act="Join cohort" fields={{ arrival: arrival.id, token: code }} />
       ) : (

@@ -1,0 +1,26 @@
+/** Tells the operator why a sign-on was refused. A line holds no token, and nobody's name or address. */
+
+/** In their order. docs/sign-on.md says what happens at each. */
+export type Step = 'start' | 'discovery' | 'authorisation' | 'return' | 'token' | 'admission' | 'proof' | 'account';
+
+/** The names travel in a cookie. */
+const namesLengthMax = 300;
+
+/** `claims` says which claims came, if the sign-on got that far. */
+export function logRefusal(step: Step, cause: string, claims = 'none'): void {
+  console.warn(`sign-on: refused at ${step}. ${cause} Claims: ${claims}`);
+}
+
+/** Shows text that the provider chose, such as its issuer, in printable ASCII. */
+export const printable = (text: string, lengthMax: number): string =>
+  text.slice(0, lengthMax).replaceAll(/[^ -~]/g, '?') + (text.length > lengthMax ? '…' : '');
+
+/** Lists an answer's claims, with those that are nested one level down. */
+export function claimNames(claims: object): string {
+  const nested = Object.entries(claims).flatMap(([name, value]: [string, unknown]) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.keys(value).map((inner) => `${name.slice(0, 20)}.${inner}`)
+      : [],
+  );
+  return printable([...Object.keys(claims), ...nested].join(', '), namesLengthMax);
+}
