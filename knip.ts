@@ -56,6 +56,8 @@ export default {
   ignoreDependencies: [
     '@fontsource-variable/.*', // Fonts and styles, named in CSS.
     'tailwindcss',
+    'node', // ops/bootstrap.cjs starts it by path.
+    'oxfmt', // ops/checks runs it by name.
     'browser-basedpyright', // ops/build/editor-bundle.ts copies its worker by path.
     '@prisma/client', // Imported by what is generated.
   ],
