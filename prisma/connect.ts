@@ -1,13 +1,13 @@
 /** A single connection for a command. The site and the workers use pools instead. */
-import pg from 'pg';
+import type pg from 'pg';
 import { OperatorError } from '#contract/command/failure.ts';
+import { ConfiguredClient } from './configured-client.ts';
 
 /** If the database is unreachable, throws an OperatorError that names neither user nor password. */
 async function connect(databaseUrl: string): Promise<pg.Client> {
   try {
     // pg reads the URL more strictly than the settings do, and opens the certificates that it names.
-    const client = new pg.Client({ connectionString: databaseUrl, connectionTimeoutMillis: 5000 });
-    client.on('error', () => {}); // A lost connection also fails the query that it concerns.
+    const client = new ConfiguredClient({ connectionString: databaseUrl, connectionTimeoutMillis: 5000 });
     await client.connect();
     return client;
   } catch (error) {

@@ -2,7 +2,8 @@
  * Connections that give up on a silent database. After a failover, or behind a firewall that drops packets, the server
  * neither answers nor hangs up, and pg waits for ever by default.
  */
-import pg from 'pg';
+import type pg from 'pg';
+import { ConfiguredClient } from './configured-client.ts';
 import { withIdleTimeout } from './idle-timeout.ts';
 
 /**
@@ -31,7 +32,7 @@ export type Program = keyof typeof answerMs;
  * which Prisma then returns to the pool with its transaction still open: later writes would join that transaction and
  * never be committed.
  */
-export class Connection extends pg.Client {
+export class Connection extends ConfiguredClient {
   #overdue: NodeJS.Timeout | undefined;
 
   constructor(config: pg.ClientConfig, program: Program) {

@@ -55,12 +55,6 @@ export const quoted = (identifier: string): string => `"${identifier.replaceAll(
 export const qualified = ({ schema, name }: Pick<Table, 'schema' | 'name'>): string => `${schema}.${quoted(name)}`;
 export const columnList = ({ columns }: Table): string => columns.map(quoted).join(', ');
 
-/**
- * Makes COPY print and read values alike on every server, and lifts the time limits that an operator may have set for
- * the site.
- */
+/** Makes COPY fail rather than skip rows, and lifts the time limits that an operator may have set for the site. */
 export const copySettings = `
-  set local client_encoding = 'UTF8'; set local datestyle = 'ISO, YMD'; set local intervalstyle = 'postgres';
-  set local timezone = 'UTC'; set local extra_float_digits = 3; set local bytea_output = 'hex';
-  set local search_path = public; set local row_security = off;
-  set local statement_timeout = 0; set local idle_in_transaction_session_timeout = 0`;
+  set local row_security = off; set local statement_timeout = 0; set local idle_in_transaction_session_timeout = 0`;

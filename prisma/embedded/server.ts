@@ -66,7 +66,8 @@ const serverSettings = {
   wal_compression: 'off',
 };
 
-const disposableSettings = { ...serverSettings, fsync: 'off', full_page_writes: 'off' };
+/** An operator's own server is seldom in UTC, so the tests' is not. Its zone has daylight saving and a half hour. */
+const disposableSettings = { ...serverSettings, fsync: 'off', full_page_writes: 'off', timezone: 'America/St_Johns' };
 
 /**
  * Starts the server on its data directory, after stopping any that a killed start left behind. Throws if it does not

@@ -12,7 +12,6 @@ export const query = <Row extends object>(databaseUrl: string, sql: string): Pro
 /** Every row of every table of ours and of the job queue, generated columns included. */
 export const allRows = (databaseUrl: string): Promise<Record<string, string[]>> =>
   withConnection(databaseUrl, async (client) => {
-    await client.query("set timezone = 'UTC'");
     const tables = await client.query<{ name: string }>(`
       select format('%I.%I', schemaname, tablename) as name from pg_tables
       where schemaname = 'public' or schemaname = 'pgboss' and tablename in ('job', 'queue', 'version')`);

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { PgBoss } from 'pg-boss';
 import { queues } from '#contract/job/queue.ts';
 import { withConnection } from '../connect.ts';
+import { poolOptions } from '../connection.ts';
 
 /**
  * pg-boss stores in each job how long it may wait. This gives jobs that were sent under an older queue definition the
@@ -28,7 +29,7 @@ const lookAtOnce = `
 export async function installQueues(databaseUrl: string, unlock?: () => Promise<unknown>): Promise<string[]> {
   await withConnection(databaseUrl, (client) => client.query(lookAtOnce));
   const boss = new PgBoss({
-    connectionString: databaseUrl,
+    ...poolOptions(databaseUrl, 'command'),
     max: 2, // One is for the builds.
     supervise: false,
     schedule: false,
