@@ -29,13 +29,19 @@ export const ownSchemaVersion = async (): Promise<SchemaVersion & { queue: numbe
   queue: bossPackage.pgboss.schema,
 });
 
-/** `unfinished` names a migration that failed or was cut off. */
+/**
+ * 0bcd02d5 left such a row for a migration that it had rolled back whole. Prisma's engine, which earlier releases used,
+ * words its log otherwise.
+ */
+export const isRolledBack = `finished_at is null and coalesce(logs, '') like 'error: %'`;
+
+/** `unfinished` names a migration that Prisma's engine may have applied in part. */
 export async function readSchemaVersion(client: pg.Client): Promise<SchemaVersion & { unfinished?: string }> {
   const rows = await rowsIfThere<{ name: string; finished: boolean }>(
     client,
     'public._prisma_migrations',
     'migration_name as name, finished_at is not null as finished',
-    'rolled_back_at is null',
+    `rolled_back_at is null and not (${isRolledBack})`,
   );
   const [boss] = await rowsIfThere<{ version: number }>(client, 'pgboss.version', 'version', 'true');
   const unfinished = rows.find(({ finished }) => !finished)?.name;

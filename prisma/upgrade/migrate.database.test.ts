@@ -71,14 +71,15 @@ describe('the migrations', () => {
     expect(await allRows(foreign)).toEqual({ 'public.invoices': [] });
   });
 
-  it('a failed migration changes no table, and stops the next start', async () => {
+  it('a failed migration changes no table, and the next start tries it again', async () => {
     const blocked = await scratchDatabase('empty');
     await query(blocked, `${migrationsTable}; create table "Worker" ()`);
     const before = await definitions(blocked);
     const start = () => applyMigrations(blocked, { backupDir: scratchFolder(), authSecret: null, log() {} });
     await expect(start()).rejects.toThrow('migration 20261123062913_records failed: relation "Worker" already exists.');
     expect(await definitions(blocked)).toEqual(before);
-    await expect(start()).rejects.toThrow('migration 20261123062913_records failed or was interrupted');
+    await query(blocked, 'drop table "Worker"');
+    expect(await start()).toEqual(await migrationNames());
   });
 
   it('the next start repeats a migration that was cut off', async () => {

@@ -2,15 +2,17 @@
  * Brings a database up to prisma/migrations, as `prisma migrate deploy` does and with the same `_prisma_migrations`.
  */
 import { createHash, randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import type pg from 'pg';
 import { OperatorError } from '#contract/command/failure.ts';
 import { listTables } from '../backup/catalogue.ts';
 import { reasonOf } from '../backup/reason.ts';
 import { withConnection } from '../connect.ts';
 import { migrationNames, readMigrationSql } from '../migration-files.ts';
-import { migrationLock, migrationsTable, readSchemaVersion } from '../schema-version.ts';
-import { beforeMigrating, type Precautions } from './before-migrating.ts';
+import { isRolledBack, migrationLock, migrationsTable, readSchemaVersion } from '../schema-version.ts';
+import { beforeMigrating } from './before-migrating.ts';
 import { installQueues } from './install-queues.ts';
+import { setAside, type Precautions } from './upgrade-backup.ts';
 
 /**
  * Backs up if there is anything to lose, applies the missing migrations, installs the queues, and returns the names of
@@ -20,15 +22,22 @@ import { installQueues } from './install-queues.ts';
 export const applyMigrations = (databaseUrl: string, precautions: Precautions | null): Promise<string[]> =>
   withConnection(databaseUrl, async (lock) => {
     await lock.query('select pg_advisory_lock($1)', [migrationLock]);
-    if (precautions) await beforeMigrating(lock, databaseUrl, precautions);
+    const backup = precautions && (await beforeMigrating(lock, databaseUrl, precautions));
     await ensureMigrationsTable(lock);
-    const { migrations: applied } = await readSchemaVersion(lock);
-    const missing = (await migrationNames()).filter((name) => !applied.includes(name));
-    for (const name of missing) await applyMigration(lock, name);
-    const failed = await installQueues(databaseUrl, () => lock.query('select pg_advisory_unlock($1)', [migrationLock]));
-    for (const step of failed)
-      precautions?.log(`The job queue’s migration ${step} failed. The next start tries again.`);
-    return missing;
+    const before = await readSchemaVersion(lock);
+    const missing = (await migrationNames()).filter((name) => !before.migrations.includes(name));
+    try {
+      for (const name of missing) await applyMigration(lock, name);
+      const unlock = () => lock.query('select pg_advisory_unlock($1)', [migrationLock]);
+      for (const step of await installQueues(databaseUrl, unlock))
+        precautions?.log(`The job queue’s migration ${step} failed. The next start tries again.`);
+      return missing;
+    } catch (error) {
+      // Without an answer, the last commit may have gone through.
+      const after = await readSchemaVersion(lock).catch(() => null);
+      if (backup !== null && isDeepStrictEqual(before, after)) await setAside(backup, precautions!);
+      throw error;
+    }
   });
 
 /** Tables without it belong to another program, which suggests a wrong DATABASE_URL. */
@@ -42,25 +51,23 @@ async function ensureMigrationsTable(client: pg.Client): Promise<void> {
   await client.query(migrationsTable);
 }
 
-/**
- * A migration and its row are one transaction, so the next start repeats one that was cut off. One that fails leaves an
- * unfinished row, as with Prisma, which stops later starts.
- */
+/** A migration and its row are one transaction, so the next start repeats one that failed or was cut off. */
 async function applyMigration(client: pg.Client, name: string): Promise<void> {
   const sql = await readMigrationSql(name);
-  const row = [randomUUID(), createHash('sha256').update(sql).digest('hex'), name];
-  const insert =
-    'insert into _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count, logs)';
   try {
     await client.query('begin');
     await client.query(sql);
-    await client.query(`${insert} values ($1, $2, $3, clock_timestamp(), 1, null)`, row);
+    await client.query(`delete from _prisma_migrations where migration_name = $1 and ${isRolledBack}`, [name]);
+    await client.query(
+      `insert into _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count)
+      values ($1, $2, $3, clock_timestamp(), 1)`,
+      [randomUUID(), createHash('sha256').update(sql).digest('hex'), name],
+    );
     await client.query('commit');
   } catch (error) {
-    await client
-      .query('rollback')
-      .then(() => client.query(`${insert} values ($1, $2, $3, null, 0, $4)`, [...row, String(error)]))
-      .catch(() => {}); // The connection is lost, and the first error says why.
-    throw new OperatorError(`migration ${name} failed: ${reasonOf(error)}.`);
+    await client.query('rollback').catch(() => {}); // The connection is lost, and the first error says why.
+    throw new OperatorError(
+      `migration ${name} failed: ${reasonOf(error)}. It was rolled back, and the next start tries it again.`,
+    );
   }
 }

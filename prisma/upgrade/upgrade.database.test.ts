@@ -12,6 +12,7 @@ import first from '../testing/released/db15bef.json' with { type: 'json' };
 import { runModule, scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { allRows, backupOfRelease, definitions, query } from '../testing/tables.ts';
 import { beforeMigrating } from './before-migrating.ts';
+import { applyMigrations } from './migrate.ts';
 import { migrationPurposes } from './migration-purposes.ts';
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
@@ -25,7 +26,6 @@ async function releasedDatabase(release: string): Promise<string> {
 /** In the form of released/db15bef.json: by the columns of that time, so that added columns change nothing. */
 const fingerprints = (url: string, released: Record<string, { rows: number; columns: string[] }>) =>
   withConnection(url, async (client) => {
-    await client.query("set timezone = 'UTC'");
     const found: Record<string, object> = {};
     for (const [table, { columns, rows: count }] of Object.entries(released)) {
       const oldest = table === '_prisma_migrations' ? `order by migration_name limit ${count}` : '';
@@ -106,6 +106,35 @@ test('nothing is migrated if the backup fails', async () => {
   expect(await query(url, 'select from _prisma_migrations')).toHaveLength(first._prisma_migrations.rows);
 });
 
+test('an upgrade that met a lock goes on at the next start, and its failures pile up no backups', async () => {
+  const url = await releasedDatabase('418128f');
+  const backupDir = scratchFolder();
+  const start = (at: string) => applyMigrations(at, { backupDir, authSecret: null, log() {} });
+  await withConnection(url, async (reader) => {
+    await reader.query('begin; select from "Submission"');
+    for (let round = 0; round < 4; round++)
+      await expect(start(`${url}?lock_timeout=50`)).rejects.toThrow('lock timeout. It was rolled back');
+  });
+  expect(readdirSync(backupDir).length).toBeLessThanOrEqual(2);
+
+  expect(await start(url)).toContain('20261226184000_stage_progress');
+  expect(await fingerprints(url, second)).toEqual(second);
+  const wayBack = await verifyBackup(join(backupDir, readdirSync(backupDir).sort()[0]!));
+  expect(wayBack.manifest.migrations).toHaveLength(second._prisma_migrations.rows);
+});
+
+test('a start repeats a migration that 0bcd02d5 rolled back and noted as failed', async () => {
+  const url = await releasedDatabase('418128f');
+  const name = '20261226184000_stage_progress';
+  await query(
+    url,
+    `insert into _prisma_migrations (id, checksum, migration_name, logs)
+    values ('x', '', '${name}', 'error: canceling statement due to lock timeout')`,
+  );
+  expect(await applyMigrations(url, { backupDir: scratchFolder(), authSecret: null, log() {} })).toContain(name);
+  expect(await query(url, 'select from _prisma_migrations where finished_at is null')).toEqual([]);
+});
+
 test('a start backs up no database that is new, empty or up to date', async () => {
   const [url, folder] = [await scratchDatabase('migrated'), join(scratchFolder(), 'backups')];
   await prepare(await scratchDatabase('empty'), folder);
@@ -122,7 +151,7 @@ test('a start backs up no database that is new, empty or up to date', async () =
   expect(existsSync(folder)).toBe(false);
 });
 
-test('a start refuses a database that is newer or has an unfinished migration', async () => {
+test('a start refuses a database that is newer, or that Prisma’s engine left half migrated', async () => {
   const [url, folder] = [await scratchDatabase('migrated'), scratchFolder()];
   await query(
     url,

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Precautions } from '#prisma/upgrade/before-migrating.ts';
+import type { Precautions } from '#prisma/upgrade/upgrade-backup.ts';
 import { readNote } from '../data-directory.ts';
 import type { Settings } from '../settings.ts';
 
