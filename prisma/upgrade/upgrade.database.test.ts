@@ -7,6 +7,7 @@ import { verifyBackup } from '../backup/read.ts';
 import { restoreBackup } from '../backup/restore.ts';
 import { withConnection } from '../connect.ts';
 import { migrationNames, readMigrationSql } from '../migration-files.ts';
+import third from '../testing/released/0bcd02d5.json' with { type: 'json' };
 import second from '../testing/released/418128f.json' with { type: 'json' };
 import first from '../testing/released/db15bef.json' with { type: 'json' };
 import { runModule, scratchDatabase, scratchFolder } from '../testing/scratch.ts';
@@ -90,10 +91,25 @@ test('the backup that 418128f wrote is intact, and every table keeps its rows th
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
 });
 
+test('the backup that 0bcd02d5 wrote is intact, and every table keeps its rows through a restore and an upgrade', async () => {
+  expect(await verifyBackup(backupOfRelease('0bcd02d5'))).toMatchObject({ accounts: 29, checked: true });
+  expect(Object.values(third).filter(({ rows }) => rows > 0)).toHaveLength(43);
+  const url = await releasedDatabase('0bcd02d5');
+  const waiting = await query(url, waitingJobs);
+  await applyMigrations(url, null);
+
+  // The worker's heartbeat changed these between the hashes and the backup.
+  const beating = { Worker: expect.objectContaining({ rows: 1 }), AddedLanguage: expect.objectContaining({ rows: 1 }) };
+  expect(await fingerprints(url, third)).toEqual({ ...third, ...beating });
+  expect(waiting).not.toEqual([]);
+  expect(await query(url, waitingJobs)).toEqual(waiting);
+  expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
+});
+
 test('no released migration has been edited', async () => {
-  const url = await releasedDatabase('418128f');
+  const url = await releasedDatabase('0bcd02d5');
   const applied = await query<{ migration_name: string; checksum: string }>(url, 'select * from _prisma_migrations');
-  expect(applied).toHaveLength(second._prisma_migrations.rows);
+  expect(applied).toHaveLength(third._prisma_migrations.rows);
   for (const { migration_name, checksum } of applied)
     expect(sha256(await readMigrationSql(migration_name))).toBe(checksum);
 });
