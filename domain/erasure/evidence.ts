@@ -3,14 +3,17 @@
  * acceptance tell whose a name is, so a former name goes and a namesake's stays.
  */
 import { Prisma } from '#prisma/generated/client.ts';
+import { zoneOffsetsMinutes } from '../zone-offsets.ts';
 import { erasedName } from './erased-name.ts';
 
 /** The texts that the reviewer accepted, in the "CompletionRecord" row at hand. */
 const acceptedTexts = (reviewerId: string): Prisma.Sql => Prisma.sql`
   select w.id::text from "Writing" w join "Review" r on r."writingId" = w.id
   where w."accountId" = "CompletionRecord"."accountId" and r."reviewerId" = ${reviewerId}::uuid and not r."selfAssessed"
-    and jsonb_path_exists(evidence, '$.** ? (@.id == $id && @.accepted.at == $at)', jsonb_build_object(
-      'id', w.id, 'at', to_char(r."createdAt" at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')))`;
+    and jsonb_path_exists(evidence, '$.** ? (@.id == $id && @.accepted.at == $at[*])', jsonb_build_object(
+      'id', w.id, 'at', array(
+        select to_char(r."createdAt" + minutes * interval '1 minute', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
+        from unnest(${[...zoneOffsetsMinutes]}::int[]) as minutes)))`;
 
 export const namesReviewer = (reviewerId: string): Prisma.Sql => Prisma.sql`exists (${acceptedTexts(reviewerId)})`;
 

@@ -120,6 +120,18 @@ test('a fresh backup holds nothing of an erased learner or instructor, and a cla
     expect(next.minutesGranted).toMatchObject([{ minutes: 5, by: erasedName }]);
   }));
 
+test('erasure finds a reviewer in a record although a time zone has shifted the review', async () => {
+  const { instructor, member } = await someTerm();
+  const learner = await member('Learner');
+  await explain(learner, '2020-10-02', instructor);
+  const { id } = await recordOf(learner);
+  await database().$executeRaw`
+    update "Review" set "createdAt" = "createdAt" + interval '5 hours' where "reviewerId" = ${instructor.id}::uuid`;
+  await erase(instructor);
+  const { evidence } = await database().completionRecord.findUniqueOrThrow({ where: { id } });
+  expect(JSON.stringify(evidence)).toContain(erasedName);
+});
+
 test('erasure spares a namesake in a record, and a roster entry that another account accepted', async () => {
   const { cohortId, instructor, member, invite } = await someTerm();
   const [learner, namesake] = [await member('Learner'), await member(instructor.name, { role: 'instructor' })];

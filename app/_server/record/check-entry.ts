@@ -1,6 +1,7 @@
 /** Checks whether the stored work still supports an entry of a completion record. Pure. */
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import { zoneOffsetsMinutes } from '#domain/zone-offsets.ts';
 import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
 
 export type EntryCheck =
@@ -33,11 +34,14 @@ function checkSubmission(entry: Extract<RecordEntry, { kind: 'attempt' }>, work:
     found.kata === entry.kata &&
     found.attempt.id === entry.attempt.id &&
     found.attempt.mode === entry.attempt.mode &&
-    found.at.toISOString() === entry.at &&
+    isSameButForZone(found.at, new Date(entry.at)) &&
     found.suite === entry.suite &&
     found.traceHash === entry.traceHash;
   return holds ? 'holds' : 'differs';
 }
+
+const isSameButForZone = (one: Date, other: Date): boolean =>
+  zoneOffsetsMinutes.includes((one.getTime() - other.getTime()) / 60_000);
 
 function checkWriting(writing: RecordWriting, work: readonly WorkItem[], hashes: TextHashes): EntryCheck {
   const found = work.find((item): item is WritingItem => item.kind !== 'submission' && item.id === writing.id);

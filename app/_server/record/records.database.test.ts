@@ -57,6 +57,18 @@ it('a record says which entries have changed and which are gone', async () => {
   expect(await checks()).toEqual({ holds: false, not: ['differs', 'not-found'] });
 });
 
+it('a record still holds if a time zone has shifted its submissions, but not after another change of time', async () => {
+  const actor = await someActor();
+  await completeAlone(actor);
+  const token = await make(actor);
+  const move = (by: string) => database().$executeRaw`
+    update "Submission" set "createdAt" = "createdAt" + ${by}::interval where "accountId" = ${actor.id}::uuid`;
+  await move('-5 hours -45 minutes');
+  expect(await selectSharedRecord(token, 'there')).toMatchObject({ record: { holds: true } });
+  await move('1 minute');
+  expect(await selectSharedRecord(token, 'there')).toMatchObject({ record: { holds: false } });
+});
+
 it('a record no longer vouches for a pass whose attempt was given up afterwards', async () => {
   const actor = await someActor();
   await completeAlone(actor);
