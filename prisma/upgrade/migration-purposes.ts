@@ -31,6 +31,7 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
     'Adds a table for the API’s personal tokens, and marks the submissions that come through it.',
   '20261228185000_erasure':
     'Adds requests for erasure and erased ids, and lets reviews, grants and comments outlast their author.',
+  '20261229000000_true_times': 'Notes that stored times no longer depend on the database’s time zone.',
   '20261229052000_rejudging': 'Notes when a submission that got an internal error is judged again.',
   '20261229052600_usernames': 'Lets a roster keep each person’s username on the learning platform.',
 };

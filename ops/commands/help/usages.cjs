@@ -89,6 +89,14 @@ const forOperators = {
       ...json,
     },
   },
+  'mend-times': {
+    takes: '[--decline]',
+    does: 'backs up, then mends times that an earlier version stored shifted',
+    options: {
+      '--zone NAME': 'names the time zone that PostgreSQL had then, if it has another now',
+      '--decline': 'upgrades, but leaves the times shifted for good',
+    },
+  },
   'import-text': {
     takes: '[INCIDENT [FILE]]',
     does: 'stores an outage report, or without arguments lists the incidents',

@@ -24,6 +24,7 @@ const commands = {
   doctor: { runs: ['ops/commands/doctor.ts'] },
   operator: { runs: ['ops/commands/operator.ts'] },
   regrade: { runs: ['ops/commands/regrade.ts'] },
+  'mend-times': { runs: ['ops/commands/mend-times.ts'] },
   'import-text': { runs: ['ops/commands/import-text.ts'] },
   'seed:demo': { runs: ['ops/commands/seed-demo.ts'] },
 };

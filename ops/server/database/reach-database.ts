@@ -1,6 +1,7 @@
 /** The installation's database for a command that runs beside it or without it. */
 import { lstatSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type pg from 'pg';
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { withConnection } from '#prisma/connect.ts';
@@ -9,6 +10,7 @@ import { findHolder } from '#prisma/embedded/orphan.ts';
 import { readPidFile } from '#prisma/embedded/pid-file.ts';
 import { readSchemaVersion, refuseNewerDatabase } from '#prisma/schema-version.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
+import { requireDecision } from '#prisma/upgrade/times/gate.ts';
 import { precautions } from '../backup/precautions.ts';
 import { readNote } from '../data-directory.ts';
 import { holdsOwnLock } from '../lock.ts';
@@ -26,9 +28,14 @@ export const withDatabase = <T>(settings: Settings, work: Work<T>): Promise<T> =
   reach(settings, async (url, startedByUs) => {
     // Standard output may be a command's JSON.
     if (startedByUs) await applyMigrations(url, precautions(settings, console.error));
-    else await refuseNewerDatabase(await withConnection(url, readSchemaVersion));
+    else await withConnection(url, requireUsable);
     return work(url);
   });
+
+async function requireUsable(client: pg.Client): Promise<void> {
+  await refuseNewerDatabase(await readSchemaVersion(client));
+  await requireDecision(client, { kind: 'undecided' });
+}
 
 /** For a command that makes no sense without data: a mistyped DATA_DIR must not become a new, empty installation. */
 export async function withExistingDatabase<T>(settings: Settings, work: Work<T>): Promise<T> {
@@ -36,7 +43,7 @@ export async function withExistingDatabase<T>(settings: Settings, work: Work<T>)
   return withDatabase(settings, work);
 }
 
-/** For a backup: makes no database, and migrates none. */
+/** Makes no database, and migrates none. */
 export async function withUnchangedDatabase<T>(settings: Settings, work: Work<T>): Promise<T> {
   requireData(settings);
   return reach(settings, work);
