@@ -25,13 +25,18 @@ test('payments counts the handler’s lines during typing, and submits the argum
   await argument.fill(tooLong);
   await expect(workbench.editor.getByText('Keep your argument to 20,000 characters or fewer.')).toBeVisible();
   await expect(argument).toHaveValue(tooLong);
+  const togglePreview = () => workbench.editor.getByRole('button', { name: /Preview/ }).click();
+  await argument.fill('>'.repeat(3000));
+  await togglePreview();
+  await expect(workbench.editor.getByRole('region', { name: 'Argument preview' })).toContainText('appears as typed');
+  await togglePreview();
   await argument.fill(`A retry **cannot** charge twice. ${'word '.repeat(44)}`);
   await expect(workbench.editor).toContainText('49 of 50 words');
   await takeScreenshots(signedIn, 'attempt-argument', expectAccessible);
   await argument.press('End');
   await argument.pressSequentially(' fifty');
   await expect(workbench.editor).toContainText('50 of 50 words');
-  await workbench.editor.getByRole('button', { name: /Preview/ }).click();
+  await togglePreview();
   await expect(workbench.editor.getByRole('region', { name: 'Argument preview' }).locator('strong')).toHaveText(
     'cannot',
   );

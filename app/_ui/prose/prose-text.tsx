@@ -1,7 +1,7 @@
 /**
  * Renders Markdown written by a learner or an instructor, and treats it as hostile. HTML appears as text, images are
  * dropped, links are spelt out and inactive, headings stay out of the page's outline, and characters that reorder or
- * hide text are made visible.
+ * hide text are made visible. A text with too much markup appears as it was typed.
  */
 import type { ReactNode } from 'react';
 import ReactMarkdown, { type Components } from 'react-markdown';
@@ -11,6 +11,7 @@ import { conceptOf } from '#content/concepts/concepts.ts';
 import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { untranslated } from '../text/untranslated.tsx';
+import { fitsMarkdownBudget } from './markdown-budget.ts';
 
 /** The parts of a Markdown tree node that are used here. */
 interface Node {
@@ -58,6 +59,8 @@ const components: Components = {
 };
 
 export function ProseText({ text }: { text: string }) {
+  const shown = visibleText(text);
+  if (!fitsMarkdownBudget(shown)) return <AsTyped text={shown} />;
   return (
     <ReactMarkdown
       remarkPlugins={[remarkGfm, citations]}
@@ -65,10 +68,17 @@ export function ProseText({ text }: { text: string }) {
       unwrapDisallowed
       components={components}
     >
-      {visibleText(text)}
+      {shown}
     </ReactMarkdown>
   );
 }
+
+const AsTyped = ({ text }: { text: string }) => (
+  <>
+    <p className="font-sans text-13 text-ink-3">This text is too complex to format, so it appears as typed.</p>
+    <p className="as-typed">{text}</p>
+  </>
+);
 
 /** A citation, shown as the concept's name. */
 function Cite({ concept }: { concept: ConceptId }) {

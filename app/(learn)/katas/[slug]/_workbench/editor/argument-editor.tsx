@@ -5,11 +5,9 @@
  */
 import { useState, type Ref } from 'react';
 import { Check, CircleDashed } from 'lucide-react';
-import ReactMarkdown from 'react-markdown';
-import remarkGfm from 'remark-gfm';
 import { argumentLeastWords, checkArgument } from '#content/prose/argument.ts';
+import { ProseText } from '#ui/prose/prose-text.tsx';
 import { Status } from '#ui/signs/status.tsx';
-import { untranslated } from '#ui/text/untranslated.tsx';
 
 interface ArgumentEditorProps {
   value: string;
@@ -39,15 +37,7 @@ export function ArgumentEditor({ value, pasteOff, readOnly, onChange, onPasteRef
       {preview ? (
         <div className="pane-body" tabIndex={0} role="region" aria-label="Argument preview">
           <div className="prose">
-            {/* The learner's own text, so no raw HTML, images or disguised links. */}
-            <ReactMarkdown
-              remarkPlugins={[remarkGfm]}
-              disallowedElements={['img']}
-              unwrapDisallowed
-              components={untranslated}
-            >
-              {value || '*Nothing to preview yet.*'}
-            </ReactMarkdown>
+            <ProseText text={value || '*Nothing to preview yet.*'} />
           </div>
         </div>
       ) : (
