@@ -8,6 +8,8 @@ export const commentLengthMax = 2000;
 export const commentsMax = 50;
 /** Per submission and cohort. */
 export const conversationsMax = 20;
+/** In all of a submission's conversations and cohorts, because its page and its stream carry them all. */
+export const submissionCommentsMax = 100;
 /** Per learner and cohort, so that nobody fills the cohort's page. */
 export const waitingMax = 10;
 

@@ -1,12 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { commentsMax, conversationsMax, waitingMax, type Discussed } from '#contract/teaching/conversation.ts';
+import { tell } from '#domain/queue.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { selectOptionalPulse } from '../board/pulse.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { database } from '../database.ts';
+import * as streams from '../event-stream/answer-with-stream.ts';
 import { ownLists } from '../own-data/lists.ts';
 import type { Actor } from '../session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
@@ -150,6 +152,55 @@ it('the site limits a learner’s waiting questions, a submission’s conversati
   for (let tries = 0; tries < 61; tries++) answers.push(await write(instructor, 'Look'));
   expect(answers.at(-2)).toMatch(/^This submission has 20 conversations/);
   expect(answers.at(-1)).toMatch(/^Too many comments/);
+});
+
+it('a submission takes 100 comments from all cohorts, and then only answers to waiting questions', async () => {
+  const { learner, instructor, write, mark, seenBy } = await someClass();
+  const other = await cohortOf(learner);
+  await write(learner, 'Why?', { cohort: other.cohort });
+  const comment = { conversationId: (await mark()).conversation, authorId: learner.id, createdAt: new Date() };
+  await database().comment.createMany({ data: Array(98).fill({ ...comment, text: 'And?' }) });
+  const full = 'A submission holds up to 100 comments. Continue on another submission.';
+  expect(await write(learner, 'The last')).toBe('done');
+  expect(await write(learner, 'More')).toBe(full);
+  expect(await write(instructor, 'Unasked', { place: line(1) })).toBe(full);
+  expect(await write(instructor, 'The answer')).toBe('done');
+  expect(await write(instructor, 'More')).toBe(full);
+  expect((await seenBy(learner))!.flatMap(({ comments }) => comments)).toHaveLength(101);
+});
+
+it('a stream reads no comment again while nothing changes', async () => {
+  const { learner, submission, write } = await someClass();
+  await write(learner, 'Why?');
+  const answer = vi.spyOn(streams, 'answerWithStream');
+  await statesOf(await discussionEvents(sessionFor(learner), submission, request)).close();
+  const streamed = answer.mock.calls[0]![2];
+  answer.mockRestore();
+  const heartbeat = async () => (await statementsOf(() => streamed.read())).join();
+  expect(await heartbeat()).not.toContain('"Comment"."text"');
+  await write(learner, 'And?');
+  expect(await heartbeat()).toContain('"Comment"."text"');
+});
+
+it('a stream shows the changes that add no comment', async () => {
+  const { learner, instructor, submission, write, mark } = await someClass();
+  await write(instructor, 'Look.');
+  await write(learner, 'Why?');
+  await listening();
+  const page = statesOf(await discussionEvents(sessionFor(learner), submission, request));
+  await page.next();
+  await markRead(learner, await mark());
+  expect(await page.next()).toMatchObject({ conversations: [{ unread: false, waiting: true }] });
+  await closeRequest(learner, await mark());
+  expect(await page.next()).toMatchObject({ conversations: [{ waiting: false }] });
+  await database().account.update({ where: { id: instructor.id }, data: { name: 'Renamed' } });
+  await tell(database(), { kind: 'conversation', id: submission });
+  expect(await page.next()).toMatchObject({ conversations: [{ comments: [{ by: 'Renamed' }, {}] }] });
+  const clock = { limitSeconds: 1200, deadlineAt: new Date(Date.now() + 1_200_000) };
+  await someAttempt(database(), learner.id, { kata: 'raft-election', mode: 'from_memory', ...clock });
+  await tell(database(), { kind: 'conversation', id: submission });
+  expect(await page.next()).toMatchObject({ conversations: [], hidden: true });
+  await page.close();
 });
 
 it('instructors cannot read a conversation from the learner’s other cohort', async () => {

@@ -56,14 +56,38 @@ export const oldestFirst = [{ createdAt: 'asc' as const }, { id: 'asc' as const 
  */
 export async function discussionEvents(session: Session | null, id: string, request: Request): Promise<Response> {
   if (session === null) return answerNothing(session);
+  let last: { version: string; discussion: Discussion } | undefined;
   return answerWithStream<Discussion>(session, request, {
     about: id.toLowerCase(),
     // Checked on every read, because a learner may leave or start an attempt from memory.
     async read() {
       const actor = await actorOf(session);
-      return actor && selectDiscussion(actor, id);
+      const standpoint = actor && (await selectStandpoint(actor, id));
+      if (standpoint === null) return null;
+      const version = await versionOf(standpoint);
+      if (last?.version !== version) last = { version, discussion: await readShared(version, standpoint) };
+      return last.discussion;
     },
     isDone: () => false,
     concern: (piece) => (piece === null || piece.kind === 'conversation' ? 'now' : 'no'),
   });
+}
+
+/** Changes whenever the reader's discussion does. It reads no comment's text, because nobody can edit one. */
+async function versionOf(standpoint: Standpoint): Promise<string> {
+  const rows = await database().$queryRaw`
+    select sum(hashtextextended((c.id, c."waitingSince", c."unreadSince", cohort.name, m.id, a.name)::text, 0))::text
+    from "Conversation" c join "Cohort" cohort on cohort.id = c."cohortId"
+      left join "Comment" m on m."conversationId" = c.id left join "Account" a on a.id = m."authorId"
+    where c."submissionId" = ${standpoint.submission.id}::uuid`;
+  return JSON.stringify([standpoint, rows]);
+}
+
+const readsUnderWay = new Map<string, Promise<Discussion>>();
+
+/** All of a submission's streams hear of a change at once, so those with the same standpoint share one read. */
+function readShared(version: string, standpoint: Standpoint): Promise<Discussion> {
+  const read = readsUnderWay.get(version) ?? readDiscussion(standpoint).finally(() => readsUnderWay.delete(version));
+  readsUnderWay.set(version, read);
+  return read;
 }

@@ -5,6 +5,7 @@ import {
   hiddenWords,
   type Place,
   type Side,
+  submissionCommentsMax,
   unsharedWords,
   waitingMax,
 } from '#contract/teaching/conversation.ts';
@@ -28,13 +29,20 @@ export function mayWrite(standpoint: Standpoint, cohort: string): Decision {
 export interface Room {
   /** In the comment's conversation. */
   comments: number;
+  /** Whether that conversation waits for an answer. */
+  isAsked: boolean;
+  /** On its submission, in every cohort. */
+  allComments: number;
   /** On its submission, in its cohort. */
   conversations: number;
   /** The learner's other requests in its cohort. */
   waiting: number;
 }
 
-export function mayAdd(side: Side, { comments, conversations, waiting }: Room): Decision {
+export function mayAdd(side: Side, { comments, isAsked, allComments, conversations, waiting }: Room): Decision {
+  const isAnswer = side === 'instructor' && isAsked;
+  if (allComments >= submissionCommentsMax && !isAnswer)
+    return denied(`A submission holds up to ${submissionCommentsMax} comments. Continue on another submission.`);
   if (comments === 0 && conversations >= conversationsMax)
     return denied(`This submission has ${conversationsMax} conversations. Write in one of them.`);
   // The last comment is an instructor's, so that every request can be answered.

@@ -60,6 +60,8 @@ async function add(transaction: Transaction, actor: Actor, written: Written, fro
   const others = { cohortId, id: { not: before?.id }, submission: { accountId: submission.accountId } };
   const fits = mayAdd(side, {
     comments: before?.comments.length ?? 0,
+    isAsked: Boolean(before?.waitingSince),
+    allComments: await transaction.comment.count({ where: { conversation: { submissionId: submission.id } } }),
     conversations: await transaction.conversation.count({ where: { cohortId, submissionId: submission.id } }),
     waiting: await transaction.conversation.count({ where: { ...others, waitingSince: { not: null } } }),
   });

@@ -12,7 +12,7 @@ export type Concern = 'now' | 'soon' | 'no';
 export interface Watched<State> {
   /** The watcher's account id. */
   account: string;
-  /** The current state; null if there is nothing to watch any more. */
+  /** The current state; null if there is nothing to watch any more. A changed state must be a new object. */
   read(): Promise<State | null>;
   isDone(state: State): boolean;
   /** `news` is null if some may have been missed. `state` is null before the first read. */
@@ -105,6 +105,7 @@ function follow<State>(watched: Watched<State>, controller: ReadableStreamDefaul
   }
 
   function show(state: State): void {
+    if (state === last?.state) return;
     const text = JSON.stringify(state);
     if (text !== last?.text) send(`event: state\nid: ${(id += 1)}\ndata: ${text}\n\n`);
     last = { state, text };

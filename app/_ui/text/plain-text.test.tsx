@@ -20,3 +20,8 @@ test('markup, links and characters that reorder text have no effect', () => {
     '<p>&lt;img src=x&gt; [a](https://example.org) ⟨U+202E⟩b</p>',
   );
 });
+
+test('a text with over 100 backticks appears as typed', () => {
+  expect(shown('`a` '.repeat(50))).toBe(`<p>${'<code>a</code> '.repeat(50)}</p>`);
+  expect(shown('`a` '.repeat(51))).toBe(`<p>${'`a` '.repeat(51)}</p>`);
+});

@@ -8,8 +8,16 @@ import { visibleText } from '#content/words/visible-text.ts';
 const fenced = /(?:^|\n+)```[\w+-]*\n([^]*?)\n```(?:\n+|$)/;
 /** Captures code within a line. A lone backtick stays as it is. */
 const quoted = /`([^`\n]+)`/;
+/** Each pair becomes an element, and a page may show many texts. */
+const backticksMax = 100;
 
 export function PlainText({ text }: { text: string }) {
+  if (text.split('`').length - 1 > backticksMax)
+    return (
+      <div className="plain-text">
+        <p dir="auto">{visibleText(text)}</p>
+      </div>
+    );
   return (
     <div className="plain-text">
       {visibleText(text)
