@@ -94,6 +94,16 @@ describe('the timeline of an attempt', () => {
     expect(middle!.events[0]).toMatchObject({ revision: 2, added: 2, removed: 1 });
   });
 
+  it('a timeline’s page holds fewer drafts if they are large', async () => {
+    const actor = await someActor();
+    const { id } = await someAttempt(database(), actor.id, timed);
+    for (let revision = 1; revision <= 10; revision += 1) await draft(id, revision, revision, 'x'.repeat(250_000));
+    const latest = await selectOptionalTimeline(actor, id, { measure });
+    expect(latest?.earlier).toEqual(minute(3));
+    const first = await selectOptionalTimeline(actor, id, { measure, before: minute(3) });
+    expect(kinds(first)).toEqual(['started', 'draft', 'draft']);
+  });
+
   it('a timeline compares the first draft of practice with the work before it', async () => {
     const actor = await someActor();
     const old = await someAttempt(database(), actor.id, timed);

@@ -55,6 +55,8 @@ export type Timeline = AttemptSummary & {
 
 /** Drafts per page. An hour leaves about 120 at most, but practice may go on for weeks. */
 const pageDrafts = 200;
+/** A page compares its drafts and counts their words, so it holds fewer if they are large. */
+const pageBytes = 2 * 1024 * 1024;
 const submissionsMax = 1000;
 
 /**
@@ -64,7 +66,7 @@ const submissionsMax = 1000;
 export async function selectOptionalTimeline(
   actor: Actor,
   id: string,
-  { measure, before, drafts: limit = pageDrafts }: { measure: Measure; before?: Date; drafts?: number },
+  { measure, before, drafts: most = pageDrafts }: { measure: Measure; before?: Date; drafts?: number },
 ): Promise<Timeline | null> {
   const sight = await sightOfAttempt(actor, id);
   if (sight.kind !== 'shown') return null;
@@ -76,6 +78,7 @@ export async function selectOptionalTimeline(
       hintUses: true,
     },
   });
+  const limit = await countFittingDrafts(id, before, most);
   const [found, submissions, writings] = await Promise.all([
     database().draft.findMany({
       where: { attemptId: id, ...(before && { savedAt: { lt: before } }) },
@@ -145,6 +148,15 @@ export async function selectOptionalTimeline(
     ),
     earlier,
   };
+}
+
+/** How many of the last `most` drafts before `before` fit into `pageBytes`. One draft always does. */
+async function countFittingDrafts(attemptId: string, before: Date | undefined, most: number): Promise<number> {
+  const rows = await database().$queryRaw<{ bytes: bigint }[]>`
+    select sum(octet_length(source) + coalesce(octet_length(prose), 0)) over (order by revision desc) as bytes
+    from "Draft" where "attemptId" = ${attemptId}::uuid and "savedAt" < coalesce(${before ?? null}::timestamptz, 'infinity')
+    order by revision desc limit ${most}`;
+  return Math.max(1, rows.filter(({ bytes }) => bytes <= pageBytes).length);
 }
 
 /** Within one millisecond, a cause comes before its effect. */

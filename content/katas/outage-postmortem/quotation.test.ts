@@ -169,3 +169,9 @@ test('searching texts full of punctuation takes under 200 times as long as searc
   // long.
   expect(processorTimeOf(`x${'. '.repeat(500)}`, '- . '.repeat(50_000))).toBeLessThan(200 * plain);
 });
+
+test('the search finds a line at the end of a long report, but gives up on one padded with layout marks', () => {
+  const long = `${'The node sent a heartbeat to its leader. '.repeat(2000)}The node sent a vote.`;
+  expect(standsIn('The node sent a vote', long)).toBe(true);
+  expect(standsIn(`The ${'`'.repeat(900)}node sent a vote`, long)).toBe(false);
+});

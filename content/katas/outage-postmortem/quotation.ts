@@ -45,6 +45,8 @@ const folded = (text: string): string =>
     // Before NFKC, which would turn a footnote mark into a plain digit and ´ into a space with an accent.
     .replaceAll(/(?<=\p{L}{2}|\p{P})[⁰¹²³⁴-⁹]+/gu, '[$&]')
     .replaceAll(/[\p{Quotation_Mark}′″ʼ´]+/gu, "'")
+    // Normalising sorts a run of accents in quadratic time. No language needs over 30 (UAX 15, section 13).
+    .replaceAll(/([\p{M}\p{Grapheme_Extend}]{30})[\p{M}\p{Grapheme_Extend}]+/gu, '$1')
     .normalize('NFKC')
     .replaceAll(/\P{ASCII}/gu, (character) => typedAs[character] ?? character)
     .replaceAll(/[\p{Pd}−]+(?:\s\p{Pd}+)*/gu, '-')
@@ -77,11 +79,13 @@ const compared = (character = ''): string => (character === '\n' ? ' ' : charact
 
 /**
  * Reads `line` and `source` side by side from `start`, stepping over layout marks. Returns where the line ends, or null
- * if they differ.
+ * if they differ or the budget runs out.
  */
-function endOfMatch(line: string, source: string, start: number): number | null {
+function endOfMatch(line: string, source: string, start: number, budget: { steps: number }): number | null {
   let [inLine, inSource] = [0, start];
   while (inLine < line.length) {
+    budget.steps -= 1;
+    if (budget.steps < 0) return null;
     const [quoted, written] = [compared(line[inLine]), compared(source[inSource])];
     if (quoted === written) {
       inLine += 1;
@@ -109,8 +113,10 @@ export function standsIn(quotation: string, text: string): boolean {
   const line = bareQuotation(folded(quotation).replace(/\[\^?\d{1,3}\][\s\p{P}]{0,4}$/u, ''));
   if (line === '') return false;
   const source = folded(text);
+  // A real line differs from most places within a few steps. One made of layout marks is read in full at each.
+  const budget = { steps: 20_000 + source.length };
   for (let start = source.indexOf(line[0]!); start >= 0; start = source.indexOf(line[0]!, start + 1)) {
-    const end = lengthAt(insideWord, source, start) > 0 ? null : endOfMatch(line, source, start);
+    const end = lengthAt(insideWord, source, start) > 0 ? null : endOfMatch(line, source, start, budget);
     if (end !== null && (lengthAt(insideWord, source, end) === 0 || lengthAt(footnoteMark, source, end) > 0))
       return true;
   }

@@ -7,13 +7,13 @@ import type { WrittenText } from '#ui/prose/writing-text.tsx';
 export type Piece = { kind: 'kept' | 'added' | 'removed'; text: string };
 
 /** Unrelated texts take long to compare, and their diff is useless. */
-const timeoutMs = 300;
+const pageTimeoutMs = 300;
 
 /**
  * Compares two versions of a text word by word. Returns the pieces in reading order, each removal before its
  * replacement.
  */
-export function wordDiff(before: string, after: string): Piece[] {
+export function wordDiff(before: string, after: string, timeoutMs = pageTimeoutMs): Piece[] {
   const changes = diffWordsWithSpace(before, after, { timeout: timeoutMs }) ?? [
     { value: before, removed: true, added: false },
     { value: after, removed: false, added: true },
@@ -46,10 +46,13 @@ function partsOf(text: WrittenText): Part[] {
 
 export function Changes({ before, after }: { before: WrittenText; after: WrittenText }) {
   const old = partsOf(before);
+  const parts = partsOf(after);
+  const changed = parts.filter(({ text }, index) => text !== old[index]?.text).length;
+  const timeoutMs = pageTimeoutMs / Math.max(1, changed);
   return (
     <div className="sheet">
-      {partsOf(after).map(({ heading, text }, index) => {
-        const pieces = wordDiff(old[index]?.text ?? '', text);
+      {parts.map(({ heading, text }, index) => {
+        const pieces = wordDiff(old[index]?.text ?? '', text, timeoutMs);
         return (
           <section key={heading} className="answer">
             <h3>{heading}</h3>
