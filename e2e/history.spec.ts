@@ -48,6 +48,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await expect(timeline.getByRole('link', { name: 'Submission 1' })).toBeVisible();
     await expect(timeline).toContainText('Failed: Returned stamps and messages never change');
     await expect(timeline).toContainText('Passed');
+    expect(first!.pastedPercent, 'The worker has estimated it').toEqual(expect.any(Number));
     await expect(timeline).not.toContainText('pasted');
     await expect(page.getByRole('combobox', { name: 'Compare' })).toHaveValue(first!.id);
     await takeScreenshots(page, 'attempt', expectAccessible);

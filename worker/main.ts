@@ -25,6 +25,7 @@ import { createPrisma } from '#prisma/client.ts';
 import { poolOptions } from '#prisma/connection.ts';
 import { expire, expireOverdue } from './deadlines/expire.ts';
 import { startInspections, sweepInspections } from './inspections.ts';
+import { estimatePasting } from './jobs/estimate-pasting.ts';
 import { startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { judgeJob } from './jobs/judge-job.ts';
@@ -154,7 +155,10 @@ async function start(): Promise<void> {
     workerId,
     languages,
     boss,
-    judge: (job) => judgeJob(job, { judge, store, workerId, log, tell }),
+    async judge(job) {
+      await estimatePasting(database, job, log);
+      await judgeJob(job, { judge, store, workerId, log, tell });
+    },
     onIdle: inspections.resume,
     log,
   }));

@@ -3,7 +3,7 @@
 /** Pasting a helper of a few lines is normal. A submission counts as pasted from this share upwards. */
 export const pastedFromPercent = 50;
 
-/** `pastedPercent` is null for submissions made before it was recorded. */
+/** `pastedPercent` is null until a worker takes the submission, and for submissions made before it was recorded. */
 export const isPasted = (pastedPercent: number | null): boolean =>
   pastedPercent !== null && pastedPercent >= pastedFromPercent;
 

@@ -31,13 +31,14 @@ const proseKey = (prose: Prose | null): string =>
       .sort(([a], [b]) => (a < b ? -1 : 1)),
   );
 
-const dayMs = 24 * 60 * 60_000;
+/** A day, in which anyone could type a whole source. */
+export const unsavedMsMax = 24 * 60 * 60_000;
 
 /** How long the editor has held unsaved changes, in ms. Text typed during that time does not count as pasted. */
 export const unsavedMsSchema = z
   .number()
   .nonnegative()
-  .transform((ms) => Math.min(Math.round(ms), dayMs))
+  .transform((ms) => Math.min(Math.round(ms), unsavedMsMax))
   .default(0);
 
 export const draftSaveSchema = z.object({

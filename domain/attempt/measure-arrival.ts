@@ -1,10 +1,9 @@
-/**
- * Measures how much of a source arrived at once, from its attempt's drafts. Both the site and the worker call this.
- */
+/** Measures how much of a source arrived at once, from its attempt's drafts. */
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { closesAt } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
-import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import type { Attempt, Prisma, Submission } from '#prisma/generated/client.ts';
 import { pastedPercentOf, type ArrivedText } from './pasted-percent.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -12,17 +11,24 @@ type Transaction = Prisma.TransactionClient;
 /** Practice may go on for weeks, and its latest texts are enough. An hour leaves about 120 drafts. */
 const textsMax = 300;
 
-/** Returns a percentage for `Submission.pastedPercent`. `arrived` is the text about to be submitted in `attempt`. */
-export async function measureArrival(
-  transaction: Transaction,
-  attempt: Attempt,
-  arrived: ArrivedText,
-): Promise<number> {
+type Measured = Pick<Submission, 'id' | 'by' | 'createdAt' | 'source' | 'unsavedMs'> & { attempt: Attempt };
+
+/** Writes a submission's `pastedPercent`, unless it was measured already or is from before we recorded this. */
+export async function recordArrival(transaction: Transaction, id: string): Promise<void> {
+  const where = { id, unsavedMs: { not: null } };
+  const submission = await transaction.submission.findFirst({ where, include: { attempt: true } });
+  if (submission === null) return;
+  const pastedPercent = await measureArrival(transaction, submission);
+  await transaction.submission.updateMany({ where, data: { pastedPercent, unsavedMs: null } });
+}
+
+async function measureArrival(transaction: Transaction, submission: Measured): Promise<number> {
+  const { attempt } = submission;
   const { prompt, contracts, hints, starters, signatures } = await readKataTexts(attempt.kata);
   const given = [prompt, ...hints, ...[contracts, starters, signatures].flatMap((texts) => Object.values(texts))];
-  const last = { ...arrived, text: arrived.text.slice(0, sourceLimitBytes) };
+  const last = textOf(submission);
   const earlier = attempt.mode === 'practice' ? await readEarlierWork(transaction, attempt) : [];
-  return pastedPercentOf(last.text, given, [...earlier, ...(await readTexts(transaction, attempt)), last]);
+  return pastedPercentOf(last.text, given, [...earlier, ...(await readTexts(transaction, submission)), last]);
 }
 
 interface Row {
@@ -34,17 +40,19 @@ const textOf = ({ source, unsavedMs }: Row): ArrivedText => ({ text: decodeText(
 
 /**
  * Drafts first, then submissions. A page saves a draft of everything it submits, so a submission with new text either
- * came from no editor or lost its draft.
+ * came from no editor or lost its draft. Later work is left out, because the learner types on while the job waits.
  */
-async function readTexts(transaction: Transaction, { id }: Attempt): Promise<ArrivedText[]> {
+async function readTexts(transaction: Transaction, { id, by, createdAt, attempt }: Measured): Promise<ArrivedText[]> {
+  // The deadline's submission is dated at the deadline, but its draft may have arrived in the grace period.
+  const upTo = by === 'deadline' ? closesAt(createdAt) : createdAt;
   const rows = await transaction.$queryRaw<Row[]>`
     select source, "unsavedMs" from (
       select 1 as rank, "savedAt" as at, revision, substring(source for ${sourceLimitBytes}::int) as source, "unsavedMs"
-      from "Draft" where "attemptId" = ${id}::uuid
+      from "Draft" where "attemptId" = ${attempt.id}::uuid and "savedAt" <= ${upTo}
       union all
       select 2, "createdAt", 0, substring(source for ${sourceLimitBytes}::int),
-        case when "pastedPercent" is not null then 0 end
-      from "Submission" where "attemptId" = ${id}::uuid
+        case when "pastedPercent" is not null or "unsavedMs" is not null then 0 end
+      from "Submission" where "attemptId" = ${attempt.id}::uuid and "createdAt" <= ${upTo} and id <> ${id}::uuid
       order by at desc limit ${textsMax}
     ) as texts order by rank, at, revision`;
   return rows.map(textOf);

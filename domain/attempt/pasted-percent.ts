@@ -18,7 +18,7 @@ const alwaysTyped = 200;
 const gramLength = 24;
 /**
  * Only this many changed characters are examined, latest first. A long attempt changes fewer, and a script that saves
- * for ever must not stall the site.
+ * for ever must not stall the worker.
  */
 const changedMax = 150_000;
 /** Enough context around a change to recognise its neighbours, white space included. */
@@ -44,18 +44,33 @@ export function pastedPercentOf(source: string, given: readonly string[], texts:
   const starter = indexOf(given);
   const seen = new Set<string>();
   const known: Grams = { has: (gram) => starter.has(gram) || seen.has(gram) };
-  const pieces: Set<string>[] = [];
-  for (const { changed, unsavedMs } of latestChanges(texts)) {
+  // A gram is fresh only once, so it belongs to at most one piece.
+  const pieces = new Map<string, number>();
+  for (const [piece, { changed, unsavedMs }] of latestChanges(texts).entries()) {
     const fresh = runsWithout(known, changed);
-    if (isFasterThanTyping(lengthOf(fresh), unsavedMs)) pieces.push(gramsOf(fresh));
+    if (isFasterThanTyping(lengthOf(fresh), unsavedMs)) for (const gram of gramsOf(fresh)) pieces.set(gram, piece);
     addGrams(seen, changed);
   }
-  if (pieces.length === 0) return 0;
+  if (pieces.size === 0) return 0;
   const written = runsWithout(starter, bare(source));
   const all = lengthOf(written);
-  const left = (piece: Set<string>): number => lengthOf(written.flatMap((run) => runsWithout(piece, run)));
-  const largest = Math.max(0, ...pieces.map((piece) => all - left(piece)));
-  return all === 0 ? 0 : Math.round((100 * largest) / all);
+  return all === 0 ? 0 : Math.round((100 * largestPiece(pieces, written)) / all);
+}
+
+/** The most characters of `runs` that one piece's grams cover. It reads them once, however many pieces there are. */
+function largestPiece(pieces: ReadonlyMap<string, number>, runs: readonly string[]): number {
+  const lengths = new Map<number, number>();
+  for (const run of runs) {
+    const lastAt = new Map<number, number>();
+    for (let at = 0; at + gramLength <= run.length; at += 1) {
+      const piece = pieces.get(run.slice(at, at + gramLength));
+      if (piece === undefined) continue;
+      const added = Math.min(gramLength, at - (lastAt.get(piece) ?? -Infinity));
+      lengths.set(piece, (lengths.get(piece) ?? 0) + added);
+      lastAt.set(piece, at);
+    }
+  }
+  return Math.max(0, ...lengths.values());
 }
 
 type Grams = Pick<ReadonlySet<string>, 'has'>;

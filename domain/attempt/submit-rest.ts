@@ -6,13 +6,13 @@ import { leftToSubmit, type LeftToSubmit } from '#content/attempt/left-to-submit
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { unsavedMsMax } from '#contract/attempt/draft.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText, encodeText, byteLength } from '#contract/text/codec.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { withinLimits, submitWriting } from '../writing/submit.ts';
-import { measureArrival } from './measure-arrival.ts';
 import { modeOf } from './mode.ts';
 import { decodeProse } from './stored-prose.ts';
 import { isFormerStarter, untouched } from './untouched.ts';
@@ -136,9 +136,8 @@ async function submitCode(
   { by, at, enqueue }: Ending,
 ): Promise<string> {
   const { id: attemptId, accountId, kata } = attempt;
-  // This text is a draft, so it arrived when that draft did.
-  const pastedPercent = await measureArrival(transaction, attempt, { text: source, unsavedMs: null });
-  const work = { language, source: encodeText(source), pastedPercent };
+  // This text is a draft, so it arrived when that draft did, and submitting it pastes nothing.
+  const work = { language, source: encodeText(source), unsavedMs: unsavedMsMax };
   const { id } = await transaction.submission.create({
     data: { accountId, kata, attemptId, by, ...work, createdAt: at },
     select: { id: true },

@@ -34,4 +34,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261229000000_true_times': 'Notes that stored times no longer depend on the database’s time zone.',
   '20261229052000_rejudging': 'Notes when a submission that got an internal error is judged again.',
   '20261229052600_usernames': 'Lets a roster keep each person’s username on the learning platform.',
+  '20261229052700_submission_unsaved': 'Lets a worker estimate how much of a submission was pasted.',
 };

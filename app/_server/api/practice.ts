@@ -5,7 +5,6 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { byteLength, decodeText } from '#contract/text/codec.ts';
-import { measureArrival } from '#domain/attempt/measure-arrival.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { now } from '#domain/clock.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
@@ -55,9 +54,8 @@ async function write(transaction: Transaction, accountId: string, kata: Kata, pr
   if (repeated !== null) return repeated;
   const attempt = await practiceAttempt(transaction, accountId, kata, newest);
   if (attempt instanceof Response) return attempt;
-  const pastedPercent = await measureArrival(transaction, attempt, { text: source, unsavedMs: 0 });
   const work = { accountId, kata: kata.slug, language, source, createdAt: now() };
-  const job = { ...work, kind: 'submission', pastedPercent, requestKey } as const;
+  const job = { ...work, kind: 'submission', unsavedMs: 0, requestKey } as const;
   const written = await writeJob(transaction, job, Prisma.sql`select ${attempt.id}::uuid as id`);
   return receiptOf(written!.id, attempt.id);
 }

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
+import { estimatePasting } from '#worker/jobs/estimate-pasting.ts';
 import { database } from '../database.ts';
 import { after, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
@@ -12,8 +13,30 @@ const solution = await readFile('content/katas/logical-clocks/solutions/class-an
 const starter = await readFile('content/katas/logical-clocks/starter.ts', 'utf8');
 const at = (seconds: number): Date => after(startedAt, seconds * 1000);
 
-const percentOf = async ({ id }: { id: string }): Promise<number | null> =>
+const storedPercentOf = async ({ id }: { id: string }): Promise<number | null> =>
   (await database().submission.findUniqueOrThrow({ where: { id } })).pastedPercent;
+
+async function percentOf({ id }: { id: string }): Promise<number | null> {
+  await estimatePasting(database(), { kind: 'submission', id }, expect.unreachable);
+  return storedPercentOf({ id });
+}
+
+it('the site leaves the estimate to the worker, which ignores the work that arrived meanwhile', async () => {
+  const actor = await someActor();
+  const { id } = await started(actor, 'timed');
+  const first = await submitted(actor, at(60), { source: solution, unsavedMs: 300 });
+  const second = await submitted(actor, at(65), { source: solution, unsavedMs: 600_000 });
+  await saved(actor, id, at(70), { source: solution, unsavedMs: 600_000 });
+  expect(await storedPercentOf(first)).toBeNull();
+  expect(await percentOf(second)).toBeGreaterThan(90);
+  expect(await percentOf(first)).toBeGreaterThan(90);
+});
+
+it.each([null, 7])('judging an older submission again leaves its estimate at %s', async (pastedPercent) => {
+  const { id } = await submitted(await someActor(), at(0), { source: solution });
+  await database().submission.update({ where: { id }, data: { pastedPercent, unsavedMs: null } });
+  expect(await percentOf({ id })).toBe(pastedPercent);
+});
 
 it('a pasted solution counts as pasted, even after a little typing', async () => {
   const actor = await someActor();
@@ -64,10 +87,10 @@ it('earlier work counts as pasted in a timed attempt, but not in practice', asyn
   expect(await percentOf(await submitted(actor, at(180), { source: solution }))).toBeGreaterThan(90);
 });
 
-it('ending an attempt submits its draft with that draft’s paste measurement', async () => {
+it.each([60, 1202])('the deadline submits a draft from second %i with its paste measurement', async (second) => {
   const actor = await someActor();
   const { id } = await started(actor, 'timed');
-  await saved(actor, id, at(60), { source: solution, unsavedMs: 1000 });
+  await saved(actor, id, at(second), { source: solution, unsavedMs: 1000 });
   const attempt = await database().attempt.findUniqueOrThrow({ where: { id } });
   const ending = { by: 'deadline', at: at(1200), upTo: at(1203), enqueue: () => Promise.resolve() } as const;
   const rest = await database().$transaction((transaction) => submitRest(transaction, attempt, ending));

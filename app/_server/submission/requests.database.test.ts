@@ -95,8 +95,8 @@ describe.each(['submission', 'run'] as const)('a posted %s', (kind) => {
 
 it.each([
   ['run', 1],
-  // The session, the limit, the attempt and its texts, and then the one that writes.
-  ['submission', 5],
+  // The session, the limit and the attempt, and then the one that writes.
+  ['submission', 4],
 ] as const)('the site accepts a %s in an open attempt with %i statement(s)', async (kind, count) => {
   const actor = await someActor();
   const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
@@ -105,12 +105,14 @@ it.each([
   expect(await jobCount(actor)).toBe(1);
 });
 
-it('the site locks the attempt before it reads any draft for a submission near the deadline', async () => {
+it('the site locks the attempt before it writes a submission near the deadline', async () => {
   const actor = await someActor();
   const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
   const send = () => withClock(after(deadlineAt, -1000), () => post(session, 'submission', { ...solution, attempt }));
-  const steps = (await statementsOf(send)).flatMap((text) => /for update|"Draft"/.exec(text)?.[0] ?? []);
-  expect(steps.slice(0, 2)).toEqual(['for update', '"Draft"']);
+  const steps = (await statementsOf(send)).flatMap(
+    (text) => /for update|insert into "Submission"/.exec(text)?.[0] ?? [],
+  );
+  expect(steps.slice(0, 2)).toEqual(['for update', 'insert into "Submission"']);
 });
 
 it('the site accepts sixty runs a minute, even all at once, and an ended session uses up none of them', async () => {

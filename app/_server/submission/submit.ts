@@ -9,7 +9,6 @@ import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageTraits, languageSchema } from '#contract/language/languages.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import { replayChoiceSchema } from '#contract/verdict/replay.ts';
-import { measureArrival } from '#domain/attempt/measure-arrival.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
@@ -119,10 +118,7 @@ async function createJob(
   const order = kind === 'run' && replay ? await selectOptionalReplayOrder(actor, kata.slug, replay) : undefined;
   if (order === null) return refused('That counterexample isn’t available. Submit your code to get a new one.');
   const work: Work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
-  const jobIn = async (client: Prisma.TransactionClient, attempt: Attempt): Promise<NewJob> =>
-    kind === 'run'
-      ? { ...work, kind, order }
-      : { ...work, kind, pastedPercent: await measureArrival(client, attempt, { text: source, unsavedMs }) };
+  const job: NewJob = kind === 'run' ? { ...work, kind, order } : { ...work, kind, unsavedMs };
 
   // Nearly all work goes into the open attempt that its page knows, which needs no transaction.
   const open = await database().attempt.findFirst({
@@ -132,7 +128,7 @@ async function createJob(
   if (!isOffered(actor, language) && !(kind === 'submission' && open?.deadlineAt))
     return refused(`${notOfferedWords(language)} Your code is still in the editor.`);
   if (open !== null && !isNearDeadline(open, createdAt)) {
-    const accepted = await writeJob(database(), await jobIn(database(), open), openAttemptFor(work, open.id));
+    const accepted = await writeJob(database(), job, openAttemptFor(work, open.id));
     if (accepted !== null) return accepted;
   }
 
@@ -147,11 +143,7 @@ async function createJob(
       return refused(
         'A new timed attempt was started elsewhere, so nothing was submitted. Your code is still in the editor.',
       );
-    return (await writeJob(
-      transaction,
-      await jobIn(transaction, attempt),
-      Prisma.sql`select ${attempt.id}::uuid as id`,
-    ))!;
+    return (await writeJob(transaction, job, Prisma.sql`select ${attempt.id}::uuid as id`))!;
   };
   return database().$transaction(write, { timeout: 10_000 });
 }

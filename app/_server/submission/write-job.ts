@@ -18,7 +18,7 @@ export interface Work {
 }
 
 export type NewJob = Work &
-  ({ kind: 'run'; order?: ReplayOrder } | { kind: 'submission'; pastedPercent: number; requestKey?: string });
+  ({ kind: 'run'; order?: ReplayOrder } | { kind: 'submission'; unsavedMs: number; requestKey?: string });
 
 /**
  * A query for the learner's open attempt, which finds nothing if it is not the `believed` one or the quota is used up.
@@ -56,8 +56,8 @@ function inserting(id: string, job: NewJob): Prisma.Sql {
     ${encodeText(job.source)}::bytea, ${job.createdAt}::timestamptz`;
   return job.kind === 'run'
     ? Prisma.sql`insert into "Run" (${columns}, report) select ${values}, ${job.order ? JSON.stringify(job.order) : null}::jsonb`
-    : Prisma.sql`insert into "Submission" (${columns}, "attemptId", "pastedPercent", "requestKey")
-        select ${values}, attempt.id, ${job.pastedPercent}::int, ${job.requestKey ?? null}::uuid`;
+    : Prisma.sql`insert into "Submission" (${columns}, "attemptId", "unsavedMs", "requestKey")
+        select ${values}, attempt.id, ${job.unsavedMs}::int, ${job.requestKey ?? null}::uuid`;
 }
 
 /** A version 7 UUID (RFC 9562), as Prisma gives other rows. Node.js 24 has its own only in later releases. */
