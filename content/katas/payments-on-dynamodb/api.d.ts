@@ -46,13 +46,17 @@ export type ErrorName =
   | 'ConditionalCheckFailedException'
   /** The table is overloaded, and nothing changed. */
   | 'ThrottlingException'
-  /** No answer came. A write has taken effect already or never will. */
+  /**
+   * No answer came. A write has taken effect already or never will. That is
+   * this kata's simplification: it may still reach real DynamoDB afterwards.
+   */
   | 'TimeoutError';
 
 /**
  * The table's time to live is the attribute `expiresAt`, in seconds since the
  * epoch. An item is deleted up to 48 hours after that time. Until then, reads
  * and conditions still see it. Without a number there, it stays for ever.
+ * Real DynamoDB also ignores a time over five years ago; this table does not.
  *
  * If the SDK hears nothing, it may send a write again by itself. You get
  * only the last attempt's answer, so your own write can fail your condition.
@@ -92,7 +96,8 @@ export interface ChargeApi {
    * charge or decline, and moves no money. Rejects with a `code`:
    * - 'CARD_DECLINED': final; no money moved
    * - 'CHARGE_UNAVAILABLE': no money moved
-   * - 'CHARGE_TIMEOUT': the money has moved already or never will
+   * - 'CHARGE_TIMEOUT': the money has moved already or never will. That is this
+   *   kata's simplification: a real processor may still charge afterwards
    * - 'KEY_REUSED': the key was used with another amount, currency or card
    */
   create(charge: {

@@ -34,7 +34,8 @@ export interface SetOptions {
 /**
  * One Redis 8.4 primary, which evicts nothing. Every call is atomic, and may
  * reject with a `code`:
- * - 'UNAVAILABLE': the write has taken effect already or never will
+ * - 'UNAVAILABLE': the write has taken effect already or never will. That is
+ *   this kata's simplification: a write may still reach real Redis afterwards
  * - 'OOM', only from `set`: memory is full, and nothing changed
  *
  * A failover may silently undo the writes of the last second, even
@@ -71,7 +72,8 @@ export interface ChargeApi {
    * charge or decline, and moves no money. Rejects with a `code`:
    * - 'CARD_DECLINED': final; no money moved
    * - 'CHARGE_UNAVAILABLE': no money moved
-   * - 'CHARGE_TIMEOUT': the money has moved already or never will
+   * - 'CHARGE_TIMEOUT': the money has moved already or never will. That is this
+   *   kata's simplification: a real processor may still charge afterwards
    * - 'KEY_REUSED': the key was used with another amount, currency or card
    */
   create(charge: {
