@@ -55,6 +55,8 @@ describe('the Go engine @go', () => {
     ['an empty file', '', 'Your code is empty.'],
     ['a code fence', `\`\`\`go\n${rightNode}\`\`\`\n`, 'Markdown code fence'],
     ['no package clause', 'func Start() {\n}\n', 'Begin your file with “package solution”.'],
+    ['bare carriage returns', rightNode.replaceAll('\n', '\r'), 'Save the file with LF or CRLF'],
+    ['a comment that ends in a carriage return', '// Mine.\rpackage solution\n', 'Save the file with LF or CRLF'],
     ['Python', 'class Node:\n    pass\n', 'This looks like Python, but it was submitted as Go.'],
     ['curly quotation marks', 'package solution\nvar é = “x”\n', 'Replace curly quotation marks'],
     ['a special space', 'package solution\nvar\u00A0x = 1\n', 'This is a special space'],

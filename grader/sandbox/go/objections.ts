@@ -119,9 +119,15 @@ export function explainObjection(objection: Objection, source: string): Objectio
   const mismatch = wrongLanguage(source, 'go');
   if (mismatch) return { ...objection, message: mismatch };
   const { message, line = 0, column = 1 } = objection;
-  const advice = adviceFor(source.split('\n')[line - 1]?.[column - 1] ?? '', message);
+  const advice = lineEndAdvice(source) ?? adviceFor(source.split('\n')[line - 1]?.[column - 1] ?? '', message);
   return advice ? { ...objection, message: `${message}. ${advice}` } : objection;
 }
+
+/** Go reads a lone carriage return as a space, so one comment can swallow the whole file. */
+const lineEndAdvice = (source: string): string | undefined =>
+  /\r[^\r\n]/.test(source)
+    ? 'In Go, a carriage return alone does not end a line. Save the file with LF or CRLF line endings.'
+    : undefined;
 
 function adviceFor(character: string, message: string): string | undefined {
   if (/(?![ \t\r])\s/.test(character))
