@@ -118,26 +118,30 @@ function isInstalled(locked) {
   );
 }
 
+/** isolated-vm needs the major version's ABI, not a patch level. */
+function versionServes(version) {
+  return parseInt(version, 10) === pinnedMajor && Number(version.split('.')[1]) >= leastMinor;
+}
+
 /**
- * Whether the machine's own Node can stand in for the pinned one, which the registry lacks for some platforms.
- * isolated-vm needs the major version's ABI, not a patch level. Some distributions build Node without TypeScript or
- * without ICU's data, though.
+ * Whether the machine's own Node can stand in for the pinned one, which the registry lacks for some platforms. Some
+ * distributions build Node without TypeScript or without ICU's data.
  */
 function ownNodeServes() {
-  var major = parseInt(process.versions.node, 10);
-  var minor = Number(process.versions.node.split('.')[1]);
   var isOurs = process.execPath.indexOf(modules + path.sep) === 0;
   return (
     !isOurs &&
-    major === parseInt(pinned, 10) &&
-    minor >= leastMinor &&
+    versionServes(process.versions.node) &&
     Boolean(process.features.typescript) &&
     process.config.variables.icu_small === false
   );
 }
 
-/** Runs npm quietly unless it fails, and reports progress every ten seconds. */
-function npm(doing, args, advice, done) {
+/**
+ * Runs npm quietly unless it fails, and reports progress every ten seconds. If the registry lacks the version, it calls
+ * the optional `lacking` instead of failing.
+ */
+function npm(doing, args, advice, done, lacking) {
   var began = Date.now();
   var seconds = function () {
     return Math.round((Date.now() - began) / 1000) + ' s';
@@ -177,6 +181,7 @@ function npm(doing, args, advice, done) {
   child.on('close', function (code) {
     clearInterval(ticking);
     if (told) process.exit(signalExitCode(told));
+    if (code !== 0 && lacking && /\bcode (ETARGET|E404)\b/.test(output.join(''))) return lacking();
     if (code !== 0) {
       var end =
         'quorum-dojo: npm ' + args.join(' ') + ' failed after ' + seconds() + '; see its output above.' + advice + '\n';
@@ -213,35 +218,37 @@ function npmEnvironment() {
 }
 
 /**
- * npm skips optional packages that need a newer Node than it runs on, which includes half of this platform's native
- * code. So on an older Node we first fetch the pinned one alone, and run npm on that. It is the package that `node`
- * installs anyway.
+ * Fetches this platform's Node into `early`, as the install script of `node` would. Each platform is published
+ * separately, so a registry may lack the pinned release for this one. An earlier release then serves.
  */
-function fetchPinnedNode(done) {
-  if (parseInt(process.versions.node, 10) >= parseInt(pinned, 10) || nodeRuns(earlyNode, pinned)) return done();
+function fetchNode(done) {
+  if (nodeRuns(earlyNode)) return done();
   var name =
     (process.platform === 'darwin' && process.arch === 'arm64' ? 'node-bin-' : 'node-') +
     process.platform +
     '-' +
     process.arch;
   fs.rmSync(early, { recursive: true, force: true });
-  var args = ['install', '--prefix', early, '--no-save', '--no-package-lock', '--ignore-scripts', name + '@' + pinned];
-  npm('Fetching Node.js ' + pinned, args, installNodeYourself(), function () {
+  var args = ['install', '--prefix', early, '--no-save', '--no-package-lock', '--ignore-scripts'];
+  var keep = function () {
     var fetched = path.join(early, 'node_modules', name, 'bin', 'node');
     requireRunning(fetched);
-    fs.renameSync(path.join(early, 'node_modules', name, 'bin'), path.join(early, 'bin'));
+    fs.renameSync(path.dirname(fetched), path.dirname(earlyNode));
     done();
+  };
+  npm('Fetching Node.js ' + pinned, args.concat(name + '@' + pinned), installNodeYourself(), keep, function () {
+    var earlier = name + '@>=' + pinnedMajor + '.' + leastMinor + '.0 <' + pinned;
+    say('  The registry lacks that release for this machine.');
+    npm('Fetching an earlier Node.js ' + pinnedMajor, args.concat(earlier), installNodeYourself(), keep);
   });
 }
 
 function installNodeYourself() {
-  return (
-    ' If the registry lacks Node.js for this machine, install the latest Node.js ' + parseInt(pinned, 10) + ' yourself.'
-  );
+  return ' If the registry lacks Node.js for this machine, install the latest Node.js ' + pinnedMajor + ' yourself.';
 }
 
 function requireRunning(node) {
-  if (nodeRuns(node, pinned)) return;
+  if (nodeRuns(node)) return;
   fail(
     'the judge needs Node.js ' +
       pinned +
@@ -249,12 +256,10 @@ function requireRunning(node) {
   );
 }
 
-function nodeRuns(file, version) {
+function nodeRuns(file) {
   try {
-    return (
-      String(childProcess.execFileSync(file, ['--version'], { stdio: ['ignore', 'pipe', 'ignore'] })).trim() ===
-      'v' + version
-    );
+    var printed = childProcess.execFileSync(file, ['--version'], { stdio: ['ignore', 'pipe', 'ignore'] });
+    return versionServes(String(printed).replace(/^v/, ''));
   } catch (error) {
     return false;
   }
@@ -269,44 +274,39 @@ function install(locked, done) {
   var whole = readPackages(path.join(modules, '.package-lock.json')) !== undefined;
   if (!whole) fs.rmSync(modules, { recursive: true, force: true });
   var args = ['install', '--no-save', '--ignore-scripts', '--include=dev', '--include=optional'];
-  fetchPinnedNode(function () {
+  var installPackages = function () {
     npm('Installing packages from the lockfile (one-off)', args, '', done);
-  });
+  };
+  // npm skips optional packages that need a newer Node than it runs on, which includes half of this platform's native
+  // code. So on an older Node we fetch ours first, and run npm on that.
+  if (parseInt(process.versions.node, 10) < pinnedMajor) fetchNode(installPackages);
+  else installPackages();
 }
 
-/**
- * Moves the Node that we fetched early to where its package's install script would put it, which saves a second
- * download.
- */
+/** Moves the fetched Node to where its package's install script would put it. */
 function adoptEarlyNode() {
-  if (!nodeRuns(earlyNode, pinned)) return;
   var link = path.join(modules, '.bin', 'node');
-  try {
-    fs.mkdirSync(path.dirname(pinnedNode), { recursive: true });
-    fs.mkdirSync(path.dirname(link), { recursive: true });
-    fs.rmSync(link, { force: true });
-    fs.symlinkSync(path.relative(path.dirname(link), pinnedNode), link);
-    fs.renameSync(earlyNode, pinnedNode);
-    fs.rmSync(early, { recursive: true, force: true });
-  } catch (error) {
-    // node_modules is on another file system, so leave it to the script.
-  }
+  fs.mkdirSync(path.dirname(pinnedNode), { recursive: true });
+  fs.mkdirSync(path.dirname(link), { recursive: true });
+  fs.rmSync(link, { force: true });
+  fs.symlinkSync(path.relative(path.dirname(link), pinnedNode), link);
+  // node_modules may be on another file system, and a partial copy must not get the name.
+  fs.copyFileSync(earlyNode, pinnedNode + '.partial');
+  fs.renameSync(pinnedNode + '.partial', pinnedNode);
 }
 
-/** Only Node's own package needs its install script. The others stay off, because they would download or compile. */
+/** Install scripts stay off, because they would download or compile. So we put Node in place ourselves. */
 function completeInstall(done) {
-  adoptEarlyNode();
-  if (runtime !== pinnedNode || nodeRuns(pinnedNode, pinned)) return done();
-  npm(
-    'Setting up Node.js ' + pinned,
-    ['rebuild', '--ignore-scripts=false', 'node'],
-    installNodeYourself(),
-    function () {
-      fs.rmSync(early, { recursive: true, force: true });
-      requireRunning(pinnedNode);
-      done();
-    },
-  );
+  if (runtime !== pinnedNode || (nodeRuns(pinnedNode) && !fs.existsSync(earlyNode))) return done();
+  fetchNode(function () {
+    try {
+      adoptEarlyNode();
+    } catch (error) {
+      fail('cannot put Node.js into node_modules (' + error.code + '); check the disk space and permissions.');
+    }
+    fs.rmSync(early, { recursive: true, force: true });
+    done();
+  });
 }
 
 /**
@@ -371,6 +371,7 @@ var locked = readPackages(path.join(root, 'package-lock.json'));
 if (!locked) fail('cannot read package-lock.json; clone the repository or install the package again.');
 if (!agree(locked[''])) fail('package.json and package-lock.json are out of sync; run npm install and commit both.');
 var pinned = locked['node_modules/node'].version;
+var pinnedMajor = parseInt(pinned, 10);
 var runtime = ownNodeServes() ? process.execPath : pinnedNode;
 listenForStops();
 install(locked, function () {
