@@ -68,9 +68,9 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
   const lent = go && !(go instanceof NoGo) ? `PATH="${dirname(go.executable)}:$PATH" ` : '';
   await test.step('grade builds Go’s toolchain once, or says what to install', async () => {
     copyFileSync(join(root, 'content/katas/raft-election/solutions/after-func.go'), join(folder, 'node.go'));
-    const line = 'npx quorum-dojo grade raft-election node.go --schedules 20';
+    const line = 'GOPROXY=off GOSUMDB=off npx quorum-dojo grade raft-election node.go --schedules 20';
     const { code, stderr } = await operator.run(lent + line);
-    if (lent === '' && code === 2) return expect(stderr).toMatch(/^Cannot grade Go: .*\n$/);
+    if (lent === '' && code === 2) return expect(stderr).toMatch(/^Cannot grade Go: /m);
     expect([code, stderr]).toEqual([0, expect.stringContaining('Building Go’s toolchain')]);
     expect(await operator.run(line)).toMatchObject({ code: 0, stderr: '' });
   });
@@ -110,7 +110,7 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     await workbench.begin('practice');
     await workbench.judge(correct, 'passed');
     if (lent) {
-      await succeed(`${lent}npx quorum-dojo operator add-language go`);
+      await succeed(`${lent}GOPROXY=off GOSUMDB=off npx quorum-dojo operator add-language go`);
       await passInGo();
     }
     await succeed('npx quorum-dojo backup class.dojo.gz');

@@ -1,14 +1,15 @@
-/** Finds a Go to build with: the machine's, then conda-forge's. Like PostgreSQL, a fetched one serves every release. */
-import { spawnSync } from 'node:child_process';
+/** Finds a Go to build with: the machine's, or else the pinned release, through the machine's Go or conda-forge. */
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { OperatorError } from '#contract/command/failure.ts';
-import { goVersion, UnfitGo } from '#grader/sandbox/go/toolchain/index.ts';
+import { goRelease, goVersion, UnfitGo } from '#grader/sandbox/go/toolchain/index.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
-import { installFromCondaForge, whyNoMicromamba } from '#prisma/embedded/builds/conda-forge.ts';
+import { whyNoMicromamba } from '#prisma/embedded/builds/conda-forge.ts';
 import { foldersWith, type Environment } from '#prisma/embedded/builds/source.ts';
-import { keepBuild, openStore, storesOf, type Stores } from '#prisma/embedded/builds/store.ts';
-import { tellProgress } from './progress.ts';
+import { storesOf, type Stores } from '#prisma/embedded/builds/store.ts';
+import { shellWord } from '#prisma/embedded/builds/version.ts';
+import { fetchFromCondaForge, fetchThroughGo, keptFolder } from './fetch-go.ts';
+import { canFetch, fits, versionOf } from './go-version.ts';
 
 export interface Go {
   executable: string;
@@ -28,6 +29,8 @@ interface Machine {
 
 export interface Search {
   signal?: AbortSignal | undefined;
+  /** Whether a Go of another version may fetch the pinned release. Default: true. */
+  usesModuleProxy?: boolean;
   /** Whether conda-forge is the last resort. Default: true. */
   fetches?: boolean;
   /** An executable to try first. */
@@ -44,15 +47,12 @@ const thisMachine = (): Machine => ({
   stores: storesOf(process.env, process.getuid?.() === 0, 'go'),
 });
 
-const keptFolder = `go-${goVersion}-${process.platform}-${process.arch}`;
-const fetchLimitMinutes = 15;
-
 /** The first Go of the right version. Throws `NoGo`. */
 export const findGo = (log: Log, search: Search = {}): Promise<Go> => withGo((go) => Promise.resolve(go), log, search);
 
 /** Gives `use` each Go of the right version, until it does not throw `UnfitGo`. Throws `NoGo` if none is left. */
 export async function withGo<Result>(use: (go: Go) => Promise<Result>, log: Log, search: Search): Promise<Result> {
-  const { signal, fetches = true, preferred, machine = thisMachine() } = search;
+  const { signal, usesModuleProxy = true, fetches = true, preferred, machine = thisMachine() } = search;
   const kept = machine.stores.read.map((store) => join(store, keptFolder, 'bin/go'));
   const reasons: string[] = [];
   const tryOne = async (executable: string): Promise<[Result] | undefined> => {
@@ -70,6 +70,16 @@ export async function withGo<Result>(use: (go: Go) => Promise<Result>, log: Log,
       return undefined;
     }
   };
+  let reasonsTold = 0;
+  const tryFetching = async (how: string, fetch: () => Promise<string>): Promise<[Result] | undefined> => {
+    for (const reason of reasons.slice(reasonsTold)) log(`Looking further, because ${reason}.`);
+    reasonsTold = reasons.length;
+    const fetched = await fetch().catch((error: unknown) => {
+      signal?.throwIfAborted();
+      reasons.push(`fetching Go ${goRelease} ${how} failed (${reasonOf(error)})`);
+    });
+    return fetched ? tryOne(fetched) : undefined;
+  };
 
   const folders = [...foldersWith('go', machine.env), ...machine.usualFolders];
   const here = [preferred ?? [], folders.map((folder) => join(folder, 'go')), kept].flat().filter(existsSync);
@@ -79,41 +89,25 @@ export async function withGo<Result>(use: (go: Go) => Promise<Result>, log: Log,
     if (used) return used[0];
   }
 
+  const fetching = { env: machine.env, log, signal };
+  const fetcher = here.find((one) => canFetch(versionOf(one)));
+  if (usesModuleProxy && fetcher !== undefined) {
+    const used = await tryFetching(`with ${fetcher}`, () => fetchThroughGo(fetcher, fetching));
+    if (used) return used[0];
+  }
   const unavailable = whyNoMicromamba(machine.env);
   if (fetches && unavailable !== undefined) reasons.push(`${unavailable}, so conda-forge cannot supply it`);
-  else if (fetches && !kept.some((one) => fits(versionOf(one)))) {
-    for (const reason of reasons) log(`Looking further, because ${reason}.`);
-    const fetched = await fetchGo(machine, log, signal).catch((error: unknown) => {
-      signal?.throwIfAborted();
-      reasons.push(`fetching it from conda-forge failed (${reasonOf(error)})`);
-    });
-    const used = fetched && (await tryOne(fetched));
+  else if (fetches && !kept.some((one) => versionOf(one) === goRelease)) {
+    const used = await tryFetching('from conda-forge', () => fetchFromCondaForge(machine.stores, fetching));
     if (used) return used[0];
   }
   const why = reasons.length > 0 ? `: ${reasons.join('; ')}` : '';
-  throw new NoGo(`found no usable Go ${goVersion}${why}. Install Go ${goVersion} and put it on PATH.`);
+  throw new NoGo(`found no usable Go ${goVersion}${why}. ${adviceFor(fetcher)}`);
 }
 
-/** Such as `1.26.3`. Undefined if the program does not run. */
-function versionOf(executable: string): string | undefined {
-  // Without these, a go.mod or the user's settings could make it download another version and report that.
-  const env = { GOTOOLCHAIN: 'local', GOENV: 'off' } as unknown as NodeJS.ProcessEnv;
-  const { stdout } = spawnSync(executable, ['version'], { cwd: '/', env, timeout: 60_000, encoding: 'utf8' });
-  return /^go version go(\S+)/.exec(stdout ?? '')?.[1];
-}
-
-const fits = (version: string | undefined): boolean => version?.startsWith(`${goVersion}.`) ?? false;
-
-/** Resolves to the executable. */
-async function fetchGo({ env, stores }: Machine, log: Log, stopping: AbortSignal | undefined): Promise<string> {
-  const store = openStore(stores);
-  const place = join(store, keptFolder);
-  const executable = join(place, 'bin/go');
-  const signal = AbortSignal.any([AbortSignal.timeout(fetchLimitMinutes * 60_000), ...(stopping ? [stopping] : [])]);
-  log(`Fetching Go ${goVersion} from conda-forge into ${place} (once) …`);
-  const began = performance.now();
-  const stopTelling = tellProgress(() => `${Math.round((performance.now() - began) / 1000)} s`, log);
-  const fetch = (scratch: string) => installFromCondaForge(`go-nocgo=${goVersion}`, { scratch, place, env, signal });
-  await keepBuild({ store, place }, fetch, () => fits(versionOf(executable))).finally(stopTelling);
-  return executable;
+function adviceFor(fetcher: string | undefined): string {
+  const install = `Install Go ${goRelease} from https://go.dev/dl/ and put it on PATH.`;
+  if (fetcher === undefined) return install;
+  const command = `GOTOOLCHAIN=go${goRelease} ${shellWord(fetcher)} env GOROOT`;
+  return `${install} Or, once Go can download modules, run: export PATH="$(${command})/bin:$PATH"`;
 }

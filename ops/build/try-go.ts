@@ -1,4 +1,4 @@
-/** Go for tests and benchmarks, which leave it out if it cannot be had. */
+/** Go for tests and benchmarks, which leave it out if it cannot be had. They never ask a module proxy. */
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { isToolchainBuilt } from '#grader/sandbox/go/toolchain/index.ts';
 import { ensureGo } from './ensure-go.ts';
@@ -8,7 +8,7 @@ type Log = (line: string) => void;
 
 /** Returns the error instead of throwing it, if no Go of the right version can be had. */
 export const tryFindGo = (log: Log, signal?: AbortSignal): Promise<Go | NoGo> =>
-  findGo(log, { signal }).catch((error: unknown) => {
+  findGo(log, { signal, usesModuleProxy: false }).catch((error: unknown) => {
     if (error instanceof NoGo) return error;
     throw error;
   });
@@ -21,6 +21,6 @@ export async function tryBuildGo(log: Log, signal?: AbortSignal): Promise<string
   if (isToolchainBuilt(suiteFiles())) return undefined;
   const go = await tryFindGo(log, signal);
   if (go instanceof NoGo) return go.message;
-  await ensureGo(log, { signal });
+  await ensureGo(log, { signal, usesModuleProxy: false });
   return undefined;
 }

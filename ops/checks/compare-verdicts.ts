@@ -25,7 +25,7 @@ async function commonLanguages({ commit, judgesPython, buildGo }: EarlierJudge):
     console.log(go instanceof NoGo ? `Skipping Go: ${go.message}` : `Skipping Go, which ${commit} cannot judge.`);
     return python;
   }
-  await ensureGo(console.log);
+  await ensureGo(console.log, { usesModuleProxy: false });
   await buildGo(go.executable);
   return [...python, 'go'];
 }

@@ -4,7 +4,7 @@ import { NoGo } from '#ops/build/find-go.ts';
 import { UsageError } from './exit-code.ts';
 import { prepareLanguage } from './prepare-language.ts';
 
-test('grade downloads no Go, and treats only a missing Go as a usage error', async () => {
+test('grade takes no Go from conda-forge, and treats only a missing Go as a usage error', async () => {
   const ensureGo = vi
     .fn()
     .mockRejectedValueOnce(new NoGo('found no Go.'))

@@ -1,4 +1,4 @@
-/** Go needs a toolchain, which `grade` builds on first use from the machine's own Go. It downloads nothing. */
+/** Go needs a toolchain, which `grade` builds on first use with the machine's Go, or the release that it fetches. */
 import type { Language } from '#contract/language/languages.ts';
 import { ensureGo } from '#ops/build/ensure-go.ts';
 import { NoGo } from '#ops/build/find-go.ts';

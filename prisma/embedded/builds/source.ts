@@ -38,11 +38,11 @@ function isProgram(file: string): boolean {
   }
 }
 
-/** Runs a package manager silently. If it fails, throws the line of its output that `complaint` matches first. */
+/** Runs a package manager silently, and returns its output. If it fails, throws the line that `complaint` matches first. */
 export async function runQuietly(
   [program, ...args]: [string, ...string[]],
   { cwd, env, signal, complaint }: { cwd: string; env: Environment; signal: AbortSignal; complaint: RegExp },
-): Promise<void> {
+): Promise<string> {
   signal.throwIfAborted();
   // In its own process group, Ctrl-C reaches only us. Otherwise its death would look like a reason to try elsewhere.
   const child = spawn(program, args, {
@@ -63,7 +63,7 @@ export async function runQuietly(
   signal.addEventListener('abort', kill);
   const [code, killer] = await once(child, 'close').finally(() => signal.removeEventListener('abort', kill));
   signal.throwIfAborted();
-  if (code === 0) return;
+  if (code === 0) return output;
   const said = complaint.exec(output)?.[1] ?? output.trim().split('\n').at(-1);
   throw new Error(said || `${program} ended with ${killer ?? `exit code ${code}`}`);
 }

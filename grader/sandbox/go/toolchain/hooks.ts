@@ -1,6 +1,9 @@
 /** Where the files in ../runtime hook into Go's own runtime. Another Go release needs each of these checked by hand. */
 
-export const goVersion = '1.26';
+/** The release that the hooks were checked against, and the only one that we fetch. The Dockerfile repeats it. */
+export const goRelease = '1.26.3';
+/** The language's version. Its other patch releases serve too, if every hook fits. */
+export const goVersion = goRelease.replace(/\.\d+$/, '');
 
 /** Its message is a sentence for the operator. */
 export class UnfitGo extends Error {}

@@ -67,7 +67,11 @@ export async function layOutModule(
       () => true,
       () => false,
     ));
-  const cached = { GOCACHE: usable ? cache : join(folder, '_cache') };
+  const cached = {
+    GOCACHE: usable ? cache : join(folder, '_cache'),
+    // Go refuses an overlay below its module cache, which is where it keeps the releases that it has fetched.
+    GOMODCACHE: join(folder, '_modules'),
+  };
   const flags = ['-trimpath', '-buildvcs=false', '-gcflags=all=-dwarf=false'];
   return {
     release,

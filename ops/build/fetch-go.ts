@@ -1,0 +1,61 @@
+/** The two ways to fetch the pinned Go. Each resolves to its executable, or throws a reason of one line. */
+import { join } from 'node:path';
+import { goRelease, goVersion } from '#grader/sandbox/go/toolchain/index.ts';
+import { installFromCondaForge } from '#prisma/embedded/builds/conda-forge.ts';
+import { runQuietly, type Environment } from '#prisma/embedded/builds/source.ts';
+import { keepBuild, openStore, type Stores } from '#prisma/embedded/builds/store.ts';
+import { versionOf } from './go-version.ts';
+import { tellProgress } from './progress.ts';
+
+interface Fetching {
+  env: Environment;
+  log: (line: string) => void;
+  signal: AbortSignal | undefined;
+}
+
+const limitMinutes = 15;
+
+/** conda-forge's build, within a store. The name has no patch level, so that a Go fetched earlier still serves. */
+export const keptFolder = `go-${goVersion}-${process.platform}-${process.arch}`;
+
+/**
+ * Lets another Go fetch it into the user's module cache, or find it there (https://go.dev/doc/toolchain). The user's
+ * own settings choose the module proxy and the checksum database.
+ */
+export async function fetchThroughGo(executable: string, fetching: Fetching): Promise<string> {
+  fetching.log(`Asking ${executable} for Go ${goRelease}, which it downloads once …`);
+  // Go ignores GOTOOLCHAIN while modules are off.
+  const env = { ...fetching.env, GOTOOLCHAIN: `go${goRelease}`, GO111MODULE: 'on', GOROOT: '' };
+  const complaint = /^go: (?!downloading |warning:)(.+)/m;
+  const output = await withProgress(fetching, (signal) =>
+    runQuietly([executable, 'env', 'GOROOT'], { cwd: '/', env, signal, complaint }),
+  );
+  const root = /^\/.+/m.exec(output)?.[0];
+  if (root === undefined) throw new Error('it named no folder');
+  return join(root, 'bin/go');
+}
+
+/** Replaces a kept Go of another patch level. */
+export async function fetchFromCondaForge(stores: Stores, fetching: Fetching): Promise<string> {
+  const { env, log } = fetching;
+  const store = openStore(stores);
+  const place = join(store, keptFolder);
+  const executable = join(place, 'bin/go');
+  log(`Fetching Go ${goRelease} from conda-forge into ${place} (once) …`);
+  await withProgress(fetching, (signal) => {
+    const fetch = (scratch: string) => installFromCondaForge(`go-nocgo=${goRelease}`, { scratch, place, env, signal });
+    return keepBuild({ store, place }, fetch, () => versionOf(executable) === goRelease);
+  });
+  return executable;
+}
+
+/** Also enforces the time limit. */
+function withProgress<Result>(
+  { log, signal }: Fetching,
+  fetch: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+  const timeout = AbortSignal.timeout(limitMinutes * 60_000);
+  const began = performance.now();
+  const stopTelling = tellProgress(() => `${Math.round((performance.now() - began) / 1000)} s`, log);
+  return fetch(signal ? AbortSignal.any([timeout, signal]) : timeout).finally(stopTelling);
+}
