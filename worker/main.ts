@@ -141,15 +141,17 @@ async function start(): Promise<void> {
   await retrying(() => boss.start());
   await retrying(() => heartbeat.beat());
   seedKey.resolve(await retrying(() => readSeedKey(database)));
+  // Deadlines need no sandbox, whose children may take minutes to warm up on a busy machine.
+  await startWorking(boss, {
+    bury: (job) => bury(job, store, alert),
+    expire: (job) => expire(job, expiring),
+  });
+  every(netMs, () => expireOverdue(expiring));
   await judge.warm();
   heartbeat.describe({ warm: true, walls: await judge.walls() });
   await retrying(() => heartbeat.beat());
   await retrying(() => takeOver(boss, store, presence));
   await retrying(findLost);
-  await startWorking(boss, {
-    bury: (job) => bury(job, store, alert),
-    expire: (job) => expire(job, expiring),
-  });
   const { lookNow } = (slots = startSlots(children, {
     database,
     workerId,
@@ -172,7 +174,6 @@ async function start(): Promise<void> {
   every(takeOverMs, async () => {
     if ((await takeOver(boss, store, presence)) > 0) lookNow();
   });
-  every(netMs, () => expireOverdue(expiring));
   every(netMs, findLost);
   every(rejudgeMs, () => rejudgeDue(expiring));
   every(netMs, () => sweepInspections(database));

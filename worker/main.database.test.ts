@@ -1,0 +1,33 @@
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { expect, it } from 'vitest';
+import { eventually } from '#prisma/testing/eventually.ts';
+import { database } from '#server/database.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
+import { timed } from './testing/timed-attempts.ts';
+
+withServerDatabase();
+
+const coldJudge = 'export const createJudge = () => ({ warm: () => new Promise(() => {}) }); export let billed;';
+const withColdJudge = `
+  import { registerHooks } from 'node:module';
+  registerHooks({
+    load: (url, context, next) => url.endsWith('/grader/judge.ts')
+      ? { format: 'module', source: ${JSON.stringify(coldJudge)}, shortCircuit: true }
+      : next(url, context),
+  });`;
+
+it('a worker ends attempts although its sandbox never warms up', async ({ onTestFinished }) => {
+  const { id } = await timed();
+  const execArgv = ['--import', `data:text/javascript,${encodeURIComponent(withColdJudge)}`];
+  const worker = fork(new URL('main.ts', import.meta.url), { execArgv });
+  const exited = once(worker, 'exit');
+  onTestFinished(async () => {
+    worker.kill('SIGKILL');
+    await exited;
+  });
+  await eventually(async () => {
+    expect(await database().worker.findMany()).toMatchObject([{ warm: false }]);
+    expect(await database().attempt.findUnique({ where: { id } })).toMatchObject({ end: 'expired' });
+  });
+});
