@@ -9,9 +9,11 @@ import type { Kata } from '../kata-definition/kata.ts';
 export interface SavedWork {
   /** The last draft saved in time. Null if there is none. */
   draft: { language: Language | null; source: string; prose: Prose | null; savedAt: Date } | null;
-  /** The attempt's last submission. */
+  /** The learner's last submission in the attempt. */
   submission: { language: Language; source: string; createdAt: Date } | null;
-  /** The attempt's last writing. */
+  /** Set if the deadline has already submitted code, which a slow save may have outdated. */
+  byDeadline?: { language: Language; source: string } | null;
+  /** The learner's last writing in the attempt. */
   writing: { prose: unknown; createdAt: Date } | null;
   /** The editor's initial text. */
   untouched: Partial<Record<Language, string>>;
@@ -27,15 +29,13 @@ export function leftToSubmit(kata: Pick<Kata, 'prose'>, work: SavedWork): LeftTo
   return { code: codeLeft(work), prose: proseLeft(kata, work) };
 }
 
-function codeLeft({ draft, submission, untouched }: SavedWork): LeftToSubmit['code'] {
+function codeLeft({ draft, submission, byDeadline, untouched }: SavedWork): LeftToSubmit['code'] {
   if (draft === null || draft.language === null) return null;
   const { language, source } = draft;
   if (source.trim() === '' || source === untouched[language]) return null;
-  if (submission !== null) {
-    if (submission.createdAt >= draft.savedAt) return null;
-    if (submission.language === language && submission.source === source) return null;
-  }
-  return { language, source };
+  if (submission !== null && submission.createdAt >= draft.savedAt) return null;
+  const last = byDeadline ?? submission;
+  return last?.language === language && last.source === source ? null : { language, source };
 }
 
 function proseLeft({ prose: kind }: Pick<Kata, 'prose'>, { draft, writing }: SavedWork): LeftToSubmit['prose'] {

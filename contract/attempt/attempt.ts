@@ -23,7 +23,7 @@ export function arrivedInTime(deadlineAt: Date | null, at: Date): boolean {
 }
 
 /**
- * How long the worker waits after an attempt closes, so that timely work is written first even if it had to wait
- * for its lock.
+ * How long the worker waits after an attempt closes, so that it seldom submits a draft whose successor is still being
+ * written. Nothing depends on it: a slower save submits itself.
  */
 export const settleMs = 1000;

@@ -1,6 +1,6 @@
 /**
  * Submits saved but unsubmitted work when an attempt ends. The site calls this if the learner ends the attempt, and a
- * worker if time runs out.
+ * worker if time runs out. A timely save that comes after the worker calls it once more.
  */
 import { leftToSubmit, type LeftToSubmit } from '#content/attempt/left-to-submit.ts';
 import { findKata } from '#content/catalogue.ts';
@@ -11,7 +11,7 @@ import type { Job } from '#contract/job/queue.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText, encodeText, byteLength } from '#contract/text/codec.ts';
-import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import type { Attempt, Prisma, Submission } from '#prisma/generated/client.ts';
 import { withinLimits, submitWriting } from '../writing/submit.ts';
 import { modeOf } from './mode.ts';
 import { decodeProse } from './stored-prose.ts';
@@ -90,7 +90,7 @@ async function whatIsLeft(
     orderBy: { revision: 'desc' },
   });
   if (draft === null) return { code: null, prose: null };
-  const inTime = { attemptId, createdAt: { lte: upTo } };
+  const inTime = { attemptId, by: 'learner' as const, createdAt: { lte: upTo } };
   const newestFirst = { createdAt: 'desc' as const };
   // Code from the API was written elsewhere, so it counts only if it equals the draft.
   const isOfDraft = [{ requestKey: null }, { source: draft.source }];
@@ -98,6 +98,10 @@ async function whatIsLeft(
     where: { ...inTime, OR: isOfDraft },
     orderBy: newestFirst,
   });
+  // These all carry the deadline's time, so only their ids tell their order.
+  const byDeadline =
+    attempt.endedAt &&
+    (await transaction.submission.findFirst({ where: { attemptId, by: 'deadline' }, orderBy: { id: 'desc' } }));
   const writing = await transaction.writing.findFirst({ where: inTime, orderBy: newestFirst });
   const left = leftToSubmit(kata, {
     draft: {
@@ -106,16 +110,19 @@ async function whatIsLeft(
       prose: decodeProse(draft.prose),
       savedAt: draft.savedAt,
     },
-    submission: submission && {
-      language: languageSchema.parse(submission.language),
-      source: decodeText(submission.source),
-      createdAt: submission.createdAt,
-    },
+    submission: submission && codeOf(submission),
+    byDeadline: byDeadline && codeOf(byDeadline),
     writing: writing && { prose: decodeProse(writing.text), createdAt: writing.createdAt },
     untouched: untouched(modeOf(attempt.mode), await readKataTexts(kata.slug)),
   });
   return left.code !== null && isFormerStarter(left.code.source) ? { ...left, code: null } : left;
 }
+
+const codeOf = ({ language, source, createdAt }: Submission) => ({
+  language: languageSchema.parse(language),
+  source: decodeText(source),
+  createdAt,
+});
 
 function submitProse(
   transaction: Transaction,

@@ -1,12 +1,12 @@
 /**
- * Submits prose: at the end of an attempt, at a deadline, or again after a review returned it. It only ever adds rows.
+ * Submits prose: at the end of an attempt, at a deadline, or again after a review returned it.
  */
 import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
 import { argumentLimit } from '#content/prose/argument.ts';
 import { cutToLimit } from '#content/prose/cut-to-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
+import type { Prisma, Writing } from '#prisma/generated/client.ts';
 import { parseText, encodeWriting, type WritingKind } from './texts.ts';
 
 export type SentWriting = {
@@ -47,11 +47,42 @@ export async function submitWriting(
   if (!parsed.complete && given.by === 'learner') return { kind: 'incomplete', lacks };
   const complete = parsed.complete || (text.kind === 'analysis' && words >= leastWordsForReview);
   const { kind, accountId, kata, incident, attemptId, by, at } = given;
-  const row = await transaction.writing.create({
-    data: { accountId, kind, kata, incident, attemptId, by, text: encodeWriting(text), words, complete, createdAt: at },
-    select: { id: true },
-  });
-  return { kind: 'accepted', id: row.id, complete };
+  const data = {
+    accountId,
+    kind,
+    kata,
+    incident,
+    attemptId,
+    by,
+    text: encodeWriting(text),
+    words,
+    complete,
+    createdAt: at,
+  };
+  const { id } = await (by === 'deadline' ? writeAtDeadline : addRow)(transaction, data);
+  return { kind: 'accepted', id, complete };
+}
+
+type NewRow = Omit<Writing, 'id'>;
+
+const addRow = (transaction: Prisma.TransactionClient, data: NewRow): Promise<{ id: string }> =>
+  transaction.writing.create({ data, select: { id: true } });
+
+/**
+ * After a slow save, a deadline submits twice. The newer text takes the older one's place, which would otherwise await
+ * review for ever. A reviewed text never changes, so the newer one then follows it as the next version.
+ */
+async function writeAtDeadline(transaction: Prisma.TransactionClient, data: NewRow): Promise<{ id: string }> {
+  // A review takes the same lock.
+  const [older] = await transaction.$queryRaw<Pick<Writing, 'id' | 'text' | 'createdAt'>[]>`
+    select id, text, "createdAt" from "Writing" where "attemptId" = ${data.attemptId}::uuid and by = 'deadline'
+    order by "createdAt" desc limit 1 for update`;
+  if (older === undefined) return addRow(transaction, data);
+  if (Buffer.compare(older.text, data.text) === 0) return older;
+  const { id, createdAt } = older;
+  return (await transaction.review.count({ where: { writingId: id } })) === 0
+    ? transaction.writing.update({ where: { id }, data: { ...data, createdAt }, select: { id: true } })
+    : addRow(transaction, { ...data, createdAt: new Date(createdAt.getTime() + 1) });
 }
 
 const limits = { answers: fieldLimits.answer, quotation: fieldLimits.quotation, argument: argumentLimit };

@@ -8,6 +8,7 @@ import { lockAttempt, lockNewest, openAttempt } from '../attempt/open.ts';
 import { mayStart } from '../attempt/policy.ts';
 import { missing } from '../refusal.ts';
 import { keepRevision } from './revisions.ts';
+import { fitIn, isLastInTime, missedExpiry, submitIfMissed } from './slow-save.ts';
 import { refused, type DraftTable, type Ended, type Lock, type LockedDraft } from './table.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -22,9 +23,9 @@ export const attemptTable = (target: AttemptTarget): DraftTable => ({
 });
 
 function lockById(accountId: string, id: string): Lock {
-  return async (transaction) => {
+  return async (transaction, savedAt) => {
     const attempt = await lockAttempt(transaction, accountId, id);
-    return attempt === null ? refused('unknown', missing.attempt) : readDraft(transaction, attempt);
+    return attempt === null ? refused('unknown', missing.attempt) : readDraft(transaction, attempt, savedAt);
   };
 }
 
@@ -36,18 +37,20 @@ function lockPractice(accountId: string, slug: string): Lock {
     if (decision.kind === 'denied') return refused('not-open', decision.message);
     const newest = await lockNewest(transaction, accountId, kata.slug);
     // An attempt with a clock was started elsewhere. Text written outside it must not become its draft.
-    if (newest !== null && newest.endedAt === null && newest.mode !== 'practice')
+    if (newest !== null && (newest.endedAt === null || missedExpiry(newest, savedAt)) && newest.mode !== 'practice')
       return { kind: 'ended', end: null, endedAt: null, current: newest.id };
-    if (newest !== null && takesWork(newest)) return readDraft(transaction, newest);
+    if (newest !== null && takesWork(newest)) return readDraft(transaction, newest, savedAt);
     const opening = { accountId, kata, mode: 'practice', incident: null, at: savedAt } as const;
     const opened = await openAttempt(transaction, opening, newest);
-    return opened.kind === 'refused' ? refused('locked', opened.message) : readDraft(transaction, opened.attempt);
+    return opened.kind === 'refused'
+      ? refused('locked', opened.message)
+      : readDraft(transaction, opened.attempt, savedAt);
   };
 }
 
 /** The caller must have read `attempt` after locking its row. */
-async function readDraft(transaction: Transaction, attempt: Attempt): Promise<LockedDraft | Ended> {
-  if (attempt.endedAt !== null) {
+async function readDraft(transaction: Transaction, attempt: Attempt, savedAt: Date): Promise<LockedDraft | Ended> {
+  if (attempt.endedAt !== null && !missedExpiry(attempt, savedAt)) {
     const { accountId, kata } = attempt;
     const newest = await transaction.attempt.findFirstOrThrow({
       where: { accountId, kata },
@@ -60,12 +63,20 @@ async function readDraft(transaction: Transaction, attempt: Attempt): Promise<Lo
     orderBy: { revision: 'desc' },
     take: 2,
   });
+  const [last] = latest;
   return {
     kind: 'locked',
     attempt: attempt.id,
     deadlineAt: attempt.deadlineAt,
-    last: latest[0] ?? null,
-    write: (next, newestAlone) => keepRevision(transaction, attempt, latest, next, newestAlone),
+    last: last ?? null,
+    async write(next, newestAlone) {
+      await keepRevision(transaction, attempt, latest, next, newestAlone);
+      await submitIfMissed(transaction, attempt, savedAt);
+    },
+    slow: last && {
+      isLastInTime: (next, base) => isLastInTime(transaction, attempt, next, base),
+      fitIn: (next) => fitIn(transaction, attempt, last, next),
+    },
   };
 }
 

@@ -38,7 +38,8 @@ async function begin(over: object = timed) {
   return {
     ...{ actor, session, id, kata, put },
     /** As another process would save it. */
-    putLocked: (seconds: number, draft: object) => saveDraft(actor, { attempt: id }, draft, at(seconds)),
+    putLocked: (seconds: number, draft: object) =>
+      withClock(at(seconds), () => saveDraft(actor, { attempt: id }, draft)),
     history: () =>
       database().draft.findMany({ where: { attemptId: id }, orderBy: { revision: 'asc' }, omit: { attemptId: true } }),
   };
@@ -49,7 +50,10 @@ describe('the cost of a save', () => {
     ['a timed attempt, from its first save to its overtime', timed],
     ['a from-memory attempt', { ...timed, mode: 'from_memory' }],
     ['practice', {}],
-    ['an attempt that has expired', { ...timed, endedAt: at(600), end: 'expired' }],
+    [
+      'the overtime of an attempt that has expired',
+      { ...timed, startedAt: at(-610), deadlineAt: at(-10), endedAt: at(-10), end: 'expired' },
+    ],
   ])('a save takes one statement in %s', async (_name, over) => {
     const { put, history } = await begin(over);
     for (const [base, seconds] of [2, 4, 50, 52, 599, 602, 604, 606].entries()) {

@@ -2,6 +2,7 @@
  * The usual save, in one statement: new text in an attempt, on top of its newest revision. It refuses nothing. In any
  * other case it writes nothing, and save.ts decides under a lock.
  */
+import { graceMs } from '#contract/attempt/attempt.ts';
 import { draftLimitBytes, draftSaveSchema } from '#contract/attempt/draft.ts';
 import { pagesChannel } from '#contract/job/queue.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
@@ -86,6 +87,8 @@ function statement(session: Session, id: string, head: Head | null, next: Revisi
       where id = ${id}::uuid and "accountId" = ${accountId}::uuid and ${sessionHolds(session)} and ${isUnchanged}
         and ${hasQuotaLeft(accountId, next.savedAt)}
         and "endedAt" is not distinct from (select "endedAt" from "Attempt" where id = own.id)
+        -- A timely save that finds its attempt expired must also be submitted, which save.ts does.
+        and ("endedAt" is null or "deadlineAt" < ${new Date(next.savedAt.getTime() - graceMs)}::timestamptz)
         and ("endedAt" is null or "end" = 'expired' and not exists (
           select from "Attempt" where "accountId" = own."accountId" and kata = own.kata and number > own.number))
       for update of own

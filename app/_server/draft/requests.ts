@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { standaloneTextSchema, type DraftAnswer, type StandaloneText, type Draft } from '#contract/attempt/draft.ts';
 import type { NewestDraft } from '#contract/attempt/newest-draft.ts';
+import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import type { DraftDetail } from '../attempt/detail.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
@@ -13,6 +14,7 @@ import { actorOf, type Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { isUuid } from '../uuid.ts';
 import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
+import { holdSave, releaseSaves } from './held-saves.ts';
 import { countWriters, paceMs } from './pace.ts';
 import { selectOptionalDraft } from './queries.ts';
 import { quickSave } from './quick-save.ts';
@@ -71,11 +73,29 @@ export async function answerDraftSave(
   }
 }
 
-/** Tries the one-statement save first, then the save under a lock. Null if the session has ended. */
+/** Null if the session has ended. */
 async function save(session: Session, address: DraftAddress, given: unknown): Promise<SaveOutcome | null> {
   // Read the clock before the first statement: a deadline judges a save by its arrival.
   const savedAt = now();
   const target = targetOf(address, given);
+  try {
+    const outcome = await write(session, target, given, savedAt);
+    if ('attempt' in target && outcome?.kind === 'saved' && inTime(outcome, savedAt))
+      releaseSaves(target.attempt, savedAt);
+    return outcome;
+  } catch (error) {
+    if ('attempt' in target) holdSave({ session, attempt: target.attempt, given, savedAt });
+    throw error;
+  }
+}
+
+/** Tries the one-statement save first, then the save under a lock. */
+async function write(
+  session: Session,
+  target: DraftTarget | Refused,
+  given: unknown,
+  savedAt: Date,
+): Promise<SaveOutcome | null> {
   const quick = 'attempt' in target ? await quickSave(session, target.attempt, given, savedAt) : null;
   if (quick !== null) return quick;
   const actor = await actorOf(session);

@@ -42,7 +42,12 @@ export async function keepRevision(
       select,
     });
   else await transaction.draft.create({ data: row, select });
-  await transaction.$executeRaw`select pg_notify(${pagesChannel}, ${JSON.stringify(draftNews(attempt.id, next))})`;
+  await tellOfDraft(transaction, attempt.id, next);
+}
+
+/** Notifies the attempt's pages of its highest revision. */
+export async function tellOfDraft(transaction: Transaction, id: string, highest: Revision): Promise<void> {
+  await transaction.$executeRaw`select pg_notify(${pagesChannel}, ${JSON.stringify(draftNews(id, highest))})`;
 }
 
 /** The fields of `next` that change if it replaces `last`; null if both are kept. */

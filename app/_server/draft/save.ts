@@ -4,7 +4,7 @@
  */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { draftLimitBytes, draftTooLarge, type StandaloneText } from '#contract/attempt/draft.ts';
-import { decodeDraft, sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
+import { decodeDraft, sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
@@ -52,14 +52,17 @@ export async function saveDraft(
   const save = async (transaction: Prisma.TransactionClient): Promise<SaveOutcome> => {
     const draft = await lock(transaction, savedAt);
     if (draft.kind !== 'locked') return draft;
-    const { attempt, last } = draft;
-    // The editor repeated a save whose answer was lost, or two editors agree.
-    if (last !== null && holdsSame(last, next)) return saved(draft, last);
+    const { attempt, last, slow } = draft;
+    // The same text means that the editor repeated a save whose answer was lost, or that two editors agree.
+    const answerWith = (highest: StoredDraft): SaveOutcome =>
+      holdsSame(highest, next) ? saved(draft, highest) : { kind: 'diverged', attempt, theirs: decodeDraft(highest) };
     // If nothing is stored, any base will do, such as one that a restored backup forgot: there is nothing to lose.
-    if (last !== null && last.revision !== base) return { kind: 'diverged', attempt, theirs: decodeDraft(last) };
+    const isBehind = last !== null && (last.revision !== base || holdsSame(last, next));
+    if (isBehind && !(await slow?.isLastInTime(next, base))) return answerWith(last);
     const isLast = isLastMoment(draft.deadlineAt, savedAt);
     const admission = await admitDraft(transaction, { accountId: actor.id, bytes: sizeOf(next), savedAt, isLast });
     if (admission.kind === 'refused') return refused('over-quota', admission.message);
+    if (isBehind && slow) return answerWith(await slow.fitIn(next));
     const row = { ...next, revision: (last?.revision ?? 0) + 1 };
     await draft.write(row, admission.newestAlone);
     return saved(draft, row);

@@ -32,6 +32,12 @@ export interface LockedDraft {
   last: StoredDraft | null;
   /** Stores the next revision. With `newestAlone` the account is over its quota, so the history must not grow. */
   write(next: NewDraft & { revision: number }, newestAlone: boolean): Promise<void>;
+  /** For a save whose base is no longer `last`, but which a deadline must still count. See slow-save.ts. */
+  slow?: {
+    isLastInTime(next: NewDraft, base: number): Promise<boolean>;
+    /** Resolves to the highest revision. */
+    fitIn(next: NewDraft): Promise<StoredDraft>;
+  };
 }
 
 type Reason = 'malformed' | 'unknown' | 'not-open' | 'locked' | 'hidden' | 'too-large' | 'too-often' | 'over-quota';

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import type { End } from '#contract/attempt/attempt.ts';
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import { graceMs, type End } from '#contract/attempt/attempt.ts';
 import { attemptName, grantedText, ordinalWord } from './mode-words.ts';
-import { afterNews, isFromMemory, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
+import { afterNews, hasNewTimelyDraft, isFromMemory, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 
 const minute = 60_000;
 const attempt: PageAttempt = {
@@ -19,6 +20,13 @@ const attempt: PageAttempt = {
   serverNow: 0,
 };
 const ended = (end: End) => ({ kind: 'ended', end, endedAt: 1 }) as const;
+
+test('a page tells a slow save from overtime, and from a draft that it knows', () => {
+  const news = (revision: number, savedAt: number) => ({ deadlineAt: 0, draft: { revision, savedAt } }) as AttemptNews;
+  expect(hasNewTimelyDraft(news(2, graceMs), news(1, 0))).toBe(true);
+  expect(hasNewTimelyDraft(news(2, graceMs + 1), news(1, 0))).toBe(false);
+  expect(hasNewTimelyDraft(news(1, 0), news(1, 0))).toBe(false);
+});
 
 test('an expired attempt can continue in overtime, but an ended one cannot', () => {
   expect(phaseOf(attempt)).toBe('open');

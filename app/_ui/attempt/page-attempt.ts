@@ -3,7 +3,7 @@
  * the server's clock.
  */
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
-import type { Mode } from '#contract/attempt/attempt.ts';
+import { graceMs, type Mode } from '#contract/attempt/attempt.ts';
 import type { ServerDraft } from '../draft/draft-sync.ts';
 
 export interface PageAttempt {
@@ -32,6 +32,12 @@ export const afterNews = (attempt: PageAttempt, { state, deadlineAt, minutesGran
   deadlineAt,
   minutesGranted,
 });
+
+/** Whether the news brings a draft that arrived before the deadline closed, and that the news before it lacked. */
+export function hasNewTimelyDraft({ draft, deadlineAt }: AttemptNews, before: AttemptNews | null): boolean {
+  if (before === null || draft === null || deadlineAt === null) return false;
+  return draft.revision !== before.draft?.revision && draft.savedAt <= deadlineAt + graceMs;
+}
 
 /** `open` takes work that counts; `overtime` takes work that does not; `over` takes none. */
 export type Phase = 'open' | 'overtime' | 'over';

@@ -10,7 +10,7 @@ import { useRefresh } from '../browser/use-refresh.ts';
 import type { EditorDraft } from '../draft/use-draft.ts';
 import { saveAtDeadline } from './deadline-saves.ts';
 import type { EndAs } from './end-dialog.tsx';
-import { afterNews, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
+import { afterNews, hasNewTimelyDraft, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 import { useServerClock } from './use-countdown.ts';
 
 type Answer = { kind: string; message?: string };
@@ -43,6 +43,8 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
     void draft.follow(told.draft);
     // An end changes what the learner may see, and another attempt changes everything.
     if (told.state.kind === 'ended' && given?.state.kind !== 'ended') refresh();
+    // A timely save that the database took only after the end has been submitted too.
+    else if (told.state.kind === 'ended' && hasNewTimelyDraft(told, heard)) refresh();
     if (told.current !== null && told.current !== given?.id) refresh();
   });
   const news = heard ?? draft.told?.news;
