@@ -47,7 +47,9 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
       listed: true,
       ...placeOf(one),
     }));
-  return [...invited, ...others].toSorted((one, other) => byName.compare(one.name, other.name));
+  return [...invited, ...others].toSorted(
+    (one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email),
+  );
 }
 
 const noDetails = { studentId: null, username: null, section: null };
