@@ -39,7 +39,9 @@ function Clashes({ clashes }: { clashes: readonly Clash[] }) {
   if (clashes.length === 0) return null;
   return (
     <div className="note note-ochre mt-2 flex-col gap-1! px-2! py-2!">
-      <p>The platforms’ files leave out {counted(clashes.length, 'learner')}. Match or correct them under People.</p>
+      <p>
+        The platforms’ files leave out {counted(clashes.length, 'learner')}. Match or correct them under Invite people.
+      </p>
       <ul className="list-disc pl-4 wrap-anywhere">
         {clashes.slice(0, shownMax).map(({ name, identifier, rival }, index) => (
           <li key={index}>

@@ -61,9 +61,9 @@ export function RowTable({
           columns={[
             ['Row', 'num w-10 max-wide:w-9'],
             'Name',
-            ['Email', 'w-[26%] max-wide:hidden'],
-            ...actions.details.map((detail): Column => [detailLabels[detail], 'w-28 max-wide:hidden']),
-            [status, 'w-40 max-wide:hidden'],
+            ['Email', 'max-wide:hidden'],
+            ...actions.details.map((detail): Column => [detailLabels[detail], 'w-[10%] max-wide:hidden']),
+            [status, 'w-[14%] max-wide:hidden'],
             [
               <span key="" className="sr-only">
                 Actions
