@@ -38,7 +38,7 @@ execution(
   async ({ signedIn: page, address }) => {
     await page.goto(`${address}?at=99`);
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
-    expect(await page.title()).toContain(`${title}, step by step`);
+    await expect.poll(() => page.title()).toContain(`${title}, step by step`);
     await expect(current(page)).toContainText('Receives a message');
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
     await takeScreenshots(page, 'execution', expectAccessible, { bothLooks: true });

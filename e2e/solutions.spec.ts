@@ -19,7 +19,8 @@ test('the kata’s solutions are refused before a pass and during timed and from
   const expectServed = async (served: boolean) => {
     for (const headers of [{}, { rsc: '1' }] as Record<string, string>[]) {
       const text = await (await page.request.get(`${path}?solution=immutable-values&whole=1`, { headers })).text();
-      expect([text.includes(code), text.includes(sentence)]).toEqual([served, served]);
+      const found = [text.includes(code), text.includes(sentence)];
+      expect(found, `Solutions are ${served ? 'served' : 'refused'}`).toEqual([served, served]);
     }
   };
   const giveUp = async () => {
@@ -65,7 +66,6 @@ test('the kata’s solutions are refused before a pass and during timed and from
   await test.step('the clock closes them again, also for the Back button', async () => {
     await main.getByRole('link', { name: 'Back to the kata' }).click();
     await expect(workbench.start.getByRole('link', { name: 'Write the explanation' })).toBeVisible();
-    await expect(page).toHaveTitle(/Quorum Dojo/);
     await takeScreenshots(page, 'start-leads-on', expectAccessible);
     await workbench.begin('timed');
     await expectServed(false);

@@ -88,5 +88,9 @@ export async function expectAccessible(page: Page, thorough = true): Promise<voi
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
   });
   const rules = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
-  expect(await findViolations(page, rules, thorough ? {} : costly)).toEqual([]);
+  // After a navigation or a refresh, Next shows the content a moment before the title. Unlike axe, this waits for it.
+  await expect(page).toHaveTitle(/\S/);
+  const { exclude, without } = thorough ? { exclude: [], without: [] } : costly;
+  const violations = await findViolations(page, rules, { exclude, without: [...without, 'document-title'] });
+  expect(violations, `The page breaks no rule of axe: ${violations.map(({ id }) => id).join(', ')}`).toEqual([]);
 }
