@@ -48,7 +48,7 @@ export function explainEnding(ended: Ending): string {
     case 'internal-error':
       // Only a submission's verdict names a suite. A run is not tried again.
       return 'suite' in ended
-        ? 'The judge failed, not your code. The site keeps trying for about a day, and a pass counts from when you submitted. Reload to check. If this message stays, ask the operator to run “regrade --apply”.'
+        ? 'The judge failed, not your code. The site tries again for about a day after you submit, and a pass keeps its time of submission. Reload to check. If this message stays, ask the operator to run “regrade --apply”.'
         : 'The judge failed, not your code. Try again, and tell the operator if it keeps happening.';
   }
 }

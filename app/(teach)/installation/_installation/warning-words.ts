@@ -89,7 +89,7 @@ export function warningWords(warning: Warning): WarningWords {
       };
     case 'internal-errors':
       return {
-        title: `The judge gave up on ${counted(warning.count, 'job')} in the last hour`,
+        title: `The judge failed on ${counted(warning.count, 'job')} in the last hour`,
         detail:
           'Learners saw an internal error. Workers try each submission again for about a day. Until it has a verdict, it earns nothing.',
         fix: 'Search the log for “ALERT”. The lines before it give the cause. Once that is fixed, judge the submissions that are left:',
