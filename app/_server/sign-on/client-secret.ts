@@ -3,12 +3,12 @@ import type * as oidc from 'openid-client';
 import type { SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { discover, failureOf, ProviderError, type SecretMethod } from './provider.ts';
 
-/** The method that last got tokens goes first, because a provider may limit a client's failures. */
+/** The method that the provider last accepted goes first, because a provider may limit a client's failures. */
 let lastGood: SecretMethod = 'preferred';
 
 /**
- * Makes a request of the token endpoint, and repeats it by the other method if the client is refused. A provider checks
- * the client before it uses up a code.
+ * Makes a request of the token endpoint, and repeats it by the other method if the client is refused. Most providers
+ * check the client before they use up a code. With the others, the next sign-on works.
  */
 export async function withSecret<Result>(
   settings: SignOnSettings,
@@ -23,9 +23,11 @@ export async function withSecret<Result>(
       lastGood = method;
       return result;
     } catch (error) {
+      const { problem, step, code } = failureOf(error);
+      if (problem === 'stale') lastGood = method;
       // A provider that looks for the client in the other place may call the request invalid instead.
-      const { step, code } = failureOf(error);
-      if (step !== 'token' || !(refusesClient(error) || code === 'invalid_request')) throw error;
+      if (step !== 'token' || !(refusesClient(error) || code === 'invalid_request'))
+        throw withRefusal(error, errors.find(refusesClient));
       errors.push(error);
     }
   }
@@ -35,6 +37,17 @@ export async function withSecret<Result>(
   throw new ProviderError({
     ...failure,
     detail: `${failure.detail} It refuses this client by both client_secret_post and client_secret_basic. Check SIGN_ON_CLIENT_ID, and whether SIGN_ON_CLIENT_SECRET is wrong or has expired.`,
+  });
+}
+
+/** A provider may answer a method that it lacks in any way, and that must not hide its `refusal` of a wrong secret. */
+function withRefusal(error: unknown, refusal: unknown): unknown {
+  const failure = failureOf(error);
+  // A token with claims proves the secret right.
+  if (refusal === undefined || failure.claims !== undefined) return error;
+  return new ProviderError({
+    ...failure,
+    detail: `${failureOf(refusal).detail} If this keeps happening, check SIGN_ON_CLIENT_ID and SIGN_ON_CLIENT_SECRET. The site then sent the secret by the other method. ${failure.detail}`,
   });
 }
 

@@ -86,6 +86,24 @@ it.each<[string, Habits, Record<string, string>, RegExp]>([
   expect(logged().includes('SECRET')).toBe('SIGN_ON_CLIENT_SECRET' in settings);
 });
 
+it.each([302, 400, 500])('the log still names a refused secret if the other method gets HTTP %i', async (status) => {
+  const replies: Reply[] = [json({ error: 'invalid_client' }, 401), (response) => response.writeHead(status).end()];
+  await startStandIn({ wrongClient: (response) => replies.shift()!(response) });
+  vi.stubEnv('SIGN_ON_CLIENT_SECRET', 'wrong');
+  await signOnAtStandIn();
+  expect(logged()).toMatch(new RegExp(`invalid_client.*SIGN_ON_CLIENT_SECRET.*HTTP ${status}`));
+});
+
+it('the next sign-on starts with the right method if the wrong one has used up a code', async () => {
+  await personAt({ token: ada });
+  const wrongClient = vi.fn(json({ error: 'invalid_client' }, 401));
+  await startStandIn({ token: ada, method: 'basic', wrongClient });
+  const state = new URL(await leave()).searchParams.get('state');
+  expect(await comeBack(`${site}/sign-on/back?state=${state}&code=used`)).toBe(problemPath('stale'));
+  expect(await signOnAtStandIn()).toBe('/sign-on/account');
+  expect(wrongClient).toHaveBeenCalledOnce();
+});
+
 it('the log tells an error at the provider’s page from a lost cookie', async () => {
   await startStandIn({});
   const state = new URL(await leave()).searchParams.get('state');
