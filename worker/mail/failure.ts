@@ -48,6 +48,9 @@ const refusalsOfAll = [
   },
 ];
 
+/** Hints at the sender or a sending limit, but too weakly to hold up all mail. */
+const doubtfulWords = /\b(sender|from:? (header|field)|not verified|daily|today|too many (messages|e?mails))\b/i;
+
 /** No code, or one that servers use for any refusal. */
 const vagueCodes = /^(|\d\.0|7\.1|5\.[12])$/;
 const addressCodes = /^(1\.([1-6]|10)|2\.[124])$/;
@@ -83,7 +86,9 @@ function letterFailure({ command, response = '', responseCode = 550 }: SmtpError
   if (isTemporary) return ['deferred', 'The mail server asked us to try later'];
   // A relay that does not trust the site may still take mail for its own domain.
   const isPolicy = command === 'RCPT TO' && detail.startsWith('7.') && !namesRecipient;
-  if (isPolicy || (!addressCodes.test(detail) && /\brelay(ing)?\b(?![.-]\w)/i.test(said)))
+  // A quota is the site's if a policy sets it, and otherwise the mailbox's.
+  const isDoubtful = goesByWords && (doubtfulWords.test(said) || (detail.startsWith('7.') && /quota/i.test(said)));
+  if (isPolicy || isDoubtful || (!addressCodes.test(detail) && /\brelay(ing)?\b(?![.-]\w)/i.test(said)))
     return ['deferred', 'The mail server won’t pass this mail on'];
   const isOfMessage = messageCodes.test(detail) || (command === 'DATA' && !addressCodes.test(detail));
   return ['refused', `The mail server refused the ${isOfMessage ? 'message' : 'address'}`];

@@ -112,6 +112,13 @@ it.concurrent.each<[string, Step, string, string]>([
   ['450 4.7.1 Sender address greylisted', 'RCPT', 'deferred', 'try later (450 4.7.1)'],
   ['554 5.7.1 Relay access denied', 'RCPT', 'deferred', 'pass this mail on (554 5.7.1)'],
   ['550 5.7.1 Sender not welcome to this recipient', 'RCPT', 'deferred', 'the sender (550 5.7.1)'],
+  ['550 5.7.1 This login may not use that sender', 'DATA', 'deferred', 'pass this mail on (550 5.7.1)'],
+  ['550 5.7.0 The From header is not yours', 'DATA', 'deferred', 'pass this mail on (550 5.7.0)'],
+  ['554 That address is not verified', 'DATA', 'deferred', 'pass this mail on (554)'],
+  ['550 5.1.0 Sender unknown', 'RCPT', 'deferred', 'pass this mail on (550 5.1.0)'],
+  ['554 5.7.0 Too many messages', 'DATA', 'deferred', 'pass this mail on (554 5.7.0)'],
+  ['554 5.7.1 Recipient address rejected: quota used up', 'RCPT', 'deferred', 'pass this mail on (554 5.7.1)'],
+  ['552 Mailbox over quota', 'RCPT', 'refused', 'the address (552)'],
 ])('“%s” at %s holds up no other mail', async (line, step, kind, words) => {
   expect(await outcomeOf(step, line)).toMatchObject({ kind, reason: expect.stringContaining(words) });
 });
