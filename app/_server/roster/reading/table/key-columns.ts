@@ -5,14 +5,14 @@ import { filledIn, holdsAddress, isVaried, mostly, plain, plainWords, wordSet } 
 import { holdsLogins, isLocalPart } from './logins.ts';
 import { isNamePart } from './names.ts';
 
-const platforms = wordSet('lms canvas moodle brightspace blackboard ilias sakai');
+const platforms = wordSet('lms canvas moodle brightspace d2l blackboard ilias sakai');
 const otherSystems = platforms.union(
   wordSet('github gitlab google entra azure okta slack discord zoom object directory database internal record row'),
 );
 
-/** "GitHub" splits into two words. */
+/** "GitHub" and "D2L" split into several words. */
 const mentions = (title: string, words: ReadonlySet<string>): boolean =>
-  [...plainWords(title), ...plainWords(title.toLowerCase())].some((word) => words.has(word));
+  [...plainWords(title), ...title.toLowerCase().split(/[\W_]+/)].some((word) => words.has(word));
 
 /** The keys that systems make for their own use. */
 const ownKeys = [
@@ -59,13 +59,15 @@ function mayBeStudentId({ rows, titles }: Table, at: number): boolean {
   return !isCount && mostly(cells, (cell) => /\d/.test(cell) && !isOwnKey(cell));
 }
 
+const isDate = (cell: string): boolean => /^(\d{4}([-./]\d\d?){2}|(\d\d?[-./]){2}(\d\d){1,2})(?!\d)/.test(cell);
+
 /** The column may also be that of the addresses: a later list can change an address, while the login stays. */
 export function findUsername(table: Table, { name, studentId }: Pick<Taken, 'name' | 'studentId'>): number | null {
   const { rows, titles, headings, columns } = table;
   const identifies = (at: number) => {
     const cells = filledIn(rows, at).filter(isNamePart);
     // "User name" may head people's names, and "Login" the date of their last visit.
-    return !name.includes(at) && isVaried(cells) && mostly(cells, (cell) => !/\s|^\d+[-./]\d+[-./]\d/.test(cell));
+    return !name.includes(at) && isVaried(cells) && mostly(cells, (cell) => !/\s/.test(cell) && !isDate(cell));
   };
   const isLogin = (at: number) => at !== studentId && holdsLogins(rows, at);
   if (headings.length === 0) {
