@@ -40,9 +40,9 @@ async function begin(over: object = {}) {
       const request = new Request('http://dojo.test/', { method: 'PUT', headers, body });
       return withClock(at(ms), () => answerDraftSave(sessionFor(actor), { attempt: id }, request));
     },
-    /** It arrives at `ms`, and gets the lock a minute after the deadline. */
-    lock: (ms: number, base: number, source: string, more = {}) =>
-      withClock(at(60_000), () => saveDraft(actor, { attempt: id }, draftOf(base, source, more), at(ms))),
+    /** It arrives at `ms`, and gets the lock at `lockedMs`. */
+    lock: (ms: number, base: number, source: string, more = {}, lockedMs = 60_000) =>
+      withClock(at(lockedMs), () => saveDraft(actor, { attempt: id }, draftOf(base, source, more), at(ms))),
     expire: () => expireAt(at(late), id),
     submitted: async () => (await submissionsOf(id)).map(text),
     writings: () => database().writing.findMany({ where: { attemptId: id }, orderBy: { createdAt: 'asc' } }),
@@ -127,6 +127,15 @@ it('the last timely save is judged, in whichever order the database takes it, it
     for (const step of order) await (step === 'deadline' ? expire() : lock(arrivals[step], 0, step));
     expect((await submitted()).join(), order.join()).toMatch(/^(earlier,)?last$/);
   }
+});
+
+// The editor could answer a conflict only after the grace period.
+it.each([0, graceMs])('the last timely save is judged if the database comes back at %i ms', async (lockedMs) => {
+  const { lock, expire, submitted } = await begin();
+  await lock(-13_000, 0, 'earlier', {}, lockedMs);
+  await lock(-500, 0, 'last', {}, lockedMs);
+  await expire();
+  expect(await submitted()).toEqual(['last']);
 });
 
 it.each(['last', 'overtime'])(

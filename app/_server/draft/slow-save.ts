@@ -1,6 +1,6 @@
 /**
- * A slow save arrived in time, but gets its attempt's lock only after the attempt has closed. Its editor cannot send it
- * in time again, so it must count even if the deadline's worker or another save got the lock first.
+ * A slow save arrived in time, but gets its attempt's lock only after the deadline. Its editor may be too late to send
+ * it again, so it must count even if the deadline's worker or another save got the lock first.
  */
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { inTime } from '#domain/attempt/state.ts';
@@ -36,9 +36,10 @@ export async function isLastInTime(
   next: NewDraft,
   base: number,
 ): Promise<boolean> {
-  if (!inTime(attempt, next.savedAt) || inTime(attempt, now())) return false;
+  const { deadlineAt } = attempt;
+  if (deadlineAt === null || now() < deadlineAt || !inTime(attempt, next.savedAt)) return false;
   const timely = await transaction.draft.findFirst({
-    where: { attemptId: attempt.id, savedAt: { lte: closesAt(attempt.deadlineAt)! } },
+    where: { attemptId: attempt.id, savedAt: { lte: closesAt(deadlineAt)! } },
     orderBy: { revision: 'desc' },
   });
   if (timely === null) return true;
