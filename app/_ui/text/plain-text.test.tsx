@@ -25,3 +25,9 @@ test('a text with over 100 backticks appears as typed', () => {
   expect(shown('`a` '.repeat(50))).toBe(`<p>${'<code>a</code> '.repeat(50)}</p>`);
   expect(shown('`a` '.repeat(51))).toBe(`<p>${'`a` '.repeat(51)}</p>`);
 });
+
+// A search that starts again at each line break takes minutes here.
+test('blank lines stay, however many there are, except around a block', () => {
+  const gap = '\n'.repeat(300_000);
+  expect(shown(`a${gap}b${gap}\`\`\`\nc\n\`\`\`${gap}d`)).toBe(`<p>a${gap}b</p><pre>c</pre><p>d</p>`);
+});

@@ -4,8 +4,8 @@
  */
 import { visibleText } from '#content/words/visible-text.ts';
 
-/** Captures the lines between two fences. The first may name a language. */
-const fenced = /(?:^|\n+)```[\w+-]*\n([^]*?)\n```(?:\n+|$)/;
+/** Captures the lines between two fences. The first may name a language. It tries a run of line breaks only once. */
+const fenced = /(?:^|(?<!\n)\n+)```[\w+-]*\n([^]*?)\n```(?:\n+|$)/;
 /** Captures code within a line. A lone backtick stays as it is. */
 const quoted = /`([^`\n]+)`/;
 /** Each pair becomes an element, and a page may show many texts. */
