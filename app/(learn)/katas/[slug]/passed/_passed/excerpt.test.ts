@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 
 test('the excerpt shows the part of the learner’s code that deals most with the subject', () => {
@@ -31,4 +31,10 @@ test('marks skip Python’s comments and imports, but not JavaScript’s private
 
 test('marks skip Go’s list of imports', () => {
   expect(linesWith(['import (', '\t"sync"', ')', '\tmu sync.Mutex'], ['sync'])).toEqual([4]);
+});
+
+test('the excerpt of a whole file reads none of its marks, which may be thousands', () => {
+  const get = vi.fn(Reflect.get);
+  expect(excerptOf(3, new Proxy<number[]>([1, 2, 3], { get }), 3)).toEqual({ first: 1, last: 3 });
+  expect(get).not.toHaveBeenCalled();
 });

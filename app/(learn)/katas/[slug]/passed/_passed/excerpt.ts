@@ -21,6 +21,8 @@ export const linesWith = (lines: readonly string[], words: readonly string[]): n
 
 /** The `size` lines with the most marks, the earliest among equals. `marked` is in ascending order. */
 export function excerptOf(lineCount: number, marked: readonly number[], size: number): Excerpt {
+  // The search below reads `size` marks at each mark, which takes seconds for a whole file.
+  if (size >= lineCount) return { first: 1, last: lineCount };
   const marksFrom = (index: number) =>
     marked.slice(index, index + size).filter((line) => line < marked[index]! + size - lead).length;
   const best = marked.reduce((found, _, index) => (marksFrom(index) > marksFrom(found) ? index : found), 0);
