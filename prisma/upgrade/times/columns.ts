@@ -12,6 +12,8 @@ export interface TimeColumn {
   writtenAt?: string;
   /** A condition for rows that got a true time by another way than Prisma. */
   isTrue?: string;
+  /** Where a skipped hour lets two times fit, takes the later, as the earlier version did when it read the column. */
+  takesLater?: boolean;
 }
 
 export interface TimeTable {
@@ -27,7 +29,12 @@ const withAttempt = (column: string): TimeColumn => ({
   writtenAt: `(select "startedAt" from "Attempt"
     where id = own."attemptId" and own."${column}" between "startedAt" and "deadlineAt" + interval '1 minute')`,
 });
-const atTimedStart: TimeColumn = { writtenAt: 'case when own."deadlineAt" is not null then own."startedAt" end' };
+
+/** An earlier end than the site enforced would turn accepted work into overtime. */
+const attemptEnd: TimeColumn = {
+  writtenAt: 'case when own."deadlineAt" is not null then own."startedAt" end',
+  takesLater: true,
+};
 
 // `seed:demo` and 0bcd02d5's roster import sent their rows as JSON, whose times have an offset.
 const isSeededSubmission = `own."accountId" in (select id from "Account" where demo)
@@ -55,7 +62,7 @@ export const timeTables: Readonly<Record<string, TimeTable>> = {
     },
   },
   Writing: { id: 'id', columns: { createdAt: withAttempt('createdAt') } },
-  Attempt: { id: 'id', columns: { startedAt: {}, deadlineAt: atTimedStart, endedAt: atTimedStart } },
+  Attempt: { id: 'id', columns: { startedAt: {}, deadlineAt: attemptEnd, endedAt: attemptEnd } },
   Invitation: {
     columns: {
       invitedAt: { isTrue: isImported },

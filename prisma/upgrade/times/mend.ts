@@ -27,8 +27,8 @@ export async function mendTimes(client: pg.Client, { zone, edges }: Shift): Prom
 /** SQL for a column's true value in the row `own`. `$1` holds the edges. */
 function mended({ id, columns }: TimeTable, column: string): string {
   const time = `own.${quoted(column)}`;
-  const { writtenAt = time, isTrue = 'false' } = columns[column]!;
-  const notBefore = id === undefined ? 'null::timestamptz' : timeOfId(`own.${quoted(id)}`);
+  const { writtenAt = time, isTrue = 'false', takesLater } = columns[column]!;
+  const notBefore = id === undefined || takesLater ? 'null::timestamptz' : timeOfId(`own.${quoted(id)}`);
   return `case when width_bucket(coalesce(${writtenAt}, ${time}), $1::timestamptz[]) % 2 = 1 and (${isTrue}) is not true
     then ${trueTime(time, notBefore)} else ${time} end`;
 }

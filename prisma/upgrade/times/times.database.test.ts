@@ -60,9 +60,28 @@ test.for([
   const url = await undecidedDatabase(zone!);
   const work = [];
   for (const moment of [winter, ...around(first!), summer, ...around(second!)]) work.push(await writeWork(url, moment));
+  const enforced = await asOldSite(url, (database) => database.attempt.findMany({ orderBy: { id: 'asc' } }));
   await expect(start(url)).rejects.toThrow('stored shifted times');
   await mend(url);
-  expect(await readWork(url)).toEqual(work);
+  expect(await readWork(url)).toEqual(work.map((one, index) => ({ ...one, deadline: enforced[index]!.deadlineAt })));
+});
+
+test.for([
+  { begins: '01:45', deadline: '02:17', enforced: '03:17' },
+  { begins: '02:15', deadline: '03:17', enforced: '03:17' },
+])('work stays in time if its deadline was $deadline on the night that skips an hour', async (times) => {
+  const at = (time: string): Date => new Date(`2027-03-14T${time}:00Z`);
+  const url = await undecidedDatabase(newYork);
+  await writeWork(url, at(times.begins).toISOString());
+  const end = at(times.enforced);
+  await asOldSite(url, async (database) => {
+    await database.attempt.updateMany({ data: { deadlineAt: at(times.deadline), endedAt: end, end: 'expired' } });
+    await database.submission.updateMany({ data: { id: idAt(end), by: 'deadline', createdAt: end } });
+  });
+  await mend(url);
+  expect(await query(url, 'select "createdAt", "deadlineAt", "endedAt" from "Submission", "Attempt"')).toEqual([
+    { createdAt: end, deadlineAt: end, endedAt: end },
+  ]);
 });
 
 test.for([
