@@ -29,7 +29,7 @@ export async function surveyTimes(client: pg.Client, given?: string): Promise<Su
   await client.query('begin read only; set local statement_timeout = 0');
   try {
     const zone = await assumeZone(client, given);
-    const stray = await findStray(client);
+    const stray = await findStray(client, tables);
     if (stray !== undefined) return { kind: 'other-zone', zone, ...stray };
     const edges = await findEdges(client, tables);
     const isShifted = edges.length > 0 && (await hasTimeWithOffset(client, tables));
@@ -54,20 +54,6 @@ export async function assumeZone(client: pg.Client, zone: string | undefined): P
 /** Their history is invented, so it says nothing about when it was written. The first release has no such column. */
 const demoAccounts = `select id from "Account" account where to_jsonb(account) @> '{"demo": true}'`;
 
-/** An account whose time is off by whole quarters of an hour, as in any zone, but not by this zone's offset. */
-async function findStray(client: pg.Client): Promise<{ minutes: number; day: string } | undefined> {
-  const { rows } = await client.query<{ minutes: number; day: string }>(`
-    select minutes::int, to_char(made at time zone 'UTC', 'YYYY-MM-DD') as day
-    from "Account",
-      lateral (select ${timeOfId('id')} as made) as truth,
-      lateral (select extract(epoch from made - "createdAt") as seconds) as exact,
-      lateral (select round(seconds / 900) * 15 as minutes) as rounded
-    where abs(minutes) between 60 and 14 * 60 and abs(seconds - minutes * 60) < ${slackSeconds}
-      and not ${areClose('"createdAt"', shifted('made'))} and id not in (${demoAccounts})
-    order by id limit 1`);
-  return rows[0];
-}
-
 /** Work that a deadline submitted is dated back, so it is no witness. */
 const byLearner = `by = 'learner'`;
 
@@ -85,18 +71,42 @@ const witnesses: { table: string; time: string; owner: string; only?: string }[]
   { table: 'Writing', time: 'createdAt', owner: 'accountId', only: byLearner },
 ];
 
-async function findEdges(client: pg.Client, tables: readonly Table[]): Promise<string[]> {
+/** SQL for each witness's table, its stored time and the true one. */
+function createdIn(tables: readonly Table[]): string {
   const selects = witnesses
     .filter(({ table }) => tables.some(({ name }) => name === table))
     .map(
       ({ table, time, owner, only = 'true' }) => `
-        select ${quoted(time)} as stored, ${timeOfId('id')} as made from ${quoted(table)}
+        select '${table}' as source, ${quoted(time)} as stored, ${timeOfId('id')} as made from ${quoted(table)}
         where ${only} and (${quoted(owner)} in (select id from demo)) is not true`,
     );
+  return `(with demo as (${demoAccounts}) ${selects.join(' union all ')}) as created`;
+}
+
+type Stray = { minutes: number; day: string };
+
+/**
+ * Witnesses that are off by whole quarters of an hour, as in any zone, but not by this zone's offset. Except for
+ * accounts, two tables must agree, because an operator may have dated some work back by hand.
+ */
+async function findStray(client: pg.Client, tables: readonly Table[]): Promise<Stray | undefined> {
+  const { rows } = await client.query<Stray>(`
+    select minutes::int, to_char(min(made) at time zone 'UTC', 'YYYY-MM-DD') as day
+    from ${createdIn(tables)},
+      lateral (select extract(epoch from made - stored) as seconds) as exact,
+      lateral (select round(seconds / 900) * 15 as minutes) as rounded
+    where abs(minutes) between 60 and 14 * 60 and abs(seconds - minutes * 60) < ${slackSeconds}
+      and stored <> ${shifted(`(stored + minutes * interval '1 minute')`)}
+    group by minutes having bool_or(source = 'Account') or count(distinct source) > 1
+    order by min(made) limit 1`);
+  return rows[0];
+}
+
+async function findEdges(client: pg.Client, tables: readonly Table[]): Promise<string[]> {
   const { rows } = await client.query<{ edge: string; isShifted: boolean }>(`
-    with demo as (${demoAccounts}), witness as (
+    with witness as (
       select stored, ${areClose('stored', shifted('made'))} as "isShifted", ${areClose('stored', 'made')} as "isTrue"
-      from (${selects.join(' union all ')}) as created
+      from ${createdIn(tables)}
     ), pair as (
       select stored, "isShifted", lag(stored) over line as before, lag("isShifted") over line as "wasShifted"
       from witness where "isShifted" <> "isTrue" window line as (order by stored)

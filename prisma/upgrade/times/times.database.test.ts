@@ -112,6 +112,24 @@ test.for([newYork, 'Asia/Tokyo'])('mending leaves the times from before and afte
   expect(await readWork(url)).toEqual(work);
 });
 
+test('work alone reveals a former zone, if everyone signed up before the move', async () => {
+  const url = await undecidedDatabase(newYork);
+  const work = await writeWork(url, summer);
+  await query(url, `update "Account" set "createdAt" = '${summer}'`);
+  await setZone(url, 'UTC');
+  await expect(start(url)).rejects.toThrow('was 4 h behind UTC on 2027-07-15');
+  await expect(mend(url, 'EST')).rejects.toThrow('does not fit EST');
+  await mend(url, newYork);
+  expect(await readWork(url)).toEqual([work]);
+});
+
+test('an upgrade in UTC does not stop for a submission that was dated back by hand', async () => {
+  const url = await undecidedDatabase('UTC');
+  await writeWork(url, summer);
+  await query(url, `update "Submission" set "createdAt" = "createdAt" - interval '2 hours'`);
+  expect(await start(url)).toEqual([timesMigration]);
+});
+
 test('nothing is mended with a wrong zone, without a backup, beside a running site or in part', async () => {
   const url = await undecidedDatabase(newYork);
   await writeWork(url, summer);
