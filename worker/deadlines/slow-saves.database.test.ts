@@ -129,6 +129,16 @@ it('the last timely save is judged, in whichever order the database takes it, it
   }
 });
 
+it('an undo is judged, in whichever order the database takes it, the undone save and the deadline', async () => {
+  for (const order of ordersOf(['undone', 'right', 'deadline'] as const)) {
+    const { lock, expire, submitted } = await begin();
+    await lock(-20_000, 0, 'right');
+    const arrivals = { undone: -13_000, right: -500 };
+    for (const step of order) await (step === 'deadline' ? expire() : lock(arrivals[step], 1, step));
+    expect((await submitted()).join(), order.join()).toMatch(/^((right,)?undone,)?right$/);
+  }
+});
+
 // The editor could answer a conflict only after the grace period.
 it.each([0, graceMs])('the last timely save is judged if the database comes back at %i ms', async (lockedMs) => {
   const { lock, expire, submitted } = await begin();

@@ -43,8 +43,9 @@ export async function isLastInTime(
     orderBy: { revision: 'desc' },
   });
   if (timely === null) return true;
-  if (holdsSame(timely, next)) return false;
-  return timely.revision === base || (timely.tab === next.tab && timely.savedAt < next.savedAt);
+  // Even with the same text: it may undo a save that is still waiting, and must then outrank it.
+  if (timely.tab === next.tab && timely.savedAt < next.savedAt) return true;
+  return timely.revision === base && !holdsSame(timely, next);
 }
 
 /**
