@@ -27,13 +27,13 @@ const notTakingMail = 'The mail server isn’t taking mail';
 const refusalsOfAll = [
   {
     what: senderRefused,
-    codes: /^(1\.[78]|2\.25[1-5]|7\.(2[0-467]|60))$/,
+    codes: /^(1\.[78]|2\.25[1-5]|7\.(2[0-467]|30|60|509|515))$/,
     words:
       /sender (address|domain|verif|identity|rejected|refused|denied|(is )?not)|(invalid|bad) sender|send ?as(\b|denied)|from address/i,
   },
   {
     what: 'The site has reached the mail server’s sending limit',
-    codes: /^(4\.5|1\.90|7\.23[23])$/,
+    codes: /^(4\.5|1\.90|7\.(28|23[23]))$/,
     words: /(daily|hourly|sending|submission|relay|rate) ?(message )?(quota|limit)/i,
   },
   {
@@ -87,7 +87,10 @@ function letterFailure({ command, response = '', responseCode = 550 }: SmtpError
   // A relay that does not trust the site may still take mail for its own domain.
   const isPolicy = command === 'RCPT TO' && detail.startsWith('7.') && !namesRecipient;
   // A quota is the site's if a policy sets it, and otherwise the mailbox's.
-  const isDoubtful = goesByWords && (doubtfulWords.test(said) || (detail.startsWith('7.') && /quota/i.test(said)));
+  const isDoubtful = goesByWords
+    ? doubtfulWords.test(said) || (detail.startsWith('7.') && /quota/i.test(said))
+    : // Some servers give a bad sender the code of a bad recipient.
+      /\bsender\b/i.test(said) && !namesRecipient;
   if (isPolicy || isDoubtful || (!addressCodes.test(detail) && /\brelay(ing)?\b(?![.-]\w)/i.test(said)))
     return ['deferred', 'The mail server won’t pass this mail on'];
   const isOfMessage = messageCodes.test(detail) || (command === 'DATA' && !addressCodes.test(detail));

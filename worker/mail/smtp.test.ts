@@ -88,6 +88,8 @@ function outcomeOf(step: Step, line: string) {
 it.concurrent.each([
   ['553 5.7.1 <dojo@uni.test>: Sender address rejected: not yours', 'refused the sender (553 5.7.1)'],
   ['550 5.1.8 No', 'refused the sender (550 5.1.8)'],
+  ['550 5.7.509 No', 'refused the sender (550 5.7.509)'],
+  ['550 5.7.28 No', 'sending limit (550 5.7.28)'],
   ['550 5.7.60 No', 'refused the sender (550 5.7.60)'],
   ['554 5.2.252 No', 'refused the sender (554 5.2.252)'],
   ['554 5.2.0 Exception:SendAsDeniedException', 'refused the sender (554 5.2.0)'],
@@ -110,6 +112,7 @@ it.concurrent.each<[string, Step, string, string]>([
   ['554 5.7.1 This looks like spam', 'DATA', 'refused', 'the message (554 5.7.1)'],
   ['552 5.3.4 Too large', 'MAIL', 'refused', 'the message (552 5.3.4)'],
   ['450 4.7.1 Sender address greylisted', 'RCPT', 'deferred', 'try later (450 4.7.1)'],
+  ['550 5.1.1 Sender unknown', 'RCPT', 'deferred', 'pass this mail on (550 5.1.1)'],
   ['554 5.7.1 Relay access denied', 'RCPT', 'deferred', 'pass this mail on (554 5.7.1)'],
   ['550 5.7.1 Sender not welcome to this recipient', 'RCPT', 'deferred', 'the sender (550 5.7.1)'],
   ['550 5.7.1 This login may not use that sender', 'DATA', 'deferred', 'pass this mail on (550 5.7.1)'],
