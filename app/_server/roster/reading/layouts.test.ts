@@ -353,6 +353,7 @@ it.each([
   ['Category', 'Learner', 'Inactive Learner'],
   ['Rolle', 'Teilnehmer/in', 'Nachrücker/in'],
   ['Group', '', 'Waiting list'],
+  ['Role', 'Retired engineer', 'Waitlist Student'],
   ['Role', 'Student', 'TA'],
   ['Role', 'Student', 'Graduate TA'],
   ['Role', 'Student', 'Undergraduate Teaching Assistant'],

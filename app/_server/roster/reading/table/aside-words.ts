@@ -15,7 +15,7 @@ export const goneStatus = new RegExp(
     unenrol, no longer, no show, wdrn, discontinu, deferred, intermit, deactiv, disabled,
     not (currently )?(enrol|regist|activ|current|attend), inaktiv, abgem, abmeld, abgelehnt, abgebr, storn, exmatr,
     beurlaubt, gesperrt, ausgeschieden, zuruckgetreten, rucktritt, warteliste, nicht (angem|zugel|aktiv), inactif,
-    desinscri, abandon, annul, radie, demission, desist, liste d attente, non inscrit, baja, retir, anulad,
+    desinscri, abandon, annul, radie, demission, desist, liste d attente, non inscrit, baja, retir(?!ed \\w), anulad,
     lista de espera, no (matric|inscri), trancad, ritirat, former (student|learner), wartend, nachruck, en attente,
     en espera`)}`,
 );

@@ -11,7 +11,7 @@ export const kindWords = {
     alamatsurel baruapepe thudientu почта электроннаяпочта электронныйадрес адресэлектроннойпочты пошта
     електроннапошта имейл имейладрес ηλεκτρονικουταχυδρομειου البريدالإلكتروني ایمیل דואל דואראלקטרוני ईमेल อีเมล`,
   /** Often an address, but less surely the one that its owner reads. */
-  login: `username login loginid loginname sisloginid userprincipalname upn netid account benutzername anmeldename
+  login: `username login loginid loginname sisloginid userprincipalname upn netid networkid account benutzername anmeldename
     nomdutilisateur nombredeusuario usuario gebruikersnaam logonname samaccountname nutzername benutzerkennung
     nutzerkennung nomeutente nomedeusuario nomedeutilizador anvandarnamn brukernavn brugernavn kayttajatunnus
     nazwauzytkownika uzivatelskejmeno kullaniciadi логин имяпользователя ユーザ名 ユーザー名 用户名`,

@@ -26,6 +26,8 @@ it.each([
   ['Account', 'active', {}],
   ['Identifier', 'Participant 70412', {}],
   ['ID', 'Teilnehmer/in70412', {}],
+  ['Identifier', 'user_70412', {}],
+  ['Network ID', 'no41', { username: 'no41' }],
   ['id', uuid, {}],
   ['UID', `{${uuid}}`, {}],
   ['User ID', '104857392018475639201', {}],
@@ -51,6 +53,7 @@ it.each([
   ['qxz,Nneka,Okafor,qxz@campus.example', 'Nneka Okafor', 'qxz'],
   [`Nneka,Okafor,${n},okafor2031`, 'Nneka Okafor', undefined],
   ['nneka,okafor,nneka@campus.example,Computer Science', 'nneka okafor', undefined],
+  ['ADA,ADAMS,s1@campus.example,PHYSICS', 'ADA ADAMS', undefined],
   ['Ada,Adams,s1@campus.example,Physics', 'Ada Adams', undefined],
 ])('without headings, an import tells the name from the login in %s', (line, name, username) => {
   expect(rowsOf(line).map((row) => [row.name, row.username])).toEqual([[name, username]]);

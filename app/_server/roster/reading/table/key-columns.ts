@@ -20,6 +20,8 @@ const ownKeys = [
   /[\da-f]{8}(-[\da-f]{4}){3}|[\da-z]{20}/i,
   // Blackboard's "_4711_1", a Windows SID, a URN or "provider|4711".
   /^_|^S-1-|[|:=]/,
+  // A table's name before its row's number.
+  /^(user|participant|member|account|person)[_-]\d+$/i,
   // Moodle's "Participant 4711", which has no space in some languages.
   /^(\p{L}\p{Ll}{3,} #?|\p{Lu}\p{Ll}{5}\D*|\p{Lo}{3}\D*)\d+$/u,
 ];

@@ -22,7 +22,7 @@ function isLogin(row: Row, at: number): boolean {
   if (words.length < 2) return false;
   const isMade = words.map(plain).some((word) => word.length > 2 && word !== login && login.includes(word));
   // Adams contains Ada, and is still a name.
-  if (/^[A-Z][a-z]+$/.test(cell)) return isMade && isLocalPart(row, at);
+  if (/^[A-Z][A-Za-z]+$/.test(cell)) return isMade && isLocalPart(row, at);
   if (isMade) return true;
   const capitalised = words.filter((word) => /^[\p{Lu}\p{Lo}]/u.test(word));
   if (cell !== cell.toLowerCase() || capitalised.length < 2) return false;
