@@ -7,7 +7,7 @@
  */
 import { areClose, isVersion7, timeOfId, unshifted } from './shift.ts';
 
-export interface TimeColumn {
+interface TimeColumn {
   /** A stored time from when the column was written, if its own value may be far from that. */
   writtenAt?: string;
   /** A condition for rows that got a true time by another way than Prisma. */

@@ -86,8 +86,8 @@ function createdIn(tables: readonly Table[]): string {
 type Stray = { minutes: number; day: string };
 
 /**
- * Witnesses that are off by whole quarters of an hour, as in any zone, but not by this zone's offset. Except for
- * accounts, two tables must agree, because an operator may have dated some work back by hand.
+ * Witnesses that are off by whole quarters of an hour, as in any zone, but not by this zone's offset. Graded work alone
+ * proves nothing, because an operator may have dated it back by hand.
  */
 async function findStray(client: pg.Client, tables: readonly Table[]): Promise<Stray | undefined> {
   const { rows } = await client.query<Stray>(`
@@ -97,7 +97,8 @@ async function findStray(client: pg.Client, tables: readonly Table[]): Promise<S
       lateral (select round(seconds / 900) * 15 as minutes) as rounded
     where abs(minutes) between 60 and 14 * 60 and abs(seconds - minutes * 60) < ${slackSeconds}
       and stored <> ${shifted(`(stored + minutes * interval '1 minute')`)}
-    group by minutes having bool_or(source = 'Account') or count(distinct source) > 1
+    group by minutes having bool_or(source = 'Account')
+      or count(distinct source) > 1 and bool_or(source not in ('Attempt', 'Submission', 'Writing'))
     order by min(made) limit 1`);
   return rows[0];
 }

@@ -112,7 +112,7 @@ test.for([newYork, 'Asia/Tokyo'])('mending leaves the times from before and afte
   expect(await readWork(url)).toEqual(work);
 });
 
-test('work alone reveals a former zone, if everyone signed up before the move', async () => {
+test('later rows reveal a former zone, if everyone signed up before the move', async () => {
   const url = await undecidedDatabase(newYork);
   const work = await writeWork(url, summer);
   await query(url, `update "Account" set "createdAt" = '${summer}'`);
@@ -123,10 +123,11 @@ test('work alone reveals a former zone, if everyone signed up before the move', 
   expect(await readWork(url)).toEqual([work]);
 });
 
-test('an upgrade in UTC does not stop for a submission that was dated back by hand', async () => {
+test('an upgrade in UTC does not stop for work that was dated back by hand', async () => {
   const url = await undecidedDatabase('UTC');
   await writeWork(url, summer);
   await query(url, `update "Submission" set "createdAt" = "createdAt" - interval '2 hours'`);
+  await query(url, `update "Attempt" set "startedAt" = "startedAt" - interval '2 hours'`);
   expect(await start(url)).toEqual([timesMigration]);
 });
 
