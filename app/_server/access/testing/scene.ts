@@ -56,7 +56,7 @@ export async function someScene(role: Role): Promise<Scene> {
   // One transaction, because the tests create several hundred scenes.
   await database().$transaction([
     database().account.createMany({
-      data: accounts.map((account) => ({ ...account, operator: account.name === 'operator' })),
+      data: accounts.map((account) => ({ ...account, operator: account.name === 'operator', emailConfirmedAt: at })),
     }),
     database().cohort.createMany({
       data: [
