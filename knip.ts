@@ -62,5 +62,16 @@ export default {
     '@prisma/client', // Imported by what is generated.
   ],
   // System tools, used if the machine has them.
-  ignoreBinaries: ['setpriv', 'useradd', 'adduser', 'apt-get', 'mkfifo', 'openssl', 'soffice', 'java', 'javac'],
+  ignoreBinaries: [
+    'pgbouncer',
+    'setpriv',
+    'useradd',
+    'adduser',
+    'apt-get',
+    'mkfifo',
+    'openssl',
+    'soffice',
+    'java',
+    'javac',
+  ],
 } satisfies KnipConfig;
