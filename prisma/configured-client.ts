@@ -1,4 +1,4 @@
-/** Makes every connection behave alike, whatever the operator's server, database or role has as its defaults. */
+/** Gives every connection our settings, which override the defaults of the operator's server, database and role. */
 import pg from 'pg';
 
 const settings = {

@@ -1,6 +1,6 @@
 /**
  * Judges again the submissions that an older suite failed, and adds any passes, dated at submission. It never removes a
- * pass. A submission with an internal error gets its verdict, whatever that is.
+ * pass. A submission with an internal error gets its verdict, pass or fail.
  *
  *     npm run regrade                            shows who would gain a pass, and why; changes nobody's standing
  *     npm run regrade -- --apply                 shows the same, then adds the passes
