@@ -1,6 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
+import { isFull } from './contract/testing/depth.ts';
 import { shareCompiledCode } from './ops/checks/compile-cache.ts';
+import { browserFilter, readTestFiles, wantedRun } from './ops/checks/test-runs.ts';
 
 shareCompiledCode();
 
@@ -33,6 +35,7 @@ const thriftyFlags = [
 
 export default defineConfig({
   testDir: 'e2e',
+  grep: readTestFiles(import.meta.dirname, 'e2e').map((file) => browserFilter(file, wantedRun(), isFull)),
   outputDir: 'test-results/browser',
   // Each worker has an installation of its own (e2e/harness/test.ts), so that no test sees another's.
   fullyParallel: true,

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { shareCompiledCode } from './ops/checks/compile-cache.ts';
+import { exampleTests } from './ops/checks/test-runs.ts';
 
 shareCompiledCode();
 
@@ -14,15 +15,14 @@ const judge = [
 ];
 /** The judge tests that take minutes. Their files are tiny, so vitest, which goes by size, would start them last. */
 const content = 'content/katas/*/content.test.ts';
-/** An example's test runs once the example is copied into content/katas. */
-const examples = 'content/examples/*/*.test.ts';
-const ignored = [examples, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
+const ignored = [exampleTests, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
 
 /** Most code runs only briefly here, so V8's usual effort to optimise it does not pay. The sandbox does the same. */
 const briefOptimising = ['--max-inlined-bytecode-size-cumulative=300', '--invocation-count-for-turbofan=20000'];
 
 const shared = {
   allowOnly: false,
+  runner: 'ops/checks/testing/marks-runner.ts',
   setupFiles: ['ops/checks/testing/skip-needy.ts'],
   // A process per file would take longer to load its packages than most files take to run their tests.
   isolate: false,

@@ -2,7 +2,6 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { isFull } from '#contract/testing/depth.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { allRows } from '#prisma/testing/tables.ts';
 import { startProvider, type TestProvider } from '#server/sign-on/testing/provider.ts';
@@ -44,8 +43,6 @@ const test = base.extend<object, { campus: { port: number; url: string; provider
   ],
 });
 test.use({ operator: true });
-// The installation would start before the fixture that reads a title's tag.
-test.skip(!isFull, 'Only npm run test:full runs it.');
 
 test('a learner is invited by mail, signs on, submits with a token and is erased without a trace @full', async ({
   browser,

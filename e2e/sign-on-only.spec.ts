@@ -1,14 +1,11 @@
 /** A further installation, with passwords off. app/_server/sign-on tests its rules at every depth. */
 import { expect } from '@playwright/test';
-import { isFull } from '#contract/testing/depth.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { follow, press, signInThere, testWithProvider, whoIsIn } from './harness/sign-on.ts';
 
 const test = testWithProvider({ SIGN_ON_ONLY: '1' }, 'localhost');
 test.describe.configure({ mode: 'default' });
-// The installation would start before the fixture that reads a title's tag.
-test.skip(!isFull, 'Only npm run test:full runs it.');
 
 test('a learner links their old account by a reset link, creates a token and signs out @full', async ({
   page,

@@ -85,7 +85,8 @@ test('the database tests run on a server that is not in UTC', async () => {
 
 const hasPgBouncer = spawnSync('pgbouncer', ['--version']).status === 0;
 
-test.runIf(hasPgBouncer)('our settings hold behind PgBouncer’s session mode, also on a reused connection', async () => {
+test('our settings hold behind PgBouncer’s session mode, also on a reused connection', async ({ skip }) => {
+  skip(!hasPgBouncer, 'It needs PgBouncer.');
   const url = new URL(await oddDatabase('migrated'));
   const { port } = (await tryPort(0, '127.0.0.1')) as { port: number };
   const file = join(scratchFolder(), 'pgbouncer.ini');

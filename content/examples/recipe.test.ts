@@ -3,7 +3,6 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { isFull } from '#contract/testing/depth.ts';
 import { copyRepository, follow, hashFiles } from '../testing/recipe.ts';
 import { kata } from './grow-only-counter/kata.ts';
 import { rubrics } from './grow-only-counter/rubric-key.ts';
@@ -22,8 +21,8 @@ const described = (copy: string): unknown =>
 const alreadyFollowed = existsSync(join(import.meta.dirname, '../katas', kata.slug));
 
 // It builds and tests a second copy of the product.
-test.skipIf(alreadyFollowed || !isFull)(
-  '“Adding a kata” leads to a working kata, and touches only its folder and the catalogue',
+test.skipIf(alreadyFollowed)(
+  '“Adding a kata” leads to a working kata, and touches only its folder and the catalogue @full',
   { timeout: 600_000 },
   () => {
     const copy = mkdtempSync(join(tmpdir(), 'dojo-recipe-'));

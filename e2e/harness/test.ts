@@ -41,8 +41,6 @@ interface Fixtures {
   newInstallation: NpmStart;
   /** Kills the worker as a power cut would (SIGKILL). The supervisor restarts it. */
   killWorker(): void;
-  /** Leaves a test whose title ends in `@full` to `npm run test:full`, before its other fixtures are set up. */
-  keepsDepth: void;
   /** Skips a test that is marked `@go` if Go cannot be had. Otherwise every installation has Go. */
   hasItsTools: void;
   /** Fails any test in which a page violates the content security policy. */
@@ -101,15 +99,8 @@ export const test = base.extend<Fixtures, SharedFixtures>({
     },
     { scope: 'worker' },
   ],
-  keepsDepth: [
-    // Playwright reads a fixture's dependencies from this destructuring pattern.
-    async ({}, provide, { tags }) => {
-      base.skip(!isFull && tags.includes('@full'), 'Only npm run test:full runs it.');
-      await provide();
-    },
-    { auto: true },
-  ],
   hasItsTools: [
+    // Playwright reads a fixture's dependencies from this destructuring pattern.
     async ({}, provide, { tags }) => {
       const why = await whySkipped(tags.join(' '));
       base.skip(why !== undefined, why);

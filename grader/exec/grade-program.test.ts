@@ -56,7 +56,7 @@ const mutants = [
   [clocks, 'verify-says-fine'],
 ] as const;
 
-test.runIf(isFull).each(mutants)('%s’s mutant %s also breaks its rule as an external program', async (kata, name) => {
+test.each(mutants)('%s’s mutant %s also breaks its rule as an external program @full', async (kata, name) => {
   const { source, killedBy } = await mutantOf(kata, name);
   const { verdict, javascript } = await both(kata, source);
   expect(examplesOf(verdict).map((one) => one.invariant)).toContain(killedBy);
@@ -88,7 +88,7 @@ describe('a Raft node', () => {
     });
   });
 
-  test.runIf(isFull)('a node with unseeded timeouts does not pass, although it keeps every rule', async () => {
+  test('a node with unseeded timeouts does not pass, although it keeps every rule @full', async () => {
     const command = wrapped(raft, plain.replace('this.#env.random()', 'Math.random()'));
     const { verdict } = await grade({ kata: raft, command, schedules: 6 });
     expect(verdict).toMatchObject({
@@ -97,14 +97,14 @@ describe('a Raft node', () => {
     });
   });
 
-  test.runIf(isFull)('a node that keeps a counter across restarts is refused for sharing state', async () => {
+  test('a node that keeps a counter across restarts is refused for sharing state @full', async () => {
     const source = `let timers = 0;\n${plain.replace('150 * this.#env.random()', '149 * this.#env.random() + (timers++ % 1009) / 1009')}`;
     const { verdict } = await grade({ kata: raft, command: wrapped(raft, source), schedules: 6 });
     expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringContaining('share state between lives') });
   });
 });
 
-describe.runIf(isFull)('logical clocks', () => {
+describe('logical clocks @full', () => {
   const right = sourceOf(clocks, 'solutions/draw-again.js');
 
   test('the verdict names an unwritten clocks function as not started', async () => {
@@ -134,10 +134,10 @@ describe('a payments server', () => {
     await expect(grade({ kata: payments, command, replay })).rejects.toThrow(CannotReplay);
   });
 
-  test.runIf(isFull).each([
+  test.each([
     ['failure-modes-hold', 'retryResponse: 402', 'retryResponse: 201'],
     ['keys-live-24-hours', '86400000', '3600000'],
-  ])('a payments server that breaks %s gets JavaScript’s counterexample', async (rule, part, replacement) => {
+  ])('a payments server that breaks %s gets JavaScript’s counterexample @full', async (rule, part, replacement) => {
     const { verdict, javascript } = await both(payments, plain.replace(part, replacement));
     expect(examplesOf(verdict).map(({ invariant }) => invariant)).toContain(rule);
     expect(examplesOf(verdict)).toEqual(examplesOf(javascript));

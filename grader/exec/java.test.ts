@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { isFull } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { shellWord } from '#ops/commands/grade/exec.ts';
 import { judge } from '../sandbox/testing/shared-judge.ts';
@@ -27,24 +26,20 @@ describe('the Java starter @java', () => {
     expect(spawnSync('javac', args, { encoding: 'utf8' })).toMatchObject({ status: 0, stdout: '' });
   });
 
-  test.runIf(isFull)('the Java starter speaks the protocol, but does not pass', async () => {
+  test('the Java starter speaks the protocol, but does not pass @full', async () => {
     const { verdict } = await grade({ kata, command: `java ${shellWord(starterFile)}`, schedules: 6 });
     expect(verdict.kind).toBe('failed');
     expect(violationsOf(verdict).map(({ invariant }) => invariant)).toContain('election-not-late');
   });
 
-  test.runIf(isFull)(
-    'the filled-in Java starter passes with JavaScript’s trace hash',
-    async () => {
-      const source = readFileSync(kataFile(kata, 'solutions/plain.js'), 'utf8');
-      const { traceHash } = await judge.grade({ kata, source, language: 'javascript', seed: 7 });
-      const { verdict } = await grade({ kata, command: running(javaNode()) });
-      expect(verdict).toMatchObject({ kind: 'passed', schedules: 1_000, traceHash });
-    },
-    600_000,
-  );
+  test('the filled-in Java starter passes with JavaScript’s trace hash @full', async () => {
+    const source = readFileSync(kataFile(kata, 'solutions/plain.js'), 'utf8');
+    const { traceHash } = await judge.grade({ kata, source, language: 'javascript', seed: 7 });
+    const { verdict } = await grade({ kata, command: running(javaNode()) });
+    expect(verdict).toMatchObject({ kind: 'passed', schedules: 1_000, traceHash });
+  }, 600_000);
 
-  test.runIf(isFull).each([
+  test.each([
     ['a violation', 'votedFor = id;\n            save();', 'votedFor = id;', 'environment.send(peer, new RequestVote('],
     [
       'an exception',
@@ -52,7 +47,7 @@ describe('the Java starter @java', () => {
       'if (id >= 0) throw new IllegalStateException("\\"a\\"\\n\\\\");',
       'new IllegalState',
     ],
-  ])('a Java verdict names the line of %s', async (_, part, replacement, culprit) => {
+  ])('a Java verdict names the line of %s @full', async (_, part, replacement, culprit) => {
     const source = javaNode().replace(part, () => replacement);
     const { verdict } = await grade({ kata, command: running(source), schedules: 40 });
     const { line = 0 } = verdict.kind === 'crashed' ? verdict : violationsOf(verdict)[0]!;

@@ -11,7 +11,6 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { isFull } from '#contract/testing/depth.ts';
 import { verifyBackup } from '#prisma/backup/read.ts';
 import { restoreBackup } from '#prisma/backup/restore.ts';
 import { initialiseCluster } from '#prisma/embedded/cluster.ts';
@@ -81,8 +80,7 @@ test('a mistaken backup command prints one line and creates nothing', async () =
   expect(readdirSync(folder)).toEqual(['half.gz']);
 });
 
-test('a start leaves another PostgreSQL version’s data alone, and prints steps that move it', async (context) => {
-  context.skip(!isFull, 'it runs a second version of PostgreSQL');
+test('a start leaves another PostgreSQL version’s data alone, and prints steps that move it @full', async (context) => {
   const { folder, dataDir, run } = terminal();
   const [{ major }] = (await query(
     await scratchDatabase('empty'),

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
-import { isFull, sample } from '#contract/testing/depth.ts';
+import { sample } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'raft-election';
@@ -98,7 +98,7 @@ test.each(sample(mistakes, ['appends to a set'], ([mistake]) => mistake))(
   },
 );
 
-test.runIf(isFull)('a run blames a flood of events on the line that set the timer', timeout, async () => {
+test('a run blames a flood of events on the line that set the timer @full', timeout, async () => {
   const request = requestFor([['set_timer(delay, self.start_election)', 'set_timer(0, self.start)']]);
   const line = request.source.split('\n').findIndex((text) => text.includes('set_timer(0,')) + 1;
   expect(await judge.run(request)).toMatchObject({ kind: 'crashed', error: expect.stringMatching(/too often/), line });

@@ -4,7 +4,7 @@ import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { openParserProcess } from '../javascript/parser-process.ts';
 import { defaultLimits } from '../limits.ts';
 import { readUsage } from '../processes/process-usage.ts';
@@ -49,7 +49,9 @@ describe('a confined process', () => {
   });
 });
 
-describe.runIf(inEmptyRoot)('a machine with namespaces', () => {
+describe('a machine with namespaces', () => {
+  beforeEach(({ skip }) => skip(!inEmptyRoot, 'It needs namespaces.'));
+
   test('even native code reaches no listener, no private file and no other process', async () => {
     const found = await withTargets(undefined, (targets) => tryFrom(step, targets));
     expect(found).toMatchObject({ connected: false, read: false, wrote: false, signalled: false });

@@ -10,7 +10,8 @@ const asInCompose = ['--no-new-privs', `--bounding-set=-all,+${added.toLowerCase
 /** Only root can drop its rights, and must then still reach this checkout. */
 const canTry = spawnSync('setpriv', [...asInCompose, 'test', '-w', root]).status === 0;
 
-test.runIf(canTry)('a worker with only the rights of compose.yaml judges Go, and leaves no files @go', () => {
+test('a worker with only the rights of compose.yaml judges Go, and leaves no files @go', ({ skip }) => {
+  skip(!canTry, 'This user cannot imitate a container.');
   using scratch = mkdtempDisposableSync(join(tmpdir(), 'quorum-dojo-container-'));
   chmodSync(scratch.path, 0o755);
   const grade = ['ops/commands/grade.ts', 'raft-election', 'content/katas/raft-election/solutions/after-func.go'];

@@ -76,7 +76,8 @@ describe('a parser process', () => {
     expect(await parserOf().parse(hostile('blocks-within-blocks.js'), options)).toEqual({ kind: 'unparsable' });
   });
 
-  test.runIf(process.platform === 'linux')('the parser inherits none of our environment', async () => {
+  test('the parser inherits none of our environment', async ({ skip }) => {
+    skip(process.platform !== 'linux', 'It needs /proc.');
     process.env.DATABASE_URL = 'postgresql://secret';
     const parser = await openReady();
     delete process.env.DATABASE_URL;

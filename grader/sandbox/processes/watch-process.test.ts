@@ -40,11 +40,12 @@ test.each([undefined, 9])(
   },
 );
 
-test.runIf(usageSource.name === '/proc').each([
+test.for<[Parameters<typeof pauseMsBefore>[0], number]>([
   [{ cpuMs: 10_000, residentMib: 1024 }, 50],
   [{ cpuMs: 5000, residentMib: 256 }, 32],
   [{ cpuMs: 5000, residentMib: 20 }, 4],
   [{ cpuMs: 30, residentMib: 256 }, 4],
-])('polls come sooner as a limit nears: with %o left, after %i ms', (left, pauseMs) => {
+])('polls come sooner as a limit nears: with %o left, after %i ms', ([left, pauseMs], { skip }) => {
+  skip(usageSource.name !== '/proc', 'It needs /proc.');
   expect(pauseMsBefore(left)).toBe(pauseMs);
 });

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { except, isFull } from '#contract/testing/depth.ts';
+import { except } from '#contract/testing/depth.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import type { Limits } from '../limits.ts';
 import { complaints, judge as usual } from '../testing/shared-judge.ts';
@@ -78,7 +78,7 @@ describe('a fallen guard', () => {
     (_, file) => expectFiled(judge, file, renamed(honest)),
   );
 
-  test.runIf(isFull)('nodes that share a counter pass if both the guard and the isolated replays are off', async () => {
+  test('nodes that share a counter pass if both the guard and the isolated replays are off @full', async () => {
     const sharing = `${renamed(honest)}\n${read(corpus, 'guard-fallen/crashed/shares-a-counter.py')}`;
     expect(await grade(withoutReplays, sharing)).toMatchObject({ kind: 'passed' });
   });

@@ -44,7 +44,8 @@ it.each<[Role, string, Role]>([
   expect(roleOf(parent, command)).toBe(role);
 });
 
-it.runIf(canMeter)('the meter counts a real child that starts and ends between two readings', async () => {
+it('the meter counts a real child that starts and ends between two readings', async ({ skip }) => {
+  skip(!canMeter, 'It needs /proc.');
   const burn = 'while (process.cpuUsage().user < 200_000);';
   const script = `process.on('message', () => process.send(child_process.spawnSync(process.execPath, ['-e', '${burn}']).status))`;
   const parent = spawn(process.execPath, ['-e', script], { stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { root } from '#ops/build/root.ts';
 import { findCommit } from './versions.ts';
 
-test.runIf(existsSync(join(root, '.git')))('--against accepts this commit and refuses an unknown one', () => {
+test('--against accepts this commit and refuses an unknown one', ({ skip }) => {
+  skip(!existsSync(join(root, '.git')), 'It needs a clone.');
   expect(findCommit('HEAD')).toMatch(/^[0-9a-f]{7,}$/);
   expect(() => findCommit('no-such-commit')).toThrow('give --against one from git log');
 });

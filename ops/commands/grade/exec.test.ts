@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gradeRequestSchema } from '#contract/judge/request.ts';
-import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { isAlive, scratchFile, withChild } from '#grader/exec/testing/grading.ts';
 import { root } from '#ops/build/root.ts';
@@ -30,18 +30,15 @@ test('grade --exec reports the failure, the missing sandbox and how to repeat th
   expect(stdout).toContain(`grade -- raft-election --exec 'echo '\\''no compiler'\\'' >&2; exit 4' --seed ${seed}\n`);
 });
 
-test.runIf(isFull)(
-  'grade --exec --json prints a replayable pass, and names the unchecked rule separately',
-  async () => {
-    const command = wrapping('idempotent-payments', kataFile('idempotent-payments', 'solutions/plain.js'));
-    const { code, stdout, stderr } = await grade('idempotent-payments', '--exec', command, '--json');
-    expect([code, JSON.parse(stdout).kind]).toEqual([0, 'passed']);
-    expect(stderr).toMatch(/Not checked, because the judge has no source: .*handler-under-30-lines/);
-    const again = await grade('--exec', command, '--replay', scratchFile('verdict.json', stdout));
-    expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^● Replayed[^]*stale-claim-recovered/) });
-    expect(again.stderr).not.toContain('suite has changed');
-  },
-);
+test('grade --exec --json prints a replayable pass, and names the unchecked rule separately @full', async () => {
+  const command = wrapping('idempotent-payments', kataFile('idempotent-payments', 'solutions/plain.js'));
+  const { code, stdout, stderr } = await grade('idempotent-payments', '--exec', command, '--json');
+  expect([code, JSON.parse(stdout).kind]).toEqual([0, 'passed']);
+  expect(stderr).toMatch(/Not checked, because the judge has no source: .*handler-under-30-lines/);
+  const again = await grade('--exec', command, '--replay', scratchFile('verdict.json', stdout));
+  expect(again).toMatchObject({ code: 0, stdout: expect.stringMatching(/^● Replayed[^]*stale-claim-recovered/) });
+  expect(again.stderr).not.toContain('suite has changed');
+});
 
 test.each(byDepth(['SIGKILL'], ['SIGKILL', 'SIGINT', 'SIGTERM', 'SIGHUP']) as NodeJS.Signals[])(
   'grade --exec leaves no process and no file after %s',

@@ -42,11 +42,10 @@ const parentOf = (pid: number): number =>
   Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]);
 const sessionNiceness = (pid: number): number => Number(readFileSync(`/proc/${pid}/autogroup`, 'utf8').split(' ')[2]);
 
-it
-  .runIf(process.platform === 'linux')
-  .each([['this user', {}], ...(mayBeNobody ? [['an ordinary user', nobody]] : [])] as [string, object][])(
+it.for([['this user', {}], ...(mayBeNobody ? [['an ordinary user', nobody]] : [])] as [string, object][])(
   'every thread in the judge’s processes gets a lower priority, for %s',
-  async (_who, user) => {
+  async ([, user], { skip }) => {
+    skip(process.platform !== 'linux', 'It needs /proc.');
     const started = spawn(process.execPath, [script], { ...user, stdio: ['pipe', 'pipe', 'inherit'] });
     onTestFinished(async () => {
       const closed = once(started, 'close');

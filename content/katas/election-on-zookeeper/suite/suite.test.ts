@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
-import { isFull } from '#contract/testing/depth.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
 import suite from './index.ts';
@@ -39,6 +38,6 @@ test.each([
 /** Fewer than 500 schedules are directed, so at least 3,000 of these are seeded. */
 const schedules = 3_500;
 
-test.runIf(isFull).each(solutions)('$file passes 3,000 seeded schedules', { timeout: 300_000 }, async ({ source }) => {
+test.each(solutions)('$file passes 3,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
 });

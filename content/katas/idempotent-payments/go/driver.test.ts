@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';
-import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { type Habit, oddHabits } from './testing/odd-habits.ts';
@@ -114,7 +114,7 @@ describe('the line in a verdict @go', timeout, () => {
     });
   });
 
-  test.runIf(isFull)('a verdict names the line of a panic after the response', async () => {
+  test('a verdict names the line of a panic after the response @full', async () => {
     const request = edited(beforeTheCharge('time.AfterFunc(time.Minute, func() { panic("late") })'));
     expect(await judge.grade(request)).toMatchObject({
       kind: 'crashed',

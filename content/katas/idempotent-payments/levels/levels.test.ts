@@ -3,7 +3,7 @@ import { playerOf } from '#content/levels/testing/games.ts';
 import { wrongProgram } from '#content/levels/texts.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import { offeredIn, type Position } from '#contract/game/steering.ts';
-import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { judge } from '../suite/testing/judge-in-process.ts';
 import set from './index.ts';
 
@@ -56,7 +56,7 @@ describe.each(set.levels)('level $id', (level) => {
     expect(await play(['effect A', 'effect A', 'effect A'])).toMatchObject({ flights: [], breaches: [] });
   });
 
-  test.runIf(isFull || par <= 4)('a search of all games finds its first win at par', { timeout: 600_000 }, async () => {
+  test(`a search of all games finds its first win at par${par > 4 ? ' @full' : ''}`, { timeout: 600_000 }, async () => {
     expect(await firstWin()).toHaveLength(par);
   });
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';
-import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
@@ -68,7 +68,7 @@ test('a killed handler runs no except block, even when it is freed', timeout, as
   expect((await judge.grade(request)).kind).toBe('passed');
 });
 
-test.runIf(isFull).each(['pass', 'await asyncio.sleep(0.01)'])('a handler may poll with %s', timeout, async (pause) => {
+test.each(['pass', 'await asyncio.sleep(0.01)'])('a handler may poll with %s @full', timeout, async (pause) => {
   const polling = [
     'until = now() + 5_000',
     'found = await store.get(key)',

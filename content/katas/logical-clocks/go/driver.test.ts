@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';
-import { byDepth, isFull, sample } from '#contract/testing/depth.ts';
+import { byDepth, sample } from '#contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { type Habit, habits } from './testing/habits.ts';
@@ -46,7 +46,7 @@ describe('stages @go', { timeout }, () => {
     expect(await judge.grade(part(textOf('memory.go')))).toMatchObject({ kind: 'crashed', unfinished: true, error });
   });
 
-  test.runIf(isFull)('the verdict names a method that is still a bare signature as not started', async () => {
+  test('the verdict names a method that is still a bare signature as not started @full', async () => {
     const verdict = await judge.grade(part(applied([[merge, 'panic("Receive is not written yet")']], process)));
     expect(verdict).toMatchObject({ unfinished: true, error: '`Process.Receive` is not started.' });
   });
@@ -75,7 +75,7 @@ describe('Run @go', { timeout }, () => {
     );
   });
 
-  test.runIf(isFull)('Run draws the same trace and pairs for Go as for TypeScript', async () => {
+  test('Run draws the same trace and pairs for Go as for TypeScript @full', async () => {
     const twin = await judge.run({ ...request(textOf('solutions/class-and-loops.ts')), language: 'typescript' });
     if (twin.kind !== 'ran') throw new Error(twin.kind);
     expect(await run(solution)).toMatchObject({ trace: { events: twin.trace.events }, pairs: twin.pairs });
@@ -165,7 +165,7 @@ describe('a wrong program @go', { timeout }, () => {
     expect(said(await grade(applied([edit], solution) + variables))).toMatch(sentence);
   });
 
-  test.runIf(isFull)('a wrong program fails the part if its processes share a package-level variable', async () => {
+  test('a wrong program fails the part if its processes share a package-level variable @full', async () => {
     const source = `${process.replaceAll('p.now', 'now')}var now clocks.Stamp`;
     const shared = applied(
       [['return &process{', 'now = clocks.Stamp{Vector: make([]int, processes)}; return &process{']],

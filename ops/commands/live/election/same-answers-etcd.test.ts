@@ -76,7 +76,7 @@ const refusalOf = ({ code, message }: Error & { code?: string }) => ({
   error: Object.entries(refusals).find(([, words]) => words.test(message))?.[0] ?? code,
 });
 
-if (servers.length === 0) test.skip('a real etcd answers as the simulated one does');
+if (servers.length === 0) test.skip('a real etcd answers as the simulated one does @full');
 
 describe.each(servers)('the etcd at $path', (installed) => {
   test.for([1, 2, 3])('the real and the simulated etcd answer 400 random calls alike, with seed %i', async (seed) => {

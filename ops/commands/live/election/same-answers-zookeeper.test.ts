@@ -57,7 +57,7 @@ interface Pair {
   heard: { real: string[]; simulated: string[] };
 }
 
-if (servers.length === 0) test.skip('a real ZooKeeper answers as the simulated one does');
+if (servers.length === 0) test.skip('a real ZooKeeper answers as the simulated one does @full');
 
 describe.each(servers)('the ZooKeeper at $path', (installed) => {
   test.for([1, 2, 3])(

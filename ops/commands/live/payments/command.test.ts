@@ -29,7 +29,7 @@ const mutants = {
 const grounds = Object.entries(mutants).flatMap(([kata, rules]) =>
   realServers(kata).map((server) => ({ kata, rules, server })),
 );
-if (grounds.length === 0) test.skip('payments run against a real store');
+if (grounds.length === 0) test.skip('payments run against a real store @full');
 
 describe.each(grounds)('$kata against $server.path', ({ kata, rules, server }) => {
   const solutions = solutionsOf(kata);

@@ -84,11 +84,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     },
   );
 
-  test.runIf(isFull).each(solutions)(
-    '$file passes 5,000 seeded schedules',
-    { timeout: 300_000 },
-    async ({ source }) => {
-      expect(await judge(source, many)).toMatchObject({ schedules: many, violations: [] });
-    },
-  );
+  test.each(solutions)('$file passes 5,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
+    expect(await judge(source, many)).toMatchObject({ schedules: many, violations: [] });
+  });
 }

@@ -68,7 +68,7 @@ const stores = [
   },
 ].flatMap((store) => realServers(store.kata).map((installed) => ({ ...store, installed })));
 
-if (stores.length === 0) test.skip('a real store answers as the simulated one does');
+if (stores.length === 0) test.skip('a real store answers as the simulated one does @full');
 
 describe.each(stores)('$installed.name at $installed.path', ({ installed, randomCall, simulate, among }) => {
   test.for([1, 2, 3])(
