@@ -37,12 +37,14 @@ describe('the hash of a product’s inputs', () => {
     expect(hash()).not.toBe(before);
   });
 
-  it('the hash ignores tests, generated files and hidden files', () => {
+  it('the hash ignores tests, their support, generated files and hidden files', () => {
     const before = hash();
     write('app/deep/part.test.ts', 'test');
     write('app/.swap', 'hidden');
-    mkdirSync(join(root, 'app/generated'));
-    write('app/generated/client.ts', 'made');
+    for (const folder of ['generated', 'testing', 'mutants', 'hostile']) {
+      mkdirSync(join(root, 'app', folder));
+      write(`app/${folder}/file.ts`, 'text');
+    }
     expect(hash()).toBe(before);
   });
 });

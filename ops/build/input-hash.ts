@@ -3,7 +3,9 @@ import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Never inputs, wherever they are: products, data, and files that no product depends on. */
-const ignored = /^(node_modules|generated|\..*|.*\.(test|spec)\.tsx?|tsconfig\.tsbuildinfo|next-env\.d\.ts)$/;
+const ignored = /^(node_modules|generated|\..*|tsconfig\.tsbuildinfo|next-env\.d\.ts)$/;
+/** Tests and their support. The import rules keep them out of every product. */
+const forTests = /^(testing|mutants|hostile|.*\.(test|spec)\.tsx?)$/;
 
 /**
  * A hash over the names and contents of everything below the given files and folders (relative to `root`), the same on
@@ -26,6 +28,6 @@ function filesBelow(root: string, path: string): string[] {
   const stat = statSync(join(root, path), { throwIfNoEntry: false });
   if (!stat) return [];
   if (!stat.isDirectory()) return [path];
-  const names = readdirSync(join(root, path)).filter((name) => !ignored.test(name));
+  const names = readdirSync(join(root, path)).filter((name) => !ignored.test(name) && !forTests.test(name));
   return names.flatMap((name) => filesBelow(root, `${path}/${name}`));
 }
