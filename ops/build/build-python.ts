@@ -2,19 +2,17 @@
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { ensureImages } from '#grader/sandbox/python/image/images.ts';
+import { beginStep, type Step } from './progress.cjs';
 
 export async function ensurePython(log: (line: string) => void, signal?: AbortSignal): Promise<void> {
   const katas = suiteFiles().flatMap(({ python }) => python ?? []);
-  let began: number | undefined;
-  const building = (): void => {
-    log('Preparing Python …');
-    began = performance.now();
-  };
+  let step: Step | undefined;
   try {
-    await ensureImages(katas, building, signal);
+    await ensureImages(katas, () => (step = beginStep('Preparing Python', log)), signal);
   } catch (error) {
+    step?.drop();
     signal?.throwIfAborted();
     throw new OperatorError(`preparing Python failed:\n${(error as Error).message}`);
   }
-  if (began !== undefined) log(`  Python took ${((performance.now() - began) / 1000).toFixed(1)} s.`);
+  step?.end();
 }

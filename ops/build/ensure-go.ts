@@ -4,7 +4,7 @@ import { OperatorError } from '#contract/command/failure.ts';
 import { buildToolchain, isToolchainBuilt, UnfitGo } from '#grader/sandbox/go/toolchain/index.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { withGo, type Go, type Search } from './find-go.ts';
-import { tellProgress } from './progress.ts';
+import { withStep } from './progress.cjs';
 
 /**
  * Resolves to the Go that it built with, or undefined if the toolchain was up to date. Throws `NoGo`, or another
@@ -14,12 +14,9 @@ export async function ensureGo(log: (line: string) => void, search: Search = {})
   const katas = suiteFiles();
   if (isToolchainBuilt(katas)) return undefined;
   const build = async (go: Go): Promise<Go> => {
-    log(`Building Go’s toolchain with ${go.title} …`);
-    const began = performance.now();
-    const seconds = () => `${Math.round((performance.now() - began) / 1000)} s`;
-    const stopTelling = tellProgress(seconds, log);
-    await buildToolchain(go.executable, katas, search.signal).finally(stopTelling);
-    log(`  Go took ${seconds()}.`);
+    await withStep(`Building Go’s toolchain with ${go.title}`, log, () =>
+      buildToolchain(go.executable, katas, search.signal),
+    );
     return go;
   };
   const explain = (error: unknown): never => {

@@ -5,7 +5,7 @@ import { installFromCondaForge } from '#prisma/embedded/builds/conda-forge.ts';
 import { runQuietly, type Environment } from '#prisma/embedded/builds/source.ts';
 import { keepBuild, openStore, type Stores } from '#prisma/embedded/builds/store.ts';
 import { versionOf } from './go-version.ts';
-import { tellProgress } from './progress.ts';
+import { withStep } from './progress.cjs';
 
 interface Fetching {
   env: Environment;
@@ -23,11 +23,10 @@ export const keptFolder = `go-${goVersion}-${process.platform}-${process.arch}`;
  * own settings choose the module proxy and the checksum database.
  */
 export async function fetchThroughGo(executable: string, fetching: Fetching): Promise<string> {
-  fetching.log(`Asking ${executable} for Go ${goRelease}, which it downloads once …`);
   // Go ignores GOTOOLCHAIN while modules are off.
   const env = { ...fetching.env, GOTOOLCHAIN: `go${goRelease}`, GO111MODULE: 'on', GOROOT: '' };
   const complaint = /^go: (?!downloading |warning:)(.+)/m;
-  const output = await withProgress(fetching, (signal) =>
+  const output = await withProgress(`Fetching Go ${goRelease} through ${executable} (once)`, fetching, (signal) =>
     runQuietly([executable, 'env', 'GOROOT'], { cwd: '/', env, signal, complaint }),
   );
   const root = /^\/.+/m.exec(output)?.[0];
@@ -37,12 +36,11 @@ export async function fetchThroughGo(executable: string, fetching: Fetching): Pr
 
 /** Replaces a kept Go of another patch level. */
 export async function fetchFromCondaForge(stores: Stores, fetching: Fetching): Promise<string> {
-  const { env, log } = fetching;
+  const { env } = fetching;
   const store = openStore(stores);
   const place = join(store, keptFolder);
   const executable = join(place, 'bin/go');
-  log(`Fetching Go ${goRelease} from conda-forge into ${place} (once) …`);
-  await withProgress(fetching, (signal) => {
+  await withProgress(`Fetching Go ${goRelease} from conda-forge into ${place} (once)`, fetching, (signal) => {
     const fetch = (scratch: string) => installFromCondaForge(`go-nocgo=${goRelease}`, { scratch, place, env, signal });
     return keepBuild({ store, place }, fetch, () => versionOf(executable) === goRelease);
   });
@@ -51,11 +49,10 @@ export async function fetchFromCondaForge(stores: Stores, fetching: Fetching): P
 
 /** Also enforces the time limit. */
 function withProgress<Result>(
+  name: string,
   { log, signal }: Fetching,
   fetch: (signal: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
   const timeout = AbortSignal.timeout(limitMinutes * 60_000);
-  const began = performance.now();
-  const stopTelling = tellProgress(() => `${Math.round((performance.now() - began) / 1000)} s`, log);
-  return fetch(signal ? AbortSignal.any([timeout, signal]) : timeout).finally(stopTelling);
+  return withStep(name, log, () => fetch(signal ? AbortSignal.any([timeout, signal]) : timeout));
 }
