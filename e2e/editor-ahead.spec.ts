@@ -1,4 +1,4 @@
-/** What a browser fetches before a learner asks for it: the editor, and no other page. */
+/** What a browser fetches before a learner asks for it: the editor, and no other page. @slow */
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -1,3 +1,4 @@
+// @slow
 import type { Locator, Page } from '@playwright/test';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { Workbench } from './harness/pages/workbench.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { Workbench } from './harness/pages/workbench.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 

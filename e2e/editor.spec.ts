@@ -1,3 +1,4 @@
+// @slow
 import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { correctInJavaScript, starter } from './harness/data/sources.ts';

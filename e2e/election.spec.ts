@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from 'node:fs';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { isFull } from '#contract/testing/depth.ts';

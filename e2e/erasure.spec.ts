@@ -1,3 +1,4 @@
+// @slow
 /** Erasure, as the person and the operator see it. The database tests cover what it finds and what a restore does. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';

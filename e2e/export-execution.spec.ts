@@ -1,3 +1,4 @@
+// @slow
 import { readFile } from 'node:fs/promises';
 import { correct, mutant } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';

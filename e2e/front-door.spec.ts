@@ -1,3 +1,4 @@
+// @slow
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 import { example } from '#content/front-door/example.ts';

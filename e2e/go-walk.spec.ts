@@ -1,3 +1,4 @@
+// @slow
 import { type Walk, walkEveryMode } from './harness/language-walk.ts';
 import { test } from './harness/test.ts';
 

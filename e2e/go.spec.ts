@@ -1,3 +1,4 @@
+// @slow
 import { mutantOf } from '#content/testing/mutants.ts';
 import { takeScreenshots } from './harness/browser/looks.ts';
 import { readKataFile } from './harness/language-walk.ts';

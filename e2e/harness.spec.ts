@@ -1,3 +1,4 @@
+// @slow
 import { isFull } from '#contract/testing/depth.ts';
 import { expect, test } from './harness/test.ts';
 

@@ -1,4 +1,4 @@
-/** Everything at once, as an institution runs it: HTTPS, a provider on another site, mail, and no passwords. */
+/** Everything at once, as an institution runs it: HTTPS, a provider on another site, mail, and no passwords. @slow */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from './harness/test.ts';
 
 test('a French keyboard reaches the editor, Dvorak keeps its zoom, and a phone’s paste keeps its indentation', async ({

@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { expect, test } from './harness/test.ts';
 

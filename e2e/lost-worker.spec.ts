@@ -1,3 +1,4 @@
+// @slow
 import { correct, inLocalEvent } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 

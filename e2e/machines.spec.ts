@@ -1,4 +1,4 @@
-/** Several site machines behind a proxy: a form from one works on another, however little the proxy passes on. */
+/** Several site machines behind a proxy: a form from one works on another, however little the proxy passes on. @slow */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Mail, from a page through the mail worker to a real SMTP server, and back by its link. */
+/** Mail, from a page through the mail worker to a real SMTP server, and back by its link. @slow */
 import type { Page } from '@playwright/test';
 import { type MailServer, reply, startMailServer } from '#worker/mail/testing/mail-server.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

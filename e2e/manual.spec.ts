@@ -1,4 +1,4 @@
-/** Runs the manual's commands and queries as they are written. */
+/** Runs the manual's commands and queries as they are written. @slow */
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isFull } from '#contract/testing/depth.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { byDepth } from '#contract/testing/depth.ts';

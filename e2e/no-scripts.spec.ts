@@ -1,3 +1,4 @@
+// @slow
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn } from './harness/data/account.ts';
 import { expect, test } from './harness/test.ts';

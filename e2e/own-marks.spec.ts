@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';

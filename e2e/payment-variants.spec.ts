@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from 'node:fs';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

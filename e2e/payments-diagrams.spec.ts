@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

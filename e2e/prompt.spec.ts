@@ -1,3 +1,4 @@
+// @slow
 import type { Locator, Page } from '@playwright/test';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

@@ -1,4 +1,4 @@
-/** A learner's and an instructor's ways through the site, in Python. Other tests take each step in TypeScript. */
+/** A learner's and an instructor's ways through the site, in Python. Other tests take each step in TypeScript. @slow */
 import type { Page } from '@playwright/test';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

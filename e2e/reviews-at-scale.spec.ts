@@ -1,3 +1,4 @@
+// @slow
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeAccount, removeAccount, signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts, written } from './harness/data/cohort.ts';

@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { byDepth } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

@@ -1,3 +1,4 @@
+// @slow
 import type { BrowserContext, Page } from '@playwright/test';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

@@ -1,3 +1,4 @@
+// @slow
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';

@@ -1,4 +1,4 @@
-/** Which of the workbench's runs play in the browser, and which go to the server. */
+/** Which of the workbench's runs play in the browser, and which go to the server. @slow */
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { correct, inLocalEvent } from './harness/data/sources.ts';

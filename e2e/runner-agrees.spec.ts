@@ -1,4 +1,4 @@
-/** The browser plays a program exactly as the server does. */
+/** The browser plays a program exactly as the server does. @slow */
 import type { JSHandle } from '@playwright/test';
 import { judgedKatas } from '#content/catalogue.ts';
 import { levelSets } from '#content/level-sets.ts';

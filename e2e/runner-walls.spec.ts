@@ -1,4 +1,4 @@
-/** The browser's own walls around the runner. These workers have no hardened realm, and so the whole platform. */
+/** The browser's own walls around the runner. These workers have no hardened realm, and so the whole platform. @slow */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';

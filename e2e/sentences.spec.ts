@@ -1,3 +1,4 @@
+// @slow
 import { sentenceCases } from '#content/testing/sentence-cases.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { expect, test } from './harness/test.ts';

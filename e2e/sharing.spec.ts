@@ -1,3 +1,4 @@
+// @slow
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';

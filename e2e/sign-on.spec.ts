@@ -1,3 +1,4 @@
+// @slow
 import { expect, type Page } from '@playwright/test';
 import { decodeText } from '#contract/text/codec.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';

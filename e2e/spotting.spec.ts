@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { conceptIds } from '#content/concepts/concept.ts';
 import { introduction } from '#content/spotting/introduction.ts';

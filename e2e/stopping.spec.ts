@@ -1,3 +1,4 @@
+// @slow
 /** A service manager knows only the `npm` process. Stopping or killing it must take down the whole installation. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,3 +1,4 @@
+// @slow
 import { takeScreenshots } from './harness/browser/looks.ts';
 import { removeAccount } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';

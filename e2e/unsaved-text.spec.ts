@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { takeScreenshots } from './harness/browser/looks.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { levelSets } from '#content/level-sets.ts';
 import { waysToWin } from '#ops/commands/demo/wins.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
