@@ -19,6 +19,7 @@ const test = base.extend<object, { mail: MailServer }>({
     async ({ mail }, provide) => provide({ SMTP_URL: `${mail.url}?from=dojo@example.test` }),
     { scope: 'worker' },
   ],
+  withWorker: [false, { scope: 'worker' }],
 });
 test.describe.configure({ mode: 'default' });
 test.use({ operator: true });

@@ -21,6 +21,7 @@ export const testWithProvider = (settings: Record<string, string>, host?: 'local
         provide({ ...provider.settings, PORT: String(port), SIGN_ON_NAME: 'Campus ID', ...settings }),
       { scope: 'worker' },
     ],
+    withWorker: [false, { scope: 'worker' }],
     isSetUp: [
       async ({ database }, provide) => {
         await makeAccount(database, true);

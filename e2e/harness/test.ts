@@ -52,6 +52,8 @@ interface Fixtures {
 interface SharedFixtures {
   /** The installation's variables. A file that overrides them gets an installation of its own. */
   settings: Record<string, string>;
+  /** Warming the worker is most of a start, so a further installation that judges nothing leaves it out. */
+  withWorker: boolean;
   installation: InstallationUnderTest;
   database: PrismaClient;
   contexts: ContextPool;
@@ -73,9 +75,11 @@ export const test = base.extend<Fixtures, SharedFixtures>({
     { scope: 'worker' },
   ],
   settings: [{}, { scope: 'worker' }],
+  withWorker: [true, { scope: 'worker' }],
   installation: [
-    async ({ settings }, provide, { workerIndex }) => {
-      const { installation, down } = await bringUp(`installation-${workerIndex}`, { steadyNonce: !isFull, settings });
+    async ({ settings, withWorker }, provide, { workerIndex }) => {
+      const options = { steadyNonce: !isFull, settings, withWorker };
+      const { installation, down } = await bringUp(`installation-${workerIndex}`, options);
       await provide(installation);
       await down();
     },

@@ -6,18 +6,28 @@ import type { InstallationUnderTest } from './installation.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
+interface Options {
+  /** See steady-nonce.ts. */
+  steadyNonce?: boolean;
+  /** An operator's variables. */
+  settings?: Record<string, string>;
+  withWorker?: boolean;
+}
+
 /**
  * Starts a new installation on free ports with its own data, and resolves once its site answers. It logs to
- * test-results/NAME.log. steady-nonce.ts explains that option, and `settings` are an operator's variables.
+ * test-results/NAME.log.
  */
 export async function bringUp(
   name: string,
-  { steadyNonce = false, settings = {} }: { steadyNonce?: boolean; settings?: Record<string, string> } = {},
+  { steadyNonce = false, settings = {}, withWorker = true }: Options = {},
 ): Promise<{ installation: InstallationUnderTest; down(): Promise<void> }> {
   mkdirSync(join(root, 'test-results'), { recursive: true });
   const logFile = join(root, `test-results/${name}.log`);
   const log = openSync(logFile, 'w');
-  const given = [JSON.stringify(settings), ...(steadyNonce ? ['--steady-nonce'] : [])];
+  const given = [JSON.stringify(settings)];
+  if (steadyNonce) given.push('--steady-nonce');
+  if (withWorker) given.push('--with-worker');
   const program = fork(join(root, 'e2e/harness/installation/installation.ts'), given, {
     // The caller's settings must not leak into this installation.
     env: { ...process.env, DATABASE_URL: '', AUTH_SECRET: '', SIGN_UP: '', TRUST_PROXY: '', HOST: '' },

@@ -47,7 +47,7 @@ if (process.argv.includes('--steady-nonce'))
 const installation = await startInstallation({
   settings,
   mode: 'production',
-  parts: ['web', 'worker'],
+  parts: process.argv.includes('--with-worker') ? ['web', 'worker'] : ['web'],
   pageProcesses: 1,
   log: (line) => console.log(line),
   onProcess: (part, pid) => part === 'worker' && writeFileSync(workerPidFile, String(pid)),

@@ -34,7 +34,8 @@ export async function npmStart(): Promise<NpmStart> {
   const dataDir = mkdtempSync(join(tmpdir(), 'quorum-dojo-start-'));
   const port = await choosePort();
   const url = `http://127.0.0.1:${port}`;
-  const command = runNpm('start', { ...unset, PORT: String(port), PUBLIC_URL: url, DATA_DIR: dataDir });
+  const settings = { PORT: String(port), PUBLIC_URL: url, DATA_DIR: dataDir, JUDGE_CHILDREN: '1' };
+  const command = runNpm('start', { ...unset, ...settings });
   return {
     command,
     url,
