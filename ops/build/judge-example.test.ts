@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import { example } from '#content/front-door/example.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';

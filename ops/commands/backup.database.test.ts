@@ -1,3 +1,4 @@
+// @slow
 /** The commands as an operator runs them, on the built-in PostgreSQL. */
 import {
   chmodSync,

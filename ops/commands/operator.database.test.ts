@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import { runModule } from '#prisma/testing/scratch.ts';
 import { database, databaseUrl } from '#server/database.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** What a start leaves in a data directory whose disk is full. */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';

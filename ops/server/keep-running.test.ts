@@ -1,3 +1,4 @@
+// @slow
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { keepRunning, type Running } from './keep-running.ts';
 

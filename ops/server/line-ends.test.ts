@@ -1,3 +1,4 @@
+// @slow
 /** Settings from a file with Windows line ends. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @slow
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { beforeEach, expect, it } from 'vitest';

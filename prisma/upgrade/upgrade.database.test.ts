@@ -1,3 +1,4 @@
+// @slow
 /** Today's code on the data of the released versions. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @slow
 import type { SMTPServerOptions } from 'smtp-server';
 import { expect, it, vi } from 'vitest';
 import { type MailSettings, readSmtpUrl } from '#contract/installation/mail-settings.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { fateOf, fatesText } from './fates.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** The demo in a database with real people. */
 import { expect, it } from 'vitest';
 import { levelSets } from '#content/level-sets.ts';

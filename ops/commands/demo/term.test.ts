@@ -1,3 +1,4 @@
+// @slow
 /** The demo obeys the rules that the site enforces, whenever it is made. */
 import { describe, expect, it } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';

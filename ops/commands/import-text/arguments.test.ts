@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from 'vitest';
 import { parseArguments } from './arguments.ts';
 import { readReport } from './read-report.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { beforeEach, expect, it, vi } from 'vitest';
 import { github, reportOf } from '#domain/publication/testing/reports.ts';
 import { database } from '#server/database.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** What backups do to their disk. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

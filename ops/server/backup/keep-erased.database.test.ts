@@ -1,3 +1,4 @@
+// @slow
 /** Restores of backups that are older than an erasure. */
 import { randomUUID } from 'node:crypto';
 import { copyFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @slow
 /** Commands and starts on a copy of a data directory, which has the original's port and password. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';

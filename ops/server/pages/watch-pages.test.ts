@@ -1,3 +1,4 @@
+// @slow
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startPageProcesses } from './page-processes.ts';
 import { silentChecksMax, watchPages } from './watch-pages.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** The two sources, with a script for micromamba, and with the real npm before a registry of our own. */
 import { execFileSync, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';

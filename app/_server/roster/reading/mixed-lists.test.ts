@@ -1,3 +1,4 @@
+// @slow
 /** Lists as people write them: each line in a different format, and some lines incomplete. */
 import { expect, it } from 'vitest';
 import { readText } from './read-roster.ts';

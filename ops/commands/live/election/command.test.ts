@@ -1,3 +1,4 @@
+// @slow
 /** The command against real servers. Each test takes about 15 s, most of it waiting, so they run side by side. */
 import { execFileSync } from 'node:child_process';
 import { describe, expect, test, vi } from 'vitest';

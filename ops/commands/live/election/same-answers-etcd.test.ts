@@ -1,3 +1,4 @@
+// @slow
 /** Seeded random calls, made on a real etcd through `live`'s client and on the judge's simulated one. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Compare, Etcd, Operation, WatchResponse } from '#content/katas/election-on-etcd/api.d.ts';

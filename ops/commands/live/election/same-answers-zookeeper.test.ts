@@ -1,3 +1,4 @@
+// @slow
 /** Seeded random calls, made on a real ZooKeeper through `live`'s client and on the judge's simulated one. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { WatchedEvent, Watcher, ZooKeeper } from '#content/katas/election-on-zookeeper/api.d.ts';

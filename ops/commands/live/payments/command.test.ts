@@ -1,3 +1,4 @@
+// @slow
 /** The command against a real Redis and the built-in PostgreSQL. Each test takes about 5 s. */
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';

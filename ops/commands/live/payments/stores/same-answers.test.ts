@@ -1,3 +1,4 @@
+// @slow
 /** Seeded random calls, made on a real server through `live`'s client and on the judge's simulated store. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { StoreCall } from '#content/families/payments/world/store-service.ts';
