@@ -1,7 +1,8 @@
 /**
  * The content contract checks that a kata's folder has the required files, and that the real judge, sandbox included,
  * passes each solution and kills each mutant. Each kata calls this from its own test file, so that katas run in
- * parallel. `npm test` plays one seed, and follows only a sample of the mutants from the broken rule to the diagram.
+ * parallel. `npm test` passes the first solution and kills every mutant. The slow run passes the other solutions, and
+ * follows a sample of the mutants from the broken rule to the diagram.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,11 +16,10 @@ import { readKataTexts } from '../kata-files/read-kata.ts';
 import { findRule } from '../kata-files/read-rules.ts';
 import { countSentences } from '../prose/prose.ts';
 import { readSolutions } from '../solution-files/read-solutions.ts';
-import { expectationsFor, type ExpectTypical, timeout } from './expectations.ts';
+import { expectationsFor, type ExpectTypical, slowIf, timeout } from './expectations.ts';
 import { testLanguageOf } from './language-contract.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';
 import { furtherLanguagesOf, isFurtherLanguage, solutionsOf } from './solutions.ts';
-import { typeProblems } from './type-problems.ts';
 
 const katas = join(import.meta.dirname, '../katas');
 const textOf = (...path: string[]) => readFileSync(join(katas, ...path), 'utf8');
@@ -84,7 +84,9 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
       expect(await findRule(slug, rule), rule).toMatchObject({ bonus: true });
   });
 
-  test('starters and solutions type-check against the contract, as in the editor', timeout, () => {
+  test('starters and solutions type-check against the contract, as in the editor @slow', timeout, async () => {
+    // The compiler takes most of a second to load, which the quick run can save.
+    const { typeProblems } = await import('./type-problems.ts');
     // `npm run types` checks the other languages.
     const starters = languages.map((language) => fileNameIn(language, 'starter'));
     const files = [...starters, ...solutions.map(({ file }) => `solutions/${file}`)];
@@ -97,28 +99,29 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     ).toEqual([]);
   });
 
-  test.each(languages)('the judge admits the %s starter and does not pass it', timeout, (language) =>
-    expected.starterFails(language),
-  );
+  // Variants share most of their stages, shrinking and diagrams with their family.
+  const isVariant = kata.variantOf !== undefined;
 
-  test.each(solutions)('the judge passes solutions/$file, and puts every rule to the test', timeout, (solution) =>
-    expected.passes(solution),
-  );
+  for (const [index, language] of languages.entries())
+    test(slowIf(isVariant || index > 0, `the judge admits the ${language} starter and does not pass it`), timeout, () =>
+      expected.starterFails(language),
+    );
 
-  // Variants share most of their shrinking and their diagrams with their family.
-  const sampled = sampleOf(mutants).slice(0, kata.variantOf && !isFull ? 2 : undefined);
-  test.each(sampled)(
-    '$file breaks its rule in a legible counterexample of at most twice the shortest known',
-    timeout,
+  for (const [index, solution] of solutions.entries())
+    test(
+      slowIf(index > 0, `the judge passes solutions/${solution.file}, and puts every rule to the test`),
+      timeout,
+      () => expected.passes(solution),
+    );
+
+  test.each(mutants)('$file breaks the rule that it names', timeout, (mutant) => expected.isKilled(mutant));
+
+  const sampled = sampleOf(mutants).slice(0, isVariant && !isFull ? 2 : undefined);
+  for (const [index, mutant] of sampled.entries()) {
+    const title = `${mutant.file} breaks its rule in a legible counterexample of at most twice the shortest known`;
     // State leaking from one job to the next would show in any mutant, so comparing one in ten is enough.
-    (mutant) => expected.isKilledLegibly(mutant, sampled.indexOf(mutant) % 10 === 0),
-  );
-
-  test.each(mutants.filter((mutant) => !sampled.includes(mutant)))(
-    '$file breaks the rule that it names',
-    timeout,
-    (mutant) => expected.isKilled(mutant),
-  );
+    test(slowIf(isVariant || index > 0, title), timeout, () => expected.isKilledLegibly(mutant, index % 10 === 0));
+  }
 
   test('Run plays the visible scenario', timeout, async () => {
     const { language, source } = solutions[0]!;

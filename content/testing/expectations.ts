@@ -6,13 +6,14 @@ import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
+import type { KitSuite } from '#grader/kit/suite.ts';
 import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
 import { javaScriptIn } from './javascript-words.ts';
-import { killsEarly } from './kills-early.ts';
+import { killsEarly, readKnownKills } from './known-kills.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
 import { wrongMarks } from './marks.ts';
 import type { Mutant } from './mutants.ts';
@@ -20,6 +21,8 @@ import { furtherLanguagesOf, isFurtherLanguage, type Program } from './solutions
 
 export const timeout = { timeout: 300_000 };
 const otherSeed = 7301;
+
+export const slowIf = (isSlow: boolean, title: string): string => (isSlow ? `${title} @slow` : title);
 
 export type ExpectTypical = (sample: Trace) => void;
 
@@ -70,6 +73,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     expect(complaints.splice(0)).toEqual([]);
   });
   const known = readShortestKnown();
+  const knownKills = readKnownKills(slug);
   const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
 
   /** Two fifths of the schedules include all the directed ones, which come first. */
@@ -151,7 +155,8 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
   }
 
   async function isKilled(mutant: Mutant): Promise<void> {
-    if ((await killsEarly(judged, mutant, otherSeed)) || (await killsStatically(mutant)))
+    const { default: suite } = (await import(judged.suiteFile)) as { default: KitSuite };
+    if ((await killsEarly(mutant, { suite, schedules: kata.schedules }, knownKills)) || (await killsStatically(mutant)))
       expect(known[slug], advice).toHaveProperty([mutant.file]);
     else await isKilledLegibly(mutant, false);
   }

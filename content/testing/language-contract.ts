@@ -1,6 +1,6 @@
 /**
- * The content contract's part for a language that speaks the program protocol. Its verdicts cost seconds, so `npm test`
- * judges only the twin and the first mutant.
+ * The content contract's part for a language that speaks the program protocol. Its verdicts cost seconds, so only the
+ * full run judges more than the twin and the first mutant.
  */
 import { describe, expect, test } from 'vitest';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
@@ -8,10 +8,13 @@ import { isFull } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { type Kata, pythonModuleOf } from '../kata-definition/kata.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
-import { type Expectations, timeout } from './expectations.ts';
+import { type Expectations, slowIf, timeout } from './expectations.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';
 import { engineOf, solutionsOf } from './solutions.ts';
 import { findTwins } from './twins.ts';
+
+/** `npm test` tries Python on this kata alone. */
+const quickKata = 'raft-election';
 
 export async function testLanguageOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
   const { slug, fromMemory } = kata;
@@ -28,7 +31,7 @@ export async function testLanguageOf(kata: Kata, language: Language, expected: E
     expect(twins, 'Name the twin in solutions.json, with twinOf').toBeDefined();
   });
 
-  describe(optional ? `in ${name} @${language}` : `in ${name}`, () => {
+  describe(optional ? `in ${name} @${language}` : slowIf(slug !== quickKata, `in ${name}`), () => {
     test('the judge admits the starter and does not pass it', timeout, () => expected.starterFails(language));
 
     test('the judge admits the signatures of an attempt from memory', timeout, async () => {

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
 import { mutantsOf, type Mutant } from '#content/testing/mutants.ts';
 import { engineOf, furtherLanguagesOf, solutionsOf, type Program } from '#content/testing/solutions.ts';
-import type { Suite } from '#contract/judge/judge-session.ts';
 import type { Language } from '#contract/language/languages.ts';
+import type { KitSuite } from '#grader/kit/suite.ts';
 import { root } from '#ops/build/root.ts';
 
 export type { Program };
@@ -12,7 +12,7 @@ export type { Program };
 export interface MeasuredKata {
   slug: string;
   schedules: number;
-  suite: Suite;
+  suite: KitSuite;
   /** In JavaScript or TypeScript, like `mutants`, so they also run outside the sandbox. */
   solutions: Program[];
   mutants: Mutant[];
@@ -33,7 +33,7 @@ export async function measuredKatas(languages: readonly Language[] = []): Promis
   return Promise.all(
     judgedKatas.map(async (kata) => {
       const { slug, schedules } = kata;
-      const { default: suite } = (await import(join(folder, slug, 'suite/index.ts'))) as { default: Suite };
+      const { default: suite } = (await import(join(folder, slug, 'suite/index.ts'))) as { default: KitSuite };
       const wanted = furtherLanguagesOf(kata).filter((language) => languages.includes(language));
       const furtherLanguages = await Promise.all(wanted.map((language) => programsIn(slug, language)));
       return { slug, schedules, suite, solutions: solutionsOf(slug), mutants: await mutantsOf(slug), furtherLanguages };

@@ -8,6 +8,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
+import { recordKills } from '#content/testing/known-kills.ts';
 import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
 import { engineOf, isFurtherLanguage } from '#content/testing/solutions.ts';
 import { languages } from '#contract/language/languages.ts';
@@ -44,7 +45,7 @@ export const timesTheShortest = (known: ShortestKnown, kata: string, mutant: str
 /**
  * Judges each mutant with several seeds and many times the usual effort, and records any new shortest counterexamples.
  * Further languages run only in the sandbox, so their mutants get the usual effort. It keeps the lengths for the
- * languages that `katas` leave out, and with `onlyFurther` also JavaScript's.
+ * languages that `katas` leave out, and with `onlyFurther` also JavaScript's. It renews the known kills too.
  */
 export async function searchShortest(
   judge: Judge,
@@ -54,6 +55,7 @@ export async function searchShortest(
 ): Promise<void> {
   const known = readShortestKnown();
   for (const kata of katas) {
+    if (!onlyFurther) await recordKills(kata.slug, kata);
     const before = known[kata.slug] ?? {};
     // Mutants that are gone are forgotten.
     const after: ShortestKnown[string] = {};
@@ -85,8 +87,7 @@ const effort = 5;
 
 async function searched({ suite, schedules }: MeasuredKata, { source }: Program, seed: number): Promise<Violation[]> {
   const session = suite.open(inProcessProgram(source), { seed, schedules, effort });
-  if (session.exploring) await inTime(session.exploring(Infinity), suite);
-  else session.explore(Infinity);
-  const result = session.concluding ? await inTime(session.concluding(), suite) : session.conclude();
+  await inTime(session.exploring(Infinity), suite);
+  const result = await inTime(session.concluding(), suite);
   return result.kind === 'explored' ? result.violations : [];
 }

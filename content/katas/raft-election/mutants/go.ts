@@ -1,4 +1,4 @@
-/** Mutants with mistakes that are typical of Go. Each compiles. `npm test` judges the first. */
+/** Mutants with mistakes that are typical of Go. Each compiles. The slow run judges the first. */
 import { mutants } from '#content/testing/mutants.ts';
 
 export default mutants({

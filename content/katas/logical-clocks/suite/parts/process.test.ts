@@ -2,11 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { killsEarly } from '#content/testing/kills-early.ts';
+import { findKill } from '#content/testing/find-kill.ts';
 import { wrongMarks } from '#content/testing/marks.ts';
 import { applied, type Edit, mutantsOf } from '#content/testing/mutants.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { processRules } from '../rules/process.ts';
+import suite from './process.ts';
 
 const kata = 'logical-clocks';
 
@@ -82,11 +83,9 @@ test.each(['verify', 'constructor'])('the judge refuses the unknown part %s', as
 });
 
 test('the part kills every mutant of a clock rule whose bug shows outside `simulate`', async () => {
-  const judged = { slug: kata, schedules: 1000, suiteFile: join(import.meta.dirname, 'process.ts') };
   const mutants = (await mutantsOf(kata)).filter(({ killedBy }) => processRules.some(({ id }) => id === killedBy));
-  const survivors = [];
-  for (const mutant of mutants) if (!(await killsEarly(judged, mutant, 1))) survivors.push(mutant.file);
   expect(mutants.length).toBeGreaterThan(30);
   const inSimulate = ['delivers-an-empty-message.ts', 'trace-shares-the-live-vector.ts'];
-  expect(survivors.filter((file) => !inSimulate.includes(file))).toEqual([]);
+  for (const mutant of mutants.filter(({ file }) => !inSimulate.includes(file)))
+    expect(await findKill(mutant, { suite, schedules: 1000 }), mutant.file).toBeDefined();
 });
