@@ -1,3 +1,4 @@
+// @slow
 /** An attempt from memory starts with the kata's exported signatures, and nothing that the learner should remember. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

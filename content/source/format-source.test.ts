@@ -55,7 +55,7 @@ describe('the payments kata', () => {
   });
 
   test.each(files(`katas/${'idempotent-payments'}/solutions/*.{ts,js}`))(
-    'formatting %s keeps the judge’s count, and formatting again changes nothing',
+    'formatting %s keeps the judge’s count, and formatting again changes nothing @slow',
     async (file) => {
       const [source, language, name] = [read(file), languageOf(file), handlerLimit.function];
       const once = (await format(source, language, name)).source;

@@ -1,3 +1,4 @@
+// @slow
 /** Go as learners write it, through the real judge: unusual but right programs. Each edits one of the solutions. */
 import { expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';

@@ -1,3 +1,4 @@
+// @slow
 /** The line that the real judge blames for a mistake in Go. */
 import { expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';

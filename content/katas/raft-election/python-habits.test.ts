@@ -1,3 +1,4 @@
+// @slow
 /** Python as learners write it, through the real judge: unusual but right programs, and mistakes that crash. */
 import { expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';

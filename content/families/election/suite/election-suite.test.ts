@@ -80,7 +80,7 @@ test('a non-numeric token crashes at its line, even if the node catches every er
   });
 });
 
-test('a node that calls in a loop without awaiting is told so', async () => {
+test('a node that calls in a loop without awaiting is told so @slow', async () => {
   const verdict = await judge.grade(startingWith('for (let n = 0; n < 50_000; n++) this.env.etcd.get("x");').request);
   expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringContaining('more than 1,000 calls') });
 });

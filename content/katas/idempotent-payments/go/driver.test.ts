@@ -1,3 +1,4 @@
+// @slow
 /** What a learner who writes Go is told. The content test judges the solutions and the mutants. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -18,7 +19,7 @@ function requestOf({ of, imports = [], edits }: Habit) {
 const edited = (...edits: Edit[]) => requestOf({ of: 'claim-and-release.go', edits });
 const beforeTheCharge = (code: string): Edit => ['resp := charge(', [code, 'resp := charge(']];
 const lineOf = (source: string, part: string): number => source.slice(0, source.indexOf(part)).split('\n').length;
-/** `npm test` tries only the first. */
+/** Only the full run tries more than the first. */
 const sample = <Case>(cases: Case[]): Case[] => cases.slice(0, byDepth(1, cases.length));
 
 describe('a right handler @go', timeout, () => {

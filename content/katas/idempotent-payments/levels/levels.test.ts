@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest';
 import { playerOf } from '#content/levels/testing/games.ts';
 import { wrongProgram } from '#content/levels/texts.ts';

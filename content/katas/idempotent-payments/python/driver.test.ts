@@ -1,3 +1,4 @@
+// @slow
 /** What a learner who writes Python is told. The content test judges the solutions and the mutants. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -54,7 +55,7 @@ describe('a run', timeout, () => {
 test('a violation has the line of its call, even if a task makes the call', timeout, async () => {
   const inTask = 'asyncio.create_task(store.insert(key, {}, ttl_ms=DAY_MS))';
   const request = requestOf(withAsyncio, ['store.insert(key, record, ttl_ms=DAY_MS)', inTask]);
-  expect(violationsOf(await judge.grade(request))[0]).toMatchObject({
+  expect(violationsOf(await judge.grade({ ...request, schedules: 5 }))[0]).toMatchObject({
     invariant: 'calls-as-agreed',
     message: expect.stringContaining('its record is a dict') as unknown,
     line: lineOf(request.source, inTask),

@@ -28,7 +28,7 @@ const typical = [
 ];
 
 test.each(sample(Object.keys(oddHabits), typical))(
-  'the suite passes a handler that %s',
+  'the suite passes a handler that %s @slow',
   { timeout: 120_000 },
   async (habit) => {
     expect(await brokenBy(oddHabits[habit]!, { schedules: 600 })).toEqual([]);

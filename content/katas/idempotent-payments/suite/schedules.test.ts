@@ -20,7 +20,7 @@ const mended = inProcessProgram(solution);
 /** A sample that covers each kind of schedule. All mutants would take too long. */
 const sample = ['amount-in-units', 'claims-another-first-answer', 'hedged-charge', 'third-time-out-is-a-decline'];
 
-test.each(sample)('the counterexamples of %s replay', async (name) => {
+test.each(sample)('the counterexamples of %s replay @slow', async (name) => {
   const { source } = await mutantOf('idempotent-payments', name);
   await expectToReplay(suite, inProcessProgram(source), mended);
 });

@@ -1,3 +1,4 @@
+// @slow
 /** Judges Python in the real sandbox: what only the facade and the driver can get wrong. */
 import { readFileSync } from 'node:fs';
 import { afterAll, describe, expect, test } from 'vitest';

@@ -26,6 +26,9 @@ function altered(part: string, replacement: string): string {
 /** The solution with one of its exports taken from other code. */
 const withExport = (name: string, code: string) =>
   `${solution.replace(new RegExp(`export (class|function) ${name}\\b`), `$1 original_${name}`).replaceAll(`new ${name}(`, `new original_${name}(`)}\n${code}`;
+/** The judge skips a stage that is not started, and this stage has most of a verdict's events. */
+const withoutSimulate = (source: string) =>
+  source.replace(/^export function simulate\(.*\{$/m, '$& throw new Error("simulate is not written yet");');
 const violated = (source: string) => {
   const result = judge(source, { schedules: byDepth(150, 400) });
   return result.kind === 'explored' ? result.violations.map(({ invariant }) => invariant) : `crashed: ${result.error}`;
@@ -43,7 +46,7 @@ test('the same seed always gives the same events in 500 schedules', () => {
   if (isFull) expect(judge(solution, { schedules: 500 })).toEqual(result);
 });
 
-test('the schedules reach every situation that the suite tests', () => {
+test('the schedules reach every situation that the suite tests @slow', () => {
   const { coverage } = judge(solution, { schedules: 1000 });
   expect(coverage['Messages delivered']).toBeGreaterThan(1000);
   expect(coverage['Messages overtaken by a later one']).toBeGreaterThan(30);
@@ -57,7 +60,10 @@ test.each(['concurrentPairs', 'verify'])(
   (name) => {
     const code = `export const ${name} = (t: any) => (t.length > 0 && t[1].vector, original_${name}(t));`;
     for (const seed of byDepth([1], [1, 2, 3, 4, 5]))
-      expect(judge(withExport(name, code), { seed, schedules: 150 })).toMatchObject({ kind: 'crashed' });
+      expect(judge(withoutSimulate(withExport(name, code)), { seed, schedules: 150 })).toMatchObject({
+        kind: 'crashed',
+        error: expect.stringMatching(/^TypeError/),
+      });
   },
 );
 
@@ -105,7 +111,7 @@ describe('hostile programs', () => {
     ],
   };
   test.each(Object.entries(crashes))('a program that %s crashes with a clear error', (_, [source, error]) => {
-    expect(violated(source)).toBe(`crashed: ${error}`);
+    expect(violated(withoutSimulate(source))).toBe(`crashed: ${error}`);
   });
 
   const violations: Record<string, [source: string, ...rules: string[]]> = {
@@ -140,11 +146,11 @@ describe('hostile programs', () => {
     ],
   };
   test.each(Object.entries(violations))('a program that %s breaks the expected rules', (_, [source, ...rules]) => {
-    expect(violated(source)).toEqual(expect.arrayContaining(rules));
+    expect(violated(withoutSimulate(source))).toEqual(expect.arrayContaining(rules));
   });
 });
 
-describe('odd habits', () => {
+describe('odd habits @slow', () => {
   const drawKind = 'const kind = choices[pick(choices.length)];';
   const habits: Record<string, string> = {
     'rarely sends': altered(drawKind, `const kind = random() < 0.8 ? 'local' : choices[pick(choices.length)];`),
@@ -250,14 +256,19 @@ describe('the sentence', () => {
     ['flushes-every-hundred-ticks', /at tick 100 was never .* every tick up to 107\. That does happen at other ticks/],
     ['short-runs-stay-local', /runs of 3 ticks .* never a send .* does happen in runs of another length/],
     ['settles-on-one-receiver', /at tick 10\d was a send\. .* in that stretch of 25 ticks arrived at process \d/],
+  ])('the verdict on %s names the mistake @slow', async (name, words) => {
+    expect(sentenceOf((await mutantOf('logical-clocks', name)).source)).toMatch(words);
+  });
+
+  test.each([
     ['verify-skips-a-zero-vector', /The pair \[0,1\] is missing: .* is not less than \[0[,0]*\] \(corrupted from \[/],
     [
       'verify-skips-a-zero-vector',
       /corrupted 1 stamp on purpose\. verify\(\) returned \[\], but the judge expected \[\[0,1\]\]/,
     ],
     ['verify-wants-lost-messages', /corrupted nothing\. verify\(\) returned \[\[0,0\]\], but the judge expected \[\]/],
-  ])('the verdict on %s names the mistake', async (name, words) => {
-    expect(sentenceOf((await mutantOf('logical-clocks', name)).source)).toMatch(words);
+  ])('the verdict on %s names the wrong pair', async (name, words) => {
+    expect(sentenceOf(withoutSimulate((await mutantOf('logical-clocks', name)).source))).toMatch(words);
   });
 
   test('the verdict blames leftover state if only a later call throws', () => {
@@ -337,7 +348,7 @@ const eventsNeeded: Record<string, number> = {
   'winds-down-by-receiving.ts': 46,
 };
 
-describe('mutants', async () => {
+describe('mutants @slow', async () => {
   const mutants = sampleOf(await mutantsOf('logical-clocks'));
 
   test.each(mutants)('$file gets a short counterexample whose sentence cites its causes', (mutant) => {

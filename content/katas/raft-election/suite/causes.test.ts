@@ -14,7 +14,6 @@ async function verdictOn(mutant: string) {
 }
 
 test.each([
-  ['duplicate-votes-counted', /’s vote for term \d+ reached node 0 again at .* ms, but counts only once\./],
   ['votes-kept-across-candidacies', /’s vote for term \d+ reached node 0 at .* ms, but does not count in term \d+\./],
   ['votes-counted-after-stepping-down', /votes that reach a follower do not count/],
   [
@@ -28,7 +27,7 @@ test.each([
   ['last-answer-counts', /it answered an older request, and it does not cancel the vote that had arrived at/],
   ['asks-again-after-its-candidacy', /^Node 0 asked for votes in term \d+ at .* ms as a follower\. Only a/],
   ['role-in-lower-case', /^Node 0 broke the contract at .* ms: its state is "candidate", not "Follower", /],
-])('the verdict on %s names the cause first', async (mutant, cause) => {
+])('the verdict on %s names the cause first @slow', async (mutant, cause) => {
   const [first] = await verdictOn(mutant);
   expect(first?.message).toMatch(cause);
 });
@@ -54,12 +53,13 @@ test('a crash between two saves shows the first save, the crash, and a restart w
   expect(restart).toMatchObject({ kind: 'restart', state: { currentTerm: 1, votedFor: null } });
 });
 
-test('a verdict lists two leaders last, as the harm, and its diagram shows both', async () => {
+test('a verdict lists the cause first and two leaders last, as the harm, and its diagram shows both', async () => {
   const violations = await verdictOn('duplicate-votes-counted');
   expect(violations.map(({ invariant, harm }) => [invariant, harm])).toEqual([
     ['leader-has-majority', undefined],
     ['single-leader-per-term', true],
   ]);
+  expect(violations[0]?.message).toMatch(/’s vote for term \d+ reached node 0 again at .* ms, but counts only once\./);
   const { trace, causes } = violations[1]!.counterexample;
   const [one, other] = causes.map((event) => trace.events[event]!);
   expect([one?.state.state, other?.state.state]).toEqual(['Leader', 'Leader']);

@@ -1,3 +1,4 @@
+// @slow
 /** Right nodes with odd habits that the prompt permits. Each is a solution with a few edits, and must pass. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -46,7 +46,7 @@ test('the same seed always gives the same events in 300 schedules', () => {
   expect(judge(solution)).toEqual(result);
 });
 
-test('the schedules reach every situation that the suite tests', () => {
+test('the schedules reach every situation that the suite tests @slow', () => {
   const { coverage } = judge(solution, { schedules: 1000 });
   expect(coverage['Elections']).toBeGreaterThan(1000);
   expect(coverage['Leaders']).toBeGreaterThan(500);
@@ -76,7 +76,7 @@ describe('short counterexamples', () => {
   });
 });
 
-test('a node may repeat a vote without checking the candidate’s log again', () => {
+test('a node may repeat a vote without checking the candidate’s log again @slow', () => {
   const taken = '    if (rivalHasIt) return false;\n';
   const ticker = sourceOf('solutions/ticker.ts');
   expect(ticker.split(taken)).toHaveLength(2);
@@ -97,7 +97,7 @@ test('a candidate that yields may keep its timer, and stand before the next hear
     expect(judge(source, { seed, schedules: 400 })).toMatchObject({ kind: 'explored', violations: [] });
 });
 
-test('a leader without a majority may step down, whether it counts by peer or by round', () => {
+test('a leader without a majority may step down, whether it counts by peer or by round @slow', () => {
   const byPeer = sourceOf('solutions/leads-while-heard.ts');
   const byRound = applied(
     [
@@ -188,11 +188,6 @@ describe('hostile or careless nodes', () => {
       'setTimer was called with Infinity as its delay: pass a non-negative number of milliseconds.',
     ],
     [
-      'floods itself with timers',
-      atStart('const again = () => void this.environment.setTimer(0, again); again();'),
-      'More than 60,000 events within 0 virtual ms: your code sets timers too often.',
-    ],
-    [
       'hides a refusal from itself',
       atStart('try { this.environment.send(-1, null); } catch {}'),
       'send was called with -1 as the receiver, which is not a peer.',
@@ -236,11 +231,12 @@ test('a crash’s trace ends with the event that did not finish', () => {
   expect(result.counterexample?.violatedAt).toBe((result.counterexample?.trace.events.length ?? 0) - 1);
 });
 
-test('a crash shows only the end of a flood of timers, so that it fits in a verdict', () => {
+test('a flood of timers crashes with a clear error, and the verdict shows only its end', () => {
   const start = '  start(): void {\n';
   const again = 'const again = () => void this.environment.setTimer(0, again);';
   const result = judge(altered(start, `${start}    ${again}\n    again();\n`), { schedules: 1 });
   if (result.kind !== 'crashed') throw new Error('explored');
+  expect(result.error).toContain('More than 60,000 events within 0 virtual ms: your code sets timers too often.');
   expect(result.counterexample?.shrunkFrom).toBeGreaterThan(60_000);
   expect(JSON.stringify(result).length).toBeLessThan(500_000);
 });

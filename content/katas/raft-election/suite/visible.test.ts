@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';

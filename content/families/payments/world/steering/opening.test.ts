@@ -1,3 +1,4 @@
+// @slow
 import { describe, expect, test } from 'vitest';
 import { program } from '#content/katas/idempotent-payments/levels/program.ts';
 import onTable from '#content/katas/idempotent-payments/suite/index.ts';

@@ -215,7 +215,7 @@ test('an invalid or empty schema is rejected with the reason', async () => {
   expect(await tableProblem(' ')).toContain('empty');
 });
 
-test('the SQL parser still works after forty texts that are nested too deeply', async () => {
+test('the SQL parser still works after forty texts that are nested too deeply @slow', async () => {
   for (let count = 0; count < 40; count++)
     expect(await tableProblem(`SELECT 1${'+1'.repeat(9_900)}`)).toContain('cannot parse');
   expect(parserIsSound()).toBe(true);

@@ -25,7 +25,7 @@ const sample = [
   'verify-forgets-message-zero',
 ];
 
-test.each(sample)('the counterexamples of %s replay', async (name) => {
+test.each(sample)('the counterexamples of %s replay @slow', async (name) => {
   const { source } = await mutantOf('logical-clocks', name);
   await expectToReplay(suite, inProcessProgram(source), mended);
 });

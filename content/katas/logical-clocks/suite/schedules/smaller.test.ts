@@ -22,12 +22,12 @@ test('every later candidate of the shrinker can be played, and has claims only f
   for (const [label, schedule] of seeded.entries())
     for (const smaller of smallerSchedules(tampered(randomOf(label), schedule))) {
       const times = timesOf(smaller);
-      expect(historyOf(smaller)).toHaveLength(times.length);
-      for (const { process } of smaller.moves) expect(process).toBeLessThan(smaller.processes);
-      for (const { at, vector } of smaller.claims) {
-        expect(times).toContain(at);
-        expect(vector?.length ?? smaller.processes).toBe(smaller.processes);
-      }
+      const { moves, claims, processes } = smaller;
+      expect(historyOf(smaller).length).toBe(times.length);
+      expect([
+        ...moves.filter(({ process }) => !(process < processes)),
+        ...claims.filter(({ at, vector }) => !times.includes(at) || (vector && vector.length !== processes)),
+      ]).toEqual([]);
     }
 });
 

@@ -1,3 +1,4 @@
+// @slow
 /**
  * A rule that names too few occasions would miss violations. Each must find the same on its own occasions as on all
  * turns.

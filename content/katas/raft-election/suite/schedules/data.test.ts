@@ -23,7 +23,7 @@ const sample = [
   'leader-retires',
 ];
 
-test.each(sample)('the counterexamples of %s replay', async (name) => {
+test.each(sample)('the counterexamples of %s replay @slow', async (name) => {
   const { source } = await mutantOf('raft-election', name);
   await expectToReplay(suite, inProcessProgram(source), mended);
 });

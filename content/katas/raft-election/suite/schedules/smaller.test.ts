@@ -13,10 +13,13 @@ import type { RaftSchedule } from './schedule.ts';
 import { laterStart, shorterSchedules } from './shorter.ts';
 import { smallerSchedules } from './smaller.ts';
 
-const play = (schedule: RaftSchedule, solution = 'class-with-fields') => {
-  const source = readFileSync(join(import.meta.dirname, `../../solutions/${solution}.ts`), 'utf8');
+const programOf = (solution: string) =>
+  inProcessProgram(readFileSync(join(import.meta.dirname, `../../solutions/${solution}.ts`), 'utf8'));
+const withTimers = programOf('class-with-fields');
+
+const play = (schedule: RaftSchedule, program = withTimers) => {
   const player = new Player([]);
-  const { happened, written } = player.play(schedule, subjectOf(inProcessProgram(source)), silent);
+  const { happened, written } = player.play(schedule, subjectOf(program), silent);
   return { happened, written: written() };
 };
 const three = directedClusters.find(({ world }) => world.ids.length === 3) as RaftSchedule;
@@ -51,7 +54,7 @@ test('cutting off a schedule’s start keeps the term, clears votes, and rebases
 });
 
 test('a counterexample omits idle timers and everything after the violation', () => {
-  const { happened } = play(atMost(900), 'ticker');
+  const { happened } = play(atMost(900), programOf('ticker'));
   const win = happened.findIndex(({ wins }) => wins);
   const told = toldOf(happened, [win]);
   expect(told.at(-1)).toBe(win);

@@ -1,3 +1,4 @@
+// @slow
 import { parse } from 'node:path';
 import { expect, test } from 'vitest';
 import { playerOf } from '#content/levels/testing/games.ts';
@@ -7,14 +8,15 @@ import { sample } from '#contract/testing/depth.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { judged } from '#grader/kit/testing/replaying.ts';
+import { memoise } from '#grader/sandbox/memoise.ts';
 import { program } from '../../levels/program.ts';
 import suite from '../../suite/index.ts';
 import steer from './index.ts';
 
-async function counterexamplesOf(source: string): Promise<Counterexample[]> {
+const counterexamplesOf = memoise(async (source): Promise<Counterexample[]> => {
   const result = await judged(suite, inProcessProgram(source, { inSteps: true }));
   return (result.kind === 'explored' ? result.violations : [result]).flatMap((one) => one.counterexample ?? []);
-}
+});
 
 const at = (counterexample: Counterexample, step: number, ...moves: string[]) => ({
   opening: { kind: 'counterexample', counterexample, step } as const,
