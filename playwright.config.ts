@@ -28,7 +28,8 @@ const thriftyFlags = [
   '--disable-site-isolation-trials',
   // Fewer processes pass fewer messages.
   '--in-process-gpu',
-  '--enable-features=NetworkServiceInProcess2',
+  // The second feature lets a page keep its frame and compositor when it navigates.
+  '--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame',
   // No optimising compiler, and fewer garbage collections.
   '--js-flags=--max-opt=1 --no-concurrent-sparkplug --no-flush-bytecode --single-threaded-gc --min-semi-space-size=32 --initial-old-space-size=256',
 ];
@@ -37,6 +38,8 @@ export default defineConfig({
   testDir: 'e2e',
   grep: readTestFiles(import.meta.dirname, 'e2e').map((file) => browserFilter(file, wantedRun(), isFull)),
   outputDir: 'test-results/browser',
+  // Node strips the types itself. Babel would take longer, and its source maps slow down every step's stack trace.
+  build: { external: ['**/*'] },
   // Each worker has an installation of its own (e2e/harness/test.ts), so that no test sees another's.
   fullyParallel: true,
   // One more than there are cores, because tests often wait for a save or a verdict.

@@ -15,10 +15,13 @@ interface Violation {
 
 const source = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 
+/** Only an important style can break this rule, but axe would first measure each of the editor's styled elements. */
+const narrowed: Axe.Spec = { rules: [{ id: 'avoid-inline-spacing', selector: '[style*="important"]' }] };
+
 /** Unlike `page.evaluate`, this runs the source as a script, which the browser compiles once for all its pages. */
 async function loadAxe(page: Page): Promise<void> {
   const devTools = await page.context().newCDPSession(page);
-  await devTools.send('Runtime.evaluate', { expression: source });
+  await devTools.send('Runtime.evaluate', { expression: `${source}\naxe.configure(${JSON.stringify(narrowed)});` });
   await devTools.detach();
 }
 

@@ -5,6 +5,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { keepPage, type KeptPage } from './kept-page.ts';
 import { holdLanguageService } from './language-service.ts';
+import { lightenLocatorScript } from './locator-script.ts';
 
 export interface ContextPool {
   /** A context without cookies, storage or permissions. Closing it returns it to the pool. */
@@ -36,6 +37,7 @@ export function createContextPool(launch: () => Promise<BrowserContext>, origin:
     const own = { newPage: context.newPage.bind(context), close: context.close.bind(context) };
     const pooled = { context, resident: context.pages()[0]!, createdAt: performance.now(), spoilt: false, own };
     await pooled.resident.goto(idleAddress);
+    await lightenLocatorScript(pooled.resident);
     pooled.resident.on('crash', () => (pooled.spoilt = true));
     const install = context.clock.install.bind(context.clock);
     context.clock.install = (options) => {

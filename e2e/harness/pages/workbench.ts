@@ -7,13 +7,7 @@ import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 
 /** How long to wait for a result. Five seconds of CPU time may take a minute on a busy machine. */
-const timeoutMs = 60_000;
-
-/**
- * Waits until an element exists. `expect` would wait too, but at every try in which the element is missing it describes
- * the whole page, in case that try is the last.
- */
-const arrivalOf = (element: Locator): Promise<void> => element.waitFor({ state: 'attached', timeout: timeoutMs });
+const timeoutMs = 120_000;
 
 export class Workbench {
   readonly page: Page;
@@ -64,9 +58,7 @@ export class Workbench {
 
   /** Waits for this save state in the bar. */
   async expectSaved(state: string): Promise<void> {
-    const saved = this.page.locator(`[data-saved=${state}]`);
-    await arrivalOf(saved);
-    await expect(saved).toBeVisible();
+    await expect(this.page.locator(`[data-saved=${state}]`)).toBeVisible({ timeout: timeoutMs });
   }
 
   /** Types a line above all others. Only the full tests press each key, because the editor redraws for each. */
@@ -86,9 +78,7 @@ export class Workbench {
 
   /** Waits until the language service has checked the editor's current text. */
   async untilTyped(answer: RegExp | string): Promise<void> {
-    const checked = this.editor.locator('[data-types=ready]');
-    await arrivalOf(checked);
-    await expect(checked).toHaveText(answer);
+    await expect(this.editor.locator('[data-types=ready]')).toHaveText(answer, { timeout: timeoutMs });
   }
 
   /** Replaces the editor's text through the clipboard. */
@@ -118,7 +108,6 @@ export class Workbench {
   async end(): Promise<void> {
     await this.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
     await this.page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
-    await arrivalOf(this.start);
     await expect(this.start).toContainText('You ended the attempt');
   }
 
@@ -151,14 +140,12 @@ export class Workbench {
 
   async expectVerdict(kind: Verdict['kind']): Promise<Locator> {
     const verdict = this.verdict.locator('[data-verdict]');
-    await arrivalOf(verdict);
     await expect(verdict).toHaveAttribute('data-verdict', kind, { timeout: timeoutMs });
     return verdict;
   }
 
   async expectRun(kind: RunReport['kind']): Promise<Locator> {
     const report = this.verdict.locator('[data-run]');
-    await arrivalOf(report);
     await expect(report).toHaveAttribute('data-run', kind, { timeout: timeoutMs });
     return report;
   }
