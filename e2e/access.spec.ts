@@ -104,7 +104,7 @@ async function ask(
 ): Promise<[Answer | number, string]> {
   const body = bodyFor(method, path);
   const sent = body ? { body, headers: { 'content-type': 'application/json' } } : {};
-  const headers = { ...sent.headers, ...credentials, origin: site };
+  const headers = { ...sent.headers, ...credentials, origin: site, 'accept-encoding': 'identity' };
   const response = await fetch(site + path, { method, redirect: 'manual', ...sent, headers });
   if (response.headers.get('content-type')?.startsWith('text/html')) return [answerOf(response), await response.text()];
   await response.body?.cancel();
@@ -152,19 +152,17 @@ const subjects: [string, string][] = [
 ];
 
 /** `pages`: the HTML that one role got, by address. */
-function expectTellingTitles(pages: ReadonlyMap<string, string>): void {
-  const titles = [...pages].map(([address, html]) => {
+function* faultsInTitles(pages: ReadonlyMap<string, string>): Generator<string> {
+  const seen = new Set<string | undefined>();
+  for (const [address, html] of pages) {
     const title = /<title>([^<]*) · Quorum Dojo<\/title>/.exec(html.slice(0, html.indexOf('</head>')))?.[1];
-    expect(title, `${address} has its title before its content`).toBeDefined();
     const subject = address.includes('[') ? subjects.find(([start]) => address.startsWith(start))?.[1] : '';
     if (subject === undefined) throw new Error(`Say what the title of ${address} names.`);
-    expect(title, address).toContain(subject);
-    return title;
-  });
-  expect(
-    titles.filter((title, index) => titles.indexOf(title) !== index),
-    'No two pages share a title',
-  ).toEqual([]);
+    if (title === undefined) yield `${address} has no title before its content`;
+    else if (!title.includes(subject)) yield `${address} has the title “${title}”, which lacks “${subject}”`;
+    else if (seen.has(title)) yield `${address} shares the title “${title}” with another page`;
+    seen.add(title);
+  }
 }
 
 test.describe('one person in every role', () => {
@@ -208,6 +206,7 @@ test.describe('one person in every role', () => {
         await database.membership.updateMany({ where: { accountId: owner.id }, data: { sharesSince: null } });
       const keys = await keysOf(installation, database, asking[role]);
       const opened = new Map<string, string>();
+      const leaks: string[] = [];
       await Promise.all(
         Object.keys(addresses).map(async (address) => {
           const [path, method = 'GET'] = address.split(' ').toReversed() as [string, string?];
@@ -218,13 +217,11 @@ test.describe('one person in every role', () => {
           if (answer === 'opens' && path === address && address !== '/') opened.set(address, html);
           if (answer !== 'not-found' && answer !== 'sign-in') return;
           const secrets = [cohortName, 'Attempt 1', ...(role === 'owner' ? [] : [ownerName])];
-          expect(
-            secrets.filter((secret) => html.includes(secret)),
-            `${address} tells ${role} nothing`,
-          ).toEqual([]);
+          for (const secret of secrets) if (html.includes(secret)) leaks.push(`${address}: ${secret}`);
         }),
       );
-      expectTellingTitles(opened);
+      expect(leaks, `A closed page tells ${role} nothing`).toEqual([]);
+      expect([...faultsInTitles(opened)], `The titles that ${role} sees`).toEqual([]);
     }
     const told = ([address, row]: [string, readonly Answer[]]) => [
       address,
