@@ -5,7 +5,9 @@ WORKDIR /opt/quorum-dojo
 # The libraries get a layer of their own, which stays cached until the lockfile changes.
 COPY package.json package-lock.json ./
 COPY ops/bootstrap.cjs ops/
-RUN node ops/bootstrap.cjs && npm cache clean --force
+COPY ops/build/progress.cjs ops/build/
+COPY ops/install/*.cjs ops/install/
+RUN node ops/bootstrap.cjs --install site && npm cache clean --force
 
 COPY . .
 
@@ -16,7 +18,7 @@ RUN ADDED_LANGUAGES=go node ops/bootstrap.cjs ops/commands/operator.ts add-langu
 
 FROM sources
 COPY --from=go-toolchain /opt/quorum-dojo/grader/sandbox/go/generated grader/sandbox/go/generated
-RUN node ops/bootstrap.cjs ops/build.ts && rm -rf .next/cache && install -d -o node -g node -m 700 /data
+RUN node ops/bootstrap.cjs ops/build.ts && rm -rf .next/cache .data-compiled && install -d -o node -g node -m 700 /data
 
 ENV HOST=0.0.0.0 DATA_DIR=/data ADDED_LANGUAGES=go
 VOLUME /data

@@ -1,23 +1,24 @@
 /** What the package's command can do, and what a command line asks of it. */
 'use strict';
 const { join, resolve, sep } = require('node:path');
+const { needsOf } = require('../../install/needs.cjs');
 const { helpText } = require('../help/help.cjs');
 const { usages } = require('../help/usages.cjs');
 
 /**
- * @typedef {'judge' | 'live' | 'site'} Needs
+ * @typedef {import('../../install/needs.cjs').Needs} Needs
  * @typedef {{ kind: 'help' | 'version' } | { kind: 'usage', text: string } | { kind: 'mistake', message: string }
  *   | { kind: 'run', needs: Needs, args: string[], env: Record<string, string> }} Command
  */
 
-/** @type {Record<string, { runs: string[], needs?: Needs }>} */
+/** @type {Record<string, { runs: string[] }>} */
 const commands = {
   start: { runs: ['ops/start.ts'] },
-  grade: { runs: ['ops/commands/grade.ts'], needs: 'judge' },
-  submit: { runs: ['ops/commands/submit.ts'], needs: 'judge' },
-  live: { runs: ['ops/commands/live.ts'], needs: 'live' },
-  katas: { runs: ['ops/commands/katas.ts'], needs: 'judge' },
-  example: { runs: ['ops/commands/example.ts'], needs: 'judge' },
+  grade: { runs: ['ops/commands/grade.ts'] },
+  submit: { runs: ['ops/commands/submit.ts'] },
+  live: { runs: ['ops/commands/live.ts'] },
+  katas: { runs: ['ops/commands/katas.ts'] },
+  example: { runs: ['ops/commands/example.ts'] },
   backup: { runs: ['ops/commands/backup.ts', 'backup'] },
   verify: { runs: ['ops/commands/backup.ts', 'verify'] },
   restore: { runs: ['ops/commands/backup.ts', 'restore'] },
@@ -56,7 +57,7 @@ The manual begins at ${resolve(__dirname, '../../../docs/operating.md')}, and pr
 function commandHelp(name) {
   const options = { ...usages[name].options };
   if (name === 'start') options['--port N'] = 'listens on this port, instead of PORT';
-  if (commands[name].needs === undefined) options['--data DIR'] = 'uses this folder, instead of DATA_DIR';
+  if (needsOf(commands[name].runs[0]) === 'site') options['--data DIR'] = 'uses this folder, instead of DATA_DIR';
   return helpText(`npx quorum-dojo ${name}`, { ...usages[name], options });
 }
 
@@ -117,9 +118,9 @@ function readCommand(argv, { env, cwd, home }) {
   );
   if (doomed) return mistake(`an upgrade would delete ${doomed}; keep your data in another folder.`);
 
-  const { runs, needs = 'site' } = commands[name];
+  const { runs } = commands[name];
   const ours = { INIT_CWD: cwd, QUORUM_DOJO_COMMAND: 'npx quorum-dojo', ...(port ? { PORT: port } : {}) };
-  return { kind: 'run', needs, args: [...runs, ...rest], env: { ...folders, ...ours } };
+  return { kind: 'run', needs: needsOf(runs[0]), args: [...runs, ...rest], env: { ...folders, ...ours } };
 }
 
 module.exports = { commands, help, readCommand };

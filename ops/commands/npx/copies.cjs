@@ -8,13 +8,14 @@
 const { createHash } = require('node:crypto');
 const fs = require('node:fs');
 const { join } = require('node:path');
+const { isAlive } = require('../../install/turn.cjs');
 const { fillCopy, sourcesOf } = require('./fill-copy.cjs');
 
 /** Of each kind: the one in use and the one before it, for an operator who goes back. */
 const copiesKept = 2;
 
 /**
- * Resolves to a complete copy that serves these needs. The site's copy serves all.
+ * Resolves to a complete copy that serves these needs. The site's copy serves the judge too.
  * @param {string} root of the package
  * @param {string} programs
  * @param {import('./commands.cjs').Needs} needs
@@ -23,7 +24,7 @@ async function readyCopy(root, programs, needs) {
   const hash = createHash('sha256').update(`${process.platform} ${process.arch}`);
   for (const file of sourcesOf(root)) hash.update(`\0${file}\0`).update(fs.readFileSync(join(root, file)));
   const release = hash.digest('hex').slice(0, 12);
-  const kind = fs.existsSync(join(programs, `site-${release}`)) ? 'site' : needs;
+  const kind = needs === 'judge' && fs.existsSync(join(programs, `site-${release}`)) ? 'site' : needs;
   const copy = join(programs, `${kind}-${release}`);
   if (fs.existsSync(copy)) return noteUse(copy);
 
@@ -85,18 +86,6 @@ function removeOldCopies(programs, kind) {
   }
   for (const name of fs.readdirSync(programs))
     if (/^growing-\d+$/.test(name) && !isAlive(Number(name.slice('growing-'.length)))) remove(join(programs, name));
-}
-
-/**
- * A copy of the one in prisma/process-identity.ts, because the machine's Node may be too old to load TypeScript.
- * @param {number} pid
- */
-function isAlive(pid) {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return error.code === 'EPERM';
-  }
 }
 
 /** @param {string} folder */

@@ -3,7 +3,6 @@
 const { execFileSync, spawn } = require('node:child_process');
 const fs = require('node:fs');
 const { dirname, join } = require('node:path');
-const { judgeLock } = require('./judge-lock.cjs');
 
 /** What `npm run package` adds. A tar file, because npm packs no links, and a build has some. */
 const builtSite = 'built-site.tgz';
@@ -29,19 +28,13 @@ async function fillCopy({ root, copy, needs, earlier }) {
     fs.mkdirSync(dirname(join(copy, file)), { recursive: true });
     fs.copyFileSync(join(root, file), join(copy, file));
   }
-  if (needs !== 'site') {
-    const lock = judgeLock(readJson(copy, 'package-lock.json'), needs);
-    const manifest = { ...readJson(copy, 'package.json'), devDependencies: lock.packages[''].devDependencies };
-    fs.writeFileSync(join(copy, 'package-lock.json'), JSON.stringify(lock));
-    fs.writeFileSync(join(copy, 'package.json'), JSON.stringify(manifest));
-  }
   // Without the entry for the package itself, which has its version.
   const lockOf = (folder) => JSON.stringify({ ...readJson(folder, 'package-lock.json').packages, '': null });
   const twin = earlier.find((other) => lockOf(other) === lockOf(copy));
   if (twin) share(join(twin, 'node_modules'), join(copy, 'node_modules'));
   if (needs === 'site' && fs.existsSync(join(root, builtSite)))
     execFileSync('tar', ['-xzf', join(root, builtSite), '--no-same-owner', '-C', copy]);
-  await install(copy);
+  await install(copy, needs);
 }
 
 /**
@@ -68,9 +61,12 @@ function share(from, to) {
 /**
  * The bootstrap reports its own progress and failures. Standard output is reserved for the command.
  * @param {string} copy
+ * @param {import('./commands.cjs').Needs} needs
  */
-function install(copy) {
-  const child = spawn(process.execPath, [join(copy, 'ops/bootstrap.cjs')], { stdio: ['ignore', 2, 2] });
+function install(copy, needs) {
+  const child = spawn(process.execPath, [join(copy, 'ops/bootstrap.cjs'), '--install', needs], {
+    stdio: ['ignore', 2, 2],
+  });
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
   const passOn = (signal) => child.kill(signal);
   for (const signal of signals) process.on(signal, passOn);

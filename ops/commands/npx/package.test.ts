@@ -11,7 +11,6 @@ const require = createRequire(import.meta.url);
 const { commands, readCommand } = require('./commands.cjs');
 const { removeOldCopies } = require('./copies.cjs');
 const { sourcesOf } = require('./fill-copy.cjs');
-const { judgeLock } = require('./judge-lock.cjs');
 const json = (file: string) => JSON.parse(readFileSync(join(root, file), 'utf8'));
 const manifest = json('package.json');
 
@@ -83,24 +82,8 @@ describe('the package', () => {
     expect(files.filter((file) => /\.(image|wasm)$/.test(file))).toEqual([]);
   });
 
-  it('the judge’s copy gets its libraries with their dependencies, and none of the site’s', () => {
-    const paths = Object.keys(judgeLock(json('package-lock.json')).packages);
-    expect(paths).toEqual(
-      expect.arrayContaining([
-        'node_modules/node-gyp-build',
-        'node_modules/@esbuild/linux-x64',
-        'node_modules/pyodide',
-      ]),
-    );
-    expect(paths.filter((path) => /next|prisma|postgres|monaco|pyright|etcd|grpc|zookeeper/.test(path))).toEqual([]);
-  });
-
-  it('the copy for live runs gets the servers’ clients, and no sandbox', () => {
-    expect(read('live election-on-etcd a.ts').needs).toBe('live');
-    const paths = Object.keys(judgeLock(json('package-lock.json'), 'live').packages);
-    const clients = ['@grpc/grpc-js', 'node-zookeeper-client', '@redis/client', 'pg-protocol'];
-    expect(paths).toEqual(expect.arrayContaining(clients.map((name) => `node_modules/${name}`)));
-    expect(paths.filter((path) => /next|prisma|pyodide|isolated-vm/.test(path))).toEqual([]);
+  it('no command of the package installs the tests’ tools', () => {
+    expect(new Set(Object.keys(commands).map((name) => read(name).needs))).toEqual(new Set(['site', 'judge', 'live']));
   });
 });
 
