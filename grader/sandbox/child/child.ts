@@ -3,6 +3,7 @@
  * network and nowhere to write. The parent enforces its time and memory limits by killing it.
  */
 import { createInterface } from 'node:readline';
+import { setFlagsFromString } from 'node:v8';
 import { Worker } from 'node:worker_threads';
 import { asLine, type ChildReply, type ChildRequest } from '../child-protocol.ts';
 import { findEndless } from './find-endless.ts';
@@ -50,6 +51,10 @@ Object.defineProperty(process, 'dlopen', { value: refuse, writable: false, confi
 if (process.permission?.has('worker') ?? true) new Worker(new URL('./watch-parent.ts', import.meta.url));
 
 const lines = createInterface({ input: process.stdin, crlfDelay: Infinity });
+// Compiles the judge's functions once per process, when its script loads, so that later isolates get them from V8's
+// code cache. By default only functions that are called immediately are cached. This saves 8 ms per submission, a
+// twelfth of one that fails early. On the command line, the flag would also compile all of Node's own functions.
+setFlagsFromString('--no-lazy');
 lines.on('line', (line) => {
   void handle(JSON.parse(line) as ChildRequest)
     .catch((error: unknown): ChildReply => ({

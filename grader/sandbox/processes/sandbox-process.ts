@@ -112,10 +112,6 @@ const startFile = fileURLToPath(new URL('../child/start.cjs', import.meta.url));
  * would not help: it holds no optimised code, and V8 cannot restore a frozen global object.
  */
 const v8Flags = [
-  // Compiles the judge's functions once per process, when its script loads, so that later isolates get them from V8's
-  // code cache. By default only functions that are called immediately are cached. This saves 8 ms per submission, a
-  // twelfth of one that fails early.
-  '--no-lazy',
   // The optimising compiler inlines up to 920 bytes of callees into each function, and a verdict ends before that pays
   // off. A third of that budget saves a tenth of a verdict's CPU time (5 % to 20 %, at a thousand schedules).
   '--max-inlined-bytecode-size-cumulative=300',
