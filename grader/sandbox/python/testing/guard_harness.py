@@ -1,4 +1,4 @@
-"""Seals a plain interpreter around a small kata, and runs programs in it for guard.test.ts."""
+"""Seals a plain interpreter around a small kata, and runs programs in it for runtime.test.ts."""
 
 import sys
 from dataclasses import dataclass, field
