@@ -1,15 +1,12 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { afterAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { toySolution } from '../testing/toy.ts';
 import { admit, type Admission } from './engine.ts';
-import { sharedParser } from './parser.ts';
 
 const contract = { Counter: 'class', total: 'function', label: 'string', steps: 'array' } as const;
 const admitted = (source: string, language: 'typescript' | 'javascript' = 'typescript') =>
   admit(source, language, contract);
-
-afterAll(() => sharedParser.stop());
 
 const positionsOf = (admission: Admission) => {
   if (admission.kind !== 'admitted') throw new Error(JSON.stringify(admission));
@@ -85,7 +82,7 @@ describe('a submission at admission', () => {
   });
 });
 
-test('the parser recovers after a source crashes esbuild', async () => {
+test('the parser recovers after a source crashes esbuild @slow', async () => {
   // Admission never lets 250 kB through, so this stands in for a smaller source that might one day do the same. It runs
   // in a separate process, which must exit by itself afterwards.
   const script = `import { sharedParser } from ${JSON.stringify(new URL('./parser.ts', import.meta.url).href)};

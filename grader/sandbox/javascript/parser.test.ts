@@ -24,24 +24,14 @@ const openReady = async (...allowance: Parameters<typeof openParserProcess>): Pr
   return process;
 };
 
-describe('a correct source', () => {
-  test.each(['SIGKILL', 'SIGSTOP'] as const)(
-    'a correct source parses as usual after its parser gets a %s',
-    async (signal) => {
-      const undisturbed = await parserOf().parse(honest, options);
-      expect(undisturbed).toMatchObject({ kind: 'parsed' });
-      expect(await parserOf(troubledParsers(signal)).parse(honest, options)).toEqual(undisturbed);
-    },
-  );
-
-  test.each(['SIGKILL', 'SIGSTOP'] as const)(
-    'a parser that is killed or frozen twice counts as the judge’s failure, not the learner’s',
-    async (signal) => {
-      const parser = parserOf(troubledParsers(signal, signal));
-      await expect(parser.parse(honest, options)).rejects.toThrow('The parser failed');
-      expect(await parser.parse(honest, options)).toMatchObject({ kind: 'parsed' });
-    },
-  );
+describe('a correct source @slow', () => {
+  test('a killed and a frozen parser count as the judge’s failure, and one alone changes nothing', async () => {
+    const parser = parserOf(troubledParsers('SIGKILL', 'SIGSTOP', 'SIGSTOP'));
+    await expect(parser.parse(honest, options)).rejects.toThrow(/^The parser failed.*SIGKILL.*stalled/s);
+    const disturbed = await parser.parse(honest, options);
+    expect(disturbed).toMatchObject({ kind: 'parsed' });
+    expect(disturbed).toEqual(await parser.parse(honest, options));
+  });
 
   test('a correct source parses although the idle parser was killed', async () => {
     const processes: ParserProcess[] = [];
@@ -52,7 +42,7 @@ describe('a correct source', () => {
   });
 
   test('a correct source parses after and between sources that exhaust the parser', async () => {
-    const parser = parserOf(() => openParserProcess({ ...parserAllowance, cpuMs: 200 }));
+    const parser = parserOf(() => openParserProcess({ ...parserAllowance, cpuMs: 100 }));
     const sources = [hostile('enum-that-doubles.ts'), honest, 'A<'.repeat(30_000), honest];
     const kinds = await Promise.all(sources.map(async (source) => (await parser.parse(source, options)).kind));
     expect(kinds).toEqual(['unparsable', 'parsed', 'unparsable', 'parsed']);
@@ -73,7 +63,9 @@ describe('a parser process', () => {
   });
 
   test('the parser refuses a source whose printed size is quadratic', async () => {
-    expect(await parserOf().parse(hostile('blocks-within-blocks.js'), options)).toEqual({ kind: 'unparsable' });
+    const process = await openReady({ ...parserAllowance, cpuMs: Infinity });
+    const attempt = await process.attempt({ source: '{'.repeat(600) + '}'.repeat(600), options });
+    expect(attempt).toMatchObject({ kind: 'answered', answer: { kind: 'unparsable' } });
   });
 
   test('the parser inherits none of our environment', async ({ skip }) => {

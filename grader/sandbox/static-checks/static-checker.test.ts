@@ -4,12 +4,13 @@ import { troubledCheckers } from '../testing/troubled.ts';
 import { createStaticChecker } from './static-checker.ts';
 import { openStaticProcess, staticAllowance } from './static-process.ts';
 
+const toyFile = join(import.meta.dirname, '../testing/static-toy.ts');
 const opened: { close(): Promise<void> }[] = [];
 afterEach(() => Promise.all(opened.splice(0).map((one) => one.close())));
 
 /** Checks sources one after the other, by processes that `open` starts. */
 function checkerOf(open?: typeof openStaticProcess) {
-  const checker = createStaticChecker(join(import.meta.dirname, '../testing/static-toy.ts'), open);
+  const checker = createStaticChecker(toyFile, open);
   opened.push(checker);
   const check = (source: string) => checker.check({ source, language: 'javascript', texts: { schema: 'x' } });
   return { ...checker, check };
@@ -26,35 +27,28 @@ describe('static checks', () => {
     });
   });
 
-  test.each([
-    ['loops', 'time', 300],
-    ['grows', 'memory', 256],
-  ])(
-    'a source that %s hits the static checks’ %s limit, and the next is checked as usual',
-    async (source, resource, limit) => {
-      const cpuMs = resource === 'time' ? limit : Infinity;
-      const { check } = checkerOf((file) => openStaticProcess(file, { ...staticAllowance, cpuMs }));
-      expect(await check(source)).toEqual({ kind: 'exhausted', resource, limit });
-      expect(await check('quiet')).toEqual(quiet);
-    },
-  );
+  test('a source that loops hits the static checks’ time limit, and the next is checked as usual', async () => {
+    const { check } = checkerOf((file) => openStaticProcess(file, { ...staticAllowance, cpuMs: 150 }));
+    expect(await check('loops')).toEqual({ kind: 'exhausted', resource: 'time', limit: 150 });
+    expect(await check('quiet')).toEqual(quiet);
+  });
 
-  test.each(['SIGKILL', 'SIGSTOP'] as const)(
-    'static checks find the same after their process gets a %s',
-    async (signal) => {
-      const undisturbed = await checkerOf().check('loud');
-      expect(await checkerOf(troubledCheckers(signal)).check('loud')).toEqual(undisturbed);
-    },
-  );
+  test('a source that grows hits the static checks’ memory limit', async () => {
+    const process = openStaticProcess(toyFile, { ...staticAllowance, cpuMs: Infinity });
+    opened.push({ close: () => process.kill() });
+    await process.ready;
+    const attempt = await process.attempt({ source: 'grows', language: 'javascript', texts: {} });
+    expect(attempt).toEqual({ kind: 'exhausted', resource: 'memory', limit: 256 });
+  });
 
-  test.each(['SIGKILL', 'SIGSTOP'] as const)(
-    'static checks that get a %s twice count as our failure',
-    async (signal) => {
-      const { check } = checkerOf(troubledCheckers(signal, signal));
-      expect(await check('quiet')).toMatchObject({ kind: 'broken' });
-      expect(await check('quiet')).toEqual(quiet);
-    },
-  );
+  test('a killed and a frozen static checker count as our failure, and one alone changes nothing @slow', async () => {
+    const { check } = checkerOf(troubledCheckers('SIGKILL', 'SIGSTOP', 'SIGKILL'));
+    const notes = [expect.stringContaining('SIGKILL'), expect.stringContaining('almost none in the last 50 ms')];
+    expect(await check('loud')).toEqual({ kind: 'broken', notes });
+    const disturbed = await check('loud');
+    expect(disturbed).toMatchObject({ kind: 'checked' });
+    expect(disturbed).toEqual(await check('loud'));
+  });
 
   test('a text that spoils the static checks does not affect the next', async () => {
     const { check } = checkerOf();

@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { openParserProcess, parserAllowance, type ParserProcess } from '../javascript/parser-process.ts';
 import type { HelperProcess } from '../processes/helper.ts';
+import type { Allowance } from '../processes/watch-process.ts';
 import { openStaticProcess, staticAllowance, type StaticProcess } from '../static-checks/static-process.ts';
 
 type Trouble = 'SIGKILL' | 'SIGSTOP';
@@ -10,7 +11,8 @@ type Trouble = 'SIGKILL' | 'SIGSTOP';
  * A short backstop, so that tests need not wait. Only a stopped process gets it, because a running one may just be
  * slow.
  */
-const idleMs = 50;
+const allowanceFor = (trouble: Trouble, usual: Allowance): Allowance =>
+  trouble === 'SIGSTOP' ? { ...usual, idleMs: 50 } : usual;
 
 /** Returns once the process has stopped, which takes a while on a busy machine. */
 export function stopProcess(pid: number): void {
@@ -37,7 +39,7 @@ export const troubledParsers =
   (...troubles: Trouble[]) =>
   (): ParserProcess => {
     const trouble = troubles.shift();
-    return trouble ? befall(openParserProcess({ ...parserAllowance, idleMs }), trouble) : openParserProcess();
+    return trouble ? befall(openParserProcess(allowanceFor(trouble, parserAllowance)), trouble) : openParserProcess();
   };
 
 /** As `troubledParsers`, for static checks. */
@@ -45,5 +47,7 @@ export const troubledCheckers =
   (...troubles: Trouble[]) =>
   (file: string): StaticProcess => {
     const trouble = troubles.shift();
-    return trouble ? befall(openStaticProcess(file, { ...staticAllowance, idleMs }), trouble) : openStaticProcess(file);
+    return trouble
+      ? befall(openStaticProcess(file, allowanceFor(trouble, staticAllowance)), trouble)
+      : openStaticProcess(file);
   };
