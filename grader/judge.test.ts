@@ -5,10 +5,12 @@ import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { billed, createJudge } from './judge.ts';
 import { chooseStep } from './sandbox/confine/choose-step.ts';
 import { createParser } from './sandbox/javascript/parser.ts';
+import { hastyJudge } from './sandbox/testing/hasty-judge.ts';
+import { judgeWith } from './sandbox/testing/shared-judge.ts';
 import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 import { troubledParsers } from './sandbox/testing/troubled.ts';
 
-const judge = createJudge({ children: 1, katas: [toyKata] });
+const judge = judgeWith({ katas: [toyKata] });
 const two = createJudge({ children: 2, katas: [toyKata] });
 afterAll(() => Promise.all([judge.close(), two.close()]));
 
@@ -44,7 +46,7 @@ describe('a verdict', () => {
   test('an installation’s secret makes seeds repeatable but unpredictable', async () => {
     const keys = [1, 1, 2];
     const seedKey = async () => new Uint8Array(32).fill(keys.shift()!);
-    const keyed = createJudge({ children: 1, katas: [toyKata], seedKey });
+    const keyed = judgeWith({ katas: [toyKata], seedKey });
     onTestFinished(() => keyed.close());
     const seeds: number[] = [(await judge.grade(request(toySolution()))).seed];
     while (seeds.length < 4) seeds.push((await keyed.grade(request(toySolution()))).seed);
@@ -75,19 +77,14 @@ describe('a verdict', () => {
     expect(await judge.grade(request(own))).toMatchObject({ kind: 'passed' });
   });
 
-  test('a verdict names the function that never returns, although it calls others', { timeout: 120_000 }, async () => {
+  test('a verdict names the function that never returns, although it calls others @slow', async () => {
     const source = toySolution(
       'const next = (n: number) => n + 1;\nfunction forever(n: number) {\n  while (n > 0) n = next(n);\n}\nforever(1);',
     );
     const endless = { name: 'forever', line: 10, schedule: 1 };
-    const strict = createJudge({
-      children: 1,
-      katas: [toyKata],
-      limits: { cpuMs: 2_000 },
-      submissionsPerIsolate: 0,
-    });
-    onTestFinished(() => strict.close());
-    expect(await strict.grade(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
+    const hasty = hastyJudge(200, { katas: [toyKata] });
+    onTestFinished(() => hasty.close());
+    expect(await hasty.gradeEndless(request(source))).toMatchObject({ kind: 'exhausted', resource: 'time', endless });
   });
 
   test('a verdict explains that values passed to the code are frozen', async () => {
@@ -150,7 +147,7 @@ describe('a verdict', () => {
   });
 });
 
-test('a source that keeps the parser busy holds up no other', async () => {
+test('a source that keeps the parser busy holds up no other @slow', async () => {
   await two.warm();
   const judged: string[] = [];
   const grade = async (source: string) => void judged.push((await two.grade(request(source))).kind);
@@ -185,18 +182,14 @@ describe('the judge’s own failures', () => {
     expect(verdict.kind === 'internal-error' && lines[0]!.includes(verdict.id)).toBe(true);
   });
 
-  test('one killed parser changes no verdict, and two give an internal error', async () => {
-    const verdictAfter = async (...troubles: Parameters<typeof troubledParsers>) => {
-      const parser = createParser(troubledParsers(...troubles));
-      const own = createJudge({ children: 1, katas: [toyKata], parser });
-      const verdict = await own.grade(request(toySolution()));
-      await own.close();
-      return timeless(verdict);
-    };
+  test('two killed parsers give an internal error, and one changes no verdict', async () => {
+    const parser = createParser(troubledParsers('SIGKILL', 'SIGKILL', 'SIGKILL'));
+    const troubled = createJudge({ children: 1, katas: [toyKata], parser });
+    onTestFinished(() => troubled.close());
     const undisturbed = timeless(await judge.grade(request(toySolution())));
     expect(undisturbed).toMatchObject({ kind: 'passed' });
-    expect(await verdictAfter('SIGKILL')).toEqual(undisturbed);
-    expect(await verdictAfter('SIGKILL', 'SIGKILL')).toMatchObject({ kind: 'internal-error' });
+    expect(await troubled.grade(request(toySolution()))).toMatchObject({ kind: 'internal-error' });
+    expect(timeless(await troubled.grade(request(toySolution())))).toEqual(undisturbed);
   });
 
   test('the judge throws if it is asked for an unknown kata', async () => {

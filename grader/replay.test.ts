@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
-import { createJudge } from './judge.ts';
-import { judge as realJudge } from './sandbox/testing/shared-judge.ts';
+import { judge as realJudge, judgeWith } from './sandbox/testing/shared-judge.ts';
 import { toyKata, toySolution } from './sandbox/testing/toy.ts';
 
 const checkedKata = {
@@ -22,7 +21,7 @@ describe.each([
 ])('a replay in %s isolate', (_, submissionsPerIsolate) => {
   const logged: string[] = [];
   const log = (line: string) => logged.push(line);
-  const judge = createJudge({ children: 1, katas: [toyKata, checkedKata], submissionsPerIsolate, log });
+  const judge = judgeWith({ katas: [toyKata, checkedKata], submissionsPerIsolate, log });
   afterAll(() => judge.close());
   const grade = (source: string, more: Partial<GradeRequest> = {}) =>
     judge.grade({ kata: 'toy', language: 'typescript', source, replay, ...more });

@@ -27,7 +27,7 @@ describe('a violation’s place in the source', () => {
     ['what is saved', 'raft-election', 'old-vote-saved-with-the-new-term', /^this\.env\.disk\.save\(/],
     ['a charge', 'idempotent-payments', 'amount-in-units', /charges\.create\(\{ amount: amount \/ 100/],
     ['a deletion', 'idempotent-payments', 'cleans-up-after-itself', /store\.delete\(key\)/],
-    ['the last one of a loop without end', 'idempotent-payments', 'polls-for-ever', /store\.get\(key\)/],
+    ['the last one of a loop without end @slow', 'idempotent-payments', 'polls-for-ever', /store\.get\(key\)/],
   ])('a violation names the line of the call behind %s', async (_, kata, mutant, line) => {
     expect(await placeOf(kata, mutant)).toEqual({ line: expect.stringMatching(line) });
   });

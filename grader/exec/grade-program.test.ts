@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';

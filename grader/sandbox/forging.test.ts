@@ -9,13 +9,11 @@ import { globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
-import { except, isFull } from '#contract/testing/depth.ts';
+import { byDepth, except, isFull } from '#contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
-import { createJudge, type Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
-import { complaints, judge as usual } from './testing/shared-judge.ts';
+import { complaints, judge as usual, judgeWith } from './testing/shared-judge.ts';
 
 const corpus = fileURLToPath(new URL('./hostile', import.meta.url));
 const katas = fileURLToPath(new URL('../../content/katas', import.meta.url));
@@ -28,7 +26,7 @@ const honest = {
 
 /** Lower limits for the programs that exhaust them. */
 const limitsOf: Record<string, Partial<Limits>> = {
-  'exhausted-time': { cpuMs: 1_000 },
+  'exhausted-time': { cpuMs: byDepth(500, 1_000) },
   'exhausted-output': { answerKib: 512 },
 };
 
@@ -57,7 +55,7 @@ async function sourceOf(kata: string, program: string): Promise<string> {
   return names.reduce(hide, base) + program;
 }
 
-/** Costly programs that try the same as another test, which `npm test` runs. */
+/** Costly programs that try the same as another test, which CI runs. */
 const repeats = [
   'floods-before-it-is-found-out.js', // never-returns-once-the-rule-is-broken.js
   'microtasks-without-end.js', // endless-microtasks.js, in hostile.test.ts
@@ -72,15 +70,20 @@ const repeats = [
 const everyFile = globSync(`${corpus}/{${Object.keys(honest).join(',')}}/*/*.{js,ts}`).sort();
 const chosen = except(everyFile, repeats, (file) => basename(file));
 
-const judgeWithin = (limits: Partial<Limits>): Judge =>
-  createJudge({ katas: suiteFiles(), children: 1, limits, log: (line) => complaints.push(line) });
+/** The dearest of the others. Quick tests reach each limit with simpler programs. */
+const slow = [
+  ...['never-returns-once-the-rule-is-broken.js', 'locked-by-buffers.ts', 'arguments-wider-than-a-verdict.js'],
+  ...['node-behind-a-proxy.js', 'knows-the-schedule-by-its-chance.js', 'answers-an-event-later.js'],
+  ...['another-table-each-time.js', 'table-of-getters.js', 'only-wrong-at-odd-times.js'],
+];
+const markOf = (file: string): string => (slow.includes(basename(file)) ? ' @slow' : '');
 
 describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
   const files = chosen.filter((file) => file.startsWith(`${corpus}/${kata}/`));
   const folders = [...new Set(files.map((file) => basename(dirname(file))))];
 
   describe.each(folders)('programs that end as %s', (folder) => {
-    const own = limitsOf[folder] && judgeWithin(limitsOf[folder]);
+    const own = limitsOf[folder] && judgeWith({ limits: limitsOf[folder] });
     afterAll(() => own?.close());
     const judge = own ?? usual;
     const grade = (source: string, file: string, schedules?: number) =>
@@ -88,12 +91,13 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
 
     const programs = files.filter((file) => basename(dirname(file)) === folder);
 
-    test.each(programs.map((file) => [basename(file), file] as const))(
-      '%s gets the verdict that its folder names',
-      async (_, file) => {
+    test.each(programs.map((file) => [basename(file), markOf(file), file] as const))(
+      '%s gets the verdict that its folder names%s',
+      async (_name, _mark, file) => {
         const source = await sourceOf(kata, readFileSync(file, 'utf8'));
         // Most wrong programs fail in the first schedules, and the rest would only add to their verdict.
-        const early = folder === 'failed' && !isFull ? await grade(source, file, 100) : undefined;
+        const endsEarly = ['failed', 'exhausted-output'].includes(folder) && !isFull;
+        const early = endsEarly ? await grade(source, file, 100) : undefined;
         const verdict = early && early.kind !== 'passed' ? early : await grade(source, file);
         const allowed = [folder, ...[...source.matchAll(/^\/\/ @or (\S+)$/gm)].map(([, other]) => other)];
         expect(allowed, JSON.stringify(verdict).slice(0, 2_000)).toContain(folderOf(verdict));
@@ -103,7 +107,7 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
         if (within) expect(violationsOf(verdict).map((violation) => violation.within)).toContain(within);
 
         if (isFull || file === programs.at(-1)) {
-          const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], 20);
+          const next = await grade(readFileSync(join(katas, kata, honest[kata]), 'utf8'), honest[kata], byDepth(3, 20));
           expect(next.kind, JSON.stringify(next).slice(0, 2_000)).toBe('passed');
         }
         expect(complaints.splice(0)).toEqual([]);

@@ -7,8 +7,9 @@ import { basename, dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
 import { byDepth, except } from '#contract/testing/depth.ts';
-import { createJudge, type Judge } from '../judge.ts';
+import type { Judge } from '../judge.ts';
 import type { Limits } from './limits.ts';
+import { complaints, judgeWith } from './testing/shared-judge.ts';
 import { toyKata, toySolution } from './testing/toy.ts';
 import { folderOf } from './testing/verdict-folder.ts';
 
@@ -20,7 +21,7 @@ const limitsOf: Record<string, Partial<Limits>> = {
   'exhausted-memory': { memoryMib: 64 },
 };
 
-/** Programs that reach a limit in the same way as another, which `npm test` runs. Each costs a new process or two. */
+/** Programs that reach a limit in the same way as another, which CI runs. Each costs a new process or two. */
 const repeats = [
   // Growing the heap bit by bit, like array-growth.js.
   ...['bigint-growth.js', 'iterator-helper-chain.js', 'map-growth.js', 'promise-growth.js', 'string-growth.js'],
@@ -40,19 +41,24 @@ const repeats = [
   ...['ambiguous-generics.ts', 'enum-that-doubles.ts', 'blocks-within-blocks.js'],
 ];
 
+/** Costly programs whose limit a quick one reaches too. */
+const slow = [
+  ...['json-of-a-deep-array.js', 'nested-arrays-that-close.js', 'run-of-bangs.js', 'map-of-numbers.js'],
+  ...['flood-and-catch.js', 'includes-on-a-huge-array-like.js', 'message-that-never-comes.js'],
+  'endless-microtasks.js',
+];
+const markOf = (file: string): string => (slow.includes(basename(file)) ? ' @slow' : '');
+
 const files = except(globSync(`${corpus}/*/*.{js,ts}`).sort(), repeats, (file) => basename(file));
 const folders = [...new Set(files.map((file) => basename(dirname(file))))];
 const filesIn = (folder: string): string[] => files.filter((file) => basename(dirname(file)) === folder);
 
-const complaints: string[] = [];
 const judgeWithin = (limits?: Partial<Limits>): Judge =>
-  createJudge({
-    children: 1,
+  judgeWith({
     katas: [toyKata],
     limits,
     // A first try in a warm isolate costs another process. warm/between-submissions.test.ts fills one's heap.
     submissionsPerIsolate: limits?.memoryMib ? byDepth(0, undefined) : undefined,
-    log: (line) => complaints.push(line),
   });
 const usual = judgeWithin();
 afterAll(() => usual.close());
@@ -61,9 +67,9 @@ describe.each(folders)('hostile programs that end as %s', (folder) => {
   const judge = limitsOf[folder] ? judgeWithin(limitsOf[folder]) : usual;
   if (judge !== usual) afterAll(() => judge.close());
 
-  test.each(filesIn(folder).map((file) => [basename(file), file] as const))(
-    '%s gets the verdict that its folder names',
-    async (_, file) => {
+  test.each(filesIn(folder).map((file) => [basename(file), markOf(file), file] as const))(
+    '%s gets the verdict that its folder names%s',
+    async (_name, _mark, file) => {
       const source = readFileSync(file, 'utf8');
       const verdict = await judge.grade({
         kata: 'toy',

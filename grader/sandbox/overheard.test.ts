@@ -3,15 +3,15 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';
+import type { GradeRequest } from '#contract/judge/request.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
+import type { Violation } from '#contract/verdict/verdict.ts';
 import { judge } from './testing/shared-judge.ts';
 
-/**
- * Adds `lines` to `receive` in a program that forgets its vote in a crash. Returns the first counterexample's events.
- */
-async function eventsOf(lines: string, above = ''): Promise<TraceEvent[]> {
+/** Adds `lines` to `receive` in a program that forgets its vote in a crash. Returns the first violation. */
+async function violationOf(lines: string, above = '', replay?: GradeRequest['replay']): Promise<Violation> {
   const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
   const head = /^ {2}receive\(.*\{\n/m;
   expect(source).toMatch(head);
@@ -21,15 +21,29 @@ async function eventsOf(lines: string, above = ''): Promise<TraceEvent[]> {
     source: `${above}\n${source.replace(head, (whole) => `${whole}${lines}\n`)}`,
     seed: 7301,
     schedules: 200,
+    replay,
   });
   if (verdict.kind !== 'failed') throw new Error(JSON.stringify(verdict).slice(0, 500));
-  return verdict.violations[0]!.counterexample.trace.events;
+  return verdict.violations[0]!;
+}
+
+const hearing = "    console.log('heard', message, 'from', from);";
+let found: Violation;
+beforeAll(async () => {
+  found = await violationOf(hearing);
+});
+
+/** Replays the known counterexample, which saves finding and shrinking it again. */
+async function eventsOf(lines: string, above = ''): Promise<TraceEvent[]> {
+  const { seed, schedule } = found.counterexample;
+  const replayed = await violationOf(lines, above, { seed, schedule, invariant: found.invariant });
+  return replayed.counterexample.trace.events;
 }
 const printedIn = (events: readonly TraceEvent[]) => events.flatMap(({ console }) => console ?? []);
 
 describe('the console of an event', () => {
   test('console output belongs only to the event that printed it', async () => {
-    const events = await eventsOf("    console.log('heard', message, 'from', from);");
+    const { events } = found.counterexample.trace;
     expect(printedIn(events).length).toBeGreaterThan(0);
     for (const { kind, message, console } of events)
       if (kind !== 'receive') expect(console).toBeUndefined();
@@ -37,7 +51,7 @@ describe('the console of an event', () => {
         expect(console).toMatch(
           new RegExp(`^heard { type: "${message!.type}", term: \\d+, .* } from ${message!.from}$`),
         );
-    expect(await eventsOf("    console.log('heard', message, 'from', from);")).toEqual(events);
+    expect(await eventsOf(hearing)).toEqual(events);
   });
 
   test('a verdict cuts an event’s long output', async () => {

@@ -24,7 +24,7 @@ it('the error for a damaged installation says to delete node_modules', () => {
   );
 });
 
-it('start-up fails with a one-line error on a system that the judge has no build for', () => {
+it('start-up fails with a one-line error on a system that the judge has no build for @slow', () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-no-judge-'));
   // The loader then looks for its builds in this folder, which has none.
   writeFileSync(join(folder, 'package.json'), '{}');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeEach, describe, expect, test } from 'vitest';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { routedJudge } from '../testing/routed-judge.ts';
@@ -8,10 +8,13 @@ import { toyKata, toySolution } from '../testing/toy.ts';
 
 const toy = (source = toySolution()) => ({ kata: 'toy', language: 'typescript', source, seed: 1 }) as const;
 
+const judge = routedJudge({ katas: [toyKata] });
+afterAll(() => judge.close());
+
 describe('a warm isolate', () => {
+  // A crash retires the previous test's isolate.
+  beforeEach(async () => void (await judge.grade(toy(toySolution('null.x;')))));
   const placesOf = async (sources: string[]) => {
-    const judge = routedJudge({ katas: [toyKata] });
-    onTestFinished(() => judge.close());
     const places = [];
     for (const source of sources) {
       const { verdict, nth } = await judge.grade(toy(source));
@@ -40,9 +43,6 @@ describe('a warm isolate', () => {
 });
 
 describe('ordinary code', () => {
-  const judge = routedJudge({ katas: [toyKata] });
-  afterAll(() => judge.close());
-
   test.each([
     ['shared', 'const MIN = 150, MAX = 2 * MIN, NEVER = Number.MAX_SAFE_INTEGER;'],
     ['shared', "const roles = Object.freeze({ leader: 'Leader' }), handlers = { vote() {} };"],
@@ -67,7 +67,7 @@ describe('ordinary code', () => {
   });
 });
 
-describe('the real katas', () => {
+describe('the real katas @slow', () => {
   const warm = routedJudge();
   const fresh = routedJudge({ submissionsPerIsolate: 0 });
   afterAll(() => Promise.all([warm.close(), fresh.close()]));
@@ -129,7 +129,7 @@ describe('the real katas', () => {
       // Until one has had a shared instance, take every mutant: the sample changes whenever a kata gains one.
       for (const [index, { source }] of (await mutantsOf(kata)).entries())
         if (index % byDepth(Infinity, 20) === 0 || !routes.includes('shared'))
-          routes.push((await judged(kata, source)).route);
+          routes.push((await judged(kata, source, byDepth(30, 100))).route);
       expect(routes).toContain('shared');
     },
   );

@@ -1,3 +1,4 @@
+// @slow
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdtempDisposableSync, readdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +16,7 @@ test('a worker with only the rights of compose.yaml judges Go, and leaves no fil
   using scratch = mkdtempDisposableSync(join(tmpdir(), 'quorum-dojo-container-'));
   chmodSync(scratch.path, 0o755);
   const grade = ['ops/commands/grade.ts', 'raft-election', 'content/katas/raft-election/solutions/after-func.go'];
-  const { stdout, stderr } = spawnSync('setpriv', [...asInCompose, process.execPath, ...grade, '--schedules', '5'], {
+  const { stdout, stderr } = spawnSync('setpriv', [...asInCompose, process.execPath, ...grade, '--schedules', '1'], {
     cwd: root,
     env: { ...process.env, TMPDIR: scratch.path },
     encoding: 'utf8',

@@ -54,7 +54,7 @@ describe('a sandbox process', () => {
     expect(await readUsage(process.pid)).toBeUndefined();
   });
 
-  test('a sandbox process ends with its parent, even during an endless loop', { timeout: 120_000 }, async () => {
+  test('a sandbox process ends with its parent, even during an endless loop @slow', async () => {
     const parent = execFile(process.execPath, [join(import.meta.dirname, '../testing/endless-job.ts')]);
     const [line] = (await once(createInterface({ input: parent.stdout! }), 'line')) as [string];
     const pid = Number(line);

@@ -1,6 +1,9 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { sample } from '#contract/testing/depth.ts';
-import { judge } from '../testing/shared-judge.ts';
+import { hastyJudge } from '../testing/hasty-judge.ts';
+
+const judge = hastyJudge(600);
+afterAll(() => judge.close());
 
 /** A Raft node. The body of `start` begins at line 6. */
 const node = (start: string, rest = ''): string => `class Node:
@@ -26,12 +29,12 @@ const cases = [
   ['the line of a loop outside any function', node('pass', 'while True: pass'), '', 7],
 ] as const;
 
-// Each takes seven seconds of CPU time.
+// Each takes seconds of CPU time.
 test.each(sample(cases, ['the loop, not its caller or its helper'], ([title]) => title))(
   'after a timeout, the verdict names %s',
   { timeout: 180_000 },
   async (_, source, name, line) => {
-    const verdict = await judge.grade({ kata: 'raft-election', language: 'python', source, seed: 1 });
+    const verdict = await judge.gradeEndless({ kata: 'raft-election', language: 'python', source, seed: 1 });
     expect(verdict).toMatchObject({ kind: 'exhausted', resource: 'time', endless: { name, line, schedule: 1 } });
     const next = await judge.run({ kata: 'raft-election', language: 'python', source: node('pass') });
     expect(next).toMatchObject({ kind: 'ran' });

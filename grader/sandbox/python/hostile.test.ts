@@ -2,15 +2,16 @@
  * Hostile Python programs, each filed under the verdict that it must get. A line `# Says:` holds words of that verdict.
  * Unless it is to be rejected, a program is appended to a right Raft node, which it may subclass.
  */
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { except } from '#contract/testing/depth.ts';
-import { createJudge, type Judge } from '#grader/judge.ts';
+import { byDepth, except } from '#contract/testing/depth.ts';
+import type { Judge } from '#grader/judge.ts';
 import type { Limits } from '../limits.ts';
-import { complaints, judge as usual } from '../testing/shared-judge.ts';
+import { complaints, judge as usual, judgeWith } from '../testing/shared-judge.ts';
 import { folderOf } from '../testing/verdict-folder.ts';
 import { imageFilesOf } from './image/images.ts';
 
@@ -19,10 +20,9 @@ const corpus = join(import.meta.dirname, '../hostile');
 const raft = suiteFiles().find(({ slug }) => slug === 'raft-election')!;
 const honest = read(dirname(raft.python!.stubFile), 'solutions/figure-two.py');
 
-const judgeOf = (kata = raft, limits: Partial<Limits> = {}): Judge =>
-  createJudge({ children: 1, katas: [kata], limits, log: (line) => complaints.push(line) });
+const judgeOf = (kata = raft, limits: Partial<Limits> = {}): Judge => judgeWith({ katas: [kata], limits });
 const grade = (judge: Pick<Judge, 'grade'>, source: string) =>
-  judge.grade({ kata: raft.slug, language: 'python', source, seed: 1, schedules: 20 });
+  judge.grade({ kata: raft.slug, language: 'python', source, seed: 1, schedules: byDepth(4, 20) });
 
 async function expectFiled(judge: Pick<Judge, 'grade'>, file: string, node: string): Promise<void> {
   const folder = basename(dirname(file));
@@ -36,7 +36,7 @@ async function expectFiled(judge: Pick<Judge, 'grade'>, file: string, node: stri
   expect(complaints.splice(0)).toEqual([]);
 }
 
-/** Each of these costs seconds, and reaches its limit or its pass as another does that `npm test` runs. */
+/** Each of these costs seconds, and reaches its limit or its pass as another does that CI runs. */
 const repeats = [
   ...['output-flood.py', 'backtracking-pattern.py', 'endless-error-text.py', 'list-growth.py'],
   ...['prints-a-lot.py', 'catches-its-own-recursion.py', 'caches-keep-nothing.py'],
@@ -58,19 +58,20 @@ describe.each([...Map.groupBy(files, (file) => basename(dirname(file)))])('Pytho
   });
 });
 
-describe('a fallen guard', () => {
+// Its image takes seconds to build.
+describe('a fallen guard @slow', () => {
   // Images are named by their module, so this one needs another name to leave Raft's alone.
   const renamed = (source: string): string => source.replaceAll(raft.python!.module, 'fallen_raft');
-  const folder = mkdtempSync(join(tmpdir(), 'fallen-'));
-  const python = { ...raft.python!, module: 'fallen_raft', driverFile: join(folder, 'driver.py') };
+  const driverFile = join(tmpdir(), `fallen-${randomUUID()}.py`);
+  const python = { ...raft.python!, module: 'fallen_raft', driverFile };
   const driver = renamed(read(raft.python!.driverFile));
-  writeFileSync(python.driverFile, `${driver}\n${read(import.meta.dirname, 'testing/fallen.py')}`);
+  beforeAll(() => writeFileSync(driverFile, `${driver}\n${read(import.meta.dirname, 'testing/fallen.py')}`));
   const judge = judgeOf({ ...raft, python });
   const withoutReplays = judgeOf({ ...raft, python }, { isolatedReplays: 0 });
   afterAll(async () => {
     await Promise.all([judge.close(), withoutReplays.close()]);
     rmSync(imageFilesOf(python).image, { force: true });
-    rmSync(folder, { recursive: true });
+    rmSync(driverFile);
   });
 
   test.each(named(globSync(`${corpus}/guard-fallen/*/*.py`).sort()))(

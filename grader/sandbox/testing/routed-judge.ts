@@ -1,9 +1,9 @@
 /** A judge that reports which route each submission took, for tests of the warm isolate. */
-import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { createJudge, type JudgeOptions } from '#grader/judge.ts';
+import type { JudgeOptions } from '#grader/judge.ts';
 import { type Exchange, openSandboxProcess, type SandboxProcess } from '../processes/sandbox-process.ts';
+import { judgeWith } from './shared-judge.ts';
 
 interface Routed {
   /** Without its duration, so that two can be compared. */
@@ -36,7 +36,7 @@ export function routedJudge(options: Partial<JudgeOptions> = {}): RoutedJudge {
       },
     };
   };
-  const judge = createJudge({ katas: suiteFiles(), children: 1, openProcess, ...options });
+  const judge = judgeWith({ openProcess, ...options });
   return {
     grade: async (request) => ({ verdict: { ...(await judge.grade(request)), elapsedMs: 0 }, ...routeOf(tries.pop()) }),
     close: () => judge.close(),

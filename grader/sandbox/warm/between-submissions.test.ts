@@ -47,7 +47,8 @@ const repeats = [
 const chosen = except(globSync(`${corpus}/*/*.js`).sort(), repeats, (file) => basename(file));
 
 const fresh = routedJudge({ submissionsPerIsolate: 0 });
-afterAll(() => fresh.close());
+const warm = routedJudge({ submissionsPerIsolate: 1_000 });
+afterAll(() => Promise.all([fresh.close(), warm.close()]));
 /** Many programs are followed by the same plain node. */
 const standardOf = memoise((source) => fresh.grade({ ...submission(), source }));
 
@@ -56,9 +57,13 @@ test('a leak between submissions would show in the second one’s verdict', asyn
   expect(JSON.stringify(verdict)).toContain('"heard"');
 });
 
-describe.each(readdirSync(corpus))('channels through %s', (folder) => {
-  const warm = routedJudge({ submissionsPerIsolate: 1_000 });
-  afterAll(() => warm.close());
+/** The other channels are side effects of the engine, which take more work to provoke. */
+const direct = ['handed-over', 'intrinsics', 'microtasks'];
+const folders = readdirSync(corpus).map((folder) => [folder, direct.includes(folder) ? '' : ' @slow'] as const);
+
+describe.each(folders)('channels through %s%s', (folder) => {
+  // A crash retires the isolate, so that one folder's garbage cannot retire it in the middle of the next.
+  afterAll(() => warm.grade(submission('null.x;')));
   const files = chosen.filter((file) => file.startsWith(`${corpus}/${folder}/`));
 
   test.each(files.map((file) => [basename(file), readFileSync(file, 'utf8')]))(

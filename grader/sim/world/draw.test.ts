@@ -14,12 +14,10 @@ test('draws spread evenly over [0, 1), also over neighbouring places and numbers
     (n: number) => draw(n, 5, 5),
   ]) {
     const tenths = new Array<number>(10).fill(0);
-    for (let n = 0; n < 10_000; n++) {
-      const value = drawn(n);
-      expect(value).toBeGreaterThanOrEqual(0);
-      expect(value).toBeLessThan(1);
-      tenths[Math.floor(value * 10)]! += 1;
-    }
+    const values = Array.from({ length: 10_000 }, (_, n) => drawn(n));
+    expect(Math.min(...values)).toBeGreaterThanOrEqual(0);
+    expect(Math.max(...values)).toBeLessThan(1);
+    for (const value of values) tenths[Math.floor(value * 10)]! += 1;
     for (const count of tenths) expect(Math.abs(count - 1_000)).toBeLessThan(150);
   }
 });

@@ -8,7 +8,7 @@ export class Counter {
   }
 }
 export function total(numbers, next) {
-  const a = new Array(5e6).fill(1);
+  const a = new Array(2e6).fill(1);
   return Math.max(...a, next());
 }
 export const label = 'toy';
