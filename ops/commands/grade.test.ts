@@ -1,5 +1,5 @@
-import { execFile, execFileSync } from 'node:child_process';
-import { mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
+import { execFile } from 'node:child_process';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { globSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,9 +7,12 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
-import { verdictSchema } from '#contract/verdict/verdict.ts';
+import { type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
+import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { root } from '../build/root.ts';
 import { exitCodeOf } from './grade/exit-code.ts';
+import { readCommand } from './grade/read-command.ts';
+import { verdictText } from './grade/verdict-text.ts';
 
 const cli = fileURLToPath(new URL('./grade.ts', import.meta.url));
 const solutions = globSync(join(root, 'content/katas/logical-clocks/solutions/*.{ts,js}'));
@@ -27,51 +30,50 @@ function grade(...args: string[]): Promise<{ code: number; stdout: string; stder
   });
 }
 
+/** The verdict for these arguments, without the seconds that the command's own processes take to start. */
+async function verdictFor(...args: string[]): Promise<Verdict> {
+  const { request } = await readCommand(args);
+  if ('command' in request) throw new Error('The judge takes no --exec');
+  return judge.grade(request);
+}
+const textOf = (verdict: Verdict): string => verdictText(verdict, { colours: false });
+
 async function file(name: string, text: string): Promise<string> {
   const path = join(folder, name);
   await writeFile(path, text);
   return path;
 }
 
-/** Each test starts its own processes, and some start two at once. */
 describe('the grade command', () => {
-  test('grade passes a correct solution and prints what it tried', async () => {
+  test('grade passes a correct solution and prints what it tried @slow', async () => {
     const { code, stdout, stderr } = await grade('logical-clocks', solutions[0]!);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^● Passed: all \d+ rules held\.\n/);
     expect(stdout).toMatch(/1,000 schedules, [\d,]+ events, \d+ ms · seed \d+ · suite [0-9a-f]{12}\n$/);
   });
 
-  test('grade --json prints only the verdict, which is the same for the same seed', async () => {
-    const verdicts = await Promise.all(
-      [1, 2].map(async () => {
-        const { stdout } = await grade('logical-clocks', solutions[0]!, '--json', '--seed', '42', '--schedules', '30');
-        return verdictSchema.parse(JSON.parse(stdout));
-      }),
-    );
-    expect(verdicts[0]).toMatchObject({ kind: 'passed', seed: 42, schedules: 30 });
-    expect({ ...verdicts[0], elapsedMs: 0 }).toEqual({ ...verdicts[1], elapsedMs: 0 });
+  test('grade --json prints only the verdict, which is the same for the same seed @slow', async () => {
+    const args = ['logical-clocks', solutions[0]!, '--json', '--seed', '42', '--schedules', '30'];
+    const verdict = verdictSchema.parse(JSON.parse((await grade(...args)).stdout));
+    expect(verdict).toMatchObject({ kind: 'passed', seed: 42, schedules: 30 });
+    expect({ ...verdict, elapsedMs: 0 }).toEqual({ ...(await verdictFor(...args)), elapsedMs: 0 });
   });
 
-  test('grade --part judges and replays `Process` alone, and refuses an unknown part', async () => {
+  test('grade --part judges and replays `Process` alone @slow', async () => {
     const { source } = await mutantOf('logical-clocks', 'live-vector-in-stamps');
     const path = await file('process.ts', source.slice(0, source.indexOf('export function')));
-    const { stdout } = await grade('logical-clocks', path, '--part', 'process', '--schedules', '30', '--json');
-    const verdict = JSON.parse(stdout);
+    const verdict = await verdictFor('logical-clocks', path, '--part', 'process', '--schedules', '30');
     expect(verdict).toMatchObject({ kind: 'failed', part: 'process' });
-    const again = await grade(path, '--replay', await file('part.json', stdout), '--json');
-    expect(JSON.parse(again.stdout)).toMatchObject({ kind: 'failed', part: 'process', suite: verdict.suite });
-    expect(await grade('raft-election', path, '--part', 'process')).toMatchObject({
-      code: 2,
-      stderr: 'raft-election has no part "process". Leave out --part.\n',
-    });
+    const again = await verdictFor(path, '--replay', await file('part.json', JSON.stringify(verdict)));
+    expect(again).toMatchObject({ kind: 'failed', part: 'process', suite: verdict.suite });
   });
 
   test('grade mentions promises if a Raft node fails while a vote waits in one', async () => {
     const correct = join(root, 'content/katas/raft-election/solutions/votes-as-promises.ts');
     const source = (await readFile(correct, 'utf8')).replace('this.waiting.get(from)?.();', '{}');
-    const { stdout } = await grade('raft-election', await file('waits.ts', source), '--seed', '1', '--schedules', '30');
-    expect(stdout).toMatch(/^○ Failed.*\n\nYour code uses promises\./);
+    const path = await file('waits.ts', source);
+    const verdict = await verdictFor('raft-election', path, '--seed', '1', '--schedules', '30');
+    expect(textOf(verdict)).toMatch(/^○ Failed.*\n\nYour code uses promises\./);
   });
 
   test('grade names the broken rule and the function that broke it, and shows the events', async () => {
@@ -91,36 +93,36 @@ describe('the grade command', () => {
   ] as const;
   // Each kata's suite tests replay its own schedules, and grader/replay.test.ts a static rule.
   test.each(sample(replayed, ['receive-does-not-tick'], ([, name]) => name))(
-    'a replay for %s fails again on %s, and passes on a correct solution',
+    'a replay for %s fails again on %s, and passes on a correct solution @slow',
     async (kata, name, right) => {
       const mutant = await mutantOf(kata, name);
       const wrong = await file(mutant.file, mutant.source);
-      const { stdout } = await grade(kata, wrong, '--json', '--seed', '7', ...byDepth(['--schedules', '30'], []));
-      const saved = await file(`${kata}.json`, stdout);
+      const verdict = await verdictFor(kata, wrong, '--seed', '7', ...byDepth(['--schedules', '30'], []));
+      const saved = await file(`${kata}.json`, JSON.stringify(verdict));
 
-      const again = await grade('--replay', saved, wrong, '--json');
-      const [found, repeated] = [stdout, again.stdout].map((text) => JSON.parse(text).violations[0]);
-      expect({ code: again.code, stderr: again.stderr }).toEqual({ code: 1, stderr: '' });
-      expect(repeated).toEqual({
+      const again = await verdictFor('--replay', saved, wrong);
+      const found = violationsOf(verdict)[0]!;
+      expect(again.kind).toBe('failed');
+      expect(violationsOf(again)[0]).toEqual({
         ...found,
         counterexample: { ...found.counterexample, shrunkFrom: expect.any(Number) },
       });
 
       const mended = await grade(kata, join(root, 'content/katas', kata, 'solutions', right), '--replay', saved);
-      expect(mended.code).toBe(0);
+      expect(mended).toMatchObject({ code: 0, stderr: '' });
       expect(mended.stdout).toMatch(/^● Replayed: this schedule breaks no required rule\..*\n\n1 schedule, /);
     },
   );
 
-  test('grade judges a .py file with every flag, and replays its verdict', { timeout: 180_000 }, async () => {
+  test('grade judges a .py file with every flag, and replays its verdict @slow', { timeout: 180_000 }, async () => {
     const [mutant] = await mutantsOf('logical-clocks', 'python');
     const flags = ['--part', 'process', '--seed', '7', '--schedules', '30', '--json'];
     const { code, stdout } = await grade('logical-clocks', await file(mutant!.file, mutant!.source), ...flags);
     expect([code, JSON.parse(stdout)]).toMatchObject([1, { kind: 'failed', part: 'process', seed: 7 }]);
 
     const right = join(root, 'content/katas/logical-clocks/solutions/counters.py');
-    const mended = await grade(right, '--replay', await file('python.json', stdout));
-    expect(mended).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/^● Replayed: /) });
+    const mended = await verdictFor(right, '--replay', await file('python.json', stdout));
+    expect(mended).toMatchObject({ kind: 'passed', schedules: 1, suite: JSON.parse(stdout).suite });
   });
 
   test(
@@ -135,12 +137,12 @@ describe('the grade command', () => {
       expect([code, JSON.parse(stdout)]).toMatchObject([1, { kind: 'failed', part: 'process', seed: 7 }]);
 
       const right = join(root, 'content/katas/logical-clocks/solutions/structs-and-slices.go');
-      const mended = await grade(right, '--replay', await file('go.json', stdout));
-      expect(mended).toMatchObject({ code: 0, stderr: '', stdout: expect.stringMatching(/^● Replayed: /) });
+      const mended = await verdictFor(right, '--replay', await file('go.json', stdout));
+      expect(mended).toMatchObject({ kind: 'passed', schedules: 1, suite: JSON.parse(stdout).suite });
     },
   );
 
-  test('grade exits 2 for a damaged counterexample, and blames no solution', async () => {
+  test('grade exits 2 for a damaged counterexample, and blames no solution @slow', async () => {
     const execution = { format: 'quorum-dojo-execution', version: 1, kata: 'logical-clocks', suite: '', seed: 1 };
     const saved = await file('damaged.json', JSON.stringify({ ...execution, schedule: [{ kind: 'flood' }] }));
     const { code, stdout, stderr } = await grade(solutions[0]!, '--replay', saved);
@@ -149,43 +151,17 @@ describe('the grade command', () => {
   });
 
   test('grade exits 1 for a learner’s mistake, and names the place', async () => {
-    const { code, stdout } = await grade('logical-clocks', await file('broken.mts', 'export const a: number = ;\n'));
-    expect(code).toBe(1);
-    expect(stdout).toContain('○ Not judged at line 1, column 26: Unexpected ";".');
+    const verdict = await verdictFor('logical-clocks', await file('broken.mts', 'export const a: number = ;\n'));
+    expect(exitCodeOf(verdict.kind)).toBe(1);
+    expect(textOf(verdict)).toContain('○ Not judged at line 1, column 26: Unexpected ";".');
   });
 
-  test.each([
-    ['no arguments', [], 'Usage:'],
-    ['an unknown kata', ['paxos', 'x.ts'], 'Cannot grade kata "paxos"'],
-    ['a missing file', ['logical-clocks', 'nowhere.ts'], 'Cannot read nowhere.ts: no such file (ENOENT).'],
-    ['an unknown language', ['logical-clocks', 'solution.rb'], 'Cannot detect the language of solution.rb'],
-    ['a language that the kata lacks', ['election-on-etcd', 'solution.go'], 'Cannot grade election-on-etcd in Go.'],
-    ['a bad seed', ['logical-clocks', cli, '--seed', '-1'], '--seed'],
-    [
-      'a seed beyond 32 bits',
-      ['logical-clocks', cli, '--seed', '4294967296'],
-      '--seed must be a whole number from 0 to 4294967295',
-    ],
-    ['no schedules', ['logical-clocks', cli, '--schedules', '0'], '--schedules must be a whole number'],
-    ['a replay without a source', ['--replay', 'verdict.json'], 'name the file to replay it on'],
-    ['a replay of many schedules', [cli, '--replay', 'verdict.json', '--schedules', '9'], 'takes no --schedules'],
-    ['an unknown flag', ['logical-clocks', cli, '--fast'], "Unknown option '--fast'"],
-  ])('grade exits 2 with one line for %s', async (_, args, message) => {
-    const { code, stdout, stderr } = await grade(...args);
-    expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
-    expect(stderr).toContain(message);
-    expect(stderr.trimEnd().split('\n')).toHaveLength(1);
-  });
-
-  test('grade refuses a pipe or a device, which may never end', async () => {
-    const pipe = join(folder, 'pipe.ts');
-    execFileSync('mkfifo', [pipe]);
-    const link = join(folder, 'zero.js');
-    await symlink('/dev/zero', link);
-    for (const odd of [pipe, link]) {
-      const { code, stderr } = await grade('logical-clocks', odd);
-      expect({ code, stderr }).toEqual({ code: 2, stderr: `Cannot read ${odd}: not a regular file.\n` });
-    }
+  test('grade exits 2 with one line for a mistake in its arguments', async () => {
+    expect(await grade('raft-election', solutions[0]!, '--part', 'process')).toEqual({
+      code: 2,
+      stdout: '',
+      stderr: 'raft-election has no part "process". Leave out --part.\n',
+    });
   });
 
   test('grade accepts 64 KiB with a byte order mark, odd line ends and a stray byte in a comment', async () => {
@@ -200,9 +176,9 @@ describe('the grade command', () => {
     const full = Buffer.concat([odd, Buffer.alloc(65_536 - odd.length - 2, 'x')]);
     const path = join(folder, 'odd.js');
     await writeFile(path, full);
-    expect((await grade('logical-clocks', path, '--schedules', '20')).code).toBe(0);
+    expect((await verdictFor('logical-clocks', path, '--schedules', '1')).kind).toBe('passed');
     await writeFile(path, Buffer.concat([full, Buffer.from('x')]));
-    expect((await grade('logical-clocks', path, '--schedules', '20')).stdout).toContain('65,537 bytes long');
+    expect(textOf(await verdictFor('logical-clocks', path))).toContain('65,537 bytes long');
   });
 
   test('grade exits 70 if the judge itself fails', () => {

@@ -20,7 +20,7 @@ const grade = (...args: string[]): Promise<{ code: number; stdout: string; stder
     );
   });
 
-test('grade --exec reports the failure, the missing sandbox and how to repeat the run', async () => {
+test('grade --exec reports the failure, the missing sandbox and how to repeat the run @slow', async () => {
   const { code, stdout } = await grade('raft-election', '--exec', "echo 'no compiler' >&2; exit 4");
   expect(code).toBe(1);
   expect(stdout).toMatch(/^○ Crashed: Your program exited with code 4/);
@@ -41,7 +41,7 @@ test('grade --exec --json prints a replayable pass, and names the unchecked rule
 });
 
 test.each(byDepth(['SIGKILL'], ['SIGKILL', 'SIGINT', 'SIGTERM', 'SIGHUP']) as NodeJS.Signals[])(
-  'grade --exec leaves no process and no file after %s',
+  'grade --exec leaves no process and no file after %s @slow',
   async (signal) => {
     const file = scratchFile('pid');
     const args = [cli, 'raft-election', '--exec', `${withChild(file)}; wait`];
