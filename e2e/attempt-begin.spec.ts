@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
@@ -123,7 +124,7 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
   expect((await newestOf(database, account)).incident).toBe('github-2012-12-22');
 });
 
-test('a learner starts and ends an attempt by keyboard, and the focus follows', async ({
+test('a learner starts and ends an attempt by keyboard, and the focus follows while the next page loads', async ({
   signedIn: page,
   account,
   database,
@@ -138,14 +139,24 @@ test('a learner starts and ends an attempt by keyboard, and the focus follows', 
   await workbench.untilReady();
   await expect(workbench.editor.getByRole('combobox', { name: 'Language' })).toHaveValue('javascript');
   await expect(workbench.editor.getByRole('textbox').first()).toBeFocused();
-  await page.keyboard.type('// at once ');
-  await expect(workbench.text).toContainText('// at once');
+  await page.keyboard.type('//!');
+  await expect(workbench.text).toContainText('//!');
+
+  const nextPage = Promise.withResolvers<void>();
+  await page.route('**/katas/logical-clocks?*_rsc=*', async (route) => {
+    await nextPage.promise;
+    await route.continue().catch(() => undefined);
+  });
   await page.getByRole('banner').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).focus();
   await page.keyboard.press('Enter');
-  await expect(workbench.start).toContainText('You gave up');
+  await expect(workbench.start).toContainText('Practice, first attempt. The attempt has just ended.');
   await expect(page.locator('main')).toBeFocused();
+  nextPage.resolve();
+  await expect(workbench.start).toContainText('Practice, first attempt. You gave up');
+  await expect(page.locator('main')).toBeFocused();
+  await page.unrouteAll();
   await page.goto('/katas/raft-election');
   await expect(workbench.start.getByRole('radio', { name: 'JavaScript' })).toBeChecked();
 });

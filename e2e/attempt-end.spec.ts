@@ -1,3 +1,4 @@
+// @slow
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { correct } from './harness/data/sources.ts';
@@ -5,65 +6,8 @@ import { passMinutes, tellOf } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
-test('a learner passes a timed attempt, sees how long it took, and finishes it', async ({
+test('the deadline submits although the learner has left, and they continue in overtime', async ({
   signedIn,
-  context,
-  account,
-  database,
-}) => {
-  const workbench = new Workbench(signedIn);
-  await signedIn.goto('/katas/logical-clocks');
-  await expect(workbench.start).toContainText('20 min');
-  await takeScreenshots(signedIn, 'attempt-start', expectAccessible, { thorough: true });
-  await workbench.begin('timed');
-  const bar = signedIn.getByRole('banner');
-  await expect(bar).toContainText('Timed, first attempt');
-  await expect(bar.getByRole('timer')).toContainText(/^(20:00|19:\d\d)left of 20:00$/);
-
-  const dialog = signedIn.getByRole('dialog');
-  await bar.getByRole('button', { name: 'End attempt' }).click();
-  await expect(dialog.getByRole('button')).toHaveText(['Submit and end', 'Cancel']);
-  await takeScreenshots(signedIn, 'attempt-end', expectAccessible);
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await bar.getByRole('button', { name: 'Give up' }).click();
-  await expect(dialog).toContainText('The attempt ends and doesn’t count');
-  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
-  await signedIn.keyboard.press('Enter');
-
-  await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
-  await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();
-  await expect(workbench.prompt).toContainText('recorded with the attempt, but never scored. Used so far: 1.');
-
-  await workbench.judge(correct, 'passed');
-  await expect(workbench.verdict.locator('[data-result=passed]')).toContainText(
-    /Passed in \d:\d\d of 20:00\..*1 hint used\./,
-  );
-  await workbench.expectSaved('saved');
-  await takeScreenshots(signedIn, 'attempt-passed', expectAccessible);
-  const before = await newestOf(database, account);
-  expect([before.mode, before.end]).toEqual(['timed', null]);
-  expect(await database.hintUse.count({ where: { attemptId: before.id } })).toBe(1);
-
-  await expect(bar.getByRole('button')).toHaveText([/^Run/, /^Submit/, 'Finish']);
-  await context.setOffline(true);
-  await bar.getByRole('button', { name: 'Finish' }).click();
-  await expect(dialog).toContainText('Couldn’t reach the server.');
-  await dialog.getByRole('button', { name: 'Cancel' }).click();
-  await context.setOffline(false);
-  await bar.getByRole('button', { name: 'Finish' }).click();
-  await expect(signedIn.getByRole('heading', { level: 1 })).toHaveText('Lamport and vector clocks, passed');
-  await signedIn.getByRole('link', { name: 'Back to the kata' }).click();
-  await expect(workbench.start).toContainText(
-    /Timed, first attempt\. You ended the attempt; 1 submission judged\. Passed in/,
-  );
-  const after = await newestOf(database, account);
-  expect(after.end).toBe('handed_in');
-  expect(await database.submission.count({ where: { attemptId: after.id } })).toBe(1);
-});
-
-test('the deadline submits although the browser is closed, and the learner continues in overtime', async ({
-  signedIn,
-  context,
   account,
   database,
 }) => {
@@ -71,23 +15,22 @@ test('the deadline submits although the browser is closed, and the learner conti
   await workbench.open('/katas/logical-clocks', 'timed');
   await workbench.paste(correct);
   await workbench.expectSaved('saved');
-  await signedIn.close();
+  await signedIn.goto('/robots.txt');
   const { id } = await newestOf(database, account);
   await passMinutes(database, id, 21);
   await expect.poll(async () => (await newestOf(database, account)).end, { timeout: 60_000 }).toBe('expired');
   const [submission] = await database.submission.findMany({ where: { attemptId: id } });
   expect([submission?.by, Buffer.from(submission!.source).toString()]).toEqual(['deadline', correct]);
 
-  const again = new Workbench(await context.newPage());
-  await again.page.goto('/katas/logical-clocks');
-  await expect(again.start).toContainText('Time ran out, and your last draft was submitted');
-  await again.expectVerdict('passed');
-  await again.start.getByRole('button', { name: 'Continue in overtime' }).click();
-  await again.untilReady();
-  await expect(again.page.getByRole('timer')).toContainText(/^\+1:\d\dovertime, last draft submitted$/);
-  await expect(again.verdict.getByRole('link', { name: 'See what comes next' })).toBeVisible();
-  await takeScreenshots(again.page, 'attempt-overtime', expectAccessible);
-  await again.endPassed();
+  await signedIn.goto('/katas/logical-clocks');
+  await expect(workbench.start).toContainText('Time ran out, and your last draft was submitted');
+  await workbench.expectVerdict('passed');
+  await workbench.start.getByRole('button', { name: 'Continue in overtime' }).click();
+  await workbench.untilReady();
+  await expect(signedIn.getByRole('timer')).toContainText(/^\+1:\d\dovertime, last draft submitted$/);
+  await expect(workbench.verdict.getByRole('link', { name: 'See what comes next' })).toBeVisible();
+  await takeScreenshots(signedIn, 'attempt-overtime', expectAccessible);
+  await workbench.endPassed();
 });
 
 // The test above goes on in overtime, and the worker's tests end an attempt without a draft.
@@ -173,25 +116,4 @@ test('work written offline is saved as overtime if the deadline passes meanwhile
   expect(await firstLines(database, { attemptId: id })).toEqual(['// in time', '// too late']);
   const [submission] = await database.submission.findMany({ where: { attemptId: id } });
   expect(Buffer.from(submission!.source).toString()).not.toContain('// too late');
-});
-
-test('the workbench says that the attempt has ended, and keeps the focus, while the next page loads', async ({
-  workbench,
-}) => {
-  const { page } = workbench;
-  let arrive = () => {};
-  const arrived = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route('**/katas/logical-clocks?*_rsc=*', async (route) => {
-    await arrived;
-    await route.continue().catch(() => undefined);
-  });
-  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).focus();
-  await page.keyboard.press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).focus();
-  await page.keyboard.press('Enter');
-  await expect(workbench.start).toContainText('Practice, first attempt. The attempt has just ended.');
-  await expect(page.locator('main')).toBeFocused();
-  arrive();
-  await expect(workbench.start).toContainText('Practice, first attempt. You gave up');
-  await expect(page.locator('main')).toBeFocused();
 });

@@ -1,16 +1,17 @@
+// @slow
 import { findRule } from '#content/kata-files/read-rules.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { cohortName, failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
-import { mutant } from './harness/data/sources.ts';
-import { Workbench } from './harness/pages/workbench.ts';
+import { brokenRule } from './harness/data/failed-verdict.ts';
 import { expect, test } from './harness/test.ts';
 
 // `signedIn` is the operator and instructor, and `other` is a learner.
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 
-// The next test also grants minutes, and the database tests archive a cohort.
+// attempt-journey.spec.ts also grants minutes, and the database tests archive a cohort.
 test('an instructor sees who is at work and gives them minutes, which they see at once @full', async ({
   signedIn: page,
   anotherBrowser,
@@ -48,7 +49,7 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await context.close();
 });
 
-test('a learner who keeps breaking one rule appears as stuck on the instructor’s open page', async ({
+test('a learner who joins appears on the instructor’s open page, with the rule that they keep breaking', async ({
   signedIn: page,
   anotherBrowser,
   installation,
@@ -73,17 +74,19 @@ test('a learner who keeps breaking one rule appears as stuck on the instructor�
   const row = page.getByRole('row', { name: /Ada Learner/ });
   await expect(row).toContainText('not met');
 
-  const { source, killedBy } = mutant('live-vector-in-stamps.ts');
-  await failedAnHourAgo(database, other, killedBy, 3);
-  const workbench = new Workbench(learner);
-  await workbench.open('/katas/logical-clocks', 'timed');
-  await workbench.judge(source, 'failed');
+  await failedAnHourAgo(database, other, brokenRule, 4);
+  await someAttempt(database, other.id, {
+    mode: 'timed',
+    limitSeconds: 7200,
+    deadlineAt: new Date(Date.now() + 3_600_000),
+  });
+  await page.reload();
   const reason = row.getByRole('button', { name: '4 tries, same rule' });
   await expect(reason).toBeVisible();
   await reason.focus();
-  const title = (await findRule('logical-clocks', killedBy))!.title.replaceAll('`', '');
+  const title = (await findRule('logical-clocks', brokenRule))!.title.replaceAll('`', '');
   await expect(page.getByRole('tooltip', { name: `broke “${title}”` })).toBeVisible();
-  await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${killedBy}$`));
+  await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${brokenRule}$`));
   await takeScreenshots(page, 'cohort', expectAccessible, { bothLooks: true });
 
   await page.getByRole('button', { name: 'Stuck 1' }).click();
@@ -92,9 +95,6 @@ test('a learner who keeps breaking one rule appears as stuck on the instructor�
   await expect(page).toHaveURL(`/cohorts/${cohort}/learners/${other.id}?show=stuck`);
   await page.goBack();
   await expect(page.getByRole('button', { name: 'Stuck 1' })).toHaveAttribute('aria-pressed', 'true');
-  await page.getByRole('button', { name: 'Grant minutes to Ada Learner' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Grant minutes' }).click();
-  await expect(learner.getByText(/10 min added by Ada Learner/)).toBeVisible();
   await context.close();
 });
 
@@ -106,11 +106,11 @@ test('nobody can open a review page for their own work or a stranger’s', async
 }) => {
   await makeCohort(database, account, other);
   const own = await written(database, account.id, 'explanation', 1);
-  expect((await page.goto(`/reviews/${own}`))!.status()).toBe(404);
+  expect((await page.request.get(`/reviews/${own}`)).status()).toBe(404);
   await database.membership.updateMany({ where: { accountId: other.id }, data: { leftAt: new Date() } });
   const strangers = await written(database, other.id, 'explanation', 1);
-  expect((await page.goto(`/reviews/${strangers}`))!.status()).toBe(404);
-  expect((await page.goto('/reviews/nothing'))!.status()).toBe(404);
+  expect((await page.request.get(`/reviews/${strangers}`)).status()).toBe(404);
+  expect((await page.request.get('/reviews/nothing')).status()).toBe(404);
 });
 
 test('a learner is offered neither Reviews nor Cohorts', async ({ page, context, installation, other }) => {

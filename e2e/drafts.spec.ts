@@ -1,12 +1,14 @@
+// @slow
 import type { Page } from '@playwright/test';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { holdLanguageService } from './harness/browser/language-service.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
-import { firstLines, newestOf } from './harness/data/attempts.ts';
+import { firstLines } from './harness/data/attempts.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
-// The next test kills the whole browser, and back-button.spec.ts finds a draft in another one.
+// The next test kills the whole browser, and back-button.spec.ts finds a draft from another one.
 test('a draft survives a crash, on the server or else in the browser @full', async ({
   signedIn,
   context,
@@ -59,7 +61,9 @@ test('unsaved work survives when the browser is killed', async ({
   launchOptions,
   installation,
   account,
+  database,
 }, testInfo) => {
+  await someAttempt(database, account.id);
   const profile = testInfo.outputPath('profile');
   const launch = async () => {
     const options = { ...launchOptions, baseURL: installation.url };
@@ -88,53 +92,6 @@ test('unsaved work survives when the browser is killed', async ({
   await expect(again.workbench.editor).toContainText('Restored unsaved changes from this browser');
   await again.workbench.expectSaved('saved');
   await again.context.close();
-});
-
-test('the browser keeps offline work, says so, and saves it once online', async ({
-  workbench,
-  context,
-  account,
-  database,
-}) => {
-  const { page } = workbench;
-  await context.setOffline(true);
-  await workbench.typeLine('// written on a train');
-  await workbench.expectSaved('offline');
-  await expect(page.getByText('Offline. Your work is kept in this browser.', { exact: true })).toBeVisible();
-  await takeScreenshots(page, 'attempt-offline', expectAccessible);
-  await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
-  await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();
-  await expect(workbench.prompt).toContainText('Used so far: 1.');
-  expect(await database.hintUse.count({ where: { attempt: { accountId: account.id } } })).toBe(0);
-  await context.setOffline(false);
-  await workbench.expectSaved('saved');
-  await expect.poll(() => database.hintUse.count({ where: { attempt: { accountId: account.id } } })).toBe(1);
-  const [draft] = await database.draft.findMany({ where: { attempt: { accountId: account.id } } });
-  expect(Buffer.from(draft!.source).toString()).toContain('// written on a train');
-});
-
-test('offline work in two languages is saved in both, with the later as the draft', async ({
-  workbench,
-  context,
-  account,
-  database,
-}) => {
-  const { page } = workbench;
-  await context.setOffline(true);
-  await workbench.typeLine('// in TypeScript');
-  await workbench.expectSaved('offline');
-  await workbench.choose('javascript');
-  await workbench.typeLine('// in JavaScript');
-  await context.setOffline(false);
-  await workbench.expectSaved('saved');
-  const { id } = await newestOf(database, account);
-  expect(await firstLines(database, { attemptId: id })).toEqual(['// in TypeScript', '// in JavaScript']);
-  await workbench.end();
-  await workbench.begin('practice');
-  await expect(workbench.text).toContainText('// in JavaScript');
-  await workbench.choose('typescript');
-  await expect(workbench.text).toContainText('// in TypeScript');
-  await expect(page.getByText('Restored unsaved changes from this browser')).toHaveCount(0);
 });
 
 test('a signed-out page explains why it cannot save, and resumes after sign-in', async ({
@@ -178,52 +135,46 @@ test('a learner over the daily quota is told, keeps their work, and saves it the
   await takeScreenshots(page, 'attempt-over-quota', expectAccessible);
   await database.quotaUse.delete({ where: { accountId: account.id } });
   await workbench.expectSaved('saved');
-  await page.reload();
-  await workbench.untilReady();
-  await expect(workbench.text).toContainText('// more than there is room for');
+  expect(await firstLines(database, { attempt: { accountId: account.id } })).toContain(
+    '// more than there is room for',
+  );
 });
 
-test.describe('the editor with its type checker', () => {
-  test.use({ languageService: true });
-
-  test('the warning about an oversized draft is readable in full, on a phone too', async ({ signedIn: page }) => {
-    const workbench = new Workbench(page);
-    await workbench.open('/katas/logical-clocks', 'timed');
-    // Too large to submit, but not to save.
-    await workbench.paste(`// ${'x'.repeat(60)}\n`.repeat(1_600));
-    await expect(page.locator('.types-line')).toContainText(
-      'Your code is 100.0 KiB, over the 64 KiB submission limit.',
+test('the warning about an oversized draft is readable in full, on a phone too', async ({ signedIn: page }) => {
+  const workbench = new Workbench(page);
+  await workbench.open('/katas/logical-clocks', 'timed');
+  // Too large to submit, but not to save.
+  await workbench.paste(`// ${'x'.repeat(60)}\n`.repeat(1_600));
+  await expect(page.locator('.types-line')).toContainText('Your code is 100.0 KiB, over the 64 KiB submission limit.');
+  await workbench.expectSaved('saved');
+  await workbench.paste(`// ${'x'.repeat(60)}\n`.repeat(4_400));
+  await workbench.expectSaved('too-large');
+  const cut = () =>
+    page
+      .locator('header [data-saved], header [data-saved] *, header .timer > b, .types-line .truncate')
+      .evaluateAll((all) =>
+        all
+          .filter((one) => !one.matches('.sr-only, svg, svg *'))
+          .filter((one) => {
+            const { left, right, width } = one.getBoundingClientRect();
+            const around = one.parentElement!.getBoundingClientRect();
+            return width > 0 && (right > innerWidth || left < around.left - 1 || one.scrollWidth > Math.ceil(width));
+          })
+          .map((one) => one.textContent),
+      );
+  for (const size of [
+    { width: 390, height: 844 },
+    { width: 1440, height: 900 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(page.locator('.offline-bar')).toHaveText(
+      'Too large. This draft is over the 256 KiB limit. It’s kept only in this browser until you shorten it. The clock is still running.',
     );
-    await workbench.expectSaved('saved');
-    await workbench.paste(`// ${'x'.repeat(60)}\n`.repeat(4_400));
-    await workbench.expectSaved('too-large');
-    const cut = () =>
-      page
-        .locator('header [data-saved], header [data-saved] *, header .timer > b, .types-line .truncate')
-        .evaluateAll((all) =>
-          all
-            .filter((one) => !one.matches('.sr-only, svg, svg *'))
-            .filter((one) => {
-              const { left, right, width } = one.getBoundingClientRect();
-              const around = one.parentElement!.getBoundingClientRect();
-              return width > 0 && (right > innerWidth || left < around.left - 1 || one.scrollWidth > Math.ceil(width));
-            })
-            .map((one) => one.textContent),
-        );
-    for (const size of [
-      { width: 390, height: 844 },
-      { width: 1440, height: 900 },
-    ]) {
-      await page.setViewportSize(size);
-      await expect(page.locator('.offline-bar')).toHaveText(
-        'Too large. This draft is over the 256 KiB limit. It’s kept only in this browser until you shorten it. The clock is still running.',
-      );
-      await expect(page.locator('.offline-bar')).toBeInViewport({ ratio: 1 });
-      await expect(page.locator('.types-line')).toContainText(
-        'Your code is 275.0 KiB, over the 64 KiB submission limit.',
-      );
-      expect(await cut(), `${size.width} px wide`).toEqual([]);
-    }
-    await takeScreenshots(page, 'attempt-too-large', expectAccessible);
-  });
+    await expect(page.locator('.offline-bar')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('.types-line')).toContainText(
+      'Your code is 275.0 KiB, over the 64 KiB submission limit.',
+    );
+    expect(await cut(), `${size.width} px wide`).toEqual([]);
+  }
+  await takeScreenshots(page, 'attempt-too-large', expectAccessible);
 });

@@ -1,0 +1,46 @@
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { firstLines } from './harness/data/attempts.ts';
+import { expect, test } from './harness/test.ts';
+
+test('work written offline in two languages is kept, saved once online, and found again', async ({
+  workbench,
+  context,
+  account,
+  database,
+}) => {
+  const { page } = workbench;
+  const own = { attempt: { accountId: account.id } };
+
+  await test.step('the page says that it is offline, and still gives a hint', async () => {
+    await context.setOffline(true);
+    await workbench.typeLine('// in TypeScript');
+    await workbench.expectSaved('offline');
+    await expect(page.getByText('Offline. Your work is kept in this browser.', { exact: true })).toBeVisible();
+    await takeScreenshots(page, 'attempt-offline', expectAccessible);
+    await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
+    await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();
+    await expect(workbench.prompt).toContainText('Used so far: 1.');
+    expect(await database.hintUse.count({ where: own })).toBe(0);
+    await workbench.choose('javascript');
+    await workbench.typeLine('// in JavaScript');
+  });
+
+  await test.step('the server gets both texts and the hint, and a reload shows the later text', async () => {
+    await context.setOffline(false);
+    await workbench.expectSaved('saved');
+    expect(await firstLines(database, own)).toEqual(['// in TypeScript', '// in JavaScript']);
+    await expect.poll(() => database.hintUse.count({ where: own })).toBe(1);
+    await page.reload();
+    await workbench.untilReady();
+    await expect(workbench.text).toContainText('// in JavaScript');
+  });
+
+  await test.step('the next practice attempt opens with both texts', async () => {
+    await workbench.end();
+    await workbench.begin('practice');
+    await expect(workbench.text).toContainText('// in JavaScript');
+    await workbench.choose('typescript');
+    await expect(workbench.text).toContainText('// in TypeScript');
+    await expect(page.getByText('Restored unsaved changes from this browser')).toHaveCount(0);
+  });
+});
