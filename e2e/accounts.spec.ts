@@ -1,3 +1,5 @@
+// @slow
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { Workbench } from './harness/pages/workbench.ts';
@@ -13,7 +15,7 @@ test('a visitor returns to the page they asked for after signing in @full', asyn
   await expect(page).toHaveURL('/katas/logical-clocks');
 });
 
-test('a newcomer corrects their sign-up form, gets an account, and signs out and in', async ({
+test('a newcomer corrects their sign-up form, gets an account, and signs out for good', async ({
   page,
   other,
   database,
@@ -33,9 +35,12 @@ test('a newcomer corrects their sign-up form, gets an account, and signs out and
   await password.fill('a sentence that is fine');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL('/');
+  const cookies = await page.context().cookies();
   await page.getByRole('button', { name: 'account menu for Grace Newcomer' }).click();
   await page.getByRole('button', { name: 'Sign out' }).click();
   await expect(page).toHaveURL('/sign-in');
+  // A late response may still carry the cookie.
+  await page.context().addCookies(cookies);
   await page.goto('/');
   await page.getByRole('link', { name: 'Sign in' }).click();
   await expect(page).toHaveURL('/sign-in');
@@ -92,22 +97,6 @@ test('a learner who starts or submits on their session’s last day stays signed
   await workbench.expectVerdict('rejected');
   await expectRenewed();
   await expect(workbench.text).toHaveText('const first = 1; // and on');
-});
-
-test('a late response that carries the cookie does not undo signing out', async ({ page, account }) => {
-  await page.goto('/sign-in');
-  await page.getByLabel('Email').fill(account.email);
-  await page.getByLabel('Password', { exact: true }).fill(account.password);
-  await page.keyboard.press('Enter');
-  await expect(page).toHaveURL('/');
-  const cookies = await page.context().cookies();
-  await page.getByRole('button', { name: `account menu for ${account.name}` }).click();
-  await page.getByRole('button', { name: 'Sign out' }).click();
-  await expect(page).toHaveURL('/sign-in');
-  await page.context().addCookies(cookies);
-  await page.goto('/');
-  await page.getByRole('link', { name: 'Sign in' }).click();
-  await expect(page).toHaveURL('/sign-in');
 });
 
 // lock-out.spec.ts also ends another browser’s session, and session.database.test.ts all of them.
@@ -186,7 +175,9 @@ test.describe('an operator', () => {
   test.use({ operator: true });
 
   test('an operator removes an account, which is locked out until it is restored', async ({
-    signedIn,
+    page,
+    context,
+    account,
     other,
     anotherBrowser,
     installation,
@@ -194,17 +185,19 @@ test.describe('an operator', () => {
   }) => {
     await database.account.update({ where: { id: other.id }, data: { name: 'Mallory Learner' } });
     const elsewhere = await anotherBrowser();
-    await signIn(elsewhere, installation, other);
-    const page = await elsewhere.newPage();
+    await signIn(elsewhere, installation, account);
+    const operator = await elsewhere.newPage();
+    await signIn(context, installation, other);
+    await someAttempt(database, other.id);
     await new Workbench(page).open();
 
-    await signedIn.goto('/people');
-    await takeScreenshots(signedIn, 'people', expectAccessible, { thorough: true });
-    const line = signedIn.getByRole('row', { name: other.email });
+    await operator.goto('/people');
+    await takeScreenshots(operator, 'people', expectAccessible, { thorough: true });
+    const line = operator.getByRole('row', { name: other.email });
     await line.getByRole('button', { name: 'Manage Mallory Learner' }).click();
-    const dialog = signedIn.getByRole('dialog', { name: 'Mallory Learner' });
+    const dialog = operator.getByRole('dialog', { name: 'Mallory Learner' });
     await expect(dialog).toContainText(other.email);
-    await takeScreenshots(signedIn, 'manage-account', expectAccessible);
+    await takeScreenshots(operator, 'manage-account', expectAccessible);
     await dialog.getByRole('button', { name: 'Remove account' }).click();
     await expect(line).toContainText('Removed');
     const restore = line.getByRole('button', { name: 'Restore Mallory Learner' });
@@ -221,7 +214,7 @@ test.describe('an operator', () => {
     await expect(page.getByRole('main').getByRole('alert')).toContainText('Incorrect email or password.');
 
     await restore.click();
-    await signedIn.getByRole('button', { name: 'Restore account' }).click();
+    await operator.getByRole('button', { name: 'Restore account' }).click();
     await expect(line).toContainText('Learner');
     await page.getByLabel('Password', { exact: true }).fill(other.password);
     await page.keyboard.press('Enter');

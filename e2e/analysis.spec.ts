@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { findViolations } from './harness/browser/axe.ts';
@@ -46,10 +47,12 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
   });
 
   await test.step('the learner cites by typing, and sees what is missing', async () => {
-    await start(page);
+    await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
     const first = answersOf(page).first();
+    await expect(first).toBeEditable();
     await first.click();
-    await page.keyboard.type('The network is reliable, they thought. @fall');
+    await page.keyboard.insertText('The network is reliable, they thought.');
+    await page.keyboard.type(' @fall');
     await expect(page.getByRole('option', { name: /Fallacies of distributed computing/ })).toBeVisible();
     await page.keyboard.press('Enter');
     await expect(first).toHaveValue('The network is reliable, they thought. ⟦Fallacies of distributed computing⟧ ');
@@ -99,21 +102,31 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
   });
 });
 
-test('an analysis of a few words at its deadline is saved but not reviewed, and the page says so', async ({
+test('the page counts words as the server does, and says that too few at the deadline get no review', async ({
   signedIn: page,
   database,
 }) => {
+  const text = 'It was node.js, i.e. blog.example.com, from a:b on.';
+  const broken: string[] = [];
+  page.on('pageerror', ({ message }) => broken.push(message));
   await start(page);
-  await answersOf(page).first().fill('The network is reliable, and then the time');
+  await answersOf(page).first().fill(text);
+  await expect(page.locator('[data-check=words]')).toContainText('13 words (400 to');
   await expect(savedOf(page)).toBeVisible();
-  await passMinutes(database, await openAttempt(page), 61);
+  const attempt = await openAttempt(page);
+  await page.reload();
+  await expect(answersOf(page).first()).toBeEditable();
+  await expect(page.locator('[data-check=words]')).toContainText('13 words (400 to');
+  expect(broken).toEqual([]);
+
+  await passMinutes(database, attempt, 61);
   const over = page.locator('[data-over=expired]');
   await expect(over).toContainText('fewer than 200 words, so it’s saved but won’t be reviewed.');
   await expect(answersOf(page).first()).not.toBeEditable();
   await takeScreenshots(page, 'analysis-over', expectAccessible);
   await over.getByRole('link', { name: 'View analysis' }).click();
   await expect(page.getByText('Not finished in time')).toBeVisible();
-  await expect(page.getByText('The network is reliable, and then the time')).toBeVisible();
+  await expect(page.getByText(text)).toBeVisible();
   await page.goto(desk);
   await expect(page.locator('[data-last=expired]')).toContainText('fewer than 200 words');
 });
@@ -142,19 +155,6 @@ test('the deadline submits an unfinished analysis of 200 words, and notes what i
   ]);
   await expect(page.getByText('Cites: Failure detectors')).toBeVisible();
   await takeScreenshots(page, 'writing-unfinished', expectAccessible);
-});
-
-test('the page counts words as the server does, and a saved text comes back unchanged', async ({ signedIn: page }) => {
-  const broken: string[] = [];
-  page.on('pageerror', ({ message }) => broken.push(message));
-  await start(page);
-  await answersOf(page).first().fill('It was node.js, i.e. blog.example.com, from a:b on.');
-  await expect(page.locator('[data-check=words]')).toContainText('13 words (400 to');
-  await expect(savedOf(page)).toBeVisible();
-  await page.reload();
-  await expect(answersOf(page).first()).toBeEditable();
-  await expect(page.locator('[data-check=words]')).toContainText('13 words (400 to');
-  expect(broken).toEqual([]);
 });
 
 // review-drafts.spec.ts also chooses text by text, and draft-tabs.spec.ts lets two tabs of an attempt diverge.

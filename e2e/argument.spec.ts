@@ -1,3 +1,4 @@
+// @slow
 import { byDepth } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { newestOf } from './harness/data/attempts.ts';

@@ -1,7 +1,8 @@
-import { randomUUID } from 'node:crypto';
+// @slow
 import type { Page, Route } from '@playwright/test';
-import { signIn } from './harness/data/account.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { newestOf } from './harness/data/attempts.ts';
+import { saveElsewhere } from './harness/data/saved-elsewhere.ts';
 import { passMinutes } from './harness/data/time.ts';
 import { savedOf } from './harness/pages/analysis-desk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
@@ -64,7 +65,7 @@ test('Back restores the latest work in every language, and the language last sho
   await workbench.expectSaved('clean');
 });
 
-test('Ctrl+Enter right after Back submits the latest work, in a timed attempt too', async ({
+test('Ctrl+Enter right after Back submits the latest work, but Back resumes no attempt that has run out', async ({
   signedIn: page,
   account,
   database,
@@ -80,14 +81,7 @@ test('Ctrl+Enter right after Back submits the latest work, in a timed attempt to
     .poll(async () => (await workbench.submit(), (await submissions()).length), { intervals: [20], timeout: 60_000 })
     .toBeGreaterThan(0);
   for (const { source } of await submissions()) expect(Buffer.from(source).toString()).toContain('// mine');
-});
 
-test('Back does not resume an attempt that has run out', async ({ signedIn: page, account, database }) => {
-  const workbench = new Workbench(page);
-  await workbench.open('/katas/logical-clocks', 'timed');
-  await silenceNews(page);
-  await workbench.typeLine('// in time');
-  await workbench.expectSaved('saved');
   await leave(page);
   const { id } = await newestOf(database, account);
   await passMinutes(database, id, 21);
@@ -99,21 +93,20 @@ test('Back does not resume an attempt that has run out', async ({ signedIn: page
 
 test('the browser’s copy opens while the server is silent, and newer work follows', async ({
   workbench,
-  anotherBrowser,
-  installation,
   account,
+  database,
 }) => {
   const { page } = workbench;
   await silenceNews(page);
   await workbench.typeLine('// from here');
   await workbench.expectSaved('saved');
   await leave(page);
-  const elsewhere = await anotherBrowser();
-  await signIn(elsewhere, installation, account);
-  const other = new Workbench(await elsewhere.newPage());
-  await other.open();
-  await other.typeLine('// from elsewhere');
-  await other.expectSaved('saved');
+  const { id } = await newestOf(database, account);
+  const saveOnTop = async (source: string) => {
+    const newest = await database.draft.findFirstOrThrow({ where: { attemptId: id }, orderBy: { revision: 'desc' } });
+    await saveElsewhere(page, id, newest.revision, source);
+  };
+  await saveOnTop('// from elsewhere');
 
   const answer = await withholdDrafts(page);
   await page.goBack();
@@ -124,40 +117,36 @@ test('the browser’s copy opens while the server is silent, and newer work foll
   await expect(workbench.text).toContainText('// from elsewhere', { timeout: 40_000 });
 
   await test.step('a page from the browser’s own cache catches up, too', async () => {
-    await other.typeLine('// and later');
-    await other.expectSaved('saved');
+    await saveOnTop('// and later');
     await page.evaluate(() => window.dispatchEvent(new PageTransitionEvent('pageshow', { persisted: true })));
     await expect(workbench.text).toContainText('// and later');
   });
 
   await test.step('text typed before the server answers is compared with the newer draft', async () => {
     await leave(page);
-    await other.typeLine('// once more');
-    await other.expectSaved('saved');
+    await saveOnTop('// once more');
     await withholdDrafts(page);
     await page.goBack();
     await workbench.untilReady();
     await workbench.typeLine('// typed meanwhile');
     await expect(page.getByRole('dialog')).toContainText('This draft was changed elsewhere');
   });
-  await elsewhere.close();
 });
 
-test('the editor shows a draft that was saved elsewhere while it was loading', async ({
-  workbench,
+test('the editor shows a draft that was saved elsewhere, even while it was loading', async ({
+  signedIn: page,
   account,
   database,
 }) => {
-  const { page } = workbench;
-  await workbench.typeLine('// from here');
-  await workbench.expectSaved('saved');
+  const { id } = await someAttempt(database, account.id);
+  await saveElsewhere(page, id, 0, '// from elsewhere');
+  const workbench = new Workbench(page);
+  await workbench.open();
+  await expect(workbench.text).toContainText('// from elsewhere');
   await leave(page);
-  const { id } = await newestOf(database, account);
   const overtakes = async (route: Route) => {
     const answer = await route.fetch();
-    const draft = { tab: randomUUID(), base: 1, language: 'typescript', source: '// overtook the answer', prose: null };
-    const headers = { 'Sec-Fetch-Site': 'same-origin' };
-    expect((await page.request.put(`/api/drafts/${id}`, { data: draft, headers })).status()).toBe(200);
+    await saveElsewhere(page, id, 1, '// overtook the answer');
     await page.evaluate(untilTold, id);
     // By now this may have taken longer than an editor waits.
     await route.fulfill({ response: answer }).catch(() => undefined);

@@ -1,4 +1,4 @@
-/** The load benchmark imitates the editor, and would go on measuring an old one unless a test compared the two. */
+/** The load benchmark imitates the editor, and would go on measuring an old one unless a test compared the two. @slow */
 import { join } from 'node:path';
 import { openBrowser, type Sent } from '#ops/benchmarks/load/people/browser.ts';
 import { readDialect } from '#ops/benchmarks/load/people/dialect.ts';

@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { movesMax } from '#contract/game/steering.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

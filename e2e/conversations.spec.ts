@@ -1,3 +1,4 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';

@@ -1,11 +1,11 @@
-/** One term, from the registrar's workbook to the gradebook. */
+/** One term, from the registrar's workbook to the gradebook. @slow */
 import { readFile } from 'node:fs/promises';
 import Papa from 'papaparse';
 import writeExcelFile from 'write-excel-file/node';
-import { mutantsOf } from '#content/testing/mutants.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { takeScreenshots } from './harness/browser/looks.ts';
-import { removeAccount } from './harness/data/account.ts';
+import { removeAccount, signIn } from './harness/data/account.ts';
+import { breakVotes } from './harness/data/broken-vote.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { passCodingKatas, sentences } from './harness/data/completion.ts';
 import { correctElection } from './harness/data/sources.ts';
@@ -47,15 +47,17 @@ const countInSql = (database: PrismaClient, cohort: string) => database.$queryRa
   from met order by 1, 2`;
 
 test('an instructor runs a term, and the gradebook agrees with a count in SQL', async ({
-  signedIn: page,
+  page: learner,
   anotherBrowser,
+  installation,
   account,
   other: punctual,
   database,
 }) => {
   const cohort = await makeCohort(database, account, punctual);
   await database.account.update({ where: { id: punctual.id }, data: { emailConfirmedAt: new Date() } });
-  const learner = await (await anotherBrowser()).newPage();
+  const page = await (await anotherBrowser()).newPage();
+  await signIn(page.context(), installation, account);
   const workbench = new Workbench(learner);
 
   await test.step('the instructor imports the registrar’s workbook', async () => {
@@ -103,23 +105,22 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
   });
 
   await test.step('a stuck learner asks, and the instructor answers from the cohort’s page', async () => {
+    await breakVotes(database, await database.account.findUniqueOrThrow({ where: { email: newcomer } }), 1);
     await page.goto(`/cohorts/${cohort}`);
-    await workbench.open(`/katas/${raft}`, 'timed');
-    const wrong = (await mutantsOf(raft)).find(({ file }) => file === 'half-of-an-even-cluster.ts')!;
-    await workbench.judge(wrong.source, 'failed');
+    await workbench.open(`/katas/${raft}`);
     await learner.getByRole('button', { name: 'Ask for help', exact: true }).click();
-    await learner.getByRole('textbox', { name: 'Your question' }).fill('Why are two votes of four not enough?');
+    await learner.getByRole('textbox', { name: 'Your question' }).fill('Why must my vote be on disk first?');
     await learner.getByRole('button', { name: 'Send question' }).click();
     await learner.getByRole('button', { name: 'Close dialog' }).click();
 
     const asking = page.getByRole('group', { name: 'Asking for help' });
-    await expect(asking).toContainText('two votes of four');
+    await expect(asking).toContainText('on disk first');
     await takeScreenshots(page, 'term-asking');
     await asking.getByRole('link', { name: 'Inês Carvalho' }).click();
-    await page.getByRole('textbox', { name: 'Your answer' }).fill('The other two could elect a leader too.');
+    await page.getByRole('textbox', { name: 'Your answer' }).fill('After a crash, you could vote again.');
     await page.getByRole('button', { name: 'Send answer' }).click();
     await learner.getByRole('link', { name: 'Read answer' }).click();
-    await expect(learner.getByRole('dialog')).toContainText('The other two could elect a leader too.');
+    await expect(learner.getByRole('dialog')).toContainText('After a crash, you could vote again.');
     await learner.getByRole('button', { name: 'Close dialog' }).click();
   });
 

@@ -1,9 +1,12 @@
+// @slow
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { firstLines, newestOf } from './harness/data/attempts.ts';
+import { saveElsewhere } from './harness/data/saved-elsewhere.ts';
+import { starter } from './harness/data/sources.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
-test('a learner merges two diverged tabs, the history keeps both, and the other tab follows', async ({
+test('a learner merges two diverged tabs, the history keeps both, and each tab follows the other', async ({
   workbench,
   context,
   account,
@@ -31,7 +34,7 @@ test('a learner merges two diverged tabs, the history keeps both, and the other 
   await takeScreenshots(second.page, 'attempt-merge', expectAccessible, { bothLooks: true });
   await dialog.getByRole('textbox', { name: 'After' }).focus();
   await second.page.keyboard.press('Control+Home');
-  await second.page.keyboard.type('// merged ');
+  await second.page.keyboard.insertText('// merged ');
   await dialog.getByRole('button', { name: 'Keep merged text' }).click();
   await second.expectSaved('saved');
   await expect(second.text).toContainText('// merged // from the second tab');
@@ -42,19 +45,8 @@ test('a learner merges two diverged tabs, the history keeps both, and the other 
     '// from the first tab',
     '// merged // from the second tab',
   ]);
-});
 
-test('undo and redo keep to a tab’s own edits after another tab’s text has arrived', async ({ workbench, context }) => {
   const { page } = workbench;
-  await workbench.paste('// first\n// last');
-  await page.keyboard.type('Mine');
-  await workbench.expectSaved('saved');
-  const second = new Workbench(await context.newPage());
-  await second.open();
-  await second.typeLine('// theirs');
-  await second.expectSaved('saved');
-
-  await page.bringToFront();
   // Monaco reuses the elements of its lines in any order.
   const lines = () =>
     workbench.text
@@ -62,14 +54,25 @@ test('undo and redo keep to a tab’s own edits after another tab’s text has a
       .evaluateAll((all: HTMLElement[]) =>
         all.sort((a, b) => a.offsetTop - b.offsetTop).map(({ textContent }) => textContent.replace(/\s/g, ' ')),
       );
-  await expect.poll(lines).toEqual(['// theirs', '// first', '// lastMine']);
-  await workbench.expectCaret(3, 12);
-  await page.keyboard.press('Control+2');
-  await page.keyboard.press('Control+Z');
-  await expect.poll(lines).toEqual(['// theirs', '// first', '// last']);
-  await page.keyboard.press('Control+Shift+Z');
-  await expect.poll(lines).toEqual(['// theirs', '// first', '// lastMine']);
-  await workbench.expectSaved('saved');
+
+  await test.step('undo and redo keep to a tab’s own edits after another tab’s text has arrived', async () => {
+    await workbench.paste('// first\n// last');
+    await page.keyboard.type('Mine');
+    await workbench.expectSaved('saved');
+    await second.page.bringToFront();
+    await expect(second.text).toContainText('// lastMine');
+    await second.typeLine('// theirs');
+    await second.expectSaved('saved');
+    await page.bringToFront();
+    await expect.poll(lines).toEqual(['// theirs', '// first', '// lastMine']);
+    await workbench.expectCaret(3, 12);
+    await page.keyboard.press('Control+2');
+    await page.keyboard.press('Control+Z');
+    await expect.poll(lines).toEqual(['// theirs', '// first', '// last']);
+    await page.keyboard.press('Control+Shift+Z');
+    await expect.poll(lines).toEqual(['// theirs', '// first', '// lastMine']);
+    await workbench.expectSaved('saved');
+  });
 
   await test.step('the tab also follows into a language that its page lacks, and keeps its own text', async () => {
     await second.page.bringToFront();
@@ -113,71 +116,67 @@ test('taking the other tab’s draft keeps this tab’s in the history @full', a
 
 test('offline work outlives its attempt and can enter the next, unless that is from memory', async ({
   workbench,
-  context,
   account,
   database,
 }) => {
-  const second = new Workbench(await context.newPage());
-  await second.open();
-  await second.page.route('**/api/**', (route) => route.abort());
-  await second.typeLine('// never left this browser');
-  await second.expectSaved('offline');
-
   const { page } = workbench;
-  await page.bringToFront();
-  await workbench.typeLine('// submitted');
-  await workbench.expectSaved('saved');
-  await page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
-  await expect(workbench.start).toContainText('You ended the attempt');
-  await second.page.close();
+  await page.route('**/api/**', (route) => route.abort());
+  await workbench.typeLine('// never left this browser');
+  await workbench.expectSaved('offline');
+  const { id } = await newestOf(database, account);
+  await saveElsewhere(page, id, 0, `// submitted\n${starter}`);
+  await database.attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'handed_in' } });
+  await page.goto('/robots.txt');
+  await page.unrouteAll();
 
-  const again = new Workbench(await context.newPage());
-  await again.page.goto('/katas/logical-clocks');
-  const kept = again.start.getByRole('region', { name: 'Kept in this browser' });
+  await page.goto('/katas/logical-clocks');
+  const kept = workbench.start.getByRole('region', { name: 'Kept in this browser' });
   await expect(kept).toContainText(/Practice, first attempt, written .*\d lines of code; 1 line differs/);
   await kept.getByRole('button', { name: 'View' }).click();
-  const dialog = again.page.getByRole('dialog');
+  const dialog = page.getByRole('dialog');
   await expect(dialog.locator('.modified .view-lines')).toContainText('// never left this browser');
   await expect(dialog.locator('.original .view-lines')).toContainText('// submitted');
-  await takeScreenshots(again.page, 'attempt-kept-view', expectAccessible);
+  await takeScreenshots(page, 'attempt-kept-view', expectAccessible);
   await dialog.getByRole('button', { name: 'Close' }).click();
 
   await kept.getByRole('button', { name: 'Reuse' }).click();
   await expect(kept).toContainText('Your next attempt will open with this text');
-  await takeScreenshots(again.page, 'attempt-kept', expectAccessible);
-  await again.begin('from-memory');
-  await expect(again.text).toContainText('class Process');
-  await expect(again.page.locator('body')).not.toContainText('never left this browser');
-  const other = await context.newPage();
-  await other.goto('/katas/logical-clocks');
-  await expect(other.getByRole('region', { name: 'Kept in this browser' })).toHaveCount(0);
-  await other.close();
-  await again.page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-  await again.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
+  await takeScreenshots(page, 'attempt-kept', expectAccessible);
+  await workbench.begin('from-memory');
+  await expect(workbench.text).toContainText('class Process');
+  await expect(page.locator('body')).not.toContainText('never left this browser');
+  await workbench.open();
+  await expect(page.getByRole('region', { name: 'Kept in this browser' })).toHaveCount(0);
+  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
 
   await kept.getByRole('button', { name: 'Reuse' }).click();
-  await again.begin('practice');
-  await expect(again.text).toContainText('// never left this browser');
-  await again.expectSaved('saved');
+  await workbench.begin('practice');
+  await expect(workbench.text).toContainText('// never left this browser');
+  await workbench.expectSaved('saved');
   const newest = await newestOf(database, account);
   const [draft] = await database.draft.findMany({ where: { attemptId: newest.id } });
   expect(Buffer.from(draft!.source).toString()).toContain('// never left this browser');
-  await again.page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-  await again.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
-  await expect(again.start).toContainText('You gave up');
+  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
+  await expect(workbench.start).toContainText('You gave up');
   await expect(kept).toHaveCount(0);
 });
 
-test('the page asks before it discards work that only this browser has', async ({ workbench, context }) => {
+test('unsaved work stays when another tab ends the attempt, and the page asks before it discards it', async ({
+  workbench,
+  context,
+}) => {
   const { page } = workbench;
   await page.route('**/api/drafts/**', (route) => route.abort());
   await workbench.typeLine('// to be discarded');
   await workbench.expectSaved('offline');
   const second = new Workbench(await context.newPage());
   await second.open();
-  await second.page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-  await second.page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
+  await second.typeLine('// submitted');
+  await second.expectSaved('saved');
+  await second.end();
+  await second.page.close();
   await page.bringToFront();
   const kept = workbench.start.getByRole('region', { name: 'Kept in this browser' });
   await kept.getByRole('button', { name: 'Discard' }).click({ timeout: 20_000 });
@@ -185,6 +184,7 @@ test('the page asks before it discards work that only this browser has', async (
   await kept.getByRole('button', { name: 'Discard' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Discard' }).click();
   await expect(kept).toHaveCount(0);
+  await page.unrouteAll();
   await page.reload();
   await expect(workbench.start.getByRole('button', { name: 'Start practice' })).toBeVisible();
   await expect(kept).toHaveCount(0);

@@ -1,29 +1,18 @@
+// @slow
 import type { Page } from '@playwright/test';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { returnedAnalysis } from './harness/data/returned-analysis.ts';
-import {
-  answersOf,
-  expectMarkable,
-  submitAnalysis,
-  savedOf,
-  startAnalysis,
-  writeAnalysis,
-} from './harness/pages/analysis-desk.ts';
+import { answersOf, expectMarkable, savedOf } from './harness/pages/analysis-desk.ts';
 import { expect, test } from './harness/test.ts';
 
-const incident = 'github-2018-10-21';
 const hostile =
   '<img src=x onerror="document.title=1"><script>document.title=1</script> \u202Eevil\u202C [x](javascript:alert(1))';
 
 /** Over every field's limit. Drawing it takes seconds. */
 const longWord = 'x'.repeat(byDepth(10_001, 100_000));
-
-const start = (page: Page) => startAnalysis(page, incident);
-/** Writes a complete analysis. */
-const writeAll = (page: Page) => writeAnalysis(page, goodGithubAnalysis);
 
 test('the site refuses an explanation of two sentences, and accepts one sentence', async ({ signedIn: page }) => {
   await page.goto('/explanations/raft-election');
@@ -47,10 +36,12 @@ test('the site refuses an explanation of two sentences, and accepts one sentence
 
 test('a learner resubmits a text that fell short, and a refused text stays in the field', async ({
   signedIn: page,
+  account,
+  database,
 }) => {
-  await start(page);
-  await writeAll(page);
-  await submitAnalysis(page);
+  const writingId = await returnedAnalysis(database, account);
+  await database.review.deleteMany({ where: { writingId } });
+  await page.goto(`/writings/${writingId}`);
   await expectMarkable(page);
   for (let line = 0; line < 6; line += 1) await page.keyboard.press('3');
   await page.getByRole('button', { name: 'Submit marks' }).click();

@@ -1,7 +1,8 @@
+// @slow
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
-import { zoneAtNoon } from './harness/data/time.ts';
+import { moveToZone, zoneAtNoon } from './harness/data/time.ts';
 import { expect, test } from './harness/test.ts';
 
 // `account` instructs, `other` learns.
@@ -9,7 +10,7 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 test('a learner in Taipei sees New York’s due dates in local time, across a clock change', async ({
   signedIn: page,
-  browser,
+  anotherBrowser,
   installation,
   account,
   other,
@@ -34,9 +35,10 @@ test('a learner in Taipei sees New York’s due dates in local time, across a cl
   await expect(page.getByText('Saved. All dates keep the same day and time, now in New York.')).toBeVisible();
   await takeScreenshots(page, 'dates', expectAccessible, { thorough: true });
 
-  const context = await browser.newContext({ baseURL: installation.url, timezoneId: 'Asia/Taipei' });
+  const context = await anotherBrowser();
   await signIn(context, installation, other);
   const learner = await context.newPage();
+  const moveBack = await moveToZone(learner, 'Asia/Taipei');
   await learner.goto('/');
   await expect(learner.locator('[data-date]')).toHaveText([
     /Due Sun 9 Mar 2098, 12:59.*Sat 23:59 in New York/,
@@ -45,7 +47,7 @@ test('a learner in Taipei sees New York’s due dates in local time, across a cl
     /Opens Sun 2 Nov 2098, 22:00.*09:00 in New York/,
   ]);
   await takeScreenshots(learner, 'home-dates', expectAccessible);
-  await context.close();
+  await moveBack();
 
   await page.goto(`/cohorts/${cohort}`);
   await expect(step).toContainText('Done:');
@@ -95,7 +97,7 @@ test('a kata that was due yesterday shows as late, and can still be started @ful
 
 test('an instructor sets two katas in Python and locks one, and the learner’s pages follow', async ({
   signedIn: page,
-  anotherBrowser,
+  context,
   installation,
   account,
   other,
@@ -124,32 +126,31 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await expect(page.getByText('2 katas set').locator('..')).toHaveText('2 katas set 100 points in all');
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(4);
 
-  const context = await anotherBrowser();
+  await page.goto('/robots.txt');
   await signIn(context, installation, other);
-  const learner = await context.newPage();
-  await learner.goto('/');
-  const course = learner.getByRole('region', { name: 'Your course', exact: true });
+  await page.goto('/');
+  const course = page.getByRole('region', { name: 'Your course', exact: true });
   await expect(course).toContainText('0 of 100 points');
   await expect(course.getByRole('listitem')).toHaveText([/Raft.*60 points.*Late/, /payments.*40 points.*Locked until/]);
-  await takeScreenshots(learner, 'home-course', expectAccessible);
-  await learner.goto('/katas/idempotent-payments');
-  await expect(learner.getByRole('region', { name: 'Start' })).toContainText(/Opens .* 2098/);
-  await expect(learner.getByRole('button', { name: /^Start/ })).toHaveCount(0);
-  await takeScreenshots(learner, 'start-locked', expectAccessible);
-  await learner.goto('/katas/raft-election');
-  await expect(learner.getByRole('radio', { name: 'Python' })).toBeChecked();
-  await learner.getByRole('radio', { name: 'TypeScript' }).check();
+  await takeScreenshots(page, 'home-course', expectAccessible);
+  await page.goto('/katas/idempotent-payments');
+  await expect(page.getByRole('region', { name: 'Start' })).toContainText(/Opens .* 2098/);
+  await expect(page.getByRole('button', { name: /^Start/ })).toHaveCount(0);
+  await takeScreenshots(page, 'start-locked', expectAccessible);
+  await page.goto('/katas/raft-election');
+  await expect(page.getByRole('radio', { name: 'Python' })).toBeChecked();
+  await page.getByRole('radio', { name: 'TypeScript' }).check();
   const warning = 'TypeScript earns no points in your course. Use Python.';
-  await expect(learner.getByText(warning)).toBeVisible();
-  await takeScreenshots(learner, 'start-no-points');
-  await learner.getByRole('button', { name: 'Start practice' }).click();
-  await expect(learner.getByRole('region', { name: 'Editor' })).toContainText(warning);
-  await takeScreenshots(learner, 'editor-no-points');
+  await expect(page.getByText(warning)).toBeVisible();
+  await takeScreenshots(page, 'start-no-points');
+  await page.getByRole('button', { name: 'Start practice' }).click();
+  await expect(page.getByRole('region', { name: 'Editor' })).toContainText(warning);
+  await takeScreenshots(page, 'editor-no-points');
 });
 
 test('extra time granted in advance shows before the start, and on the clock', async ({
   signedIn: page,
-  anotherBrowser,
+  context,
   installation,
   account,
   other,
@@ -167,13 +168,11 @@ test('extra time granted in advance shows before the start, and on the clock', a
   await page.keyboard.press('Enter');
   await expect(page.getByText('Timed attempts are extended by 25% and 5 minutes.')).toBeVisible();
 
-  const context = await anotherBrowser();
+  await page.goto('/robots.txt');
   await signIn(context, installation, other);
-  const learner = await context.newPage();
-  await learner.goto('/katas/outage-postmortem/github-2018-10-21');
-  await expect(learner.getByText('plus your 20 extra minutes')).toBeVisible();
-  await learner.getByRole('button', { name: 'Start the 80-minute clock' }).click();
-  await expect(learner.getByRole('timer')).toHaveText(/^(79|80):\d\d.*left of 80:00/);
-  await expect(learner.getByText('20 min added by Ada Learner')).toBeVisible();
-  await context.close();
+  await page.goto('/katas/outage-postmortem/github-2018-10-21');
+  await expect(page.getByText('plus your 20 extra minutes')).toBeVisible();
+  await page.getByRole('button', { name: 'Start the 80-minute clock' }).click();
+  await expect(page.getByRole('timer')).toHaveText(/^(79|80):\d\d.*left of 80:00/);
+  await expect(page.getByText('20 min added by Ada Learner')).toBeVisible();
 });

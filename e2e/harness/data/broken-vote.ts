@@ -44,7 +44,11 @@ const verdict = {
 } as Verdict;
 
 /** Creates an open timed attempt with that many submissions, the last one a minute ago. */
-export async function breakVotes(database: PrismaClient, { id: accountId }: TestAccount, times: number): Promise<void> {
+export async function breakVotes(
+  database: PrismaClient,
+  { id: accountId }: Pick<TestAccount, 'id'>,
+  times: number,
+): Promise<void> {
   const ago = (minutes: number): Date => new Date(Date.now() - minutes * 60_000);
   const { id: attemptId } = await database.attempt.create({
     data: {
