@@ -42,8 +42,8 @@ export default defineConfig({
   build: { external: ['**/*'] },
   // Each worker has an installation of its own (e2e/harness/test.ts), so that no test sees another's.
   fullyParallel: true,
-  // One more than there are cores, because tests often wait for a save or a verdict.
-  workers: Math.min(availableParallelism() + 1, 4),
+  // Tests often wait for a save or a verdict, so a spare worker pays for its installation, except in the quick run.
+  workers: wantedRun() === 'quick' ? Math.min(availableParallelism(), 2) : Math.min(availableParallelism() + 1, 4),
   // `npm test` names each test that needed its retry: it has found something, but blocks nobody.
   retries: 1,
   forbidOnly: true,

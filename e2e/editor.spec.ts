@@ -30,7 +30,7 @@ test('each language keeps its own draft across a reload, and is judged as that l
   expect(Buffer.from(submission!.source).toString()).toBe(correctInJavaScript);
 });
 
-// drafts.spec.ts also finds a draft again.
+// draft-offline.spec.ts also finds a draft again.
 test('a draft survives closing the tab, and only its author gets it @full', async ({ workbench, account }) => {
   const { page } = workbench;
   await page.keyboard.press('Control+2');
