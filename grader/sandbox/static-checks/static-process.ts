@@ -36,7 +36,8 @@ async function startStaticChild(file: string): Promise<Confined> {
   const { step } = await chooseStep();
   const shared = [...staticSources(), ...packageFolders()];
   const reads = shared.some((folder) => file.startsWith(`${folder}/`)) ? shared : [...shared, dirname(file)];
-  const flags = ['--no-warnings', `--max-old-space-size=${heapMib}`, '--permission'];
+  // Optimising PostgreSQL's parser would take two seconds and 500 MiB, enough to get the process replaced.
+  const flags = ['--no-warnings', '--liftoff-only', `--max-old-space-size=${heapMib}`, '--permission'];
   const allowed = reads.map((path) => `--allow-fs-read=${path}`);
   const command = [process.execPath, ...flags, ...allowed, childFile, pathToFileURL(file).href] as const;
   return startConfined(step, { command, env: { TZ: 'UTC' }, reads, ipc: true });
