@@ -57,9 +57,9 @@ test('a leak between submissions would show in the second one’s verdict', asyn
   expect(JSON.stringify(verdict)).toContain('"heard"');
 });
 
-/** The other channels are side effects of the engine, which take more work to provoke. */
-const direct = ['handed-over', 'intrinsics', 'microtasks'];
-const folders = readdirSync(corpus).map((folder) => [folder, direct.includes(folder) ? '' : ' @slow'] as const);
+/** Our own code closes these channels, so a change is likeliest to open one. */
+const quick = ['handed-over', 'microtasks'];
+const folders = readdirSync(corpus).map((folder) => [folder, quick.includes(folder) ? '' : ' @slow'] as const);
 
 describe.each(folders)('channels through %s%s', (folder) => {
   // A crash retires the isolate, so that one folder's garbage cannot retire it in the middle of the next.
