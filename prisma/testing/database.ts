@@ -1,9 +1,6 @@
 /** A database of its own for a test file. */
-import { randomBytes } from 'node:crypto';
-import { afterAll, beforeAll, inject } from 'vitest';
-import { dropDatabase } from './drop-database.ts';
-import './global-setup.ts';
-import { query } from './tables.ts';
+import { afterAll, beforeAll } from 'vitest';
+import { dropDatabase, newDatabase, urlOf } from './test-server.ts';
 
 export interface TestDatabase {
   /** `begun` gets the URL of a migrated, empty database. `ending` must close every connection. */
@@ -16,16 +13,13 @@ export interface TestDatabase {
  * `*.database.test.ts`.
  */
 export function withTestDatabase({ begun, ending }: TestDatabase): void {
-  const template = new URL(inject('templateDatabaseUrl'));
-  const name = `test_${randomBytes(6).toString('hex')}`;
-  // A template must have no connections.
-  const maintenance = new URL('/postgres', template).href;
+  let name: string;
   beforeAll(async () => {
-    await query(maintenance, `create database ${name} template ${template.pathname.slice(1)}`);
-    await begun(new URL(`/${name}`, template).href);
+    name = await newDatabase();
+    await begun(urlOf(name));
   });
   afterAll(async () => {
     await ending();
-    await dropDatabase(maintenance, name);
+    await dropDatabase(name);
   });
 }

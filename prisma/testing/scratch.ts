@@ -1,13 +1,10 @@
 /** Folders, empty databases and commands for one test. They are gone when it has finished. */
 import { execFile } from 'node:child_process';
-import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inject, onTestFinished } from 'vitest';
-import { dropDatabase } from './drop-database.ts';
-import './global-setup.ts';
-import { query } from './tables.ts';
+import { onTestFinished } from 'vitest';
+import { dropDatabase, newDatabase, urlOf } from './test-server.ts';
 
 export function scratchFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-backup-'));
@@ -15,16 +12,15 @@ export function scratchFolder(): string {
   return folder;
 }
 
-export async function scratchDatabase(state: 'empty' | 'migrated'): Promise<string> {
-  const template = new URL(inject('templateDatabaseUrl'));
-  const [name, maintenance] = [`test_${randomBytes(6).toString('hex')}`, new URL('/postgres', template).href];
-  await query(
-    maintenance,
-    `create database ${name} template ${state === 'empty' ? 'template0' : template.pathname.slice(1)}`,
-  );
-  onTestFinished(() => dropDatabase(maintenance, name));
-  return new URL(`/${name}`, template).href;
+/** Returns the URL of a copy of `template`. */
+export async function scratchCopy(template?: string): Promise<string> {
+  const name = await newDatabase(template);
+  onTestFinished(() => dropDatabase(name));
+  return urlOf(name);
 }
+
+export const scratchDatabase = (state: 'empty' | 'migrated'): Promise<string> =>
+  state === 'empty' ? scratchCopy('template0') : scratchCopy();
 
 export interface Ended {
   code: number;
@@ -40,7 +36,8 @@ export const runModule = ([module, ...args]: [string, ...string[]], env: Record<
     const options = { env: { ...kept, ...env } as unknown as NodeJS.ProcessEnv };
     execFile(
       process.execPath,
-      [join(import.meta.dirname, '../..', module), ...args],
+      // Optimising Prisma's WebAssembly would take longer than the command.
+      ['--liftoff-only', join(import.meta.dirname, '../..', module), ...args],
       options,
       (error, stdout, stderr) => resolve({ code: error ? Number(error.code ?? -1) : 0, stdout, stderr }),
     );
