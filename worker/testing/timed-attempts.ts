@@ -1,7 +1,7 @@
 /** Timed attempts with a fixed start and deadline, for tests of expiry. Call `withServerDatabase` first. */
 import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
-import { expect } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { deadlineQueue } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
@@ -14,7 +14,7 @@ import { someActor } from '#server/testing/database.ts';
 import { expire, type Expiring, type Expiry } from '../deadlines/expire.ts';
 
 let opened: Promise<PgBoss> | undefined;
-/** The worker's own end of the queue, which goes with the test's database. */
+/** The worker's own end of the queue. */
 export const queue = (): Promise<PgBoss> =>
   (opened ??= (async () => {
     const boss = new PgBoss({
@@ -24,9 +24,9 @@ export const queue = (): Promise<PgBoss> =>
       schedule: false,
       supervise: false,
     });
-    boss.on('error', () => {}); // The database is dropped under it.
     return boss.start();
   })());
+afterAll(async () => (await opened)?.stop({ graceful: false }));
 
 export const kata = 'logical-clocks';
 export const startedAt = new Date('2026-03-01T10:00:00Z');

@@ -1,6 +1,8 @@
-/** Points the server at a temporary database for the duration of a test file. */
+/** Points the server at an empty database for the duration of a test file. */
 import { randomUUID } from 'node:crypto';
-import { withTestDatabase } from '#prisma/testing/database.ts';
+import { afterAll, beforeAll } from 'vitest';
+import { urlOf } from '#prisma/testing/test-server.ts';
+import { borrowDatabase, returnDatabase, type WarmDatabase } from '#prisma/testing/warm-database.ts';
 import { closeQueue } from '../attempt/deadline-queue.ts';
 import { database } from '../database.ts';
 import { siteNews } from '../event-stream/news.ts';
@@ -9,15 +11,16 @@ import type { Session } from '../session/session-token.ts';
 
 /** Call it once, at the top of a `*.database.test.ts`. */
 export function withServerDatabase(): void {
-  withTestDatabase({
-    begun(databaseUrl) {
-      process.env['DATABASE_URL'] = databaseUrl;
-    },
-    async ending() {
-      await siteNews().close();
-      await closeQueue();
-      await database().$disconnect();
-    },
+  let borrowed: WarmDatabase;
+  beforeAll(async () => {
+    borrowed = await borrowDatabase();
+    process.env['DATABASE_URL'] = urlOf(borrowed.name);
+    Object.assign(globalThis, { quorumDojoDatabase: borrowed.client });
+  });
+  afterAll(async () => {
+    await siteNews().close();
+    await closeQueue();
+    returnDatabase(borrowed);
   });
 }
 
