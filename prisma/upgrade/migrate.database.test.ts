@@ -1,9 +1,6 @@
 // @slow
-import { execFile } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
-import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import pg from 'pg';
 import { queues } from '#contract/job/queue.ts';
@@ -12,13 +9,12 @@ import { readMigrationSql, schemaFile, migrationNames } from '../migration-files
 import { migrationsTable } from '../schema-version.ts';
 import { withTestDatabase } from '../testing/database.ts';
 import { eventually } from '../testing/eventually.ts';
-import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
+import { runModule, scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { allRows, definitions, query } from '../testing/tables.ts';
 import { applyMigrations } from './migrate.ts';
 import { readMigrations, differenceSql, withSchemaEngine, noFilter } from './schema-engine.ts';
 
-const run = promisify(execFile);
-const migrate = join(import.meta.dirname, '../../ops/commands/migrate.ts');
+const migrate = 'ops/commands/migrate.ts';
 let databaseUrl: string;
 let client: pg.Client;
 
@@ -33,7 +29,7 @@ beforeAll(async () => {
 
 describe('the migrations', () => {
   it('the migrations agree with schema.prisma', async () => {
-    await expect(run(process.execPath, [migrate, 'check'])).resolves.toMatchObject({ stdout: '' });
+    expect(await runModule([migrate, 'check'], {})).toEqual({ code: 0, stdout: '', stderr: '' });
   });
 
   it('a change to schema.prisma gives the SQL for a new migration', async () => {
@@ -50,8 +46,8 @@ describe('the migrations', () => {
     const { rows } = await client.query('select migration_name, finished_at from _prisma_migrations order by 1');
     expect(rows.length).toBeGreaterThan(0);
     expect(rows.every((row: { finished_at: Date | null }) => row.finished_at !== null)).toBe(true);
-    const { stdout } = await run(process.execPath, [migrate], { env: { ...process.env, DATABASE_URL: databaseUrl } });
-    expect(stdout).toBe('No migrations to apply.\n');
+    const ended = await runModule([migrate], { DATABASE_URL: databaseUrl });
+    expect(ended).toMatchObject({ code: 0, stdout: 'No migrations to apply.\n' });
   });
 
   it('our migrations leave the same tables and `_prisma_migrations` as Prisma’s engine', async () => {
@@ -146,9 +142,7 @@ describe('the migrations', () => {
 
   it('an unreachable database gives a one-line error without its password', async () => {
     const unreachable = 'postgresql://dojo:hunter2@127.0.0.1:1/dojo';
-    const failure = (await run(process.execPath, [migrate], {
-      env: { ...process.env, DATABASE_URL: unreachable },
-    }).catch((error: unknown) => error)) as { code: number; stderr: string };
+    const failure = await runModule([migrate], { DATABASE_URL: unreachable });
     expect(failure.code).toBe(1);
     expect(failure.stderr).toBe(
       'quorum-dojo: cannot connect to the database at 127.0.0.1:1/dojo: connect ECONNREFUSED 127.0.0.1:1.\n',

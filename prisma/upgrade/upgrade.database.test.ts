@@ -8,6 +8,7 @@ import { verifyBackup } from '../backup/read.ts';
 import { restoreBackup } from '../backup/restore.ts';
 import { withConnection } from '../connect.ts';
 import { migrationNames, readMigrationSql } from '../migration-files.ts';
+import { releasedDatabase } from '../testing/released-database.ts';
 import third from '../testing/released/0bcd02d5.json' with { type: 'json' };
 import second from '../testing/released/418128f.json' with { type: 'json' };
 import first from '../testing/released/db15bef.json' with { type: 'json' };
@@ -18,12 +19,6 @@ import { applyMigrations } from './migrate.ts';
 import { migrationPurposes } from './migration-purposes.ts';
 
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
-
-async function releasedDatabase(release: string): Promise<string> {
-  const url = await scratchDatabase('empty');
-  await restoreBackup(url, backupOfRelease(release));
-  return url;
-}
 
 /** In the form of released/db15bef.json: by the columns of that time, so that added columns change nothing. */
 const fingerprints = (url: string, released: Record<string, { rows: number; columns: string[] }>) =>
@@ -82,8 +77,7 @@ test('the backup that 418128f wrote is intact, and every table keeps its rows th
   expect(Object.values(second).filter(({ rows }) => rows > 0)).toHaveLength(29);
   const url = await releasedDatabase('418128f');
   const waiting = await query(url, waitingJobs);
-  const upgraded = await runModule(['ops/commands/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: scratchFolder() });
-  expect(upgraded).toMatchObject({ code: 0, stderr: '' });
+  await applyMigrations(url, { backupDir: scratchFolder(), authSecret: null, log() {} });
 
   expect(await fingerprints(url, second)).toEqual(second);
   expect(waiting).toHaveLength(7);

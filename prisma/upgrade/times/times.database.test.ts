@@ -4,11 +4,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { restoreBackup } from '#prisma/backup/restore.ts';
 import { withConnection } from '#prisma/connect.ts';
+import { releasedDatabase } from '#prisma/testing/released-database.ts';
 import { runModule, scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
-import { allRows, backupOfRelease, query } from '#prisma/testing/tables.ts';
+import { allRows, query } from '#prisma/testing/tables.ts';
 import { applyMigrations } from '../migrate.ts';
 import { timesMigration } from './gate.ts';
-import { asOldSite, idAt, readWork, setZone, undecidedDatabase, writeWork } from './testing/old-site.ts';
+import { addWork, asOldSite, idAt, readWork, setZone, undecidedDatabase, writeWork } from './testing/old-site.ts';
 
 const newYork = 'America/New_York';
 const winter = '2027-01-15T12:00:00.123Z';
@@ -59,9 +60,11 @@ test.for([
   ['Australia/Adelaide', '2027-04-04', '2027-10-03'],
 ])('mending in %s is exact in both seasons, and while the clocks change', async ([zone, first, second]) => {
   const url = await undecidedDatabase(zone!);
-  const work = [];
-  for (const moment of [winter, ...around(first!), summer, ...around(second!)]) work.push(await writeWork(url, moment));
-  const enforced = await asOldSite(url, (database) => database.attempt.findMany({ orderBy: { id: 'asc' } }));
+  const moments = [winter, ...around(first!), summer, ...around(second!)];
+  const { work, enforced } = await asOldSite(url, async (database) => ({
+    work: await Promise.all(moments.map((moment) => addWork(database, moment))),
+    enforced: await database.attempt.findMany({ orderBy: { id: 'asc' } }),
+  }));
   await expect(start(url)).rejects.toThrow('stored shifted times');
   await mend(url);
   expect(await readWork(url)).toEqual(work.map((one, index) => ({ ...one, deadline: enforced[index]!.deadlineAt })));
@@ -205,9 +208,8 @@ async function shiftToIndia(url: string, release: string): Promise<void> {
 }
 
 test.for(['db15bef', '418128f', '0bcd02d5'])('mending gives every row of %s its true times', async (release) => {
-  const right = await scratchDatabase('empty');
-  const shifted = await scratchDatabase('empty');
-  for (const url of [right, shifted]) await restoreBackup(url, backupOfRelease(release));
+  const right = await releasedDatabase(release);
+  const shifted = await releasedDatabase(release);
   await shiftToIndia(shifted, release);
   await expect(start(shifted)).rejects.toThrow('time zone is Asia/Kolkata');
   await mend(shifted);

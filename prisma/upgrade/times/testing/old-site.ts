@@ -24,14 +24,14 @@ export function idAt(at: Date): string {
 
 /** Prisma's adapter, with none of our settings. */
 export async function asOldSite<T>(url: string, work: (database: PrismaClient) => Promise<T>): Promise<T> {
-  const database = new PrismaClient({ adapter: new PrismaPg({ connectionString: url }) });
+  const database = new PrismaClient({ adapter: new PrismaPg({ connectionString: url, max: 1 }) });
   return work(database).finally(() => database.$disconnect());
 }
 
 type Work = Record<'signedUp' | 'started' | 'saved' | 'submitted' | 'deadline' | 'tokenEnds', Date>;
 
 /** Someone signs up at `moment`, makes a token for half a year, and works on an attempt that stays open. */
-export async function writeWork(url: string, moment: string): Promise<Work> {
+export async function addWork(database: PrismaClient, moment: string): Promise<Work> {
   const after = (minutes: number): Date => new Date(Date.parse(moment) + minutes * 60_000);
   const work = {
     signedUp: after(0),
@@ -43,26 +43,26 @@ export async function writeWork(url: string, moment: string): Promise<Work> {
   };
   const accountId = idAt(work.signedUp);
   const attemptId = idAt(work.started);
-  await asOldSite(
-    url,
-    (database) => database.$executeRaw`
-      with account as (
-        insert into "Account" (id, email, name, "createdAt") values (${accountId}::uuid, ${moment}, '', ${work.signedUp})
-      ), token as (
-        insert into "PersonalToken" (id, "accountId", name, scope, "tokenHash", "createdAt", "expiresAt")
-        values (${accountId}::uuid, ${accountId}::uuid, '', 'read', ${Buffer.from(moment)}, ${work.signedUp}, ${work.tokenEnds})
-      ), attempt as (
-        insert into "Attempt" (id, "accountId", kata, mode, number, "contentHash", "startedAt", "deadlineAt")
-        values (${attemptId}::uuid, ${accountId}::uuid, 'raft-election', 'timed', 1, '', ${work.started}, ${work.deadline})
-      ), draft as (
-        insert into "Draft" ("attemptId", revision, tab, source, "savedAt")
-        values (${attemptId}::uuid, 1, gen_random_uuid(), '', ${work.saved})
-      )
-      insert into "Submission" (id, "accountId", "attemptId", kata, language, source, "createdAt")
-      values (${idAt(work.submitted)}::uuid, ${accountId}::uuid, ${attemptId}::uuid, 'raft-election', 'go', '', ${work.submitted})`,
-  );
+  await database.$executeRaw`
+    with account as (
+      insert into "Account" (id, email, name, "createdAt") values (${accountId}::uuid, ${moment}, '', ${work.signedUp})
+    ), token as (
+      insert into "PersonalToken" (id, "accountId", name, scope, "tokenHash", "createdAt", "expiresAt")
+      values (${accountId}::uuid, ${accountId}::uuid, '', 'read', ${Buffer.from(moment)}, ${work.signedUp}, ${work.tokenEnds})
+    ), attempt as (
+      insert into "Attempt" (id, "accountId", kata, mode, number, "contentHash", "startedAt", "deadlineAt")
+      values (${attemptId}::uuid, ${accountId}::uuid, 'raft-election', 'timed', 1, '', ${work.started}, ${work.deadline})
+    ), draft as (
+      insert into "Draft" ("attemptId", revision, tab, source, "savedAt")
+      values (${attemptId}::uuid, 1, gen_random_uuid(), '', ${work.saved})
+    )
+    insert into "Submission" (id, "accountId", "attemptId", kata, language, source, "createdAt")
+    values (${idAt(work.submitted)}::uuid, ${accountId}::uuid, ${attemptId}::uuid, 'raft-election', 'go', '', ${work.submitted})`;
   return work;
 }
+
+export const writeWork = (url: string, moment: string): Promise<Work> =>
+  asOldSite(url, (database) => addWork(database, moment));
 
 /** In the true order of signing up. */
 export const readWork = (url: string): Promise<Work[]> =>
