@@ -62,12 +62,10 @@ const hintsOf = (markdown: string): string[] =>
 
 const known = new Map<string, string>();
 
-/**
- * Most pages and many saves need these files. A built site reads each once; in development an author sees every edit.
- */
+/** Most pages and many saves need these files, so we read each once. In development an author sees every edit. */
 async function textOf(path: string): Promise<string> {
   const text = known.get(path) ?? (await readOrEmpty(path));
-  if (process.env.NODE_ENV === 'production') known.set(path, text);
+  if (process.env.NODE_ENV !== 'development') known.set(path, text);
   return text;
 }
 
