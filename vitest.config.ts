@@ -15,6 +15,12 @@ const judge = [
 ];
 /** The judge tests that take minutes. Their files are tiny, so vitest, which goes by size, would start them last. */
 const content = 'content/katas/*/content.test.ts';
+/** Unit tests that mock or reload a module of the lower floors, so vitest must load all that they import. */
+const mocking = [
+  'content/standing/required-katas.test.ts',
+  'content/words/toy-kata.test.tsx',
+  'contract/testing/depth.test.ts',
+];
 const ignored = [exampleTests, '**/node_modules/**', '.next*/**', '.data*/**', 'e2e/**'];
 
 /** Most code runs only briefly here, so V8's usual effort to optimise it does not pay. The sandbox does the same. */
@@ -35,7 +41,7 @@ const shared = {
 };
 
 const root = import.meta.dirname.replace(/\W/g, '\\$&');
-const folders = '(content|contract|grader|prisma|domain)';
+const folders = '(content|contract|grader|prisma|domain|app/_server/roster/reading)';
 /** Vitest must still load the tests, their set-up, learners' TypeScript, and the modules whose imports a test mocks. */
 const ownFiles = '(\\.test|fresh-start|prompt-example|solutions/.*|processes/(helper|watch-process))';
 /**
@@ -43,17 +49,14 @@ const ownFiles = '(\\.test|fresh-start|prompt-example|solutions/.*|processes/(he
  * every file, and turn each use of an import into a call, which slows the suites' inner loops.
  */
 const native = new RegExp(`^${root}/${folders}/(?!.*${ownFiles}\\.ts$).*\\.ts$`);
-const judging = {
-  ...shared,
-  setupFiles: ['contract/testing/fresh-start.ts', ...shared.setupFiles],
-  server: { deps: { external: [native] } },
-};
+const loadingNatively = { ...shared, server: { deps: { external: [native] } } };
+const judging = { ...loadingNatively, setupFiles: ['contract/testing/fresh-start.ts', ...shared.setupFiles] };
 
 export default defineConfig({
   test: {
     // By default vitest leaves one core free, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
-    // A shared server would remember which modules Node loads itself, and the unit tests could no longer mock those.
+    // A shared server would remember which modules Node loads itself, and no test could mock those.
     sharedViteServer: false,
     // Projects start in the order of their names. The short unit tests come last, so no core waits long for the other.
     projects: [
@@ -65,11 +68,19 @@ export default defineConfig({
           include: [database],
           exclude: ignored,
           globalSetup: 'prisma/testing/global-setup.ts',
+          // Optimising Prisma's WebAssembly takes longer than all its work here.
+          execArgv: [...shared.execArgv, '--liftoff-only'],
         },
       },
       { test: { ...judging, name: 'judge', include: judge, exclude: [...ignored, database, content] } },
+      { test: { ...shared, name: 'mocking', include: mocking } },
       {
-        test: { ...shared, name: 'unit', include: ['**/*.test.{ts,tsx}'], exclude: [...ignored, database, ...judge] },
+        test: {
+          ...loadingNatively,
+          name: 'unit',
+          include: ['**/*.test.{ts,tsx}'],
+          exclude: [...ignored, database, ...judge, ...mocking],
+        },
       },
     ],
   },
