@@ -1,6 +1,6 @@
 /** Saves that arrive in time, but reach the database after the deadline's worker or after a later save. */
 import { randomUUID } from 'node:crypto';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
@@ -174,11 +174,14 @@ it('a slow save from a stale tab does not displace the last draft', async () => 
 it('a timely save that the database failed is judged once the database is back', async () => {
   const { route, expire, submitted } = await begin();
   const log = vi.spyOn(console, 'error').mockReturnValue();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldClearNativeTimers: true });
+  onTestFinished(() => void vi.useRealTimers());
   await database().$executeRaw`alter table "Draft" add constraint refuse_all check (false) not valid`;
   expect((await route(-500, 0, 'last')).status).toBe(503);
   expect((await route(late, 0, 'overtime')).status).toBe(503);
   await expire();
   await database().$executeRaw`alter table "Draft" drop constraint refuse_all`;
+  vi.advanceTimersByTime(2000).useRealTimers();
   await eventually(async () => expect(await submitted()).toEqual(['last']));
   log.mockRestore();
 });

@@ -27,9 +27,13 @@ describe('a worker’s slots', () => {
     const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
     await flood(x, 12);
     const { begun, judge, endFirst } = held();
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
     const slots = slotsOf(2, judge);
     await eventually(() => expect(begun).toEqual(['x', 'x']));
     await send(y);
+    // No notification comes, so the worker must find the job when it next polls.
+    vi.advanceTimersByTime(2000);
     await eventually(() => expect(begun).toEqual(['x', 'x', 'y']));
     await send(z);
     endFirst();
@@ -56,9 +60,12 @@ describe('a worker’s slots', () => {
     const [x, y] = [await learner('x'), await learner('y')];
     await flood(x, 2);
     const { begun, judge } = held();
+    vi.useFakeTimers({ toFake: ['performance'] });
+    onTestFinished(() => void vi.useRealTimers());
     const slots = slotsOf(1, judge);
     await eventually(() => expect(begun).toEqual(['x']));
     await send(y);
+    vi.advanceTimersByTime(1001);
     await eventually(() => expect(begun).toEqual(['x', 'y']));
     await slots.stop(0);
   });

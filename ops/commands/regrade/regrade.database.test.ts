@@ -26,8 +26,18 @@ import { findGains } from './regrade.ts';
 import type { Report } from './report.ts';
 
 withServerDatabase();
-/** Plays few schedules, because these programs are either right or plainly wrong. */
-const judge: Pick<Judge, 'grade'> = { grade: (request) => sharedJudge.grade({ ...request, schedules: 30 }) };
+
+const verdicts = new Map<string, Promise<Verdict>>();
+/** Judges each program once, with few schedules, because these programs are either right or plainly wrong. */
+const judge: Pick<Judge, 'grade'> = {
+  async grade(request) {
+    // A regrade asks for every language's suite, and the real judge would start Python and Go only to name theirs.
+    if (request.language !== 'typescript') return oldVerdict;
+    const key = JSON.stringify(request);
+    if (!verdicts.has(key)) verdicts.set(key, sharedJudge.grade({ ...request, schedules: 30 }));
+    return verdicts.get(key)!;
+  },
+};
 
 const minuteMs = 60_000;
 const right = readFileSync(join(root, 'content/katas', kata, 'solutions/class-and-loops.ts'), 'utf8');

@@ -1,9 +1,10 @@
 // @slow
 /** Commands and starts on a copy of a data directory, which has the original's port and password. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
 import { readSettings } from '../settings.ts';
@@ -32,10 +33,18 @@ function rewrite(file: string, edit: (text: string) => string): void {
   writeFileSync(file, edit(readFileSync(file, 'utf8')));
 }
 
+/** A stopped installation. Each test copies it, which is much quicker than creating a cluster. */
+let installed: string;
+beforeAll(async () => {
+  installed = mkdtempSync(join(tmpdir(), 'quorum-dojo-installed-'));
+  await (await openDatabase(readSettings({ DATA_DIR: installed }))).close();
+});
+afterAll(() => rmSync(installed, { recursive: true }));
+
 test('commands and starts use the given folder, even if it was copied, linked or moved', async () => {
   const folder = scratchFolder();
   const at = (name: string) => join(folder, name);
-  await (await start(at('original'))).close();
+  copyFolder(installed, at('original'));
   copyFolder(at('original'), at('stopped'));
   const original = await start(at('original'));
   copyFolder(at('original'), at('running'));
@@ -61,7 +70,7 @@ test('commands and starts use the given folder, even if it was copied, linked or
 test('a command refuses a copy whose link leads to the original’s running database', async () => {
   const folder = scratchFolder();
   const at = (name: string) => join(folder, name);
-  await (await start(at('original'))).close();
+  copyFolder(installed, at('original'));
   renameSync(at('original/postgres'), at('elsewhere'));
   symlinkSync(at('elsewhere'), at('original/postgres'));
   copyFolder(at('original'), at('stopped'));
@@ -73,6 +82,7 @@ test('a command refuses a copy whose link leads to the original’s running data
 
 test('a command reaches PostgreSQL in a container, but not another server on a crashed one’s port', async () => {
   const dataDir = join(scratchFolder(), 'data');
+  copyFolder(installed, dataDir);
   await start(dataDir);
   const pidFile = join(dataDir, 'postgres/postmaster.pid');
   const real = readFileSync(pidFile, 'utf8');

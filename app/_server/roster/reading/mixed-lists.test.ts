@@ -59,9 +59,9 @@ function misread(list: readonly string[], headings: string): string | null {
 
 it.each(Object.keys(forms))('an import finds everybody if a line with %s stands among other forms', (form) => {
   const others = Object.keys(forms);
+  // The other form's test tries each pair in the opposite order.
   const lists = others.flatMap((other) => [
     [form, other],
-    [other, form],
     [form, other, form],
     [other, other, form],
     [form, other, other],
