@@ -246,7 +246,7 @@ it('an import says what a list lacks, or which limit it exceeds', async () => {
 });
 
 it.each([',', ';;;', '\t\t', '"",""', '', ' , ', '2,,', ',,,0'])(
-  'an import counts empty rows of %j only in the row numbers',
+  'an import counts empty rows of %j only in the row numbers @slow',
   (empty) => {
     const gap = `${empty}\n`.repeat(12_000);
     const read = readText(`${gap}Name,Email\n${gap}Ada,ada@example.test\n${gap}Grace,grace@example.test\n${gap}`);
