@@ -40,6 +40,9 @@ const shared = {
   hookTimeout: 120_000,
 };
 
+/** V8 would take longer to optimise Prisma's and Ruff's WebAssembly than the tests take to run it. */
+const unoptimisedWasm = [...shared.execArgv, '--liftoff-only'];
+
 const root = import.meta.dirname.replace(/\W/g, '\\$&');
 const folders = '(content|contract|grader|prisma|domain|app/_server/roster/reading)';
 /** Vitest must still load the tests, their set-up, learners' TypeScript, and the modules whose imports a test mocks. */
@@ -68,8 +71,7 @@ export default defineConfig({
           include: [database],
           exclude: ignored,
           globalSetup: 'prisma/testing/global-setup.ts',
-          // Optimising Prisma's WebAssembly takes longer than all its work here.
-          execArgv: [...shared.execArgv, '--liftoff-only'],
+          execArgv: unoptimisedWasm,
         },
       },
       { test: { ...judging, name: 'judge', include: judge, exclude: [...ignored, database, content] } },
@@ -80,6 +82,7 @@ export default defineConfig({
           name: 'unit',
           include: ['**/*.test.{ts,tsx}'],
           exclude: [...ignored, database, ...judge, ...mocking],
+          execArgv: unoptimisedWasm,
         },
       },
     ],
