@@ -58,7 +58,7 @@ export default {
     'tailwindcss',
     'node', // ops/bootstrap.cjs starts it by path.
     'oxfmt', // ops/checks runs it by name.
-    'browser-basedpyright', // ops/build/editor-bundle.ts copies its worker by path.
+    'browser-basedpyright', // ops/build/pyright-worker.ts reads its worker by path.
     '@prisma/client', // Imported by what is generated.
   ],
   // System tools, used if the machine has them.

@@ -5,6 +5,7 @@
  */
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
+import { pyrightWorkerFile, readPyrightWorker } from './pyright-worker.ts';
 import { root } from './root.ts';
 import { runnerBuilds } from './runner-bundle.ts';
 
@@ -59,12 +60,17 @@ const scripts = ['bundle.ts', 'python/python.ts', 'go/go.ts'].map(source);
 const workers = ['monaco/editor', 'typescript/typescript', 'typescript/prettier', 'python/ruff'].map((name) =>
   source(`${name}.worker.ts`),
 );
-/** The package's worker is ready to run, and 17 MB, so it is copied instead of bundled. */
+/** The package's worker is ready to run, so it is copied instead of bundled. */
 const copyPyright = (options: BuildOptions) =>
   ({
     ...options,
-    entryPoints: ['./node_modules/browser-basedpyright/dist/pyright.worker.js'],
-    loader: { '.js': 'copy' },
+    entryPoints: [pyrightWorkerFile],
+    plugins: [
+      {
+        name: 'pyright-worker',
+        setup: (bundler) => bundler.onLoad({ filter: /./ }, () => ({ contents: readPyrightWorker(), loader: 'copy' })),
+      },
+    ],
   }) satisfies BuildOptions;
 const namesAre = (names: string) => ({ 'process.env.NEXT_PUBLIC_EDITOR_FILES': JSON.stringify(names) });
 

@@ -1,0 +1,14 @@
+import { readFileSync } from 'node:fs';
+import { Script } from 'node:vm';
+import { expect, test } from 'vitest';
+import { pyrightWorkerFile, readPyrightWorker } from './pyright-worker.ts';
+
+const pathsIn = (script: string): string[] => script.match(/(?<="\/typeshed\/)[^"]+(?=":)/g) ?? [];
+
+test('Python’s checker loses the stubs of third-party packages, and no other file', () => {
+  const wanted = pathsIn(readFileSync(pyrightWorkerFile, 'utf8')).filter((path) => !path.startsWith('stubs/'));
+  const script = readPyrightWorker().toString();
+  expect(wanted).toContain('stdlib/builtins.pyi');
+  expect(pathsIn(script)).toEqual(wanted);
+  expect(() => new Script(script)).not.toThrow();
+});
