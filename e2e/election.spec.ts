@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { isFull } from '#contract/testing/depth.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -10,11 +11,15 @@ const kata = 'election-on-etcd';
 const correct = readFileSync(new URL(`../content/katas/${kata}/solutions/polling.js`, import.meta.url), 'utf8');
 const leadsOn = (await mutantsOf(kata)).find(({ file }) => file === 'waits-for-the-renewal.js')!;
 
-test('a learner sees a leader outlive its lease, steps through it, and runs a fix', async ({ signedIn: page }) => {
+test('a learner sees a leader outlive its lease, steps through it, and runs a fix', async ({
+  signedIn: page,
+  account,
+  database,
+}) => {
   test.slow();
   const workbench = new Workbench(page);
-  await workbench.open(`/katas/${kata}`);
-  await workbench.choose('javascript');
+  await someAttempt(database, account.id, { kata });
+  await workbench.open(`/katas/${kata}?language=javascript`);
   const failed = await workbench.judge(leadsOn.source, 'failed');
   await expect(failed.locator('[data-bar^=lease]').first()).toBeAttached();
   await takeScreenshots(page, 'election-failed', expectAccessible);

@@ -8,6 +8,7 @@ import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { newestOf } from './harness/data/attempts.ts';
 import { brokenRule, failedVerdict, verdictShowing } from './harness/data/failed-verdict.ts';
 import { correct, mutant } from './harness/data/sources.ts';
+import { storeJudged } from './harness/data/stored-work.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -19,11 +20,8 @@ import { expect, test } from './harness/test.ts';
 const execution = test.extend<{ store: (verdict: Verdict, rule: string) => Promise<string>; address: string }>({
   store: ({ database, account }, provide) =>
     provide(async (verdict, rule) => {
-      const { kata } = verdict;
-      const { id: attemptId } = await someAttempt(database, account.id, { kata });
-      const code = { kata, language: 'typescript', source: Buffer.from('export class Process {}') };
-      const judged = { accountId: account.id, attemptId, ...code, state: 'done', verdict } as const;
-      const { id } = await database.submission.create({ data: judged });
+      const attempt = await someAttempt(database, account.id, { kata: verdict.kata });
+      const { id } = await storeJudged(database, attempt, verdict);
       return `/submissions/${id}/executions/${rule}`;
     }),
   address: async ({ store }, provide) => provide(await store(failedVerdict, brokenRule)),
@@ -67,7 +65,7 @@ execution(
 );
 
 execution(
-  'a phone opens a tall diagram at its violation, and leaves the panes’ widths alone',
+  'a phone opens a tall diagram at its violation, and leaves the panes’ widths alone @slow',
   async ({ signedIn: page, store }) => {
     await store(verdictShowing('raft-election', twoLeaders, twoLeadersCited), twoLeadersCited.rule);
     const workbench = new Workbench(page);
@@ -85,7 +83,7 @@ execution(
   },
 );
 
-test('in an attempt the viewer keeps the clock, Esc returns to the code, and one key tries the fix', async ({
+test('in an attempt the viewer keeps the clock, Esc returns to the code, and one key tries the fix @slow', async ({
   signedIn: page,
   account,
   database,
@@ -140,32 +138,25 @@ test('in an attempt the viewer keeps the clock, Esc returns to the code, and one
     await expect(page).toHaveURL('/katas/logical-clocks', { timeout: 1000 });
   }).toPass();
   await expect(workbench.text).toContainText('// v is a letter here');
-});
 
-test('the deadline submits the last words typed, although the viewer is open', async ({
-  signedIn: page,
-  account,
-  database,
-}) => {
-  const workbench = new Workbench(page);
-  await workbench.open('/katas/logical-clocks', 'timed');
-  await workbench.judge(mutant('receive-does-not-tick.ts').source, 'failed');
-  await workbench.expectSaved('saved');
-  await page.route('**/api/drafts/*', (route) => route.abort());
-  await workbench.typeLine('// last words');
-  await page.keyboard.press('Control+3');
-  await page.keyboard.press('v');
-  await expect(page.getByRole('button', { name: 'Back to my code' })).toBeVisible();
+  await test.step('the deadline submits the last words typed, although the viewer is open', async () => {
+    await workbench.untilReady();
+    await page.route('**/api/drafts/*', (route) => route.abort());
+    await workbench.typeLine('// last words');
+    await keyboard.press('Control+3');
+    await keyboard.press('v');
+    await expect(back).toBeVisible();
 
-  const { id, deadlineAt } = await newestOf(database, account);
-  await page.unrouteAll();
-  await passMinutes(database, id, (deadlineAt!.getTime() - Date.now() - 2000) / 60_000);
-  await tellOf(database, id);
-  await expect(page.getByRole('timer')).toContainText('last draft submitted', { timeout: 60_000 });
-  const last = await database.submission.findFirstOrThrow({ where: { attemptId: id, by: 'deadline' } });
-  expect(Buffer.from(last.source).toString()).toContain('// last words');
-  await page.keyboard.press('Escape');
-  await expect(workbench.text).toContainText('// last words');
+    const { id, deadlineAt } = await newestOf(database, account);
+    await page.unrouteAll();
+    await passMinutes(database, id, (deadlineAt!.getTime() - Date.now() - 2000) / 60_000);
+    await tellOf(database, id);
+    await expect(page.getByRole('timer')).toContainText('last draft submitted', { timeout: 60_000 });
+    const last = await database.submission.findFirstOrThrow({ where: { attemptId: id, by: 'deadline' } });
+    expect(Buffer.from(last.source).toString()).toContain('// last words');
+    await keyboard.press('Escape');
+    await expect(workbench.text).toContainText('// last words');
+  });
 });
 
 execution('an instructor shows an execution full screen without a keyboard', async ({ signedIn: page, address }) => {
@@ -183,7 +174,7 @@ execution('an instructor shows an execution full screen without a keyboard', asy
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeVisible();
 });
 
-execution('every shortcut works in an election’s viewer', async ({ signedIn: page, store }) => {
+execution('every shortcut works in an election’s viewer @slow', async ({ signedIn: page, store }) => {
   await page.goto(await store(verdictShowing('raft-election', twoLeaders, twoLeadersCited), twoLeadersCited.rule));
   const picture = page.getByRole('region', { name: 'Counterexample', exact: true });
   await picture.getByRole('button', { name: /Crashes/ }).click();
@@ -215,7 +206,7 @@ execution('every shortcut works in an election’s viewer', async ({ signedIn: p
   await expectAccessible(page);
 });
 
-execution('a payment’s calls fit into four columns', async ({ signedIn: page, store }) => {
+execution('a payment’s calls fit into four columns @slow', async ({ signedIn: page, store }) => {
   await page.goto(await store(verdictShowing('idempotent-payments', paidTwice, paidTwiceCited), paidTwiceCited.rule));
   const story = page.getByRole('region', { name: 'Execution events' });
   await expect(story.getByRole('columnheader')).toHaveText(['ms', 'From', 'Call', 'Result']);

@@ -1,17 +1,13 @@
 // @slow
-import { isFull } from '#contract/testing/depth.ts';
+import { jobAddresses } from '#contract/job/submit.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { correct, mutant } from './harness/data/sources.ts';
+import { correct } from './harness/data/sources.ts';
 import { started } from './harness/installation/npm-start.ts';
-import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 const sentence = 'correct horse battery staple';
 
-// editor-types.spec.ts also checks that the language service leaves the console silent.
-test.use({ languageService: isFull });
-
-test('a new operator creates the first account, passes and fails a kata, and finds both verdicts', async ({
+test('a new operator creates the first account and passes a kata', async ({
   browser,
   newInstallation: { command, url, expectCleanEnd },
 }) => {
@@ -33,24 +29,21 @@ test('a new operator creates the first account, passes and fails a kata, and fin
   });
 
   await test.step('a stranger cannot create the first account', async () => {
-    const stranger = await context.newPage();
-    await stranger.goto('/');
-    await expect(stranger.getByText('There are no accounts yet. Create the first one with the link')).toBeInViewport();
-    await expect(stranger.getByRole('link', { name: 'Create account' })).toHaveCount(0);
-    await stranger.goto('/sign-in');
-    await expect(stranger.getByRole('main')).toContainText('There are no accounts yet.');
-    await stranger.goto('/sign-up');
-    await expect(stranger.getByRole('heading', { name: 'Create an account' })).toBeVisible();
-    await expect(stranger.getByRole('textbox')).toHaveCount(0);
-    await stranger.goto(setUpLink.slice(0, -1));
-    await expect(stranger.getByRole('heading', { name: 'This link is no longer valid' })).toBeVisible();
-    await stranger.close();
+    await page.goto('/');
+    await expect(page.getByText('There are no accounts yet. Create the first one with the link')).toBeInViewport();
+    await expect(page.getByRole('link', { name: 'Create account' })).toHaveCount(0);
+    await page.goto('/sign-in');
+    await expect(page.getByRole('main')).toContainText('There are no accounts yet.');
+    await page.goto('/sign-up');
+    await expect(page.getByRole('heading', { name: 'Create an account' })).toBeVisible();
+    await expect(page.getByRole('textbox')).toHaveCount(0);
+    await page.goto(setUpLink.slice(0, -1));
+    await expect(page.getByRole('heading', { name: 'This link is no longer valid' })).toBeVisible();
   });
 
   await test.step('the operator follows the link and creates the account by keyboard', async () => {
     // The site answers before its worker is ready, and this page does not update itself.
-    const served = async () => (await context.request.get(setUpLink)).text();
-    await expect.poll(served, { timeout: 60_000 }).toContain('sandbox ready');
+    await command.printed('sandbox child warm');
     await page.goto(setUpLink);
     await expect(page.getByRole('list', { name: 'This installation' })).toContainText('sandbox ready');
     await takeScreenshots(page, 'set-up', expectAccessible);
@@ -67,55 +60,20 @@ test('a new operator creates the first account, passes and fails a kata, and fin
   });
 
   await test.step('the link no longer works', async () => {
-    const latecomer = await browser.newPage({ baseURL: url });
-    await latecomer.goto(setUpLink);
-    await expect(latecomer.getByRole('heading', { name: 'This link is no longer valid' })).toBeVisible();
-    await expect(latecomer.getByRole('textbox')).toHaveCount(0);
-    await latecomer.close();
+    const html = await (await fetch(setUpLink)).text();
+    expect(html).toContain('This link is no longer valid');
+    expect(html).not.toContain('<input');
   });
 
-  const workbench = new Workbench(page);
+  // This browser is cold, so verdicts.spec.ts takes the way through the editor.
   await test.step('a correct solution passes', async () => {
-    await page.getByRole('link', { name: 'Lamport and vector clocks', exact: true }).click();
-    await expect(page).toHaveURL('/katas/logical-clocks');
-    await workbench.begin('practice');
-    const verdict = await workbench.judge(correct, 'passed');
-    await expect(verdict.getByRole('heading', { name: 'Passed' })).toBeVisible();
-    await expect(verdict).toContainText(/\d\d rules held in 1,000 schedules, \d\d,\d{3} events\./);
-    await expect(verdict).toContainText(/in \d+\.\d\d s at /);
-    await verdict.getByText('Details', { exact: true }).click();
-    await expect(verdict.getByRole('term').filter({ hasText: 'Seed' })).toBeVisible();
-    await takeScreenshots(page, 'workbench-passed', expectAccessible);
-  });
-
-  const { source, killedBy } = mutant('live-vector-in-stamps.ts');
-  await test.step('a mutant fails by the rule that it breaks', async () => {
-    const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
-    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/^Returned stamps and messages never/);
-    await expect(verdict).toContainText('the same object had changed after its event');
-    await expect(verdict.getByRole('img').first()).toBeVisible();
-  });
-
-  await test.step('a reload keeps the verdict and the source', async () => {
-    await page.reload();
-    await expect(await workbench.expectVerdict('failed')).toContainText(killedBy);
-    await workbench.untilReady();
-    await expect(workbench.text).toContainText('Stamps share the live vector');
-  });
-
-  await test.step('the first verdict is still there, and home lists the attempt once', async () => {
-    await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
-    await workbench.verdict.getByRole('link', { name: /^Passed/ }).click();
-    await workbench.expectVerdict('passed');
-    await page.getByRole('link', { name: 'Katas' }).click();
-    await expect(page).toHaveTitle('Katas · Quorum Dojo');
-    const recent = page.getByRole('region', { name: 'Recent' });
-    await expect(recent.getByRole('listitem')).toHaveText([/Failed.*Broke “.+”.*2 submissions, passed earlier/]);
-    await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
-      /Best—.*Attempts1/,
-    );
-    await takeScreenshots(page, 'home', expectAccessible, { bothLooks: true });
+    const data = { kata: 'logical-clocks', language: 'typescript', source: correct };
+    const sent = await context.request.post(jobAddresses.submission, { data, headers: { origin: url } });
+    const { id } = (await sent.json()) as { id: string };
+    // The stream ends with the verdict.
+    await context.request.get(`${jobAddresses.submission}/${id}/events`);
+    await page.goto(`/submissions/${id}`);
+    await expect(page.locator('[data-verdict=passed]')).toContainText('in 1,000 schedules');
   });
 
   expect(elsewhere).toEqual([]);

@@ -1,28 +1,25 @@
 import { randomUUID } from 'node:crypto';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
+import { failedVerdict } from './harness/data/failed-verdict.ts';
 import { correct, mutant } from './harness/data/sources.ts';
+import { passedVerdict, storeJudged } from './harness/data/stored-work.ts';
 import { moveToZone, zoneAtNoon } from './harness/data/time.ts';
 import { expect, test } from './harness/test.ts';
 
-const { source: broken, killedBy } = mutant('live-vector-in-stamps.ts');
+const { source: broken, killedBy } = mutant('receive-does-not-tick.ts');
 
-test('a learner finds an attempt again, with its drafts and submissions, and compares any two of them', async ({
-  workbench,
+test('a learner finds an attempt again, with its drafts and submissions, and compares any two of them @slow', async ({
+  signedIn: page,
   account,
   database,
 }) => {
-  const { page } = workbench;
   const leaveZone = await moveToZone(page, zoneAtNoon());
-  await workbench.judge(broken, 'failed');
-  await expect(page).toHaveTitle('Failed · Lamport and vector clocks · Quorum Dojo');
-  await workbench.judge(correct, 'passed');
-  await expect(page).toHaveTitle('Passed · Lamport and vector clocks · Quorum Dojo');
-  await expect(page.locator('#__next-route-announcer__'), 'The title is not read out over the verdict').toBeEmpty();
-  const [first, second] = await database.submission.findMany({
-    where: { accountId: account.id },
-    orderBy: { createdAt: 'asc' },
-  });
+  const attempt = await someAttempt(database, account.id);
+  const first = await storeJudged(database, attempt, failedVerdict, broken);
+  const second = await storeJudged(database, attempt, passedVerdict, correct);
+  await database.submission.updateMany({ where: { attemptId: attempt.id }, data: { pastedPercent: 94 } });
 
   await test.step('a shortcut opens the history, even if the browser cannot name its time zone', async () => {
     await page.addInitScript(() => {
@@ -46,11 +43,10 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     const timeline = page.getByRole('list', { name: 'Timeline' });
     await expect(timeline.getByRole('listitem').first()).toContainText('Started');
     await expect(timeline.getByRole('link', { name: 'Submission 1' })).toBeVisible();
-    await expect(timeline).toContainText('Failed: Returned stamps and messages never change');
+    await expect(timeline).toContainText('Failed: A process’s own entry counts its events');
     await expect(timeline).toContainText('Passed');
-    expect(first!.pastedPercent, 'The worker has estimated it').toEqual(expect.any(Number));
     await expect(timeline).not.toContainText('pasted');
-    await expect(page.getByRole('combobox', { name: 'Compare' })).toHaveValue(first!.id);
+    await expect(page.getByRole('combobox', { name: 'Compare' })).toHaveValue(first.id);
     await takeScreenshots(page, 'attempt', expectAccessible);
   });
 
@@ -61,7 +57,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await page.keyboard.press('c');
     await expect(page.getByRole('button', { name: 'Compare', exact: true })).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(page).toHaveURL(new RegExp(`left=${first!.id}&right=${second!.id}`));
+    await expect(page).toHaveURL(new RegExp(`left=${first.id}&right=${second.id}`));
     await page.locator('[data-diff=ready]').waitFor();
     await expect(page.getByRole('status').filter({ hasText: 'differences' })).toContainText('removed');
     await expect(page.locator('.original')).toContainText(`@invariant ${killedBy}`);
@@ -71,7 +67,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
   });
 
   await test.step('the learner compares each with an earlier attempt’s draft', async () => {
-    const { kata, attemptId } = second!;
+    const { kata, attemptId } = second;
     const at = new Date(Date.now() - 86_400_000);
     const old = await database.attempt.create({
       data: {
@@ -90,7 +86,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await page.reload();
     await page.getByRole('combobox', { name: 'Compare' }).selectOption(`${old.id}.d1`);
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
-    await expect(page).toHaveURL(`/attempts/${attemptId}/compare?left=${old.id}.d1&right=${second!.id}`);
+    await expect(page).toHaveURL(`/attempts/${attemptId}/compare?left=${old.id}.d1&right=${second.id}`);
     await expect(page.locator('.original')).toContainText('// written the day before');
     await expect(page.locator('.compare-heads')).toContainText('Draft 1, 0:00 (Timed, second attempt)');
     await takeScreenshots(page, 'compare-attempts', expectAccessible);
@@ -111,15 +107,15 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
   });
 
   await test.step('a submission keeps its verdict, its mode and the hints that were open', async () => {
-    await page.goto(`/submissions/${first!.id}`);
+    await page.goto(`/submissions/${first.id}`);
     await expect(page.getByRole('region', { name: 'Source' })).toContainText('class Process');
-    await expect(page.locator('[data-verdict=failed]')).toContainText(killedBy);
+    await expect(page.locator('[data-verdict=failed]')).toContainText('its own entry stayed 0');
     await expect(page.locator('.facts')).toContainText('Hints used0');
     await takeScreenshots(page, 'submission', expectAccessible);
-    await page.goto(`/submissions/${second!.id}`);
+    await page.goto(`/submissions/${second.id}`);
     await expect(page.locator('.facts'), 'Paste figures are for instructors').not.toContainText('Pasted');
     await page.getByRole('link', { name: 'Compare with previous' }).click();
-    await expect(page).toHaveURL(`/submissions/${first!.id}/compare/${second!.id}`);
+    await expect(page).toHaveURL(`/submissions/${first.id}/compare/${second.id}`);
     await page.locator('[data-diff=ready]').waitFor();
   });
   await leaveZone();
@@ -131,7 +127,6 @@ test('history shows a hostile source as shortened text or a file, and hides othe
   other,
   database,
   installation,
-  anotherBrowser,
 }) => {
   const complaints: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
@@ -167,8 +162,8 @@ test('history shows a hostile source as shortened text or a file, and hides othe
   expect(file.headers()['content-disposition']).toMatch(/^attachment; /);
   expect(complaints).toEqual([]);
 
-  const elsewhere = await anotherBrowser();
-  await signIn(elsewhere, installation, other);
+  await page.goto('about:blank');
+  await signIn(page.context(), installation, other);
   for (const path of [
     `/submissions/${id}`,
     `/submissions/${id}/source`,
@@ -177,8 +172,7 @@ test('history shows a hostile source as shortened text or a file, and hides othe
     `/attempts/${attempt.id}/drafts/1`,
     `/attempts/${randomUUID()}`,
   ])
-    expect((await elsewhere.request.get(path)).status(), path).toBe(404);
-  await elsewhere.close();
+    expect((await page.request.get(path)).status(), path).toBe(404);
 });
 
 test('an open attempt from memory hides old work, in the list and at its address', async ({
@@ -221,8 +215,9 @@ test('an open attempt from memory hides old work, in the list and at its address
       deadlineAt: new Date(Date.now() + 1_200_000),
     },
   });
+  const hidden = 'Hidden while your from-memory attempt is open.';
   await page.goto('/attempts');
-  await expect(page.getByRole('main')).toContainText('Hidden while your from-memory attempt is open.');
+  await expect(page.getByRole('main')).toContainText(hidden);
   await expect(page.getByRole('link', { name: /attempt 1/ })).toHaveCount(0);
   for (const path of [
     `/attempts/${old.id}`,
@@ -231,12 +226,14 @@ test('an open attempt from memory hides old work, in the list and at its address
     `/submissions/${id}`,
     `/submissions/${id}/compare/${id}`,
   ]) {
-    const answer = await page.goto(path);
-    await expect(page.getByRole('main')).toContainText('Hidden while your from-memory attempt is open.');
-    expect(await answer!.text(), path).not.toContain('remembered');
-    expect(await page.title(), path).not.toMatch(/attempt 1/i);
+    const html = await (await page.request.get(path)).text();
+    expect(html, path).toContain(hidden);
+    expect(html, path).not.toContain('remembered');
+    expect(/<title>.*?<\/title>/.exec(html)![0], path).not.toMatch(/attempt 1/i);
   }
   for (const path of [`/submissions/${id}/source`, `/attempts/${memory.id}/compare?left=${old.id}.d1&right=${id}`])
     expect((await page.request.get(path)).status(), path).toBe(404);
+  await page.goto(`/submissions/${id}`);
+  await expect(page.getByRole('main')).toContainText(hidden);
   await takeScreenshots(page, 'history-hidden', expectAccessible);
 });

@@ -2,9 +2,11 @@
 import type { Page } from '@playwright/test';
 import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/good-cloudflare-1111-2023-10-04.ts';
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { argument, sentences } from './harness/data/completion.ts';
 import { correct, correctElection, correctPayments } from './harness/data/sources.ts';
+import { onTheClock, passedVerdict, storeEnd, storeJudged } from './harness/data/stored-work.ts';
 import { answersOf, expectMarkable, submitAnalysis, writeAnalysis } from './harness/pages/analysis-desk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -54,18 +56,22 @@ async function addArgument(workbench: Workbench): Promise<void> {
 
 test('the main button leads from a pass to the explanation, the next kata and a missing argument', async ({
   signedIn: page,
+  account,
+  database,
 }) => {
   const workbench = new Workbench(page);
   await page.goto('/');
   await follow(page, 'Open kata', /\/katas\/logical-clocks\?/);
-  await workbench.begin('timed');
-  await workbench.judge(correct, 'passed');
-  await workbench.endPassed();
+  const attempt = await someAttempt(database, account.id, onTheClock());
+  await storeJudged(database, attempt, passedVerdict);
+  await storeEnd(database, attempt, 'handed_in');
+  await page.goto('/katas/logical-clocks/passed');
   await expect(page.getByRole('main')).toContainText('1 of 2towards requirement 1');
   await explain(page, 'logical-clocks');
   await follow(page, 'Open kata', /\/katas\/raft-election\?/);
 
-  await workbench.open('/katas/idempotent-payments', 'timed');
+  await someAttempt(database, account.id, { kata: 'idempotent-payments', ...onTheClock() });
+  await workbench.open('/katas/idempotent-payments');
   await workbench.judge(correctPayments, 'passed');
   await addArgument(workbench);
   await workbench.endPassed();

@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs';
 import { isFull } from '#contract/testing/depth.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { cohortName, makeCohort, removeCohorts, sentence } from './harness/data/cohort.ts';
 import { meetAllButOnePass } from './harness/data/completion.ts';
-import { correct } from './harness/data/sources.ts';
-import { Workbench } from './harness/pages/workbench.ts';
+import { onTheClock, passedVerdict, storeJudged } from './harness/data/stored-work.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
@@ -29,12 +29,7 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
   await expect(page.getByRole('img', { name: /^4 of 5 requirements met/ })).toBeVisible();
   await expect(actions.getByRole('button')).toHaveCount(0);
 
-  await test.step('the learner earns the missing pass from the real judge', async () => {
-    const workbench = new Workbench(page);
-    await workbench.open('/katas/logical-clocks', 'timed');
-    await workbench.judge(correct, 'passed');
-  });
-
+  await storeJudged(database, await someAttempt(database, account.id, onTheClock()), passedVerdict);
   await page.goto('/standing');
   await expect(page.getByRole('img', { name: /^5 of 5 requirements met/ })).toBeVisible();
   await actions.getByRole('button', { name: 'Create record' }).click();
@@ -126,7 +121,8 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
     await reader.goto(path);
     await expect(reader.getByRole('heading', { level: 1 })).toHaveText('This record was withdrawn');
     await expect(reader.getByText(account.name)).toHaveCount(0);
-    for (const token of ['x', 'A'.repeat(22)]) expect((await reader.goto(`/records/${token}`))!.status()).toBe(404);
+    for (const token of ['x', 'A'.repeat(22)])
+      expect((await reader.request.get(`/records/${token}`)).status()).toBe(404);
   });
   await elsewhere.close();
 });

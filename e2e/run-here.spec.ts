@@ -1,7 +1,9 @@
 /** Which of the workbench's runs play in the browser, and which go to the server. @slow */
 import { byDepth, isFull } from '#contract/testing/depth.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { correct, inLocalEvent } from './harness/data/sources.ts';
+import { onTheClock } from './harness/data/stored-work.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -28,35 +30,34 @@ test('Run sends no job and works offline, but the server words a syntax error', 
   await expectInBrowser(workbench, 'crashed');
   await expect(workbench.verdict).toContainText('boom');
   await expect(workbench.verdict.getByRole('button', { name: `line ${line}` })).toBeVisible();
-  await context.setOffline(false);
 
+  await test.step('an endless loop is ended, and the next Run works', async () => {
+    const { page } = workbench;
+    const worker = page.workers().find((one) => one.url().startsWith('blob:null/'))!;
+    expect(worker).toBeDefined();
+
+    await workbench.paste(inLocalEvent('for (;;);').source);
+    // The judge needs seconds of CPU time to name the loop. Offline, the next worker's frame must come from the cache.
+    await context.setOffline(!isFull);
+    await page.keyboard.press(`Control+'`);
+    await expect(workbench.verdict).toContainText(byDepth('Couldn’t reach the server', 'localEvent'), {
+      timeout: 120_000,
+    });
+    await expect.poll(() => page.workers().includes(worker)).toBe(false);
+
+    await workbench.paste(correct);
+    await expectInBrowser(workbench, 'ran');
+  });
+
+  await context.setOffline(false);
   await workbench.paste('export class {');
   expect(await placeOfRun(workbench, 'rejected')).toBe('server');
 });
 
-test('an endless loop is ended, and the next Run works', async ({ workbench }) => {
-  const { page } = workbench;
-  await workbench.paste(correct);
-  await expectInBrowser(workbench, 'ran');
-  const worker = page.workers().find((one) => one.url().startsWith('blob:null/'))!;
-  expect(worker).toBeDefined();
-
-  await workbench.paste(inLocalEvent('for (;;);').source);
-  // The judge needs seconds of CPU time to name the loop. Offline, the next worker's frame must come from the cache.
-  await page.context().setOffline(!isFull);
-  await page.keyboard.press(`Control+'`);
-  await expect(workbench.verdict).toContainText(byDepth('Couldn’t reach the server', 'localEvent'), {
-    timeout: 120_000,
-  });
-  await expect.poll(() => page.workers().includes(worker)).toBe(false);
-
-  await workbench.paste(correct);
-  await expectInBrowser(workbench, 'ran');
-});
-
-test('from memory, the browser runs only the part that is asked for', async ({ signedIn }) => {
+test('from memory, the browser runs only the part that is asked for', async ({ signedIn, account, database }) => {
+  await someAttempt(database, account.id, { ...onTheClock(), mode: 'from_memory' });
   const workbench = new Workbench(signedIn);
-  await workbench.open('/katas/logical-clocks', 'from-memory');
+  await workbench.open();
   await workbench.type(correct.replaceAll('export function', 'function'));
   await expectInBrowser(workbench, 'ran');
 });

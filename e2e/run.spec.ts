@@ -22,6 +22,20 @@ test('Run shows fifty events and their concurrent pairs, repeatedly, and submits
   expect(await report.getByRole('listbox').evaluate(catchesTheWheel)).toBe(false);
   await takeScreenshots(page, 'workbench-run', expectAccessible);
 
+  await test.step('it shows each event’s causes and effects, and why two events are concurrent', async () => {
+    const told = report.getByRole('status');
+    const row = (tick: number) => report.getByRole('row').nth(tick + 1);
+
+    await row(20).click();
+    const numbers = (await told.textContent())!.match(/(\d+) before it(\d+) after it(\d+) concurrent/)!.slice(1);
+    expect(numbers.map(Number).reduce((sum, number) => sum + number)).toBe(49);
+    await expect(report.getByRole('cell', { name: 'before', exact: true })).toHaveCount(Number(numbers[0]));
+    await expect(report.getByRole('cell', { name: 'concurrent', exact: true })).toHaveCount(Number(numbers[2]));
+
+    await report.getByRole('row', { name: 'concurrent' }).first().click();
+    await expect(told).toContainText('Neither happened before the other.');
+  });
+
   await page.getByRole('banner').getByRole('button', { name: 'Run' }).click();
   await workbench.expectRun('ran');
   expect(await database.submission.count({ where: { accountId: account.id } })).toBe(0);

@@ -3,20 +3,17 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import type { TestAccount } from './harness/data/account.ts';
+import { passedVerdict } from './harness/data/stored-work.ts';
 import { expect, test } from './harness/test.ts';
 
 const kata = 'logical-clocks';
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
-const common = { ...internalErrorVerdict({ id: '', kata }), suite: '41bd07e9ab12', traceHash: '9a0c2f7711223344' };
-const passed = {
-  ...common,
-  kind: 'passed',
-  bonus: [],
-  bonusViolations: [],
-  sample: { nodes: 1, events: [] },
+const failed = {
+  ...internalErrorVerdict({ id: '', kata }),
+  kind: 'crashed',
+  error: 'TypeError: x is undefined',
 } as Verdict;
-const failed = { ...common, kind: 'crashed', error: 'TypeError: x is undefined' } as Verdict;
 
 interface AttemptPlan {
   number: number;
@@ -69,8 +66,20 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   });
 
   await test.step('practice and overtime are shown and not counted', async () => {
-    await storeAttempt(database, account, { number: 1, mode: 'practice', daysAgo: 9, minutes: 30, verdict: passed });
-    await storeAttempt(database, account, { number: 2, mode: 'timed', daysAgo: 8, minutes: 21, verdict: passed });
+    await storeAttempt(database, account, {
+      number: 1,
+      mode: 'practice',
+      daysAgo: 9,
+      minutes: 30,
+      verdict: passedVerdict,
+    });
+    await storeAttempt(database, account, {
+      number: 2,
+      mode: 'timed',
+      daysAgo: 8,
+      minutes: 21,
+      verdict: passedVerdict,
+    });
     await page.reload();
     await expect(first).toContainText('Not met');
     await expect(first.getByRole('row', { name: /Attempt 1/ })).toContainText('practice, not counted');
@@ -78,7 +87,13 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   });
 
   await test.step('one timed pass meets half of the requirement', async () => {
-    await storeAttempt(database, account, { number: 3, mode: 'timed', daysAgo: 7, minutes: 15.8, verdict: passed });
+    await storeAttempt(database, account, {
+      number: 3,
+      mode: 'timed',
+      daysAgo: 7,
+      minutes: 15.8,
+      verdict: passedVerdict,
+    });
     await storeAttempt(database, account, { number: 4, mode: 'timed', daysAgo: 6, minutes: 19.2, verdict: failed });
     await page.reload();
     await expect(first).toContainText('1 of 2');
@@ -91,7 +106,7 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
       mode: 'from_memory',
       daysAgo: 5,
       minutes: 12.5,
-      verdict: passed,
+      verdict: passedVerdict,
     });
     await page.reload();
     await expect(page.getByRole('img', { name: /^1 of 5 requirements met/ })).toBeVisible();
@@ -144,7 +159,7 @@ test('after one timed pass, the kata’s row offers the pass from memory', async
   account,
   database,
 }) => {
-  await storeAttempt(database, account, { number: 1, mode: 'timed', daysAgo: 40, minutes: 15, verdict: passed });
+  await storeAttempt(database, account, { number: 1, mode: 'timed', daysAgo: 40, minutes: 15, verdict: passedVerdict });
   await page.goto('/');
   const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
   await expect(row).toContainText('Pass it once more, from memory.');

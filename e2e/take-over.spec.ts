@@ -8,6 +8,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { onTheClock } from './harness/data/stored-work.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -15,6 +16,9 @@ const kata = 'raft-election';
 const { source, language } = await mutantOf(kata, 'votes-for-everyone');
 const twoLeaders = 'single-leader-per-term';
 let judged: Promise<Verdict> | undefined;
+
+// One worker takes all these tests, so only one judge starts.
+test.describe.configure({ mode: 'default' });
 
 /** `store` saves the mutant with its real verdict, and returns the address under which its executions are. */
 const raft = test.extend<{ store: (as?: Language) => Promise<string> }>({
@@ -101,18 +105,21 @@ raft(
       where: { accountId: account.id },
       data: { endedAt: new Date(), end: 'abandoned' },
     });
-    await new Workbench(page).open(`/katas/${kata}`, 'from-memory');
+    await someAttempt(database, account.id, { kata, ...onTheClock(), mode: 'from_memory' });
     expect(await sendsCode(page)).toBe(false);
   },
 );
 
 test('in an attempt, Take over keeps the clock and plays the code that was judged or replayed', async ({
   signedIn: page,
+  account,
+  database,
 }) => {
   const { source } = await mutantOf('idempotent-payments', 'check-then-act-twice-the-money');
   const workbench = new Workbench(page);
   const { keyboard } = page;
-  await workbench.open('/katas/idempotent-payments', 'timed');
+  await someAttempt(database, account.id, { kata: 'idempotent-payments', ...onTheClock() });
+  await workbench.open('/katas/idempotent-payments');
   await workbench.judge(`// as judged\n${source}`, 'failed');
   await workbench.paste(`// as replayed\n${source}`);
   await keyboard.press('Alt+p');

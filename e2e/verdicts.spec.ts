@@ -2,9 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { isFull, sample } from '#contract/testing/depth.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { atLoad, correct, inLocalEvent, mutant } from './harness/data/sources.ts';
-import type { Workbench } from './harness/pages/workbench.ts';
+import { passedVerdict, storeJudged } from './harness/data/stored-work.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 const exhausted = {
@@ -44,7 +46,7 @@ const oversized = {
   long: '// line after line\n'.repeat(16_000) + correct,
 };
 
-test('a learner sees why code was rejected or hit a limit, and the next solution is judged normally', async ({
+test('a learner sees why code was rejected, threw or hit a limit, and the next solution passes @slow', async ({
   workbench,
 }) => {
   const step = (title: string, act: () => Promise<void>) =>
@@ -70,6 +72,30 @@ test('a learner sees why code was rejected or hit a limit, and the next solution
       await expect(verdict).toContainText(says);
     });
 
+  await step('a thrown error appears as text, with a link to its line in the source', async () => {
+    const thrown = `throw new TypeError('<b>no</b> \\u202Estamp');`;
+    const { source, line } = inLocalEvent(thrown);
+    const verdict = await workbench.judge(source, 'crashed');
+    await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Runtime error');
+    await expect(verdict).toContainText('TypeError: <b>no</b> ');
+    await expect(verdict).not.toContainText('\u202e');
+    await expect(verdict.locator('b')).toHaveCount(0);
+    await verdict.getByRole('button', { name: `line ${line}` }).click();
+    await workbench.expectCaret(line, `    ${thrown}`.length + 1);
+    await takeScreenshots(workbench.page, 'workbench-crashed', expectAccessible);
+  });
+
+  await step('a syntax error links to its line too, even after edits', async () => {
+    const { source, line } = inLocalEvent('const = 1;');
+    const verdict = await workbench.judge(source, 'rejected');
+    await expect(verdict).toContainText(`On line ${line}, column`);
+    await workbench.page.keyboard.press('Control+2');
+    await workbench.page.keyboard.press('Control+Home');
+    await workbench.page.keyboard.press('Enter');
+    await expect(verdict).toContainText(`On line ${line + 1}, column`);
+    await expect(verdict).toContainText(`line ${line} when it was judged`);
+  });
+
   // The judge's tests try the time limit, and app/_ui/verdict/words.test.ts its words.
   const cases = sample(Object.entries(exhausted), ['a list that only grows used too much memory'], ([title]) => title);
   for (const [title, { source, heading, says }] of cases)
@@ -78,10 +104,22 @@ test('a learner sees why code was rejected or hit a limit, and the next solution
       await expect(verdict.getByRole('heading', { level: 2 })).toHaveText(heading);
       await expect(verdict).toContainText(says);
     });
-  if (!isFull) await expectNextPasses(workbench);
+
+  await test.step('a correct solution passes, although it has a type error', async () => {
+    const { page } = workbench;
+    const verdict = await workbench.judge(atLoad("const wrong: number = 'a word';"), 'passed');
+    await expect(verdict.getByRole('heading', { name: 'Passed' })).toBeVisible();
+    await expect(verdict).toContainText(/\d\d rules held in 1,000 schedules, \d\d,\d{3} events\./);
+    await expect(verdict).toContainText(/in \d+\.\d\d s at /);
+    await expect(page).toHaveTitle('Passed · Lamport and vector clocks · Quorum Dojo');
+    await expect(page.locator('#__next-route-announcer__'), 'The title is not read out over the verdict').toBeEmpty();
+    await verdict.getByText('Details', { exact: true }).click();
+    await expect(verdict.getByRole('term').filter({ hasText: 'Seed' })).toBeVisible();
+    await takeScreenshots(page, 'workbench-passed', expectAccessible);
+  });
 });
 
-// first-start.spec.ts also passes and breaks a kata, and the judge’s tests repeat a seed.
+// The last test also breaks a rule, and the judge’s tests repeat a seed.
 test('a mutant breaks its rule, the same source gets the same seed, and the repair passes @full', async ({
   workbench,
 }) => {
@@ -146,29 +184,58 @@ export function ${name}() { throw new Error('${name} is not written yet'); }`,
   await expect(workbench.verdict.getByRole('listitem')).toHaveText(/^Right so far.*verify are not started/);
 });
 
-test('a thrown error appears as text, with a link to its line in the source', async ({ workbench }) => {
-  const thrown = `throw new TypeError('<b>no</b> \\u202Estamp');`;
-  const { source, line } = inLocalEvent(thrown);
-  const verdict = await workbench.judge(source, 'crashed');
-  await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Runtime error');
-  await expect(verdict).toContainText('TypeError: <b>no</b> ');
-  await expect(verdict).not.toContainText('\u202e');
-  await expect(verdict.locator('b')).toHaveCount(0);
-  await verdict.getByRole('button', { name: `line ${line}` }).click();
-  await workbench.expectCaret(line, `    ${thrown}`.length + 1);
-  await takeScreenshots(workbench.page, 'workbench-crashed', expectAccessible);
-
-  await test.step('a syntax error links to its line too, even after edits', async () => {
-    const { source, line } = inLocalEvent('const = 1;');
-    const verdict = await workbench.judge(source, 'rejected');
-    await expect(verdict).toContainText(`On line ${line}, column`);
-    await workbench.page.keyboard.press('Control+2');
-    await workbench.page.keyboard.press('Control+Home');
-    await workbench.page.keyboard.press('Enter');
-    await expect(verdict).toContainText(`On line ${line + 1}, column`);
-    await expect(verdict).toContainText(`line ${line} when it was judged`);
+test('a learner fails after a pass, and finds both verdicts again @slow', async ({
+  signedIn: page,
+  account,
+  database,
+  baseURL,
+}) => {
+  const elsewhere: string[] = [];
+  const complaints: string[] = [];
+  page.on('request', (request) => {
+    const { origin, protocol } = new URL(request.url());
+    if (protocol.startsWith('http') && origin !== baseURL) elsewhere.push(request.url());
   });
-  if (isFull) await expectNextPasses(workbench);
+  page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
+  page.on('pageerror', (error) => complaints.push(error.message));
+  await storeJudged(database, await someAttempt(database, account.id), passedVerdict);
+  const workbench = new Workbench(page);
+  await workbench.open();
+
+  const { source, killedBy } = mutant('live-vector-in-stamps.ts');
+  await test.step('a mutant fails by the rule that it breaks', async () => {
+    const verdict = await workbench.judge(source, 'failed');
+    await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
+    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/^Returned stamps and messages never/);
+    await expect(verdict).toContainText('the same object had changed after its event');
+    await expect(verdict.getByRole('img').first()).toBeVisible();
+    await expect(page).toHaveTitle('Failed · Lamport and vector clocks · Quorum Dojo');
+    const estimated = { accountId: account.id, pastedPercent: { not: null } };
+    expect(await database.submission.count({ where: estimated }), 'The worker has estimated the pasting').toBe(1);
+  });
+
+  await test.step('a reload keeps the verdict and the source', async () => {
+    await page.reload();
+    await expect(await workbench.expectVerdict('failed')).toContainText(killedBy);
+    await workbench.untilReady();
+    await expect(workbench.text).toContainText('Stamps share the live vector');
+  });
+
+  await test.step('the first verdict is still there, and home lists the attempt once', async () => {
+    await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
+    await workbench.verdict.getByRole('link', { name: /^Passed/ }).click();
+    await workbench.expectVerdict('passed');
+    await page.getByRole('link', { name: 'Katas' }).click();
+    await expect(page).toHaveTitle('Katas · Quorum Dojo');
+    const recent = page.getByRole('region', { name: 'Recent' });
+    await expect(recent.getByRole('listitem')).toHaveText([/Failed.*Broke “.+”.*2 submissions, passed earlier/]);
+    await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
+      /Best—.*Attempts1/,
+    );
+    await takeScreenshots(page, 'home', expectAccessible, { bothLooks: true });
+  });
+  expect(elsewhere).toEqual([]);
+  expect(complaints).toEqual([]);
 });
 
 async function expectNextPasses(workbench: Workbench): Promise<void> {
