@@ -1,5 +1,6 @@
 // @slow
 import type { Locator, Page } from '@playwright/test';
+import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
@@ -10,6 +11,12 @@ const offeredIn = (page: Page) => page.locator('.suggest-widget.visible').getByR
 /** As it is drawn, with four spaces for a tab. */
 const lineWith = async (text: Locator, word: string) =>
   (await text.locator('.view-line', { hasText: word }).innerText()).replaceAll(/\s/g, ' ');
+
+/** Presses only the last key, because the editor redraws and completes for each. */
+async function enter({ keyboard }: Page, text: string): Promise<void> {
+  await keyboard.insertText(text.slice(0, -1));
+  await keyboard.type(text.slice(-1));
+}
 
 const handler = (body: string) => `package solution
 
@@ -27,12 +34,15 @@ ${body}
 test('the editor marks, counts, formats and completes Go, and says when it cannot @go', async ({
   signedIn: page,
   context,
+  account,
+  database,
 }) => {
   test.slow();
   const workbench = new Workbench(page);
   const { editor, text } = workbench;
   const { keyboard } = page;
   const [foot, marks, offered] = [editor.locator('[data-types]'), editor.locator('.squiggly-error'), offeredIn(page)];
+  await someAttempt(database, account.id, { kata: 'idempotent-payments' });
   await workbench.open('/katas/idempotent-payments?language=go');
   await workbench.untilTyped('Go ready, 0 problems');
   await takeScreenshots(page, 'editor-go-starter');
@@ -69,10 +79,11 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
       ['case', '1', ':'],
     ] as const) {
       const before = await text.getByText(word, { exact: true }).count();
-      await keyboard.type(`${word} ${next}`);
+      await enter(page, `${word} ${next}`);
       // Monaco indents and closes brackets only on lines that it has coloured, which parts the two words.
       await expect(text.getByText(word, { exact: true })).toHaveCount(before + 1);
-      await keyboard.type(`${rest}\n`);
+      await enter(page, rest);
+      await keyboard.press('Enter');
     }
     await expect.poll(() => lineWith(text, 'case')).toBe('    case 1:');
     await expect(editor).toContainText(/Ln \d+, Col 3/);
@@ -82,7 +93,7 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
     await keyboard.press('Shift+Alt+F');
     await expect(editor).toContainText('Can’t format: the formatter runs on the server.');
     await takeScreenshots(page, 'editor-go-offline');
-    await keyboard.type('time.Sle');
+    await enter(page, 'time.Sle');
     await offered.filter({ hasText: 'Sleep' }).click();
     await expect(text).toContainText('import "time"');
     await keyboard.type('(1)\n');
@@ -91,17 +102,17 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
   });
 
   await test.step('Enter breaks the line after a name that is typed out', async () => {
-    await keyboard.type('_ = env.Processor');
+    await enter(page, '_ = env.Processor');
     await expect(offered).toHaveText([/Processor/]);
     await keyboard.press('Enter');
     await workbench.expectCaret(23, 3);
   });
 
-  await keyboard.type('env.Store.');
+  await enter(page, 'env.Store.');
   await expect(offered.filter({ hasText: 'CompareAndSwap' })).toBeVisible();
   await expect(foot).toHaveText(/^Go ready/);
   await takeScreenshots(page, 'editor-go');
-  await keyboard.type('Delete(');
+  await enter(page, 'Delete(');
   await expect(page.locator('.parameter-hints-widget.visible')).toContainText('key string');
   await keyboard.press('Escape');
   await text.getByText('Delete', { exact: true }).hover();

@@ -4,8 +4,13 @@ import { expect, test } from './harness/test.ts';
 
 test.use({ languageService: true });
 
-test('TypeScript runs in its own worker, and reports where the code misses the contract', async ({ workbench }) => {
+test('TypeScript runs in its own worker, reports where the code misses the contract, and logs nothing', async ({
+  workbench,
+}) => {
   const { page } = workbench;
+  const complaints: string[] = [];
+  page.on('pageerror', ({ message }) => complaints.push(message));
+  page.on('console', (said) => ['error', 'warning'].includes(said.type()) && complaints.push(said.text()));
   await workbench.paste('export const verify = 1;\n');
   await workbench.untilTyped('TypeScript ready, 0 problems');
   // Nothing can be evaluated in the runner's hardened worker.
@@ -17,15 +22,40 @@ test('TypeScript runs in its own worker, and reports where the code misses the c
   await expect(workbench.editor).toContainText('verify has the wrong type');
 
   await test.step('the editor counts a type error, but still submits', async () => {
-    await workbench.paste(`${correct}\nconst wrong: number = 'a word';\n`);
+    await workbench.paste(`${correct}\nconst wrong: number = 'a word';\nthrow new Error(String(wrong));\n`);
     await workbench.untilTyped('TypeScript ready, 1 problem');
     await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
     await workbench.submit();
-    await workbench.expectVerdict('passed');
+    await expect(await workbench.expectVerdict('crashed')).toContainText('a word');
   });
+
+  await test.step('the page’s second editor completes, marks and undoes like the first', async () => {
+    await page.evaluate(() => ((window as { same?: boolean }).same = true));
+    await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Katas' }).click();
+    await page.getByRole('link', { name: 'Raft leader election', exact: true }).first().click();
+    await page.waitForURL('**/katas/raft-election');
+    await workbench.begin('practice');
+
+    await workbench.paste("const wrong: number = 'a word';\n");
+    await workbench.untilTyped('TypeScript ready, 1 problem');
+    await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
+    const before = 'import type { ';
+    await workbench.paste(`${before} } from './raft-election';`);
+    await workbench.untilTyped(/TypeScript ready/);
+    await page.keyboard.press('Home');
+    for (let column = 0; column < before.length; column++) await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Control+Space');
+    const offered = page.locator('.suggest-widget.visible').getByRole('option');
+    await expect(offered.filter({ hasText: 'Environment' }).first()).toBeVisible();
+    await page.keyboard.press('Escape');
+    await page.keyboard.press('Control+Z');
+    await expect(workbench.text).toContainText('const wrong');
+    expect(await page.evaluate(() => (window as { same?: boolean }).same)).toBe(true);
+  });
+  expect(complaints).toEqual([]);
 });
 
-// The next test also completes a name of the contract.
+// The test above also completes a name of the contract.
 test('completion offers the names of the contract @full', async ({ workbench }) => {
   const { page } = workbench;
   const before = 'import type { ';
@@ -38,34 +68,4 @@ test('completion offers the names of the contract @full', async ({ workbench }) 
   await expect(offered.filter({ hasText: 'TraceEvent' })).toBeVisible();
   for (const name of ['Message', 'Stamp', 'TraceEvent', 'concurrentPairs', 'simulate', 'verify'])
     await expect(offered.filter({ hasText: name }).first()).toBeVisible();
-});
-
-test('a page’s second editor completes, marks and undoes like the first, and logs nothing', async ({ workbench }) => {
-  const { page } = workbench;
-  const complaints: string[] = [];
-  page.on('pageerror', ({ message }) => complaints.push(message));
-  page.on('console', (said) => ['error', 'warning'].includes(said.type()) && complaints.push(said.text()));
-  await workbench.untilTyped(/TypeScript ready/);
-  await page.evaluate(() => ((window as { same?: boolean }).same = true));
-  await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Katas' }).click();
-  await page.getByRole('link', { name: 'Raft leader election', exact: true }).first().click();
-  await page.waitForURL('**/katas/raft-election');
-  await workbench.begin('practice');
-
-  await workbench.paste("const wrong: number = 'a word';\n");
-  await workbench.untilTyped('TypeScript ready, 1 problem');
-  await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
-  const before = 'import type { ';
-  await workbench.paste(`${before} } from './raft-election';`);
-  await workbench.untilTyped(/TypeScript ready/);
-  await page.keyboard.press('Home');
-  for (let column = 0; column < before.length; column++) await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Control+Space');
-  const offered = page.locator('.suggest-widget.visible').getByRole('option');
-  await expect(offered.filter({ hasText: 'Environment' }).first()).toBeVisible();
-  await page.keyboard.press('Escape');
-  await page.keyboard.press('Control+Z');
-  await expect(workbench.text).toContainText('const wrong');
-  expect(await page.evaluate(() => (window as { same?: boolean }).same)).toBe(true);
-  expect(complaints).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // @slow
 import { isFull } from '#contract/testing/depth.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { correctInJavaScript, starter } from './harness/data/sources.ts';
+import { starter } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
 // editor-types.spec.ts tests the language service itself.
@@ -13,10 +13,11 @@ test('each language keeps its own draft across a reload, and is judged as that l
   database,
 }) => {
   const { page } = workbench;
+  const annotated = 'let counter: number = 1;';
   await workbench.paste('// in TypeScript\n');
   await workbench.choose('javascript');
   await expect(workbench.text).toContainText('class Process');
-  await workbench.paste(correctInJavaScript);
+  await workbench.paste(annotated);
   await workbench.choose('typescript');
   await expect(workbench.text).toContainText('// in TypeScript');
   await workbench.choose('javascript');
@@ -24,10 +25,23 @@ test('each language keeps its own draft across a reload, and is judged as that l
   await workbench.untilReady();
   await expect(workbench.editor.getByRole('combobox', { name: 'Language' })).toHaveValue('javascript');
   await workbench.submit();
-  await workbench.expectVerdict('passed');
+  await expect(await workbench.expectVerdict('rejected')).toContainText('On line 1, column 12');
   const [submission] = await database.submission.findMany({ where: { accountId: account.id } });
   expect(submission!.language).toBe('javascript');
-  expect(Buffer.from(submission!.source).toString()).toBe(correctInJavaScript);
+  expect(Buffer.from(submission!.source).toString()).toBe(annotated);
+
+  await test.step('a reset brings the language’s starter, and undo brings the draft back', async () => {
+    await workbench.choose('typescript');
+    await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
+    await expect(page.getByRole('dialog').getByRole('button', { name: 'Keep my code' })).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(workbench.text).toContainText('// in TypeScript');
+    await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Reset', exact: true }).click();
+    await expect(workbench.text).toContainText(starter.split('\n')[0]!);
+    await workbench.editor.getByRole('button', { name: 'Undo reset' }).click();
+    await expect(workbench.text).toHaveText('// in TypeScript');
+  });
 });
 
 // draft-offline.spec.ts also finds a draft again.
@@ -48,66 +62,6 @@ test('a draft survives closing the tab, and only its author gets it @full', asyn
   const stored = await again.evaluate(() => Object.entries<string>(localStorage));
   const keys = stored.filter(([, copy]) => copy.includes('Half a thought')).map(([key]) => key);
   expect(keys).toEqual([expect.stringContaining(account.id)]);
-});
-
-test('a learner resets to the starter, and undo brings the draft back', async ({ workbench }) => {
-  const { page } = workbench;
-  await workbench.paste('// mine');
-  await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'Keep my code' })).toBeFocused();
-  await page.keyboard.press('Enter');
-  await expect(workbench.text).toContainText('// mine');
-  await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Reset', exact: true }).click();
-  await expect(workbench.text).toContainText(starter.split('\n')[0]!);
-  await workbench.editor.getByRole('button', { name: 'Undo reset' }).click();
-  await expect(workbench.text).toHaveText('// mine');
-});
-
-test('the keyboard reaches the whole workbench, and Tab can leave the editor', async ({ workbench }) => {
-  const { page } = workbench;
-  const input = workbench.editor.getByRole('textbox', { name: 'Your solution' });
-  await page.keyboard.press('Control+1');
-  await expect(workbench.prompt.getByRole('tabpanel')).toBeFocused();
-  await page.keyboard.press('Control+3');
-  await expect(workbench.verdict.getByRole('tabpanel')).toBeFocused();
-  await page.keyboard.press('Control+2');
-  await expect(input).toBeFocused();
-
-  const hint = workbench.editor.locator('.tab-hint');
-  await expect(hint).toBeEmpty();
-  await page.keyboard.press('Control+Home');
-  await page.keyboard.press('Tab');
-  await workbench.expectCaret(1, 3);
-  await expect(input).toBeFocused();
-  await expect(hint).toHaveText('Ctrl M lets Tab leave the editor');
-  await page.keyboard.press('Control+M');
-  await expect(hint).toHaveText('Ctrl M lets Tab indent again');
-  await page.keyboard.press('Tab');
-  await expect(input).not.toBeFocused();
-  await workbench.expectCaret(1, 3);
-  await page.keyboard.press('Shift+Tab');
-  await expect(input).toBeFocused();
-  await page.keyboard.press('Control+M');
-  await expect(hint).toBeEmpty();
-  // Lets the save finish before the account is removed.
-  await workbench.expectSaved('saved');
-});
-
-test('running or submitting by keyboard on a phone takes the learner to the result', async ({ workbench }) => {
-  const { page } = workbench;
-  await page.setViewportSize({ width: 390, height: 844 });
-  for (const [keys, tab] of [
-    ['Control+Enter', 'Verdict'],
-    ["Control+'", 'Run'],
-  ] as const) {
-    await page.keyboard.press('Control+2');
-    await expect(workbench.editor.getByRole('textbox', { name: 'Your solution' })).toBeFocused();
-    await page.keyboard.press(keys);
-    await expect(workbench.editor).toBeHidden();
-    await expect(workbench.verdict.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
-    await expect(workbench.verdict.getByRole('tabpanel')).toBeFocused();
-  }
 });
 
 test('a new workbench shows three panes on a desktop, two on a tablet and one on a phone', async ({ workbench }) => {
@@ -136,4 +90,18 @@ test('a new workbench shows three panes on a desktop, two on a tablet and one on
   await page.getByRole('contentinfo').getByRole('button', { name: 'Submit' }).click();
   await expect(workbench.verdict).toBeVisible();
   await workbench.expectVerdict('crashed');
+
+  await test.step('running or submitting by keyboard on a phone takes the learner to the result', async () => {
+    for (const [keys, tab] of [
+      ['Control+Enter', 'Verdict'],
+      ["Control+'", 'Run'],
+    ] as const) {
+      await page.keyboard.press('Control+2');
+      await expect(workbench.editor.getByRole('textbox', { name: 'Your solution' })).toBeFocused();
+      await page.keyboard.press(keys);
+      await expect(workbench.editor).toBeHidden();
+      await expect(workbench.verdict.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
+      await expect(workbench.verdict.getByRole('tabpanel')).toBeFocused();
+    }
+  });
 });

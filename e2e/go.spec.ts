@@ -8,14 +8,9 @@ import { expect, test } from './harness/test.ts';
 const kata = 'logical-clocks';
 const correct = readKataFile(kata, 'solutions/structs-and-slices.go');
 
-test('a learner sees the compiler’s mark, and fails and then passes a kata in Go @go', async ({ signedIn: page }) => {
+test('a learner fails and then passes a kata in Go @go', async ({ signedIn: page }) => {
   const workbench = new Workbench(page);
   await workbench.open(`/katas/${kata}?language=go`);
-
-  await workbench.paste(`${correct}\nvar forgotten int = "one"`);
-  await workbench.untilTyped('Go ready, 1 problem');
-  await expect(workbench.editor.locator('.squiggly-error')).toBeVisible();
-  await takeScreenshots(page, 'go-mark');
 
   const verdict = await workbench.judge((await mutantOf(kata, 'merges-into-the-range-variable.go')).source, 'failed');
   await expect(verdict).toContainText(/In Receive, which starts on line \d+\./);
@@ -23,13 +18,11 @@ test('a learner sees the compiler’s mark, and fails and then passes a kata in 
 
   await workbench.judge(correct, 'passed');
   await takeScreenshots(page, 'go-passed');
-});
 
-test('starting the clock from practice names Go, so that the site can refuse it @go', async ({ signedIn: page }) => {
-  const workbench = new Workbench(page);
-  await workbench.open(`/katas/${kata}?language=go`);
-  await page.getByRole('button', { name: 'Start the clock' }).click();
-  const start = page.waitForRequest((request) => request.postData()?.includes('"mode":"timed"') ?? false);
-  await workbench.ask('timed', page.getByRole('dialog'));
-  expect((await start).postData()).toContain('"language":"go"');
+  await test.step('starting the clock from practice names Go, so that the site can refuse it', async () => {
+    await page.getByRole('button', { name: 'Start the clock' }).click();
+    const start = page.waitForRequest((request) => request.postData()?.includes('"mode":"timed"') ?? false);
+    await workbench.ask('timed', page.getByRole('dialog'));
+    expect((await start).postData()).toContain('"language":"go"');
+  });
 });

@@ -4,6 +4,7 @@ import { expect, test } from './harness/test.ts';
 
 test('a verdict fetches only the list of submissions, and an end waits for a submission on its way', async ({
   workbench,
+  context,
   database,
   account,
 }) => {
@@ -13,6 +14,20 @@ test('a verdict fetches only the list of submissions, and an end waits for a sub
   await workbench.judge('// No exports.', 'rejected');
   await expect(workbench.verdict.getByRole('tab', { name: 'Submissions' })).toContainText('1');
   expect(asked.filter((url) => /_rsc=|\/api\/health/.test(url))).toEqual([]);
+
+  await test.step('submitting offline says so, loses nothing, and works once the connection is back', async () => {
+    await workbench.paste('export class {');
+    await context.setOffline(true);
+    await workbench.submit();
+    const alert = workbench.verdict.getByRole('alert');
+    await expect(alert).toContainText('Couldn’t reach the server. Your code is kept in this browser');
+    await expect(workbench.text).toHaveText('export class {');
+    await context.setOffline(false);
+    await expect(alert).toContainText('You’re back online.');
+    await alert.getByRole('button', { name: 'Try again' }).click();
+    await expect(await workbench.expectVerdict('rejected')).toContainText('On line 1, column');
+    await expect(alert).toHaveCount(0);
+  });
 
   const held = Promise.withResolvers<void>();
   await page.route('**/api/submissions', (route) => held.promise.then(() => route.continue()));
@@ -24,7 +39,7 @@ test('a verdict fetches only the list of submissions, and an end waits for a sub
   await page.evaluate(() => fetch('/api/health').then(({ ok }) => ok));
   held.resolve();
   await ended;
-  await expect(workbench.start).toContainText('2 submissions judged. Passed in practice mode.', { timeout: 60_000 });
+  await expect(workbench.start).toContainText('3 submissions judged. Passed in practice mode.', { timeout: 60_000 });
   const where = { accountId: account.id };
-  expect([await database.attempt.count({ where }), await database.submission.count({ where })]).toEqual([1, 2]);
+  expect([await database.attempt.count({ where }), await database.submission.count({ where })]).toEqual([1, 3]);
 });
