@@ -8,7 +8,7 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 test('an instructor opens the submission that a learner is stuck on, then the next learner', async ({
   signedIn: page,
-  anotherBrowser,
+  context,
   installation,
   account,
   other,
@@ -41,11 +41,9 @@ test('an instructor opens the submission that a learner is stuck on, then the ne
   await expect(page.getByText('Not shared.')).toBeVisible();
   await takeScreenshots(page, 'learner-not-shared', expectAccessible);
 
-  const context = await anotherBrowser();
+  await page.goto('about:blank');
   await signIn(context, installation, other);
-  const learner = await context.newPage();
-  await learner.goto(`/shared/${cohort}`);
-  await expect(learner.getByText('5 tries, same rule')).toBeVisible();
-  await context.close();
+  await page.goto(`/shared/${cohort}`);
+  await expect(page.getByText('5 tries, same rule')).toBeVisible();
   await removeAccount(database, next);
 });

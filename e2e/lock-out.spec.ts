@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { expect, test } from './harness/test.ts';
 
 async function signIn(page: Page, email: string, password: string): Promise<void> {
-  await page.goto('/sign-in');
   await page.getByLabel('Email').fill(email);
   await page.getByLabel('Password', { exact: true }).fill(password);
   await page.keyboard.press('Enter');
@@ -14,9 +13,10 @@ test('while a stranger guesses, the owner signs in, and then ends the session of
   account,
   anotherBrowser,
 }) => {
-  const [laptop, stranger] = [await anotherBrowser(), await anotherBrowser()];
-  const [atLaptop, guessing] = [await laptop.newPage(), await stranger.newPage()];
-  for (const own of [atLaptop, page]) {
+  const elsewhere = await anotherBrowser();
+  const second = await elsewhere.newPage();
+  for (const own of [second, page]) {
+    await own.goto('/sign-in');
     await signIn(own, account.email, account.password);
     await expect(own).toHaveURL('/');
   }
@@ -24,11 +24,17 @@ test('while a stranger guesses, the owner signs in, and then ends the session of
   await page.getByRole('button', { name: 'Sign out' }).click();
   await expect(page).toHaveURL('/sign-in');
 
-  const alert = guessing.getByRole('main').getByRole('alert');
+  // Without its cookies, the owner's laptop stands in for the stranger's browser.
+  const laptop = await elsewhere.cookies();
+  await second.goto('about:blank');
+  await elsewhere.clearCookies();
+  await second.goto('/sign-in');
+  const alert = second.getByRole('main').getByRole('alert');
   for (const told of ['4 tries', '3 tries', '2 tries', '1 try', 'No tries left', 'Too many tries']) {
-    await signIn(guessing, account.email, `a guess before ${told}`);
+    await signIn(second, account.email, `a guess before ${told}`);
     await expect(alert).toContainText(told);
   }
+  await page.reload();
   await signIn(page, account.email, account.password);
   await expect(page).toHaveURL('/');
 
@@ -43,7 +49,7 @@ test('while a stranger guesses, the owner signs in, and then ends the session of
   await page.getByRole('dialog').getByRole('button', { name: 'Sign out' }).click();
   await expect(page.getByText('Session signed out.')).toBeFocused();
   await expect(sessions).toHaveCount(1);
-  await atLaptop.reload();
-  await expect(atLaptop.getByRole('link', { name: 'Sign in' })).toBeVisible();
-  await Promise.all([laptop.close(), stranger.close()]);
+  await elsewhere.addCookies(laptop);
+  await second.goto('/');
+  await expect(second.getByRole('link', { name: 'Sign in' })).toBeVisible();
 });

@@ -1,7 +1,7 @@
 // @slow
 import type { Page } from '@playwright/test';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
-import { signIn } from './harness/data/account.ts';
+import { sessionCookie, signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -12,6 +12,7 @@ test.afterEach(({ database }) => removeCohorts(database));
 test('an instructor writes a review in two browsers, and it stays private until it is sent', async ({
   signedIn: page,
   anotherBrowser,
+  request,
   installation,
   account,
   other,
@@ -43,14 +44,12 @@ test('an instructor writes a review in two browsers, and it stays private until 
   });
 
   await test.step('the writer sees nothing of it', async () => {
-    const context = await anotherBrowser();
-    await signIn(context, installation, other);
-    const learner = await context.newPage();
-    await learner.goto(`/writings/${id}`);
-    await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
-    expect(await learner.content()).not.toContain('On which disk');
-    expect((await learner.request.get(`/api/drafts/leisure/review/${id}`)).status()).toBe(404);
-    await context.close();
+    const { name, value } = await sessionCookie(installation, other);
+    const asWriter = { headers: { cookie: `${name}=${value}` } };
+    const html = await (await request.get(`/writings/${id}`, asWriter)).text();
+    expect(html).toContain('Awaiting review');
+    expect(html).not.toContain('On which disk');
+    expect((await request.get(`/api/drafts/leisure/review/${id}`, asWriter)).status()).toBe(404);
   });
 
   await test.step('the outdated first browser sends nothing that it does not show', async () => {

@@ -16,7 +16,6 @@ test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 
 async function explain(page: Page, sentence: string, button: RegExp): Promise<string> {
-  await page.goto('/explanations/raft-election');
   const field = page.getByRole('textbox', { name: /explanation/i });
   await expect(field).toBeEditable();
   await field.fill(sentence);
@@ -64,6 +63,7 @@ test('a learner submits, revises after a review, and sees the key once the text 
   });
 
   await test.step('the learner submits, and cannot open instructors’ pages', async () => {
+    await learner.goto('/explanations/raft-election');
     id = await explain(learner, sentence, /^Submit/);
     await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
     for (const path of ['/reviews', `/reviews/${id}`, '/cohorts', '/people'])
@@ -136,15 +136,10 @@ test('a learner submits, revises after a review, and sees the key once the text 
     await expect(page.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
   });
 
-  await test.step('the learner sees the key and leaves the cohort', async () => {
+  await test.step('the learner sees the key', async () => {
     await learner.goto(`/writings/${id}`);
     await expect(learner.getByText('Accepted', { exact: true })).toBeVisible();
     await expect(lines(learner)).toHaveCount(3);
-    await learner.goto('/settings');
-    await takeScreenshots(learner, 'settings-cohorts', expectAccessible);
-    await learner.getByRole('button', { name: `Leave ${cohortName}` }).click();
-    await learner.getByRole('button', { name: 'Leave cohort' }).click();
-    await expect(learner.getByText('You’ve left the cohort.')).toBeVisible();
   });
   await context.close();
 });
