@@ -9,7 +9,6 @@ const katas = join(import.meta.dirname, '../../../content/katas');
 const read = (path: string, kata = 'logical-clocks'): string => readFileSync(join(katas, kata, path), 'utf8');
 
 export const correct = read('solutions/class-and-loops.ts');
-export const correctInJavaScript = read('solutions/plain-prototypes.js');
 export const correctElection = read('solutions/closures.ts', 'raft-election');
 export const correctPayments = read('solutions/waits-with-sleep.ts', 'idempotent-payments');
 export const starter = read('starter.ts');
