@@ -28,12 +28,16 @@ export default {
   // Next otherwise sends browsers a page's title after the page. In between, the tab has none, and a screen reader
   // announces the heading as if it were a new page.
   htmlLimitedBots: /./,
-  // If this checkout lies inside another, Next would take the wrong lockfile for the root.
-  turbopack: { root: import.meta.dirname },
+  turbopack: {
+    // If this checkout lies inside another, Next would take the wrong lockfile for the root.
+    root: import.meta.dirname,
+    // A build gets these from ops/build/unbundled.ts. They take precedence over the list below.
+    resolveAlias: JSON.parse(process.env.BUILD_ALIASES ?? '{}'),
+  },
   serverExternalPackages: [
     // These have native code or workers, so they are required at run time and never bundled.
     ...['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],
-    // These are large, and the build would copy them into the bundles of many routes.
+    // These are large, and development would copy them into the bundles of many routes.
     ...['bowser', 'rehype-highlight', 'remark-gfm', 'temporal-polyfill', 'zod'],
   ],
   // The site runs where it was built, so the build need not work out which files a deployment would copy.

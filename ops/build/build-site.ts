@@ -7,12 +7,13 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { stop } from 'esbuild';
 import { bundleEditor } from './editor-bundle.ts';
+import { unbundle } from './unbundled.ts';
 
 const { files, names } = await bundleEditor(process.env.NEXT_DIST_DIR!);
 // Frees esbuild's memory for Next.
 await stop();
 
-const env = { ...process.env, NEXT_PUBLIC_EDITOR_FILES: names };
+const env = { ...process.env, NEXT_PUBLIC_EDITOR_FILES: names, BUILD_ALIASES: JSON.stringify(unbundle()) };
 const next = spawn(process.execPath, ['node_modules/next/dist/bin/next', 'build'], { env, stdio: 'inherit' });
 process.once('SIGTERM', () => next.kill());
 const [code] = (await once(next, 'exit')) as [number | null];

@@ -3,6 +3,7 @@
  * more CPU time on them than on the rest of the site. No file imports another, so a page can fetch each ahead, and
  * retry it, by itself.
  */
+import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
 import { pyrightWorkerFile, readPyrightWorker } from './pyright-worker.ts';
@@ -57,21 +58,38 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
 });
 
 const scripts = ['bundle.ts', 'python/python.ts', 'go/go.ts'].map(source);
-const workers = ['monaco/editor', 'typescript/typescript', 'typescript/prettier', 'python/ruff'].map((name) =>
-  source(`${name}.worker.ts`),
-);
-/** The package's worker is ready to run, so it is copied instead of bundled. */
-const copyPyright = (options: BuildOptions) =>
-  ({
-    ...options,
-    entryPoints: [pyrightWorkerFile],
-    plugins: [
-      {
-        name: 'pyright-worker',
-        setup: (bundler) => bundler.onLoad({ filter: /./ }, () => ({ contents: readPyrightWorker(), loader: 'copy' })),
-      },
-    ],
-  }) satisfies BuildOptions;
+const workers = ['monaco/editor', 'typescript/prettier', 'python/ruff'].map((name) => source(`${name}.worker.ts`));
+
+function typescriptWorker(): string {
+  const [file] = globSync('node_modules/monaco-editor/min/vs/assets/ts.worker-*.js', { cwd: root });
+  if (!file) throw new Error('This version of Monaco keeps its minified TypeScript worker elsewhere.');
+  return `./${file}`;
+}
+
+/** The packages' type checkers are ready to run, so they are copied instead of bundled. */
+const copyCheckers = (options: BuildOptions): BuildOptions => ({
+  ...options,
+  entryPoints: {
+    'pyright.worker': pyrightWorkerFile,
+    'typescript.worker': typescriptWorker(),
+  },
+  plugins: [
+    {
+      name: 'pyright-worker',
+      setup: (bundler) =>
+        bundler.onLoad({ filter: /pyright\.worker\.js$/ }, () => ({ contents: readPyrightWorker(), loader: 'copy' })),
+    },
+    {
+      // Tells start-worker.ts that the script has loaded.
+      name: 'greeting',
+      setup: (bundler) =>
+        bundler.onLoad({ filter: /\/ts\.worker-[\w-]+\.js$/ }, ({ path }) => ({
+          contents: `${readFileSync(path, 'utf8')}\nself.postMessage('here');\n`,
+          loader: 'copy',
+        })),
+    },
+  ],
+});
 const namesAre = (names: string) => ({ 'process.env.NEXT_PUBLIC_EDITOR_FILES': JSON.stringify(names) });
 
 /** JSON that maps each file's plain name to its name with the hash. */
@@ -82,7 +100,7 @@ export const namesOf = (files: readonly { path: string }[]): string =>
 export async function bundleEditor(distDir: string): Promise<{ files: OutputFile[]; names: string }> {
   const options = { ...optionsFor(distDir), entryNames: '[name]-[hash]', minify: true, write: false } as const;
   const bundled = await build({ ...options, entryPoints: workers });
-  const copied = await build({ ...copyPyright(options), write: false });
+  const copied = await build({ ...copyCheckers(options), write: false });
   const workerFiles = [...bundled.outputFiles, ...copied.outputFiles];
   const define = namesAre(namesOf(workerFiles));
   const { outputFiles } = await build({ ...options, entryPoints: scripts, define });
@@ -95,7 +113,7 @@ export async function bundleEditor(distDir: string): Promise<{ files: OutputFile
 export async function watchEditor(distDir = process.env.NEXT_DIST_DIR ?? '.next'): Promise<void> {
   const entryPoints = [...scripts, ...workers];
   const options = optionsFor(join(distDir, 'dev'));
-  await build(copyPyright(options));
+  await build(copyCheckers(options));
   const editor = { ...options, entryPoints, entryNames: '[name]', assetNames: '[name]', define: namesAre('{}') };
   // While it watches, esbuild's own process would outlive this one.
   process.once('exit', () => void stop());
