@@ -1,5 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
-import { withPrisma } from '../with-prisma.ts';
+import { withConnection } from '#prisma/connect.ts';
 
 const minutesValid = 30;
 
@@ -9,16 +9,16 @@ const minutesValid = 30;
  * used.
  */
 export async function createSetUpLink(databaseUrl: string, publicUrl: string, now: Date): Promise<string | undefined> {
-  return withPrisma(databaseUrl, async (prisma) => {
-    if ((await prisma.account.count({ where: { demo: false } })) > 0) return undefined;
+  // Prisma would cost the start a second, and stay in its memory.
+  return withConnection(databaseUrl, async (client) => {
+    const accounts = await client.query('select from "Account" where not demo limit 1');
+    if (accounts.rows.length > 0) return undefined;
     const token = randomBytes(32).toString('base64url');
-    await prisma.setUpLink.deleteMany({ where: { expiresAt: { lt: now } } });
-    await prisma.setUpLink.create({
-      data: {
-        tokenHash: createHash('sha256').update(token).digest(),
-        expiresAt: new Date(now.getTime() + minutesValid * 60_000),
-      },
-    });
+    await client.query('delete from "SetUpLink" where "expiresAt" < $1', [now]);
+    await client.query('insert into "SetUpLink" ("tokenHash", "expiresAt") values ($1, $2)', [
+      createHash('sha256').update(token).digest(),
+      new Date(now.getTime() + minutesValid * 60_000),
+    ]);
     return `${publicUrl}/set-up?token=${token}`;
   });
 }
