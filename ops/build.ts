@@ -5,10 +5,13 @@ import { runCommand } from '#contract/command/failure.ts';
 import { chooseBuild, thisMachine } from '#prisma/embedded/builds/choose-build.ts';
 import { ensurePython } from './build/build-python.ts';
 import { ensure, ensureGenerated, site } from './build/products.ts';
+import { beginStep } from './build/progress.cjs';
+import { together } from './build/together.ts';
 
-await runCommand(async () => {
-  await ensureGenerated(console.log);
-  await ensurePython(console.log);
-  await ensure(site(), console.log);
-  await chooseBuild(thisMachine());
-});
+await runCommand(() =>
+  together([
+    (signal) => ensureGenerated(console.log, signal).then(() => ensure(site(), console.log, signal)),
+    (signal) => ensurePython(console.log, signal),
+    (signal) => chooseBuild({ ...thisMachine(), beginStep, signal }),
+  ]),
+);

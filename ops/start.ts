@@ -10,11 +10,13 @@ import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from './build/build-python.ts';
 import { ensure, ensureGenerated, site } from './build/products.ts';
+import { removeOutdated } from './build/remove-outdated.ts';
+import type { Branch } from './build/together.ts';
 import { renewAddedGo } from './server/installation/added-go.ts';
 import { requireReachable, startInstallation } from './server/installation/installation.ts';
 import { createSetUpLink } from './server/installation/set-up-link.ts';
 import { siteFirst } from './server/installation/site-first.ts';
-import { proxyWarning, readSettings, settingWarnings } from './server/settings.ts';
+import { proxyWarning, readSettings, type Settings, settingWarnings } from './server/settings.ts';
 import { stopSignal, untilAborted } from './server/stop-signal.ts';
 
 const log = (line: string): void => console.log(line);
@@ -29,15 +31,13 @@ async function main(): Promise<void> {
     );
   for (const warning of settingWarnings()) log(warning);
   await requireReachable(settings, parts);
-  await ensureGenerated(log, stopping);
-  if (parts.includes('worker')) await ensurePython(log, stopping).catch(goOnWithoutPython);
-  if (parts.includes('worker')) await renewAddedGo(settings, log, { signal: stopping });
-  if (parts.includes('web')) await ensure(site(), log, stopping);
   const installation = await startInstallation({
     settings,
     mode: 'production',
     parts,
     log,
+    builds: buildsFor(parts, settings),
+    signal: stopping,
     onProcess: siteFirst(parts),
   });
   if (parts.includes('web')) {
@@ -48,6 +48,7 @@ async function main(): Promise<void> {
     if (link) log(`\nNo accounts yet. Create the first one with this link (expires in 30 minutes):\n${link}`);
   }
   log('\nCtrl-C stops everything.\n');
+  if (parts.includes('worker')) await removeOutdated();
 
   const failure = await Promise.race([untilAborted(stopping), installation.failed]);
   log('\nStopping …');
@@ -55,6 +56,18 @@ async function main(): Promise<void> {
   if (failure !== undefined) throw new OperatorError(`${failure}; everything was stopped.`);
   log('Stopped.');
   process.exit(0);
+}
+
+function buildsFor(parts: readonly ('web' | 'worker')[], settings: Settings): Branch[] {
+  const code: Branch = async (signal) => {
+    await ensureGenerated(log, signal);
+    if (parts.includes('web')) await ensure(site(), log, signal);
+  };
+  const languages: Branch = async (signal) => {
+    await ensurePython(log, signal).catch(goOnWithoutPython);
+    await renewAddedGo(settings, log, { signal });
+  };
+  return parts.includes('worker') ? [code, languages] : [code];
 }
 
 /** Other languages still work, and the judge tries again with each Python job. */

@@ -1,10 +1,10 @@
 /**
- * Writes lists of the katas' words, rubrics and mistakes in the wild to content/generated, so that only the catalogue
+ * Writes lists of the katas' words, rubrics and mistakes in the wild for content/generated, so that only the catalogue
  * has to name a new kata. The catalogue can't import these itself: every page would then carry all the words, and
  * browsers would get the keys.
  */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { existsSync, writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { catalogue } from '#content/catalogue.ts';
 import { root } from './root.ts';
 
@@ -12,22 +12,23 @@ const content = join(root, 'content');
 
 /** `name` is what each kata's `file` exports, and what `list` exports by slug. A kata may lack the file. */
 const lists = [
-  { name: 'words', file: 'words/words.ts', list: 'generated/words.ts' },
-  { name: 'rubrics', file: 'rubric-key.ts', list: 'generated/rubric-key.ts' },
-  { name: 'wild', file: 'wild.ts', list: 'generated/wild.ts' },
+  { name: 'words', file: 'words/words.ts', list: 'words.ts' },
+  { name: 'rubrics', file: 'rubric-key.ts', list: 'rubric-key.ts' },
+  { name: 'wild', file: 'wild.ts', list: 'wild.ts' },
 ];
 
-export function writeKataLists(): void {
+export function writeKataLists(folder: string): void {
   for (const { name, file, list } of lists) {
-    const path = join(content, list);
     const found = catalogue
       .map(({ slug }) => ({ slug, module: join(content, 'katas', slug, file) }))
       .filter(({ module }) => existsSync(module));
     const imports = found.map(
-      ({ module }, at) => `import { ${name} as kata${at} } from '${relative(dirname(path), module)}';\n`,
+      ({ module }, at) => `import { ${name} as kata${at} } from '${relative(join(content, 'generated'), module)}';\n`,
     );
     const entries = found.map(({ slug }, at) => `  ['${slug}', kata${at}],\n`);
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, `${imports.join('')}\nexport const ${name} = [\n${entries.join('')}] as const;\n`);
+    writeFileSync(
+      join(folder, list),
+      `${imports.join('')}\nexport const ${name} = [\n${entries.join('')}] as const;\n`,
+    );
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Copies every open kata's rule descriptions into content/generated/rules.json, which the site reads with
- * content/kata-files/read-rules.ts.
+ * content/kata-files/read-rules.ts. Its argument is the folder that stands in for content/generated meanwhile.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,9 +25,10 @@ await runCommand(async () => {
   // A kata that is still coming may have an unfinished suite, which must not stop the site from starting.
   const katas = judgedKatas.map(({ slug }) => slug);
   const rules = await Promise.all(katas.map(async (kata) => [kata, await rulesOf(kata)] as const));
-  mkdirSync(join(content, 'generated'), { recursive: true });
-  writeFileSync(join(content, 'generated/rules.json'), JSON.stringify(rulesSchema.parse(Object.fromEntries(rules))));
-  writeKataLists();
+  const folder = process.argv[2]!;
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'rules.json'), JSON.stringify(rulesSchema.parse(Object.fromEntries(rules))));
+  writeKataLists(folder);
 });
 
 /**

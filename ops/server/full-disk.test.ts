@@ -20,7 +20,7 @@ const fullDisk = `
 const from = (module: string): string => `(await import(${JSON.stringify(join(import.meta.dirname, module))}))`;
 
 test.each([
-  ['the lock', `${from('lock.ts')}.lockDataDirectory(process.argv[1])`],
+  ['the lock', `${from('../../prisma/embedded/lock.ts')}.lockFolder(process.argv[1])`],
   ['a secret', `${from('data-directory.ts')}.keepSecret(process.argv[1], 'auth-secret')`],
 ])('a start that cannot write %s says so in one line, and leaves no empty file', async (_, step) => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-full-'));

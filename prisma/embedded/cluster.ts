@@ -1,6 +1,8 @@
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { chownSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import type { Programs } from './programs.ts';
 
 /** The role the platform connects as, and the name of its database. Not a superuser. */
@@ -29,16 +31,25 @@ export async function initialiseCluster(
   mkdirSync(growing, { mode: 0o700 });
   if (programs.user) chownSync(growing, programs.user.uid, programs.user.gid);
   const inside = programs.seenFromInside(growing);
-  const run = (program: string, args: string[], input: string) => {
-    const { user, environment } = programs;
-    const ran = spawnSync(program, args, { cwd: growing, env: environment, input, encoding: 'utf8', ...user });
-    if (ran.status === 0) return;
-    rmSync(growing, { recursive: true, force: true });
-    throw new Error(`${program} failed:\n${ran.error?.message ?? `${ran.stdout}${ran.stderr}`}`);
+  const run = async (program: string, args: string[], input: string): Promise<void> => {
+    try {
+      const child = spawn(program, args, { cwd: growing, env: programs.environment, ...programs.user });
+      // If it ends before it reads, its exit code says so.
+      child.stdin.on('error', () => {}).end(input);
+      const [[code], ...output] = await Promise.all([once(child, 'close'), text(child.stdout), text(child.stderr)]);
+      if (code !== 0) throw new Error(output.join(''));
+    } catch (cause) {
+      rmSync(growing, { recursive: true, force: true });
+      throw new Error(`${program} failed:\n${(cause as Error).message}`, { cause });
+    }
   };
-  run(programs.initdb, ['-D', inside, '--username=postgres', '--auth=reject', ...locale, '--no-instructions'], '');
+  await run(
+    programs.initdb,
+    ['-D', inside, '--username=postgres', '--auth=reject', ...locale, '--no-instructions'],
+    '',
+  );
   // Without exit_on_error, a statement that fails would still end with exit code 0.
-  run(
+  await run(
     programs.postgres,
     ['--single', '-D', inside, '-c', 'exit_on_error=on', 'postgres'],
     `create role ${role} login createdb password '${options.password}'\ncreate database ${role} owner ${role}\n`,

@@ -3,6 +3,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { OperatorError } from '#contract/command/failure.ts';
 import { type Build, chooseBuild, thisMachine } from './builds/choose-build.ts';
+import type { Watching } from './builds/fetch-build.ts';
 import { serverEnvironment, type User } from './builds/probe.ts';
 import { programsOfOtherMajor } from './builds/version.ts';
 
@@ -21,10 +22,10 @@ export interface Programs {
 }
 
 /** Finds or fetches the server's programs, and finds the user to run them as. The data directory need not exist yet. */
-export async function findPrograms(directory: string): Promise<Programs> {
+export async function findPrograms(directory: string, watching?: Watching): Promise<Programs> {
   const other = programsOfOtherMajor(directory);
   const user = process.getuid?.() === 0 ? serverUser(directory) : undefined;
-  const build = other === undefined ? await chooseBuild(thisMachine(user)) : oldBuild(other, user);
+  const build = other === undefined ? await chooseBuild({ ...thisMachine(user), ...watching }) : oldBuild(other, user);
   return {
     build,
     postgres: join(build.bin, 'postgres'),

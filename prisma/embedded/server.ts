@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { choosePort } from '../free-port.ts';
 import type { Build } from './builds/choose-build.ts';
+import type { Watching } from './builds/fetch-build.ts';
 import { initialiseCluster, role } from './cluster.ts';
 import { stopOrphan } from './orphan.ts';
 import { findPrograms, type Programs } from './programs.ts';
@@ -44,6 +45,7 @@ export interface EmbeddedOptions {
   port?: number | undefined;
   /** Gets the running server's own messages, such as which of its processes died. */
   log?: ((line: string) => void) | undefined;
+  watching?: Watching;
   /** For tests only: never waits for the disk, so a power cut destroys the data. */
   disposable?: boolean;
 }
@@ -74,7 +76,7 @@ const disposableSettings = { ...serverSettings, fsync: 'off', full_page_writes: 
  * come up.
  */
 export async function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedPostgres> {
-  const programs = await findPrograms(options.directory);
+  const programs = await findPrograms(options.directory, options.watching);
   await stopOrphan(options.directory);
   const created = !existsSync(options.directory);
   if (created) await initialiseCluster(programs, options);

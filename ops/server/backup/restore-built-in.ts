@@ -11,7 +11,7 @@ import { syncFolder } from '#prisma/backup/sync-folder.ts';
 import { stopOrphan } from '#prisma/embedded/orphan.ts';
 import { startEmbedded } from '#prisma/embedded/server.ts';
 import { keepSecret, openDataDirectory } from '../data-directory.ts';
-import { lockDataDirectory } from '../lock.ts';
+import { lockFolder } from '#prisma/embedded/lock.ts';
 import { restoreFolders } from './unfinished-restore.ts';
 
 interface Restoring {
@@ -30,7 +30,7 @@ export async function restoreBuiltIn(restoring: Restoring): Promise<string[]> {
   requireNoDatabase(dataDir);
   const existed = existsSync(dataDir);
   openDataDirectory(dataDir);
-  const unlock = lockDataDirectory(dataDir);
+  const unlock = lockFolder(dataDir);
   try {
     requireNoDatabase(dataDir); // A start may have come and gone before we had the lock.
     return await growDatabase(restoring);

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
+import { beginStep } from '#ops/build/progress.cjs';
 import { startEmbedded } from '#prisma/embedded/server.ts';
 import { noticeUnfinishedRestore } from '../backup/unfinished-restore.ts';
 import { keepSecret, openDataDirectory, readNote, writeNote } from '../data-directory.ts';
 import { keepRunning } from '../keep-running.ts';
-import { lockDataDirectory } from '../lock.ts';
+import { lockFolder } from '#prisma/embedded/lock.ts';
 import type { Settings } from '../settings.ts';
 
 export interface OpenDatabase {
@@ -24,6 +25,7 @@ export interface OpenDatabase {
 export async function openDatabase(
   settings: Settings,
   log: (line: string, level: 'info' | 'warn' | 'error') => void = (line) => console.error(line),
+  signal?: AbortSignal,
 ): Promise<OpenDatabase> {
   if (settings.databaseUrl !== undefined) {
     const { host, pathname } = new URL(settings.databaseUrl);
@@ -39,7 +41,7 @@ export async function openDatabase(
   }
   const { dataDir } = settings;
   openDataDirectory(dataDir);
-  const unlock = lockDataDirectory(dataDir);
+  const unlock = lockFolder(dataDir);
   try {
     noticeUnfinishedRestore(dataDir, (line) => log(line, 'warn'));
     const postgres = await startEmbedded({
@@ -47,6 +49,7 @@ export async function openDatabase(
       password: keepSecret(dataDir, 'postgres-password'),
       port: Number(readNote(dataDir, 'postgres-port') ?? 0),
       log: (line) => log(line, 'warn'),
+      watching: { beginStep, signal },
     });
     writeNote(dataDir, 'postgres-port', String(postgres.port));
     // The site and the worker wait for it, and reconnect by themselves.

@@ -13,7 +13,7 @@ import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { requireDecision } from '#prisma/upgrade/times/gate.ts';
 import { precautions } from '../backup/precautions.ts';
 import { readNote } from '../data-directory.ts';
-import { holdsOwnLock } from '../lock.ts';
+import { holdsOwnLock } from '#prisma/embedded/lock.ts';
 import type { Settings } from '../settings.ts';
 import { openDatabase } from './database.ts';
 

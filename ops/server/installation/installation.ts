@@ -5,6 +5,7 @@ import { availableParallelism, totalmem } from 'node:os';
 import { OperatorError } from '#contract/command/failure.ts';
 import { createLog } from '#contract/log/log.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
+import { type Branch, together } from '#ops/build/together.ts';
 import { requireDatabase } from '#prisma/connect.ts';
 import { tryPort } from '#prisma/free-port.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
@@ -12,7 +13,7 @@ import { startDailyBackups } from '../backup/daily.ts';
 import { keepErased } from '../backup/keep-erased.ts';
 import { precautions } from '../backup/precautions.ts';
 import { writeNote } from '../data-directory.ts';
-import { openDatabase } from '../database/database.ts';
+import { type OpenDatabase, openDatabase } from '../database/database.ts';
 import { pageProcessCount } from '../pages/page-process-count.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
 import { supervise, type Supervised } from '../supervise.ts';
@@ -31,6 +32,10 @@ export interface InstallationOptions {
   mode: 'production' | 'development';
   parts: readonly ('web' | 'worker')[];
   log(line: string): void;
+  /** These run while the database opens. Nothing is migrated or started unless they all succeed. */
+  builds?: readonly Branch[];
+  /** Aborts the builds, and a fetch of PostgreSQL. */
+  signal?: AbortSignal;
   /** By default, as many as suit this machine. Development always has one. */
   pageProcesses?: number;
   /** Called each time that the worker or the site's front starts. The page processes are the front's children. */
@@ -43,13 +48,15 @@ export async function startInstallation({
   mode,
   parts,
   log,
+  builds = [],
+  signal,
   pageProcesses = pageProcessesHere(settings, parts),
   onProcess,
 }: InstallationOptions): Promise<Installation> {
   // Later events go to the real log. `log` is for the person watching the start.
   const later = createLog('start', { level: settings.logLevel });
   const note = (line: string, level: 'info' | 'warn' | 'error' = 'error'): void => later[level](line);
-  const database = await openDatabase(settings, note);
+  const database = await openBeside(builds, (stopping) => openDatabase(settings, note, stopping), signal);
   for (const line of database.passedOver) log(line);
   log(`Database: ${database.description}.`);
   const running: Partial<Record<'web' | 'worker' | 'mail', Supervised>> = {};
@@ -107,6 +114,21 @@ export async function startInstallation({
     return { databaseUrl, authSecret, failed, stop };
   } catch (error) {
     await stop();
+    throw error;
+  }
+}
+
+async function openBeside(
+  builds: readonly Branch[],
+  open: (signal: AbortSignal) => Promise<OpenDatabase>,
+  signal: AbortSignal | undefined,
+): Promise<OpenDatabase> {
+  let database: OpenDatabase | undefined;
+  try {
+    await together([async (stopping) => (database = await open(stopping)), ...builds], signal);
+    return database!;
+  } catch (error) {
+    await database?.close();
     throw error;
   }
 }

@@ -5,6 +5,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { chooseBuild, thisMachine } from './choose-build.ts';
+import { failedLately } from './fetch-build.ts';
 import type { Fetching, Source } from './source.ts';
 import { storesOf } from './store.ts';
 import { emptyMachine, installPostgres, writeScript } from './testing/machine.ts';
@@ -134,4 +135,17 @@ test('a user keeps builds in their home folder and may use root’s, but root ig
   expect(write.slice(0, 2)).toEqual(['/srv/dojo/postgresql', join(homedir(), '.quorum-dojo/postgresql')]);
   expect(read).toEqual([...write, '/var/lib/quorum-dojo']);
   expect(storesOf({ QUORUM_DOJO_HOME: '/srv/dojo' }, true).read).toEqual(['/var/lib/quorum-dojo', write.at(-1)]);
+});
+
+test('a fetch that the start calls off tries no other source, and does not count as failed', async () => {
+  const { machine, conda, npm } = withSources();
+  const calledOff = new AbortController();
+  conda.fetch.mockImplementationOnce(async ({ signal }) => {
+    calledOff.abort(new Error('the build failed'));
+    throw signal.reason;
+  });
+  await expect(chooseBuild({ ...machine, signal: calledOff.signal })).rejects.toThrow('the build failed');
+  expect(conda.fetch.mock.calls[0]![0].signal.aborted).toBe(true);
+  expect(npm.fetch).not.toHaveBeenCalled();
+  expect(failedLately(conda, machine.stores)).toBe(false);
 });

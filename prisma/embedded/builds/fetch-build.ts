@@ -7,7 +7,19 @@ import type { Environment, Source } from './source.ts';
 import { keepBuild, openStore, type Stores } from './store.ts';
 import { builtInMajor } from './version.ts';
 
-export interface Fetcher {
+/** How a command follows a fetch. */
+export interface Watching {
+  /** Shows a long step, as ops/build/progress.cjs does. Without it, the fetch says one line. */
+  beginStep?(name: string, log: (line: string) => void): Step;
+  signal?: AbortSignal | undefined;
+}
+
+interface Step {
+  end(): void;
+  drop(): void;
+}
+
+export interface Fetcher extends Watching {
   env: Environment;
   stores: Stores;
   /** The user that the server runs as. Undefined means our own. */
@@ -19,36 +31,37 @@ const limitMinutes = 15;
 const dayMs = 86_400_000;
 const stops = ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect'] as const;
 
-/** Throws only if the command is told to stop, and then an AbortError. */
+/** Throws only if the command is told to stop, or the fetcher's signal aborts. */
 export async function fetchBuild(source: Source, fetcher: Fetcher): Promise<Probe & { bin: string }> {
   const { env, stores, user, say } = fetcher;
   const stopping = new AbortController();
   const stop = () => stopping.abort();
   for (const event of stops) process.on(event, stop);
   const late = AbortSignal.timeout(limitMinutes * 60_000);
-  const signal = AbortSignal.any([stopping.signal, late]);
-  const began = performance.now();
-  const seconds = () => `${Math.round((performance.now() - began) / 1000)} s`;
-  const ticking = setInterval(() => say(`  … ${seconds()}`), 10_000);
+  const stopped = fetcher.signal ? AbortSignal.any([stopping.signal, fetcher.signal]) : stopping.signal;
+  const signal = AbortSignal.any([stopped, late]);
+  let step: Step | undefined;
   try {
     const store = openStore(stores);
     const place = join(store, source.folder);
     const bin = join(place, 'bin');
-    say(`Fetching PostgreSQL ${builtInMajor} from ${source.name} into ${place} (once) …`);
+    const name = `Fetching PostgreSQL ${builtInMajor} from ${source.name} into ${place} (once)`;
+    step = fetcher.beginStep?.(name, say);
+    if (!step) say(`${name} …`);
     const fetch = (scratch: string) => source.fetch({ scratch, place, env, signal });
     await keepBuild({ store, place }, fetch, () => probe(bin, user).kind === 'works');
     signal.throwIfAborted();
     const probed = probe(bin, user);
     if (probed.kind === 'unfit') throw new Error(probed.why);
     rmSync(failureNote(store, source), { force: true });
-    say(`  took ${seconds()}.`);
+    step?.end();
     return { ...probed, bin };
   } catch (error) {
-    stopping.signal.throwIfAborted();
+    step?.drop();
+    stopped.throwIfAborted();
     noteFailure(source, stores);
     return { kind: 'unfit', why: late.aborted ? `it took over ${limitMinutes} minutes` : reasonOf(error), bin: '' };
   } finally {
-    clearInterval(ticking);
     for (const event of stops) process.off(event, stop);
   }
 }

@@ -1,7 +1,7 @@
 /** Builds all that a worker needs for Go: `compile`, `link`, our builder, and an archive of every package. */
-import { chmod, copyFile, mkdir, mkdtemp, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, mkdtemp, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import {
   generatedFolder,
@@ -16,9 +16,6 @@ import { importable } from './importable.ts';
 import { type GoModule, layOutModule } from './module.ts';
 import { kataHash } from './sources.ts';
 
-const unfinished = 'unfinished-';
-const dayMs = 86_400_000;
-
 /** The result needs nothing else of that Go. Throws `UnfitGo`, or the file system's error if the code is read-only. */
 export async function buildToolchain(
   goExecutable: string,
@@ -26,20 +23,20 @@ export async function buildToolchain(
   signal?: AbortSignal,
 ): Promise<void> {
   await mkdir(generatedFolder, { recursive: true });
-  const built = await mkdtemp(join(generatedFolder, unfinished));
+  const built = await mkdtemp(join(generatedFolder, 'unfinished-'));
   const scratch = await mkdtemp(join(tmpdir(), 'dojo-go-module-'));
   try {
     await fill(built, await layOutModule(goExecutable, goKatasOf(katas), scratch, signal), goKatasOf(katas));
     // The builder runs as another user.
     await Promise.all([generatedFolder, built].map((folder) => chmod(folder, 0o755)));
-    // Another process may have built it meanwhile, and be using it.
-    if (!isToolchainBuilt(katas)) {
-      await rm(toolchainFolder(), { recursive: true, force: true });
-      await rename(built, toolchainFolder()).catch((error: unknown) => {
-        if (!isToolchainBuilt(katas)) throw error;
-      });
-    }
-    await removeOthers();
+    const place = toolchainFolder(goKatasOf(katas));
+    await rename(built, place).catch(async () => {
+      // Another process may have built it meanwhile, and be using it.
+      if (isToolchainBuilt(katas)) return;
+      // A damaged one is in the way.
+      await rm(place, { recursive: true, force: true });
+      await rename(built, place);
+    });
   } finally {
     await Promise.all([built, scratch].map((folder) => rm(folder, { recursive: true, force: true })));
   }
@@ -75,14 +72,4 @@ async function compileLibrary(module: GoModule): Promise<[string, string][]> {
       throw complaint === undefined ? error : unfitRuntime(module.release, complaint);
     });
   return Array.from(listed.matchAll(/^(\S+) (.+)$/gm), ([, path, file]) => [path!, file!]);
-}
-
-/** Removes the toolchains of earlier versions, and what a killed build left behind. */
-async function removeOthers(): Promise<void> {
-  for (const name of await readdir(generatedFolder)) {
-    const folder = join(generatedFolder, name);
-    const changedMs = (await stat(folder).catch(() => undefined))?.mtimeMs ?? 0;
-    const isInUse = name.startsWith(unfinished) ? Date.now() - changedMs < dayMs : name === basename(toolchainFolder());
-    if (!isInUse) await rm(folder, { recursive: true, force: true });
-  }
 }

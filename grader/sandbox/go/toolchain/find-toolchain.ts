@@ -1,14 +1,16 @@
 /** Finds the toolchain that today's sources were built into. */
-import { readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
-import { commonHash, engineFolder, kataHash } from './sources.ts';
+import { commonHash, engineFolder, hashOf, kataHash } from './sources.ts';
 
 /** Inside the sandbox's own folder, which its processes may read. Git ignores it. */
 export const generatedFolder = join(engineFolder, 'generated');
-export const toolchainFolder = (): string =>
-  join(generatedFolder, `${commonHash()}-${process.platform}-${process.arch}`);
+const commonName = (): string => `${commonHash()}-${process.platform}-${process.arch}`;
+/** Any change gives a new folder, because a running worker still uses the old one. */
+export const toolchainFolder = (katas: readonly GoKata[]): string =>
+  join(generatedFolder, `${commonName()}-${hashOf(katas.map(kataHash))}`);
 export const manifestFile = 'manifest.json';
 
 const manifestSchema = z.object({
@@ -25,7 +27,21 @@ export type Toolchain = Manifest & { folder: string };
 
 /** Undefined if it is missing, damaged, or older than one of these katas. */
 export function findToolchain(katas: readonly GoKata[]): Toolchain | undefined {
-  const folder = toolchainFolder();
+  return toolchainNames()
+    .values()
+    .map((name) => readToolchain(join(generatedFolder, name), katas))
+    .find((toolchain) => toolchain !== undefined);
+}
+
+function toolchainNames(): string[] {
+  try {
+    return readdirSync(generatedFolder).filter((name) => name.startsWith(commonName()));
+  } catch {
+    return [];
+  }
+}
+
+function readToolchain(folder: string, katas: readonly GoKata[]): Toolchain | undefined {
   try {
     const manifest = manifestSchema.parse(JSON.parse(readFileSync(join(folder, manifestFile), 'utf8')));
     const isWhole = Object.entries(manifest.sizes).every(([file, size]) => statSync(join(folder, file)).size === size);

@@ -28,7 +28,7 @@ export const kataSources = ({ name, contractFile, driverFolder }: GoKata): Sourc
   ...goFilesIn(driverFolder, `drivers/${name}`),
 });
 
-const hashOf = (inputs: unknown): string =>
+export const hashOf = (inputs: unknown): string =>
   createHash('sha256').update(JSON.stringify(inputs)).digest('hex').slice(0, 12);
 
 let common: string | undefined;

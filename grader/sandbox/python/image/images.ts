@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import { access, chmod, constants, mkdir, readdir, rm } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { access, chmod, constants, mkdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { PythonKata } from '#contract/judge/judged-kata.ts';
 import { isIntact } from '../../checksum.ts';
@@ -57,7 +57,6 @@ export async function ensureImages(
   const built = [order.module, ...order.images.map(({ file }) => file)];
   // The sandbox's processes run as another user.
   await Promise.all([chmod(folder, 0o755), ...built.map((file) => chmod(file, 0o644))]);
-  await removeOlderThan(built.map((file) => basename(file)));
 }
 
 async function requireFolder(): Promise<void> {
@@ -82,12 +81,4 @@ async function build(order: Order, signal: AbortSignal | undefined): Promise<voi
       stderr?.trim() || `it ended with ${killedBy ?? String(code)}. Check that there is enough free memory.`;
     throw new Error(`The builder of Python’s memory images failed: ${reason}`, { cause });
   }
-}
-
-async function removeOlderThan(built: readonly string[]): Promise<void> {
-  const stemOf = (name: string): string => name.split('.')[0]!;
-  const stems = new Set(built.map(stemOf));
-  for (const name of await readdir(folder))
-    if (stems.has(stemOf(name)) && !built.includes(name) && !name.endsWith('.tmp'))
-      await rm(join(folder, name), { force: true });
 }

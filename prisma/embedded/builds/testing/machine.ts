@@ -28,8 +28,7 @@ export function emptyMachine(): { top: string; store: string; said: string[]; ma
     usualFolders: [],
     sources: [],
     stores: { read: [store], write: [store] },
-    // Progress depends on the time that things take.
-    say: (line) => void (line.startsWith('  ') || said.push(line)),
+    say: (line) => void said.push(line),
   };
   return { top, store, said, machine };
 }

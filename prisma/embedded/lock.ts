@@ -3,15 +3,17 @@ import { linkSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { OperatorError } from '#contract/command/failure.ts';
-import { findHolder } from '#prisma/embedded/orphan.ts';
-import { identifyFolder } from '#prisma/folder-identity.ts';
-import { identifyProcess, isAlive } from '#prisma/process-identity.ts';
+import { findHolder } from './orphan.ts';
+import { identifyFolder } from '../folder-identity.ts';
+import { identifyProcess, isAlive } from '../process-identity.ts';
 
 const holderSchema = z.object({ pid: z.int().positive(), began: z.string(), folder: z.string().optional() });
 
+export class FolderInUse extends OperatorError {}
+
 /**
- * Locks the data directory for this process, so that two starts never share it. Returns a function that unlocks it, or
- * throws an OperatorError that names the holder.
+ * Locks a folder for this process, so that two commands never share a data directory or a build. Returns a function
+ * that unlocks it, or throws `FolderInUse`, which names the holder.
  *
  * The lock is a file with the holder's pid and start time, and the folder's identity. A killed process leaves its file
  * behind, but the lock is stale because no such process exists. A copied lock is stale because it names another folder.
@@ -20,11 +22,11 @@ const holderSchema = z.object({ pid: z.int().positive(), began: z.string(), fold
  * proper-lockfile judges staleness by the file's age instead. A start after a kill would have to wait, and a suspended
  * holder would lose its lock.
  */
-export function lockDataDirectory(dataDir: string, platform: string = process.platform): () => void {
-  const file = join(dataDir, 'lock');
-  const mine = join(dataDir, `lock.${process.pid}`);
+export function lockFolder(folder: string, platform: string = process.platform): () => void {
+  const file = join(folder, 'lock');
+  const mine = join(folder, `lock.${process.pid}`);
   const began = processBegan(process.pid, platform);
-  const content = JSON.stringify({ pid: process.pid, began, folder: identifyFolder(dataDir) });
+  const content = JSON.stringify({ pid: process.pid, began, folder: identifyFolder(folder) });
   try {
     writeFileSync(mine, content);
     for (;;) {
@@ -34,11 +36,11 @@ export function lockDataDirectory(dataDir: string, platform: string = process.pl
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
       }
-      removeVoidLock(dataDir, file, mine, platform);
+      removeVoidLock(folder, file, mine, platform);
     }
   } catch (error) {
     // A failed write names no file, and the operator needs to know which disk is full.
-    if (!(error instanceof OperatorError)) (error as NodeJS.ErrnoException).path = dataDir;
+    if (!(error instanceof OperatorError)) (error as NodeJS.ErrnoException).path = folder;
     throw error;
   } finally {
     rmSync(mine, { force: true });
@@ -50,20 +52,20 @@ export function lockDataDirectory(dataDir: string, platform: string = process.pl
 }
 
 /** Whether the folder holds a lock that was taken on it, rather than none or a copied one. */
-export function holdsOwnLock(dataDir: string): boolean {
-  const holder = readHolder(readIfThere(join(dataDir, 'lock')) ?? '');
+export function holdsOwnLock(folder: string): boolean {
+  const holder = readHolder(readIfThere(join(folder, 'lock')) ?? '');
   // Older versions recorded no folder.
-  return holder !== undefined && (holder.folder === undefined || holder.folder === identifyFolder(dataDir));
+  return holder !== undefined && (holder.folder === undefined || holder.folder === identifyFolder(folder));
 }
 
 /** Removes the lock if its holder is gone, and throws otherwise. */
-function removeVoidLock(dataDir: string, file: string, mine: string, platform: string): void {
+function removeVoidLock(folder: string, file: string, mine: string, platform: string): void {
   const seen = readIfThere(file);
   if (seen === undefined) return;
-  const pid = livingHolder(seen, dataDir, platform);
+  const pid = livingHolder(seen, folder, platform);
   if (pid !== undefined)
-    throw new OperatorError(
-      `${dataDir} is in use by another Quorum Dojo (process ${pid}); stop it first, or set DATA_DIR.`,
+    throw new FolderInUse(
+      `${folder} is in use by another Quorum Dojo (process ${pid}); stop it first, or set DATA_DIR.`,
     );
   // Of all processes that saw the same stale lock, only the first to link this name removes it. Until then nobody can
   // replace it.
@@ -74,7 +76,7 @@ function removeVoidLock(dataDir: string, file: string, mine: string, platform: s
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
     const other = readIfThere(removing);
     // That process was killed while removing it.
-    if (other !== undefined && livingHolder(other, dataDir, platform) === undefined) rmSync(removing, { force: true });
+    if (other !== undefined && livingHolder(other, folder, platform) === undefined) rmSync(removing, { force: true });
     return;
   }
   try {
@@ -84,14 +86,14 @@ function removeVoidLock(dataDir: string, file: string, mine: string, platform: s
   }
 }
 
-function livingHolder(content: string, dataDir: string, platform: string): number | undefined {
+function livingHolder(content: string, folder: string, platform: string): number | undefined {
   const holder = readHolder(content);
   if (holder === undefined || !isAlive(holder.pid)) return undefined;
   // Older versions recorded no folder, but their server shows where they run.
   const isCopied =
     holder.folder === undefined
-      ? findHolder(join(dataDir, 'postgres'), platform).kind === 'other-server'
-      : holder.folder !== identifyFolder(dataDir);
+      ? findHolder(join(folder, 'postgres'), platform).kind === 'other-server'
+      : holder.folder !== identifyFolder(folder);
   if (isCopied) return undefined;
   // On systems without /proc, older versions recorded no start time.
   if (holder.began === '') return (identifyProcess(holder.pid)?.name ?? 'node') === 'node' ? holder.pid : undefined;

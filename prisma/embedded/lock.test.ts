@@ -17,14 +17,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { OperatorError } from '#contract/command/failure.ts';
-import { lockDataDirectory } from './lock.ts';
+import { lockFolder } from './lock.ts';
 
 let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-lock-'))));
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const holder = `import { lockDataDirectory } from ${JSON.stringify(join(import.meta.dirname, 'lock.ts'))};
-lockDataDirectory(process.argv[1]);
+const holder = `import { lockFolder } from ${JSON.stringify(join(import.meta.dirname, 'lock.ts'))};
+lockFolder(process.argv[1]);
 console.log('locked');
 setInterval(() => {}, 1000);`;
 const holdElsewhere = () =>
@@ -32,26 +32,26 @@ const holdElsewhere = () =>
 
 describe('the data directory’s lock', () => {
   it('the lock refuses a second start, in one line that names the first', () => {
-    lockDataDirectory(folder);
-    expect(() => lockDataDirectory(folder)).toThrow(OperatorError);
-    expect(() => lockDataDirectory(folder)).toThrow(`is in use by another Quorum Dojo (process ${process.pid})`);
+    lockFolder(folder);
+    expect(() => lockFolder(folder)).toThrow(OperatorError);
+    expect(() => lockFolder(folder)).toThrow(`is in use by another Quorum Dojo (process ${process.pid})`);
   });
 
   it('a released lock leaves no file, and can be taken again', () => {
-    const unlock = lockDataDirectory(folder);
+    const unlock = lockFolder(folder);
     unlock();
-    lockDataDirectory(folder)();
+    lockFolder(folder)();
     expect(readdirSync(folder)).toEqual([]);
   });
 
   it('a lock holds while its process lives, and is void once that is killed', async () => {
     const other = holdElsewhere();
     await once(other.stdout, 'data');
-    expect(() => lockDataDirectory(folder)).toThrow(`(process ${other.pid})`);
+    expect(() => lockFolder(folder)).toThrow(`(process ${other.pid})`);
     other.kill('SIGKILL');
     await once(other, 'exit');
     expect(existsSync(join(folder, 'lock'))).toBe(true);
-    lockDataDirectory(folder);
+    lockFolder(folder);
     expect(JSON.parse(readFileSync(join(folder, 'lock'), 'utf8'))).toMatchObject({ pid: process.pid });
   });
 
@@ -59,8 +59,8 @@ describe('the data directory’s lock', () => {
     'a lock is void on %s if a younger process has its pid',
     (platform) => {
       writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: process.pid, began: '1583401267' }));
-      lockDataDirectory(folder, platform);
-      expect(() => lockDataDirectory(folder, platform)).toThrow(`(process ${process.pid})`);
+      lockFolder(folder, platform);
+      expect(() => lockFolder(folder, platform)).toThrow(`(process ${process.pid})`);
     },
   );
 
@@ -68,7 +68,7 @@ describe('the data directory’s lock', () => {
     const other = spawn('/bin/sh', ['-c', 'echo; read line']);
     await once(other.stdout, 'data');
     writeFileSync(join(folder, 'lock'), JSON.stringify({ pid: other.pid, began: '' }));
-    lockDataDirectory(folder, 'darwin')();
+    lockFolder(folder, 'darwin')();
     other.kill();
     expect(readdirSync(folder)).toEqual([]);
   });
@@ -76,21 +76,21 @@ describe('the data directory’s lock', () => {
   it('a lock is void in a copy of the folder, but holds through a link and after a move', () => {
     const [original, copy, link, moved] = ['original', 'copy', 'link', 'moved'].map((name) => join(folder, name));
     mkdirSync(original!);
-    const unlock = lockDataDirectory(original!);
+    const unlock = lockFolder(original!);
     cpSync(original!, copy!, { recursive: true });
-    lockDataDirectory(copy!);
+    lockFolder(copy!);
     symlinkSync(original!, link!);
-    expect(() => lockDataDirectory(link!)).toThrow('is in use');
+    expect(() => lockFolder(link!)).toThrow('is in use');
     renameSync(original!, moved!);
-    expect(() => lockDataDirectory(moved!)).toThrow('is in use');
+    expect(() => lockFolder(moved!)).toThrow('is in use');
     renameSync(copy!, original!);
     unlock();
-    expect(() => lockDataDirectory(original!)).toThrow('is in use');
+    expect(() => lockFolder(original!)).toThrow('is in use');
   });
 
   it('a half-written lock is void', () => {
     writeFileSync(join(folder, 'lock'), '{"pi');
-    lockDataDirectory(folder)();
+    lockFolder(folder)();
   });
 
   it('exactly one of many simultaneous starts takes over a void lock', () => {
@@ -99,10 +99,10 @@ describe('the data directory’s lock', () => {
     // The winner holds the lock until all have tried. Otherwise the last contender would find a stale lock and rightly
     // take it.
     const contender = `import { readdirSync, writeFileSync } from 'node:fs';
-import { lockDataDirectory } from ${JSON.stringify(join(import.meta.dirname, 'lock.ts'))};
+import { lockFolder } from ${JSON.stringify(join(import.meta.dirname, 'lock.ts'))};
 const folder = process.argv[1];
 try {
-  lockDataDirectory(folder);
+  lockFolder(folder);
   console.log('locked');
 } finally {
   writeFileSync(folder + '/tried.' + process.pid, '');
