@@ -21,7 +21,7 @@ export default {
     'ops/server/{front,pages}/main.ts',
     'ops/commands/live/{election/node,payments/server}/main.ts',
     'ops/server/pages/testing/toy-page.ts',
-    'ops/**/testing/{judge-processes,skip-needy}.ts',
+    'ops/**/testing/{judge-processes,marks-runner,skip-needy}.ts',
     'grader/sandbox/python/{image/build-images,transport/index}.ts',
     'grader/sandbox/go/transport/index.ts',
     'grader/browser/runner.ts',

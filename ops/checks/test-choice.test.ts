@@ -1,20 +1,37 @@
 import { expect, test } from 'vitest';
 import { chooseTests } from './test-choice.ts';
 
-const files = ['e2e/backup.spec.ts', 'ops/server/backup/disk.database.test.ts', 'ops/server/lock.test.ts'];
+const spec = { path: 'e2e/backup.spec.ts', text: '' };
+const slow = { path: 'ops/server/backup/disk.database.test.ts', text: '// @slow\n' };
+const quick = { path: 'ops/server/lock.test.ts', text: '' };
+const choose = (...args: string[]) => chooseTests(args, [spec, slow, quick]);
+const checksOf = (...args: string[]) => choose(...args).checks.map(({ name }) => name);
 
-test('a run without names covers everything', () => {
-  expect(chooseTests([], files)).toEqual({ kind: 'everything' });
+test('the quick and the slow run each load their own files, and the full run loads all', () => {
+  expect(choose()).toMatchObject({ run: 'quick', isFull: false, unit: [quick], browser: [spec] });
+  expect(choose('--slow')).toMatchObject({ run: 'slow', isFull: false, unit: [slow], browser: [spec] });
+  expect(choose('--full')).toMatchObject({ run: undefined, isFull: true, unit: [slow, quick], browser: [spec] });
 });
 
-test('a name chooses unit and browser tests alike', () => {
-  expect(chooseTests(['backup'], files)).toEqual({ kind: 'part', unit: [files[1]], browser: [files[0]] });
+test('the two runs share out the static checks, and only the slow one checks Go', () => {
+  expect(checksOf()).toEqual(['format', 'types and lint', 'Python’s types, lint and format']);
+  expect(checksOf('--slow')).toEqual(['import rules', 'unused code', 'gofmt and go vet']);
+  expect(checksOf('--full')).toEqual([...checksOf(), ...checksOf('--slow')]);
+});
+
+test('a name chooses unit and browser tests alike, slow ones too, and no static check', () => {
+  expect(choose('backup')).toMatchObject({ run: undefined, checks: [], unit: [slow], browser: [spec] });
+});
+
+test('the slow run takes only the slow files of a name', () => {
+  expect(choose('--slow', 'backup')).toMatchObject({ run: 'slow', unit: [slow], browser: [] });
+  expect(() => choose('--slow', 'lock')).toThrow('no slow test file has "lock" in its path');
 });
 
 test('paths that overlap choose each file once', () => {
-  expect(chooseTests(['./ops/', 'lock'], files)).toEqual({ kind: 'part', unit: files.slice(1), browser: [] });
+  expect(choose('./ops/', 'lock')).toMatchObject({ unit: [slow, quick], browser: [] });
 });
 
 test('a name that matches nothing is an error, even beside one that matches', () => {
-  expect(() => chooseTests(['lock', 'paxos'], files)).toThrow('no test file has "paxos" in its path');
+  expect(() => choose('lock', 'paxos')).toThrow('no test file has "paxos" in its path');
 });

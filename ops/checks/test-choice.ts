@@ -1,20 +1,44 @@
-/** What `npm test` or `npm run test:full` was asked to run. */
+/** What `npm test`, `npm run test:slow` or `npm run test:full` was asked to run. */
 import { OperatorError } from '#contract/command/failure.ts';
+import { staticChecks } from './static-checks.ts';
+import { isBrowserTest, loads, type Run, type TestFile } from './test-runs.ts';
+import type { Step } from './test-step.ts';
 
-export type Choice =
-  | { kind: 'everything' }
-  /** Test files, without the static checks. */
-  | { kind: 'part'; unit: string[]; browser: string[] };
+export interface Choice {
+  /** Undefined for both. */
+  run: Run | undefined;
+  isFull: boolean;
+  checks: Step[];
+  unit: TestFile[];
+  browser: TestFile[];
+}
 
-/** Chooses the test files whose path contains any of `names`. Throws if a name matches none. */
-export function chooseTests(names: readonly string[], files: readonly string[]): Choice {
-  if (names.length === 0) return { kind: 'everything' };
+/** Names choose files by their paths, and leave out the static checks. `npm test` then runs those files whole. */
+export function chooseTests(args: readonly string[], files: readonly TestFile[]): Choice {
+  const names = args.filter((arg) => arg !== '--full' && arg !== '--slow');
+  const isFull = args.includes('--full');
+  const isPart = names.length > 0;
+  const run = args.includes('--slow') ? 'slow' : isFull || isPart ? undefined : 'quick';
+  const checks = run ? staticChecks[run] : Object.values(staticChecks).flat();
+
+  const isLoaded = (file: TestFile): boolean => run === undefined || loads(run, file);
+  const chosen = isPart ? named(names, files.filter(isLoaded), run) : files;
+  return {
+    run,
+    isFull,
+    checks: isPart ? [] : checks,
+    unit: chosen.filter((file) => !isBrowserTest(file.path) && isLoaded(file)),
+    // Playwright does not report the tests that it leaves out, so both runs must let it see every file.
+    browser: chosen.filter(({ path }) => isBrowserTest(path)),
+  };
+}
+
+function named(names: readonly string[], files: readonly TestFile[], run: Run | undefined): TestFile[] {
   const chosen = names.flatMap((name) => {
-    const matching = files.filter((file) => `./${file}`.includes(name));
+    const matching = files.filter(({ path }) => `./${path}`.includes(name));
     if (matching.length > 0) return matching;
-    throw new OperatorError(`no test file has "${name}" in its path. Name a folder, a file or part of a file's name.`);
+    const kind = run ? `${run} test file` : 'test file';
+    throw new OperatorError(`no ${kind} has "${name}" in its path. Name a folder, a file or part of a file's name.`);
   });
-  const once = [...new Set(chosen)];
-  const isBrowser = (file: string): boolean => file.endsWith('.spec.ts');
-  return { kind: 'part', unit: once.filter((file) => !isBrowser(file)), browser: once.filter(isBrowser) };
+  return [...new Set(chosen)];
 }

@@ -23,6 +23,7 @@ test('the report counts a browser test that passes on retry, and says why it fir
     stats: { expected: 8, unexpected: 1, flaky: 1 },
     suites: [
       {
+        title: 'drafts.spec.ts',
         specs: [spec('a draft is kept', 'expected')],
         suites: [{ specs: [spec('a draft is merged', 'flaky', '\u001B[31mError: not visible\u001B[39m\nCall log:')] }],
       },
@@ -31,27 +32,40 @@ test('the report counts a browser test that passes on retry, and says why it fir
   expect(readBrowserReport(report)).toEqual({
     passed: 9,
     failed: 1,
+    files: ['e2e/drafts.spec.ts'],
     flaky: [{ test: 'drafts.spec.ts › a draft is merged', reason: 'Error: not visible' }],
     skipped: [],
   });
 });
 
 test('the report counts unit tests, and counts none if the run ended early', () => {
-  expect(readUnitReport(reportOf({ numPassedTests: 7, numFailedTests: 2 }))).toEqual({
-    passed: 7,
-    failed: 2,
-    skipped: [],
-  });
-  expect(readUnitReport(join(folder, 'missing.json'))).toEqual({ passed: 0, failed: 0, skipped: [] });
-  expect(readBrowserReport(join(folder, 'missing.json'))).toEqual({ passed: 0, failed: 0, flaky: [], skipped: [] });
+  const nothing = { passed: 0, failed: 0, files: [], flaky: [], skipped: [] };
+  expect(readUnitReport(reportOf({ numPassedTests: 7, numFailedTests: 2 }))).toMatchObject({ passed: 7, failed: 2 });
+  expect(readUnitReport(join(folder, 'missing.json'))).toEqual(nothing);
+  expect(readBrowserReport(join(folder, 'missing.json'))).toEqual(nothing);
 });
 
-test('a skipped test is named with its file and its group', () => {
-  const assertionResults = ['passed', 'skipped'].map((status) => ({ fullName: `in Go @go is ${status}`, status }));
-  const unit = reportOf({ testResults: [{ name: join(process.cwd(), 'a/b.test.ts'), assertionResults }] });
-  expect(readUnitReport(unit).skipped).toEqual([{ file: 'a/b.test.ts', title: 'in Go @go is skipped' }]);
-  const group = { title: 'in Go @go', specs: [spec('is kept', 'expected'), spec('is merged', 'skipped')] };
-  expect(readBrowserReport(reportOf({ suites: [{ suites: [group] }] })).skipped).toEqual([
-    { file: 'e2e/drafts.spec.ts', title: 'in Go @go is merged' },
+test('the report tells a unit test that skipped itself from one that never began', () => {
+  const assertionResults = [
+    { fullName: 'ran', status: 'passed', duration: 3 },
+    { fullName: 'needs a tool', status: 'skipped', duration: 0 },
+    { fullName: 'is off', status: 'skipped' },
+  ];
+  const report = reportOf({ testResults: [{ name: join(process.cwd(), 'a/b.test.ts'), assertionResults }] });
+  expect(readUnitReport(report)).toMatchObject({
+    files: ['a/b.test.ts'],
+    skipped: [
+      { file: 'a/b.test.ts', title: 'needs a tool', hasReason: true },
+      { file: 'a/b.test.ts', title: 'is off', hasReason: false },
+    ],
+  });
+});
+
+test('the report names a skipped browser test with its group, and says whether it gave a reason', () => {
+  const tests = [{ status: 'skipped', annotations: [{ type: 'skip', description: 'It needs Go.' }] }];
+  const specs = [spec('is kept', 'expected'), spec('is off', 'skipped'), { ...spec('is built', 'skipped'), tests }];
+  expect(readBrowserReport(reportOf({ suites: [{ suites: [{ title: 'a draft', specs }] }] })).skipped).toEqual([
+    { file: 'e2e/drafts.spec.ts', title: 'a draft is off', hasReason: false },
+    { file: 'e2e/drafts.spec.ts', title: 'a draft is built', hasReason: true },
   ]);
 });

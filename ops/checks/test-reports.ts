@@ -4,9 +4,14 @@ import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type { Skipped } from './test-needs.ts';
 
-export interface Count {
+export interface Report {
   passed: number;
   failed: number;
+  /** From the repository's root. */
+  files: string[];
+  flaky: Flaky[];
+  /** `hasReason`: the test skipped itself, because this machine cannot run it. */
+  skipped: (Skipped & { hasReason: boolean })[];
 }
 
 /** A test that failed and passed at its second try. */
@@ -19,28 +24,40 @@ export interface Flaky {
 interface UnitReport {
   numPassedTests: number;
   numFailedTests: number;
-  testResults: { name: string; assertionResults: { fullName: string; status: string }[] }[];
+  testResults: { name: string; assertionResults: { fullName: string; status: string; duration?: number }[] }[];
+}
+
+interface BrowserTest {
+  status: string;
+  annotations?: { type: string; description?: string }[];
+  results: { error?: { message?: string } }[];
 }
 
 interface BrowserSuite {
   title?: string;
   suites?: BrowserSuite[];
-  specs?: { file: string; title: string; tests: { status: string; results: { error?: { message?: string } }[] }[] }[];
+  specs?: { file: string; title: string; tests: BrowserTest[] }[];
 }
 
 /** Reads vitest's JSON report. Counts nothing if the step ended before writing one. */
-export function readUnitReport(file: string): Count & { skipped: Skipped[] } {
+export function readUnitReport(file: string): Report {
   const { numPassedTests = 0, numFailedTests = 0, testResults = [] } = readJson<UnitReport>(file);
   const skipped = testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
       .filter(({ status }) => status === 'skipped')
-      .map(({ fullName }) => ({ file: relative('.', name), title: fullName })),
+      // Only a test that began has a duration.
+      .map(({ fullName, duration }) => ({
+        file: relative('.', name),
+        title: fullName,
+        hasReason: duration !== undefined,
+      })),
   );
-  return { passed: numPassedTests, failed: numFailedTests, skipped };
+  const files = testResults.map(({ name }) => relative('.', name));
+  return { passed: numPassedTests, failed: numFailedTests, files, flaky: [], skipped };
 }
 
 /** Reads Playwright's JSON report. A flaky test counts as passed. */
-export function readBrowserReport(file: string): Count & { flaky: Flaky[]; skipped: Skipped[] } {
+export function readBrowserReport(file: string): Report {
   const { stats, suites = [] } = readJson<{
     stats: { expected: number; unexpected: number; flaky: number };
     suites: BrowserSuite[];
@@ -49,18 +66,22 @@ export function readBrowserReport(file: string): Count & { flaky: Flaky[]; skipp
   return {
     passed,
     failed: stats?.unexpected ?? 0,
+    files: suites.map(({ title }) => `e2e/${title}`),
     flaky: suites.flatMap(flakyIn),
     skipped: suites.flatMap((suite) => skippedIn(suite)),
   };
 }
 
 /** `groups` are the titles of the groups around the suite's tests, each followed by a space. */
-const skippedIn = ({ suites = [], specs = [] }: BrowserSuite, groups = ''): Skipped[] => [
+const skippedIn = ({ suites = [], specs = [] }: BrowserSuite, groups = ''): Report['skipped'] => [
   ...specs
     .filter(({ tests }) => tests.some(({ status }) => status === 'skipped'))
-    .map(({ file, title }) => ({ file: `e2e/${file}`, title: groups + title })),
+    .map(({ file, title, tests }) => ({ file: `e2e/${file}`, title: groups + title, hasReason: tests.every(saysWhy) })),
   ...suites.flatMap((group) => skippedIn(group, `${groups}${group.title} `)),
 ];
+
+const saysWhy = ({ annotations = [] }: BrowserTest): boolean =>
+  annotations.some(({ type, description }) => type === 'skip' && description !== undefined);
 
 const flakyIn = ({ suites = [], specs = [] }: BrowserSuite): Flaky[] => [
   ...specs.flatMap(({ file, title, tests }) =>

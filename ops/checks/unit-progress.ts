@@ -1,15 +1,15 @@
 /** Vitest's progress, as `npm test` shows it. */
-import type { Reporter, TestCase } from 'vitest/node';
-import { TestProgress } from '../build/progress.ts';
+import type { Reporter, TestModule, TestSpecification } from 'vitest/node';
+import { TestProgress } from './test-progress.ts';
 
 export default class UnitProgress implements Reporter {
-  readonly #progress = new TestProgress('unit and content tests');
+  readonly #progress = new TestProgress();
 
-  onTestCaseResult(test: TestCase): void {
-    this.#progress.count(test.result().state !== 'failed');
+  onTestRunStart(files: readonly TestSpecification[]): void {
+    this.#progress.total = files.length;
   }
 
-  onTestRunEnd(): void {
-    this.#progress.end();
+  onTestModuleEnd(file: TestModule): void {
+    this.#progress.count(file.ok(), 'files');
   }
 }

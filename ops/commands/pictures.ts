@@ -13,7 +13,7 @@ const log = (line: string): void => console.log(line);
 await runCommand(async () => {
   const wanted = pictureNames.filter((name) => name.includes(process.argv[2] ?? ''));
   if (wanted.length === 0) throw new OperatorError(`no picture has that name. Choose from ${pictureNames.join(', ')}.`);
-  const executablePath = requireChromium(log);
+  const executablePath = await requireChromium(log);
   await ensureGenerated(log);
   await ensurePython(log);
   await ensure(site(), log);

@@ -14,7 +14,7 @@ export async function inVisits<Figures>(
   measurements: readonly ((visit: Visit) => Promise<Figures[]>)[],
   log: (line: string) => void,
 ): Promise<Figures[]> {
-  const executablePath = requireChromium(log);
+  const executablePath = await requireChromium(log);
   return withMeasuredSite(log, async (site) => {
     const browser = await chromium.launch({ executablePath, args: process.getuid?.() === 0 ? ['--no-sandbox'] : [] });
     try {

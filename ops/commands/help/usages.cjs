@@ -123,8 +123,12 @@ const forOperators = {
 /** @type {Record<string, Usage>} */
 const forContributors = {
   dev: { does: 'runs the site with hot reloading, a worker and a database' },
-  test: { takes: '[NAME…]', does: 'runs all checks and tests, or the test files with NAME in their path' },
-  'test:full': { takes: '[NAME…]', does: 'runs the same as npm test, at full depth' },
+  test: {
+    takes: '[NAME…]',
+    does: 'runs the quick checks and tests, or all tests of the files with NAME in their path',
+  },
+  'test:slow': { takes: '[NAME…]', does: 'runs the checks and tests that npm test leaves out' },
+  'test:full': { takes: '[NAME…]', does: 'runs the quick and the slow tests at full depth' },
   unit: { takes: '[PATH…]', does: 'runs the unit tests, and passes any options to Vitest' },
   e2e: { takes: '[NAME…]', does: 'builds the site, runs the browser tests, and passes any options to Playwright' },
   lint: { does: 'lints TypeScript, Python and Go' },
