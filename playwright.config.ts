@@ -1,10 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { isFull } from './contract/testing/depth.ts';
-import { shareCompiledCode } from './ops/checks/compile-cache.ts';
 import { browserFilter, readTestFiles, wantedRun } from './ops/checks/test-runs.ts';
-
-shareCompiledCode();
 
 /**
  * Keeps Chromium off the network, where its background services would only fail. As root, it cannot use its own

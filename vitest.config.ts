@@ -1,9 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { shareCompiledCode } from './ops/checks/compile-cache.ts';
 import { exampleTests } from './ops/checks/test-runs.ts';
-
-shareCompiledCode();
 
 const database = '**/*.database.test.ts';
 /** Tests that start processes or keep state for their module's lifetime. */

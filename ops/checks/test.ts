@@ -22,7 +22,6 @@ import { thisMachine } from '../commands/live/servers/installed.ts';
 import { serverLines } from '../commands/live/servers/products.ts';
 import { stopSignal } from '../server/stop-signal.ts';
 import { canaries, findLeaks } from './bundle-secrets.ts';
-import { shareCompiledCode } from './compile-cache.ts';
 import { goCheck } from './static-checks.ts';
 import { type Choice, chooseTests } from './test-choice.ts';
 import { inNeitherRun, leftOutLines } from './test-gaps.ts';
@@ -182,7 +181,6 @@ await runCommand(async () => {
   const choice = chooseTests(process.argv.slice(2), files);
   if (choice.isFull) process.env.TEST_DEPTH = 'full';
   process.env.TEST_RUN = choice.run ?? '';
-  shareCompiledCode();
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
   if (await holds(() => ensureGenerated(log, signal))) await runChoice(choice);
