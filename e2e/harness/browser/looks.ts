@@ -20,7 +20,7 @@ const wanted = process.env.SCREENSHOTS === '1';
  * beside the mock-ups. Two more pictures, NAME-1440-forced-dark.png and NAME-390-forced-light.png, show forced colours.
  * The page is left as it was.
  *
- * `check` is slow. The full tests run it on the whole page, wide and light, and then narrow and dark. `npm test` checks
+ * `check` is slow. The full tests run it on the whole page, wide and light, and then narrow and dark. CI checks
  * only the first look and leaves out the `costly` parts and rules. It is `thorough` for one state of each layout, and
  * checks `bothLooks` for a few layouts, since all share their colours and controls.
  */
