@@ -2,12 +2,13 @@
 FROM node:24-bookworm-slim AS sources
 WORKDIR /opt/quorum-dojo
 
-# The libraries get a layer of their own, which stays cached until the lockfile changes.
+# The libraries get a layer of their own, which stays cached until the lockfile changes. The image gets all
+# of them, because a command in the container cannot add any.
 COPY package.json package-lock.json ./
 COPY ops/bootstrap.cjs ops/
 COPY ops/build/progress.cjs ops/build/
 COPY ops/install/*.cjs ops/install/
-RUN node ops/bootstrap.cjs --install site && npm cache clean --force
+RUN node ops/bootstrap.cjs && npm cache clean --force
 
 COPY . .
 

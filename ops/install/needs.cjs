@@ -61,12 +61,12 @@ const neverLoaded = {
 
 /** @type {Record<string, Needs>} */
 const needsByModule = {
+  'content/testing/print-mutant.ts': 'judge',
   'ops/commands/example.ts': 'judge',
   'ops/commands/grade.ts': 'judge',
   'ops/commands/katas.ts': 'judge',
   'ops/commands/submit.ts': 'judge',
   'ops/commands/live.ts': 'live',
-  'ops/build.ts': 'site',
   'ops/build/package.ts': 'site',
   'ops/commands/backup.ts': 'site',
   'ops/commands/doctor.ts': 'site',
@@ -80,7 +80,8 @@ const needsByModule = {
 };
 
 /**
- * Any other module is a contributor's, whose editor wants all the types anyway.
+ * Any other module is a contributor's, whose editor wants all the types anyway, or ops/build.ts. That prepares a
+ * read-only folder, in which no later command could add a package.
  * @param {string} path from the project's root
  * @returns {Needs}
  */

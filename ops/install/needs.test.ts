@@ -1,4 +1,4 @@
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 import { root } from '../build/root.ts';
@@ -6,7 +6,7 @@ import { librariesUsed } from './testing/libraries-used.ts';
 
 const require = createRequire(import.meta.url);
 const { missingPackages, packagesFor } = require('./lockfile.cjs');
-const { needsByModule } = require('./needs.cjs');
+const { needsByModule, needsOf } = require('./needs.cjs');
 const { inBatches } = require('./unpack.cjs');
 const locked = require('../../package-lock.json').packages;
 
@@ -61,6 +61,11 @@ it.each([
   ['darwin-arm64', { os: 'darwin', cpu: 'arm64', libc: 'musl' }],
 ])('a %s machine gets only its own binaries', (platform, machine) => {
   expect(namesFor('site', machine).filter((name) => name.startsWith('@next/swc-'))).toEqual([`@next/swc-${platform}`]);
+});
+
+it('a read-only folder and the container get every command’s packages', () => {
+  expect(needsOf('ops/build.ts')).toBe('all');
+  expect(readFileSync(`${root}/Dockerfile`, 'utf8')).toContain('node ops/bootstrap.cjs ops/build.ts');
 });
 
 it('the tests replace none of the site’s packages', () => {
