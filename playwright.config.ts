@@ -3,6 +3,9 @@ import { defineConfig } from '@playwright/test';
 import { isFull } from './contract/testing/depth.ts';
 import { browserFilter, readTestFiles, wantedRun } from './ops/checks/test-runs.ts';
 
+// See ops/start.ts.
+process.env.TEST_KEEPS_BUILDS = '1';
+
 /**
  * Keeps Chromium off the network, where its background services would only fail. As root, it cannot use its own
  * sandbox.

@@ -26,6 +26,8 @@ const started = 'Ctrl-C stops everything.';
 test('an operator installs the package, grades, starts, upgrades and finds the data again @full', async ({
   browser,
 }) => {
+  const advice = 'Packing would replace an outdated .next. Stop any site that runs from it, and delete it.';
+  expect(process.env.NEXT_DIST_DIR, advice).not.toBe('.next-tests');
   using operator = openOperatorFolder();
   const { folder, home } = operator;
   const succeed = async (line: string): Promise<string> => {

@@ -21,6 +21,9 @@ import { stopSignal, untilAborted } from './server/stop-signal.ts';
 
 const log = (line: string): void => console.log(line);
 
+/** Set for a start by the browser tests, which have built already. A real site may be running from the same files. */
+const keepsBuilds = process.env.TEST_KEEPS_BUILDS === '1';
+
 async function main(): Promise<void> {
   const stopping = stopSignal();
   const parts = partsOf(process.argv[2]);
@@ -48,7 +51,7 @@ async function main(): Promise<void> {
     if (link) log(`\nNo accounts yet. Create the first one with this link (expires in 30 minutes):\n${link}`);
   }
   log('\nCtrl-C stops everything.\n');
-  if (parts.includes('worker')) await removeOutdated();
+  if (parts.includes('worker') && !keepsBuilds) await removeOutdated();
 
   const failure = await Promise.race([untilAborted(stopping), installation.failed]);
   log('\nStopping …');
@@ -61,7 +64,7 @@ async function main(): Promise<void> {
 function buildsFor(parts: readonly ('web' | 'worker')[], settings: Settings): Branch[] {
   const code: Branch = async (signal) => {
     await ensureGenerated(log, signal);
-    if (parts.includes('web')) await ensure(site(), log, signal);
+    if (parts.includes('web') && !keepsBuilds) await ensure(site(), log, signal);
   };
   const languages: Branch = async (signal) => {
     await ensurePython(log, signal).catch(goOnWithoutPython);

@@ -10,15 +10,19 @@ import { imageFilesOf } from '#grader/sandbox/python/image/images.ts';
 
 const dayMs = 86_400_000;
 
+/** Never throws: the code may be read-only, and a start goes on without a language that it cannot build. */
 export async function removeOutdated(): Promise<void> {
-  const katas = suiteFiles();
-  const images = katas.flatMap(({ python }) => (python ? imageFilesOf(python) : []));
-  const toolchain = findToolchain(goKatasOf(katas));
-  // The code may be read-only.
-  await Promise.allSettled([
-    keepOnly(images.flatMap(({ module, image }) => [module, image])),
-    keepOnly(toolchain ? [toolchain.folder] : []),
-  ]);
+  await Promise.allSettled([removeImages(), removeToolchains()]);
+}
+
+async function removeImages(): Promise<void> {
+  const images = suiteFiles().flatMap(({ python }) => (python ? imageFilesOf(python) : []));
+  await keepOnly(images.flatMap(({ module, image }) => [module, image]));
+}
+
+async function removeToolchains(): Promise<void> {
+  const toolchain = findToolchain(goKatasOf(suiteFiles()));
+  if (toolchain) await keepOnly([toolchain.folder]);
 }
 
 /** Removes the neighbours of these paths, except the last day's, which another command may be writing. */
