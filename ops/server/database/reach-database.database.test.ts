@@ -9,7 +9,7 @@ import { scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
 import { readSettings } from '../settings.ts';
 import { openDatabase } from './database.ts';
-import { withUnchangedDatabase } from './reach-database.ts';
+import { withDatabase, withUnchangedDatabase } from './reach-database.ts';
 
 async function start(dataDir: string) {
   const database = await openDatabase(readSettings({ DATA_DIR: dataDir }), () => {});
@@ -65,6 +65,14 @@ test('commands and starts use the given folder, even if it was copied, linked or
   await expect(start(at('moved'))).rejects.toThrow('is in use by another Quorum Dojo');
   renameSync(at('moved'), at('original'));
   expect(await query(original.url, 'select from notes')).toHaveLength(3);
+});
+
+test('a command that fails beside a start that has not migrated yet says to wait', async () => {
+  const dataDir = join(scratchFolder(), 'data');
+  copyFolder(installed, dataDir);
+  await start(dataDir);
+  const command = withDatabase(readSettings({ DATA_DIR: dataDir }), (url) => query(url, 'select from "Account"'));
+  await expect(command).rejects.toThrow('wait until the site has started');
 });
 
 test('a command refuses a copy whose link leads to the original’s running database', async () => {

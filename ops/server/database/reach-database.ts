@@ -8,7 +8,7 @@ import { withConnection } from '#prisma/connect.ts';
 import { role } from '#prisma/embedded/cluster.ts';
 import { findHolder } from '#prisma/embedded/orphan.ts';
 import { readPidFile } from '#prisma/embedded/pid-file.ts';
-import { readSchemaVersion, refuseNewerDatabase } from '#prisma/schema-version.ts';
+import { newerPart, ownSchemaVersion, readSchemaVersion, refuseNewerDatabase } from '#prisma/schema-version.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { requireDecision } from '#prisma/upgrade/times/gate.ts';
 import { precautions } from '../backup/precautions.ts';
@@ -29,8 +29,21 @@ export const withDatabase = <T>(settings: Settings, work: Work<T>): Promise<T> =
     // Standard output may be a command's JSON.
     if (startedByUs) await applyMigrations(url, precautions(settings, console.error));
     else await withConnection(url, requireUsable);
-    return work(url);
+    try {
+      return await work(url);
+    } catch (error) {
+      if (error instanceof OperatorError || !(await withConnection(url, lacksMigrations).catch(() => false)))
+        throw error;
+      throw new OperatorError(
+        'the database is not migrated for this version yet; wait until the site has started, or restart it.',
+      );
+    }
   });
+
+/** A start opens the database while it builds, and migrates it only afterwards. */
+async function lacksMigrations(client: pg.Client): Promise<boolean> {
+  return newerPart(await ownSchemaVersion(), await readSchemaVersion(client)) !== undefined;
+}
 
 async function requireUsable(client: pg.Client): Promise<void> {
   await refuseNewerDatabase(await readSchemaVersion(client));
