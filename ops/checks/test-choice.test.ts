@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { chooseTests } from './test-choice.ts';
 
 const spec = { path: 'e2e/backup.spec.ts', text: '' };
-const slow = { path: 'ops/server/backup/disk.database.test.ts', text: '// @slow\n' };
+const slow = { path: 'ops/server/backup/disk.database.test.ts', text: "// @slow\ntest('it builds @go')" };
 const quick = { path: 'ops/server/lock.test.ts', text: '' };
 const choose = (...args: string[]) => chooseTests(args, [spec, slow, quick]);
 const checksOf = (...args: string[]) => choose(...args).checks.map(({ name }) => name);
@@ -26,6 +26,11 @@ test('a name chooses unit and browser tests alike, slow ones too, and no static 
 test('the slow run takes only the slow files of a name', () => {
   expect(choose('--slow', 'backup')).toMatchObject({ run: 'slow', unit: [slow], browser: [] });
   expect(() => choose('--slow', 'lock')).toThrow('no slow test file has "lock" in its path');
+});
+
+test('a run prepares Go only if one of its tests may need it', () => {
+  for (const args of [[], ['lock']]) expect(choose(...args).tools).toEqual([]);
+  for (const args of [['--slow'], ['--full'], ['disk']]) expect(choose(...args).tools).toEqual(['go']);
 });
 
 test('paths that overlap choose each file once', () => {

@@ -1,7 +1,8 @@
 /** What `npm test`, `npm run test:slow` or `npm run test:full` was asked to run. */
 import { OperatorError } from '#contract/command/failure.ts';
 import { staticChecks } from './static-checks.ts';
-import { isBrowserTest, loads, type Run, type TestFile } from './test-runs.ts';
+import { type Need, needs } from './test-needs.ts';
+import { isBrowserTest, loads, mayHaveMark, type Run, type TestFile } from './test-runs.ts';
 import type { Step } from './test-step.ts';
 
 export interface Choice {
@@ -9,6 +10,8 @@ export interface Choice {
   run: Run | undefined;
   isFull: boolean;
   checks: Step[];
+  /** The tools to prepare before the first test. */
+  tools: Need[];
   unit: TestFile[];
   browser: TestFile[];
 }
@@ -26,6 +29,10 @@ export function chooseTests(args: readonly string[], files: readonly TestFile[])
   return {
     run,
     isFull,
+    tools:
+      run === 'quick'
+        ? []
+        : needs.filter((need) => chosen.some((file) => mayHaveMark(file, new RegExp(`@${need}\\b`)))),
     checks: isPart ? [] : checks,
     unit: chosen.filter((file) => !isBrowserTest(file.path) && isLoaded(file)),
     // Playwright does not report the tests that it leaves out, so both runs must let it see every file.

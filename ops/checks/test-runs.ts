@@ -31,9 +31,12 @@ export function runOf(file: TestFile, title = ''): Run | 'full' {
 /** Loading a file often costs more than its tests, so a run loads only those in which it may find some. */
 export function loads(run: Run, file: TestFile): boolean {
   if (run === 'quick' || runOf(file) !== 'quick') return runOf(file) === run;
-  // content/testing declares a kata's tests, and holds their marks.
-  return slowMark.test(file.text) || file.path.endsWith('/content.test.ts');
+  return mayHaveMark(file, slowMark);
 }
+
+/** content/testing declares a kata's tests, and holds their marks. */
+export const mayHaveMark = ({ path, text }: TestFile, mark: RegExp): boolean =>
+  mark.test(text) || path.endsWith('/content.test.ts');
 
 /** Undefined if both are wanted, as by `npm run unit` and `npm run e2e`. */
 export function wantedRun(): Run | undefined {

@@ -25,7 +25,7 @@ import { canaries, findLeaks } from './bundle-secrets.ts';
 import { goCheck } from './static-checks.ts';
 import { type Choice, chooseTests } from './test-choice.ts';
 import { inNeitherRun, leftOutLines } from './test-gaps.ts';
-import { type Need, needs, type Skipped, skippedLines, whyMissing } from './test-needs.ts';
+import { isLeftOut, type Need, needs, type Skipped, skippedLines, whyMissing } from './test-needs.ts';
 import { type Flaky, readBrowserReport, readUnitReport, type Report } from './test-reports.ts';
 import { readTestFiles, type Run, type TestFile } from './test-runs.ts';
 import { distDirForTests } from './test-site.ts';
@@ -126,16 +126,17 @@ function browserTests({ run, browser }: Choice, distDir: string): Promise<void> 
 }
 
 /** Otherwise every test process that judges a language would build it. Python's build fills Go's download. */
-async function prepareLanguages({ run }: Choice): Promise<void> {
+async function prepareLanguages({ run, tools }: Choice): Promise<void> {
   const prepare = (need: Need) =>
     holds(async () => {
       missing.set(need, 'preparing it failed, as shown above.');
-      const why = run === 'quick' ? 'npm test does without it.' : await whyMissing(need, log, signal);
+      const why = await whyMissing(need, log, signal);
       if (why === undefined) missing.delete(need);
       else missing.set(need, why);
     });
-  await Promise.all([...needs.map(prepare), holds(() => ensurePython(log, signal))]);
-  process.env.TEST_WITHOUT = [...missing.keys()].join(',');
+  await Promise.all([...tools.map(prepare), holds(() => ensurePython(log, signal))]);
+  const isDoneWithout = (need: Need): boolean => run === 'quick' || missing.has(need) || isLeftOut(need);
+  process.env.TEST_WITHOUT = needs.filter(isDoneWithout).join(',');
 }
 
 async function prepareBrowser(): Promise<void> {

@@ -43,9 +43,11 @@ const parentOf = (pid: number): number =>
   Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))![1]);
 const sessionNiceness = (pid: number): number => Number(readFileSync(`/proc/${pid}/autogroup`, 'utf8').split(' ')[2]);
 
-it.for([['this user', {}], ...(mayBeNobody ? [['an ordinary user', nobody]] : [])] as [string, object][])(
-  'every thread in the judge’s processes gets a lower priority, for %s',
-  async ([, user], { skip }) => {
+const users = [{ who: 'this user', user: {} }, ...(mayBeNobody ? [{ who: 'an ordinary user', user: nobody }] : [])];
+
+it.for(users)(
+  'every thread in the judge’s processes gets a lower priority, for $who',
+  async ({ user }, { skip }) => {
     skip(process.platform !== 'linux', 'It needs /proc.');
     const started = spawn(process.execPath, [script], { ...user, stdio: ['pipe', 'pipe', 'inherit'] });
     onTestFinished(async () => {
