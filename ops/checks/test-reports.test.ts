@@ -50,6 +50,7 @@ test('the report tells a unit test that skipped itself from one that never began
     { fullName: 'ran', status: 'passed', duration: 3 },
     { fullName: 'needs a tool', status: 'skipped', duration: 0 },
     { fullName: 'is off', status: 'skipped' },
+    { fullName: 'is put off', status: 'todo' },
   ];
   const report = reportOf({ testResults: [{ name: join(process.cwd(), 'a/b.test.ts'), assertionResults }] });
   expect(readUnitReport(report)).toMatchObject({
@@ -57,6 +58,7 @@ test('the report tells a unit test that skipped itself from one that never began
     skipped: [
       { file: 'a/b.test.ts', title: 'needs a tool', hasReason: true },
       { file: 'a/b.test.ts', title: 'is off', hasReason: false },
+      { file: 'a/b.test.ts', title: 'is put off', hasReason: false },
     ],
   });
 });

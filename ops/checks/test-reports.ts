@@ -44,7 +44,7 @@ export function readUnitReport(file: string): Report {
   const { numPassedTests = 0, numFailedTests = 0, testResults = [] } = readJson<UnitReport>(file);
   const skipped = testResults.flatMap(({ name, assertionResults }) =>
     assertionResults
-      .filter(({ status }) => status === 'skipped')
+      .filter(({ status }) => status === 'skipped' || status === 'todo')
       // Only a test that began has a duration.
       .map(({ fullName, duration }) => ({
         file: relative('.', name),
