@@ -47,6 +47,7 @@ const users = [{ who: 'this user', user: {} }, ...(mayBeNobody ? [{ who: 'an ord
 
 it.for(users)(
   'every thread in the judge’s processes gets a lower priority, for $who',
+  { timeout: 120_000 },
   async ({ user }, { skip }) => {
     skip(process.platform !== 'linux', 'It needs /proc.');
     const started = spawn(process.execPath, [script], { ...user, stdio: ['pipe', 'pipe', 'inherit'] });
@@ -69,5 +70,4 @@ it.for(users)(
       .poll(() => [worker, ...children].map(sessionNiceness), { timeout: 30_000 })
       .toEqual([workerNiceness, ofChild, ofChild, ofChild]);
   },
-  120_000,
 );
