@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { stripVTControlCharacters } from 'node:util';
 import { beginStep } from '../build/progress.cjs';
 import { root } from '../build/root.ts';
 import { countIn } from './test-progress.ts';
@@ -56,6 +57,8 @@ export async function runStep(step: Step, log: (line: string) => void, signal: A
   const code = await new Promise<number | null>((resolve, reject) =>
     child.once('error', reject).once('close', resolve),
   ).finally(progress.drop);
-  if (code !== 0) throw new StepFailure(`${name} failed after ${progress.time()}`, output.join('\n').trim());
+  // Under CI, some tools colour their output even in a pipe.
+  const plain = stripVTControlCharacters(output.join('\n')).trim();
+  if (code !== 0) throw new StepFailure(`${name} failed after ${progress.time()}`, plain);
   log(`✓ ${name}, ${progress.time()}`);
 }
