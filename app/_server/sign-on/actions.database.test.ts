@@ -12,11 +12,11 @@ import { currentSession, optionalActor, ownFixedEnd } from '../session/session.t
 import { linkSignOn, signUpBySignOn, unlinkSignOn } from './actions.ts';
 import { thisArrival } from './cookies.ts';
 import { problemPath, problems } from './problems.ts';
-import { jar } from './testing/browser.ts';
+import { jar } from '../testing/browser.ts';
 import { password, post, signOn, signUpAs, someoneWithPassword, withProvider } from './testing/journey.ts';
 
 vi.mock('next/cache', () => ({ refresh: () => undefined }));
-vi.mock('next/headers', () => import('./testing/browser.ts'));
+vi.mock('next/headers', () => import('../testing/browser.ts'));
 const provider = await withProvider();
 
 const resetToken = async (id: string) => ((await makePasswordLink(database(), id, null)) as { token: string }).token;

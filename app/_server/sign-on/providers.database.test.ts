@@ -11,7 +11,7 @@ import { signOnStatus } from './status.ts';
 import { comeBack, leave, post, site, withProvider } from './testing/journey.ts';
 import { type Habits, json, type Reply, signOnAtStandIn, startStandIn } from './testing/stand-in.ts';
 
-vi.mock('next/headers', () => import('./testing/browser.ts'));
+vi.mock('next/headers', () => import('../testing/browser.ts'));
 const provider = await withProvider();
 
 // A later stand-in may get an earlier one's port, and so its issuer.

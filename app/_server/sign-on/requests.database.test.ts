@@ -9,11 +9,11 @@ import { limits } from '../limit/limits.ts';
 import { optionalActor } from '../session/session.ts';
 import { problemPath } from './problems.ts';
 import { signOnStatus } from './status.ts';
-import { jar } from './testing/browser.ts';
+import { jar } from '../testing/browser.ts';
 import { comeBack, leave, post, signInThere, signOn, signUpAs, site, withProvider } from './testing/journey.ts';
 import { startProvider } from './testing/provider.ts';
 
-vi.mock('next/headers', () => import('./testing/browser.ts'));
+vi.mock('next/headers', () => import('../testing/browser.ts'));
 const provider = await withProvider();
 
 const later = <T>(minutes: number, work: () => T): T => withClock(new Date(Date.now() + minutes * 60_000), work);

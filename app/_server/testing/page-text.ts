@@ -1,0 +1,40 @@
+/** Reduces a page's HTML to what a test compares: its words and its links. */
+import { type DefaultTreeAdapterTypes as Tree, parseFragment } from 'parse5';
+
+export interface PageText {
+  /** All the words, with single spaces. */
+  text: string;
+  /** The words of each element with this tag, such as `tr`, `li` or `button`. */
+  each: (tag: string) => string[];
+  /** The targets of the links with exactly these words. */
+  targetsOf: (words: string) => string[];
+}
+
+const unread = new Set(['script', 'style']);
+/** These may stand inside a word, or right before punctuation. */
+const inline = new Set(['a', 'abbr', 'b', 'bdi', 'code', 'em', 'i', 'kbd', 'span', 'strong', 'time']);
+
+function rawText(node: Tree.Node): string {
+  if ('value' in node) return node.value;
+  if (!('childNodes' in node) || unread.has(node.nodeName)) return '';
+  const inside = node.childNodes.map(rawText).join('');
+  return inline.has(node.nodeName) ? inside : ` ${inside} `;
+}
+
+const wordsOf = (node: Tree.Node): string => rawText(node).replace(/\s+/g, ' ').trim();
+
+const elementsIn = (parent: Tree.ParentNode): Tree.Element[] =>
+  parent.childNodes.flatMap((node) => ('tagName' in node ? [node, ...elementsIn(node)] : []));
+
+export function pageTextOf(html: string): PageText {
+  const page = parseFragment(html);
+  const tagged = (tag: string): Tree.Element[] => elementsIn(page).filter(({ tagName }) => tagName === tag);
+  return {
+    text: wordsOf(page),
+    each: (tag) => tagged(tag).map(wordsOf),
+    targetsOf: (words) =>
+      tagged('a')
+        .filter((link) => wordsOf(link) === words)
+        .flatMap(({ attrs }) => attrs.find(({ name }) => name === 'href')?.value ?? []),
+  };
+}
