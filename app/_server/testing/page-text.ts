@@ -8,6 +8,10 @@ export interface PageText {
   each: (tag: string) => string[];
   /** The targets of the links with exactly these words. */
   targetsOf: (words: string) => string[];
+  /** Each `dt` with its `dd`. If a term repeats, the first one counts. */
+  facts: () => Record<string, string | undefined>;
+  /** The values of the checked inputs. */
+  checked: () => string[];
 }
 
 const unread = new Set(['script', 'style']);
@@ -26,6 +30,9 @@ const wordsOf = (node: Tree.Node): string => rawText(node).replace(/\s+/g, ' ').
 const elementsIn = (parent: Tree.ParentNode): Tree.Element[] =>
   parent.childNodes.flatMap((node) => ('tagName' in node ? [node, ...elementsIn(node)] : []));
 
+const attributeOf = ({ attrs }: Tree.Element, wanted: string): string | undefined =>
+  attrs.find(({ name }) => name === wanted)?.value;
+
 export function pageTextOf(html: string): PageText {
   const page = parseFragment(html);
   const tagged = (tag: string): Tree.Element[] => elementsIn(page).filter(({ tagName }) => tagName === tag);
@@ -35,6 +42,15 @@ export function pageTextOf(html: string): PageText {
     targetsOf: (words) =>
       tagged('a')
         .filter((link) => wordsOf(link) === words)
-        .flatMap(({ attrs }) => attrs.find(({ name }) => name === 'href')?.value ?? []),
+        .flatMap((link) => attributeOf(link, 'href') ?? []),
+    facts: () => {
+      const values = tagged('dd').map(wordsOf);
+      const pairs = tagged('dt').map((term, index) => [wordsOf(term), values[index]] as const);
+      return Object.fromEntries(pairs.toReversed());
+    },
+    checked: () =>
+      tagged('input')
+        .filter((input) => attributeOf(input, 'checked') !== undefined)
+        .flatMap((input) => attributeOf(input, 'value') ?? []),
   };
 }
