@@ -1,0 +1,127 @@
+import { expect, it, vi } from 'vitest';
+import { someClass } from '#server/announcement/testing/class.ts';
+import { database } from '#server/database.ts';
+import { startClock } from '#server/level/testing/player.ts';
+import { cohortOf, learnerIn, writtenBy } from '#server/review/testing/classroom.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { completeAlone } from '#server/standing/testing/self-assessed.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import RootPage from './page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+const clocks = 'Lamport and vector clocks';
+
+async function readHome(reader: Actor) {
+  const page = await readPage(RootPage, reader);
+  return { ...page, rowOf: (title: string) => page.each('li').find((row) => row.includes(title)) };
+}
+
+it('the home page invites a new learner to practise the first kata', async () => {
+  const home = await readHome(await someActor());
+  expect(home.each('h2')).toContain('Start with logical clocks');
+  expect(home.targetsOf('Open kata')).toEqual(['/katas/logical-clocks?start=practice']);
+  expect(home.rowOf(clocks)).toContain('Limit 20min Best — Attempts 0 Not started');
+  expect(home.text.match(/Optional/g)).toHaveLength(4);
+  expect(home.text).toContain('No submissions yet.');
+  expect(home.text).not.toMatch(/Your cohort|Other solutions|Record of completion|Set up this installation|awaiting/);
+});
+
+it('the home page leads from a failure to its counterexample', async () => {
+  const learner = await someActor();
+  const attempt = await pastAttempt(learner);
+  const id = await judged(attempt, 5, failure);
+  const home = await readHome(learner);
+  expect(home.text).toContain('Your last submission broke the rule “Title of order”.');
+  expect(home.targetsOf('Step through the counterexample')).toEqual([`/submissions/${id}`]);
+  expect(home.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
+  expect(home.rowOf(clocks)).toContain('Attempts 1 Not passed yet');
+  expect(home.targetsOf('Attempt 1, 1 submission')).toEqual([`/attempts/${attempt.id}`]);
+});
+
+it('the home page shows the best time and offers other solutions, until a clock runs again', async () => {
+  const learner = await someActor();
+  await judged(await pastAttempt(learner), 12, pass);
+  await judged(await pastAttempt(learner), 14, pass);
+  const home = await readHome(learner);
+  expect(home.rowOf(clocks)).toContain('Best 12:00 Attempts 2 Passed');
+  expect(home.targetsOf(`Other solutions of ${clocks}`)).toEqual(['/katas/logical-clocks/passed#solutions']);
+  expect(home.targetsOf(`From memory, 20 min: ${clocks}`)).toEqual(['/katas/logical-clocks?start=from-memory']);
+  expect(home.text.match(/Attempt \d/g)).toEqual(['Attempt 2', 'Attempt 1']);
+
+  await startClock(learner, 'logical-clocks', 'timed');
+  const running = await readHome(learner);
+  expect(running.text).toContain(`Now: ${clocks} Attempt 3 is open`);
+  expect(running.targetsOf('Continue')).toEqual(['/katas/logical-clocks']);
+  expect(running.rowOf(clocks)).toContain('In progress');
+  expect(running.text).not.toContain('Other solutions');
+});
+
+it('the home page lists a course’s katas first, with their points and dates', async () => {
+  const cohortId = await cohortOf();
+  await database().assignment.createMany({
+    data: [
+      { cohortId, kata: 'logical-clocks', points: 10, due: '2020-01-01T09:00' },
+      { cohortId, kata: 'raft-election', points: 25 },
+      { cohortId, kata: 'idempotent-payments', points: 5, opens: '2999-01-01T09:00', locked: true },
+      { cohortId, kata: 'outage-postmortem', isSet: false },
+      { cohortId, kata: 'election-on-etcd', points: 3 },
+    ],
+  });
+  const learner = await learnerIn(cohortId);
+  for (const kata of ['raft-election', 'election-on-etcd']) await judged(await pastAttempt(learner, { kata }), 5, pass);
+  const home = await readHome(learner);
+  expect(home.text).toMatch(
+    /Your cohort: \u2068Autumn\u2069 .*Your course 3 of 43 points .*Not part of your course .*Outage postmortem/,
+  );
+  expect(home.rowOf(clocks)).toMatch(/10 points Late ?was due/);
+  expect(home.rowOf('Raft')).toMatch(/25 points once you explain it in one sentence .*etcd .*3 points earned/);
+  expect(home.rowOf('Idempotent payments API')).toContain('5 points Locked until');
+  expect(home.text).not.toMatch(/Share your work|Optional|A cohort counts/);
+});
+
+it('a learner who finished alone gets a record, and sees that a new cohort counts less', async () => {
+  const learner = await someActor();
+  await completeAlone(learner);
+  const alone = await readHome(learner);
+  expect(alone.text).toMatch(/5 of 5 ?requirements met/);
+  expect(alone.text).toContain('To make it stick, repeat');
+  expect(alone.text).toContain('Accepted by you');
+  expect(alone.targetsOf('Get your record')).toEqual(['/standing#record']);
+  expect(alone.targetsOf('Record of completion')).toEqual(['/standing#record']);
+
+  await (await someClass()).admit(learner);
+  await database().completionRecord.create({
+    data: { accountId: learner.id, token: 'mine', name: 'Ada', evidence: {}, issuedAt: new Date(0) },
+  });
+  const joined = await readHome(learner);
+  expect(joined.text).toMatch(/3 of 5 in \u2068Autumn\u2069.* 6 texts are awaiting review\./);
+  expect(joined.targetsOf('Record of completion')).toEqual(['/records/mine']);
+});
+
+it('the home page shows a cohort’s notice, and asks a learner who doesn’t share yet', async () => {
+  const taught = await someClass();
+  await taught.post('We meet in room 4.');
+  const learner = await taught.admit();
+  await writtenBy(learner);
+  const home = await readHome(learner);
+  expect(home.text).toContain('We meet in room 4. Notice for Autumn');
+  expect(home.text).toContain('Share your work with the instructors of Autumn?');
+  expect(home.text).toContain('Waiting for review');
+  expect(home.targetsOf('Raft leader election, explanation')).toEqual(['/explanations/raft-election']);
+});
+
+it('an instructor lands on their cohort, unless they still have the installation to set up', async () => {
+  // The checklist belongs to an installation without learners.
+  await database().membership.deleteMany();
+  const instructor = await someActor();
+  const operator = await someActor(true);
+  const cohort = await cohortOf(instructor, operator);
+  await expect(readHome(instructor)).rejects.toHaveProperty('digest', expect.stringContaining(`;/cohorts/${cohort};`));
+  const { text } = await readHome(operator);
+  expect(text).toContain('Set up this installation');
+  expect(text).not.toContain('Start with logical clocks');
+});

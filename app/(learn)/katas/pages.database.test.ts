@@ -1,0 +1,149 @@
+import { expect, it, vi } from 'vitest';
+import { passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { someClass } from '#server/announcement/testing/class.ts';
+import { database } from '#server/database.ts';
+import { startClock } from '#server/level/testing/player.ts';
+import { cohortOf, learnerIn } from '#server/review/testing/classroom.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import { failure, judged, minuteOf, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import WorkbenchPage from './[slug]/page.tsx';
+import PassedPage from './[slug]/passed/page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+const clocks = 'logical-clocks';
+const readKata = (reader: Actor, href = '/', slug = clocks) =>
+  readPage(WorkbenchPage, reader, { params: { slug }, href });
+const readPassed = (reader: Actor, slug = clocks) => readPage(PassedPage, reader, { params: { slug } });
+
+it('a new learner starts in practice, unless the link asks for another mode and language', async () => {
+  const learner = await someActor();
+  const page = await readKata(learner);
+  expect(page.checked()).toEqual(['typescript', 'practice']);
+  expect(page.text).toMatch(
+    /Your first attempt .*Practice · begin here no clock .*Timed 20 min .*A pass within the limit counts\./,
+  );
+  expect(page.text).not.toMatch(/see the solutions|The time limit is|Your best time/);
+  expect((await readKata(learner, '/?start=timed&language=javascript')).checked()).toEqual(['javascript', 'timed']);
+});
+
+it('the start page adds a learner’s extra minutes to the limit', async () => {
+  const { text } = await readKata(await (await someClass()).admit(undefined, { extraMinutes: 5 }));
+  expect(text).toContain('Start the 25-minute clock');
+  expect(text).toContain('The time limit is 20 minutes, plus your 5 extra minutes.');
+});
+
+it('a learner can read a locked kata, but can’t start it', async () => {
+  const cohortId = await cohortOf();
+  await database().assignment.create({ data: { cohortId, kata: clocks, opens: '2999-01-01T09:00', locked: true } });
+  const { text } = await readKata(await learnerIn(cohortId));
+  expect(text).toMatch(/Contract.*This kata is locked for \u2068Autumn\u2069\./);
+  expect(text).not.toContain('Start practice');
+});
+
+it('the start page reports the last attempt, and suggests the clock after a pass', async () => {
+  const learner = await someActor();
+  await judged(await pastAttempt(learner), 12, pass);
+  await judged(await pastAttempt(learner), 14, pass, { language: 'javascript' });
+  const page = await readKata(learner);
+  expect(page.text).toContain(
+    'Timed, second attempt. You ended the attempt; 1 submission judged. Passed in 14:00 of 20:00.',
+  );
+  expect(page.text).toMatch(/Your third attempt .*Your best time is 12:00\./);
+  expect(page.checked()).toContain('timed');
+  expect(page.targetsOf('See other solutions')).toEqual(['/katas/logical-clocks/passed#solutions']);
+  expect(page.targetsOf('Write the explanation')).toEqual(['/explanations/logical-clocks']);
+  expect(page.text).not.toContain('Continue in overtime');
+});
+
+it('a timed attempt shows its clock with the added minutes, and offers Finish only after a pass', async () => {
+  const learner = await someActor();
+  const attempt = await startClock(learner, clocks, 'timed');
+  await database().grant.create({
+    data: { attemptId: attempt.id, minutes: 5, grantedById: (await someActor()).id, grantedAt: minuteOf(attempt, 1) },
+  });
+  const before = await readKata(learner);
+  expect(before.text).toMatch(/5 min added by Somebody.*left of 125:00/);
+  expect(before.each('button')).toEqual(expect.arrayContaining(['End attempt', 'Give up']));
+  expect(before.text).not.toMatch(/Finish|Start the clock/);
+
+  await judged(attempt, 12, pass);
+  await judged(attempt, 13, failure);
+  const after = await readKata(learner);
+  expect(after.text).toContain('The submission below didn’t pass, but your pass stands. Passed in 12:00');
+  expect(after.each('button')).toContain('Finish');
+  expect(after.text).not.toMatch(/Give up|Ask for help/);
+});
+
+it('a from-memory attempt shows no prompt, contract, hints or glossary', async () => {
+  const learner = await someActor();
+  await startClock(learner, clocks, 'from_memory');
+  const { text } = await readKata(learner);
+  expect(text).toContain('You write only the first stage, Process.');
+  expect(text).not.toMatch(/Contract|Hints|Concepts/);
+});
+
+it('practice has no timer, and links only an instructor to the solutions', async () => {
+  const instructor = await someActor();
+  const learner = await learnerIn(await cohortOf(instructor));
+  await judged(await someAttempt(database(), learner.id), 5, failure);
+  const page = await readKata(learner);
+  expect(page.each('button')).toEqual(expect.arrayContaining(['Start the clock', 'Ask for help']));
+  expect(page.text).not.toMatch(/left of|Solutions/);
+  await someAttempt(database(), instructor.id);
+  expect((await readKata(instructor)).targetsOf('Solutions')).toEqual(['/katas/logical-clocks/passed']);
+});
+
+it('the workbench opens only the reader’s own submissions to its kata', async () => {
+  const instructor = await someActor();
+  const learner = await learnerIn(await cohortOf(instructor));
+  const attempt = await pastAttempt(learner);
+  const href = `/?submission=${await judged(attempt, 5, failure)}`;
+  await judged(attempt, 9, pass);
+  expect((await readKata(learner, href)).each('h2')).toContain('Failed');
+  await expect(readKata(instructor, href)).rejects.toThrow('404');
+  await expect(readKata(learner, href, 'raft-election')).rejects.toThrow('404');
+});
+
+it('solutions open after a whole pass, and close during a timed attempt', async () => {
+  const learner = await someActor();
+  expect((await readPassed(learner)).each('h1')).toEqual(['Solutions open after a pass']);
+
+  await judged(await pastAttempt(learner, { mode: 'from_memory' }), 5, { ...pass, part: 'process' });
+  const part = await readPassed(learner);
+  expect(part.each('h1')).toEqual(['Lamport and vector clocks, part passed']);
+  expect(part.each('figure')).toEqual([]);
+
+  const id = await judged(await pastAttempt(learner), 12, pass, { language: 'python' });
+  const whole = await readPassed(learner);
+  expect(whole.text).toContain('Lamport and vector clocks, passed Timed, second attempt. Passed in 12:00 of 20:00.');
+  expect(whole.each('figcaption')).toEqual(['Yours, Python, 1 line', expect.stringContaining(', Python, ')]);
+  expect(whole.targetsOf('See the verdict')).toEqual([`/submissions/${id}`]);
+  expect(whole.targetsOf('Compare the whole files')).toEqual([expect.stringMatching(/&whole=1$/)]);
+
+  await startClock(learner, clocks, 'timed');
+  expect((await readPassed(learner)).each('h1')).toEqual(['Solutions are hidden during an attempt']);
+});
+
+it('a pass shows its bonuses, and leads to Break it and the variants that are left', async () => {
+  const learner = await someActor();
+  const verdict = passedWith([ruleThat('held', 'quick', true), ruleThat('broken', 'quiet', true)]);
+  for (const kata of ['raft-election', 'election-on-etcd'])
+    await judged(await pastAttempt(learner, { kata }), 5, verdict);
+  const page = await readPassed(learner, 'raft-election');
+  expect(page.text).toContain('Bonus held: “quick”. Bonus missed: “quiet”.');
+  expect(page.targetsOf('Choose a level')).toEqual(['/break-it#raft-election']);
+  expect(page.targetsOf('Leader election on ZooKeeper')).toEqual(['/katas/election-on-zookeeper']);
+  expect(page.targetsOf('Leader election on etcd')).toEqual([]);
+});
+
+it('a learner is told that a payments pass doesn’t count without its argument', async () => {
+  const learner = await someActor();
+  await judged(await pastAttempt(learner, { kata: 'idempotent-payments' }), 5, pass);
+  const { text } = await readPassed(learner, 'idempotent-payments');
+  expect(text).toContain('This pass doesn’t count, because no finished argument was submitted in time.');
+});

@@ -1,0 +1,125 @@
+import { expect, it, vi } from 'vitest';
+import { levelSets } from '#content/level-sets.ts';
+import { database } from '#server/database.ts';
+import { startClock } from '#server/level/testing/player.ts';
+import { cohortOf, learnerIn, writtenBy } from '#server/review/testing/classroom.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { completeAlone } from '#server/standing/testing/self-assessed.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
+import LevelPage from './break-it/[kata]/[level]/page.tsx';
+import BreakItPage from './break-it/page.tsx';
+import ConceptPage from './concepts/[id]/page.tsx';
+import GuidePage from './help/[guide]/page.tsx';
+import JoinCodePage from './join/[code]/page.tsx';
+import StandingPage from './standing/page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+it('the standing page says which attempts count, and why the others don’t', async () => {
+  const learner = await someActor();
+  const counted = await pastAttempt(learner);
+  const id = await judged(counted, 12, pass);
+  await judged(await pastAttempt(learner), 10, failure);
+  await judged(await pastAttempt(learner), 11, failure);
+  await judged(await pastAttempt(learner, untimed), 13, pass);
+  await judged(await pastAttempt(learner, { end: 'expired' }), 25, pass);
+  await judged(await pastAttempt(learner, { mode: 'from_memory', end: 'abandoned' }), 14, pass);
+
+  const page = await readPage(StandingPage, learner);
+  // A date stands before each first comma, once the browser knows its time zone.
+  expect(page.each('tr').filter((row) => row.includes('Attempt'))).toEqual([
+    'Passed Attempt 1 , TypeScript 12:00min Verdict',
+    'Given up Attempt 6 , from memory, TypeScript, given up, not counted 14:00min Verdict',
+    'Passed, not counted Attempt 5 , TypeScript, in overtime, not counted 25:00min Verdict',
+    'Passed, not counted Attempt 4 , TypeScript, practice, not counted Verdict',
+    'Failed Attempt 3 , broke “Title of order” 11:00min Verdict',
+  ]);
+  expect(page.targetsOf('1 more in your history')).toEqual(['/attempts']);
+  expect(page.targetsOf('Attempt 1')).toEqual([`/attempts/${counted.id}`]);
+  expect(page.targetsOf('Verdict')[0]).toBe(`/submissions/${id}`);
+  expect(page.each('dt')).toEqual(['Lamport and vector clocks, attempt 1']);
+  expect(page.text).toMatch(/0 ?of 5 met Suggested next step .*from memory\. 1 of 2 .*Not met/);
+  expect(page.text).not.toMatch(/Create record|Earned:|Continue drill/);
+});
+
+it('the standing page says who must judge a waiting text', async () => {
+  const alone = await someActor();
+  const taught = await learnerIn(await cohortOf(await someActor()));
+  for (const learner of [alone, taught]) await writtenBy(learner);
+  expect((await readPage(StandingPage, alone)).text).toMatch(
+    /To assess .*Waiting Raft leader election “A leader .*” Awaiting self-assessment/,
+  );
+  expect((await readPage(StandingPage, taught)).text).toMatch(
+    /In review .*Waiting Raft leader election “A leader .*” Awaiting review/,
+  );
+});
+
+it('a learner who meets every requirement can create a record, and then finds its link', async () => {
+  const learner = await someActor();
+  const { argument } = await completeAlone(learner);
+  const page = await readPage(StandingPage, learner);
+  expect(page.each('button')).toEqual(['Create record']);
+  expect(page.targetsOf('60-word argument')).toEqual([`/writings/${argument}`]);
+  expect(page.text).toContain('Self-assessed as accepted 15:00min 600 words');
+  await database().completionRecord.create({
+    data: { accountId: learner.id, token: 'mine', name: 'Ada', evidence: {}, issuedAt: new Date(0) },
+  });
+  expect((await readPage(StandingPage, learner)).targetsOf('Your record')).toEqual(['/records/mine']);
+});
+
+it('Break it opens only a passed kata’s levels, and suggests the first that isn’t won', async () => {
+  const learner = await someActor();
+  const kata = 'raft-election';
+  await judged(await pastAttempt(learner, { kata }), 5, pass);
+  const level = levelSets.find((set) => set.kata === kata)!.levels[0]!.id;
+  await database().win.create({
+    data: {
+      accountId: learner.id,
+      kata,
+      level,
+      moves: ['a'],
+      moveCount: 1,
+      wonAt: new Date(0),
+      firstWonAt: new Date(0),
+    },
+  });
+  const page = await readPage(BreakItPage, learner);
+  expect(page.text).toMatch(/1 of 8 won ?Play level 2.*Closed ?Open kata/);
+  expect(page.targetsOf('Play level 2: Raft')).toEqual(['/break-it/raft-election/2']);
+  expect(page.text).not.toContain('your instructors');
+  expect((await readPage(LevelPage, learner, { params: { kata, level: '2' } })).text).toContain('level 2 of 8');
+  await expect(
+    readPage(LevelPage, learner, { params: { kata: 'idempotent-payments', level: '1' } }),
+  ).rejects.toHaveProperty('digest', expect.stringContaining(';/break-it;'));
+});
+
+it('Help hides a page that quotes rules during a from-memory attempt', async () => {
+  const learner = await someActor();
+  const read = async () => (await readPage(GuidePage, learner, { params: { guide: 'break-it' } })).text;
+  expect(await read()).not.toContain('This page quotes some of the katas’ rules');
+  await startClock(learner, 'logical-clocks', 'from_memory');
+  expect(await read()).toContain('This page quotes some of the katas’ rules');
+});
+
+it('a concept links to its neighbours and to the kata that drills it', async () => {
+  const page = await readPage(ConceptPage, await someActor(), { params: { id: 'vector-clocks' } });
+  expect(page.targetsOf('Happens-before and Lamport clocks')).toContain('/concepts/happens-before');
+  expect(page.each('nav')[0]).toMatch(/^All concepts Happens-before .*Physical clocks and skew$/);
+  expect(page.targetsOf('Lamport and vector clocks')).toEqual(['/katas/logical-clocks']);
+  expect(page.text).toContain('You haven’t been asked about this concept yet.');
+});
+
+it('a join link says what instructors will see, and doesn’t ask a member again', async () => {
+  const id = await cohortOf(await someActor());
+  await database().cohort.update({ where: { id }, data: { joinCode: 'BCDF2345' } });
+  const read = (reader: Actor, code: string) => readPage(JoinCodePage, reader, { params: { code } });
+  const newcomer = await someActor();
+  expect((await read(newcomer, 'BCDF2345')).text).toMatch(
+    /Join Autumn\? Taught by Somebody\. .*your name and email address .*typed or pasted .*Join cohort/,
+  );
+  expect((await read(newcomer, 'BCDF2346')).targetsOf('Try another code')).toEqual(['/join']);
+  expect((await read(await learnerIn(id), 'BCDF2345')).each('h1')).toEqual(['Autumn']);
+});

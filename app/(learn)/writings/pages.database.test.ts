@@ -1,0 +1,131 @@
+import { expect, it, vi } from 'vitest';
+import { someClass } from '#server/announcement/testing/class.ts';
+import { database } from '#server/database.ts';
+import { drafted, received } from '#server/incident/testing/own-incident.ts';
+import { cohortOf, learnerIn, writtenBy } from '#server/review/testing/classroom.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import ExplanationPage from '../explanations/[kata]/page.tsx';
+import AnalysisPage from '../katas/outage-postmortem/[incident]/page.tsx';
+import ChoosePage from '../katas/outage-postmortem/page.tsx';
+import RevisePage from './[id]/again/page.tsx';
+import WritingPage from './[id]/page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+const github = 'github-2018-10-21';
+const roblox = 'roblox-2021-10-28';
+const readWriting = (reader: Actor, id: string) => readPage(WritingPage, reader, { params: { id } });
+const readRevision = (reader: Actor, id: string) => readPage(RevisePage, reader, { params: { id } });
+const readIncident = (reader: Actor, incident: string) => readPage(AnalysisPage, reader, { params: { incident } });
+const readExplanation = (reader: Actor) => readPage(ExplanationPage, reader, { params: { kata: 'raft-election' } });
+const redirectTo = (path: string) => ({ digest: `NEXT_REDIRECT;replace;${path};307;` });
+
+async function analysisInClass() {
+  const instructor = await someActor();
+  const learner = await learnerIn(await cohortOf(instructor));
+  return { instructor, learner, id: await received(learner, await drafted(learner, github)) };
+}
+
+async function review(instructor: Actor, writingId: string, outcome: 'accepted' | 'returned'): Promise<void> {
+  await database().review.create({
+    data: {
+      writingId,
+      outcome,
+      reviewerId: instructor.id,
+      selfAssessed: false,
+      marks: {},
+      remarks: [{ line: 'q2', text: 'Name the partition.' }],
+      reasons: 'See my remark.',
+      createdAt: new Date(),
+    },
+  });
+}
+
+it('a learner without a cohort writes an explanation, then marks it against the key', async () => {
+  const learner = await someActor();
+  expect((await readExplanation(learner)).each('label')).toContain('Your explanation');
+  const id = await writtenBy(learner);
+  const written = await readExplanation(learner);
+  expect(written.each('textarea')).toEqual([]);
+  expect(written.targetsOf('Compare with the key')).toEqual([`/writings/${id}`]);
+  const { text } = await readWriting(learner, id);
+  expect(text).toMatch(/0 of \d marked Awaiting self-assessment .*Example answer .*Submit marks/);
+  expect(text).not.toContain('Next:');
+});
+
+it('a learner in a cohort sees the key only once the work is accepted', async () => {
+  const { instructor, learner, id } = await analysisInClass();
+  const waiting = await readWriting(learner, id);
+  expect(waiting.text).toMatch(/Awaiting review .*You’ll see the key once your work is accepted\. Next:/);
+  expect(waiting.text).not.toMatch(/Key and marks|Practice work|as it stood/);
+
+  await review(instructor, id, 'accepted');
+  const accepted = await readWriting(learner, id);
+  expect(accepted.text).toContain(
+    'Key and marks Accepted By Somebody, See my remark. Your reviewer accepted it as a whole',
+  );
+  expect(accepted.text).not.toMatch(/Resubmit|Submit marks|awaiting review/);
+  await expect(readRevision(learner, id)).rejects.toMatchObject(redirectTo(`/writings/${id}`));
+});
+
+it('a learner reads each remark beside its answer, and resubmits a returned analysis', async () => {
+  const { instructor, learner, id } = await analysisInClass();
+  await review(instructor, id, 'returned');
+  const page = await readWriting(learner, id);
+  const remarked = page.each('section').filter((words) => /^\d.*Name the partition/.test(words));
+  expect(remarked).toEqual([expect.stringMatching(/^2/)]);
+  expect(page.targetsOf('Resubmit')).toEqual([`/writings/${id}/again`]);
+  expect((await readRevision(learner, id)).text).toMatch(
+    /Returned By Somebody, See my remark\. .*Name the partition\./,
+  );
+});
+
+it('a learner resubmits a returned explanation on its own page, and only once', async () => {
+  const instructor = await someActor();
+  const learner = await learnerIn(await cohortOf(instructor));
+  const id = await writtenBy(learner);
+  await review(instructor, id, 'returned');
+  expect((await readWriting(learner, id)).targetsOf('Resubmit')).toEqual(['/explanations/raft-election']);
+  expect((await readExplanation(learner)).each('label')).toContain('New explanation');
+
+  const newer = await writtenBy(learner);
+  const page = await readWriting(learner, id);
+  expect(page.targetsOf('Resubmit')).toEqual([]);
+  expect(page.targetsOf('View newer version')).toEqual([`/writings/${newer}`]);
+  await expect(readRevision(learner, id)).rejects.toMatchObject(redirectTo(`/writings/${newer}`));
+});
+
+it('an instructor is sent from a learner’s text to its review, and can’t revise it', async () => {
+  const instructor = await someActor();
+  const id = await writtenBy(await learnerIn(await cohortOf(instructor)));
+  await expect(readWriting(instructor, id)).rejects.toMatchObject(redirectTo(`/reviews/${id}`));
+  await expect(readRevision(instructor, id)).rejects.toThrow('404');
+});
+
+it('an analysis starts timed, with the learner’s extra minutes', async () => {
+  const page = await readIncident(await (await someClass()).admit(undefined, { extraMinutes: 5 }), github);
+  expect(page.checked()).toEqual(['timed']);
+  expect(page.text).toMatch(/Practice no clock .*Start the 65-minute clock/);
+  expect(page.text).not.toMatch(/already analysed|earns no points|still open/);
+});
+
+it('an open timed analysis keeps a learner from starting another', async () => {
+  const { instructor, learner, id } = await analysisInClass();
+  await review(instructor, id, 'accepted');
+  await drafted(learner, roblox);
+  const desk = [`/katas/outage-postmortem/${roblox}`];
+  const list = await readPage(ChoosePage, learner);
+  expect(list.targetsOf('Continue attempt')).toEqual(desk);
+  expect(list.targetsOf('Accepted')).toContain(`/writings/${id}`);
+
+  const other = await readIncident(learner, github);
+  expect(other.text).toMatch(
+    /You’ve already analysed this incident\..*End your open analysis before you start another\./,
+  );
+  expect(other.targetsOf('View details')).toEqual([`/writings/${id}`]);
+  expect(other.targetsOf('Continue attempt')).toEqual(desk);
+  expect((await readIncident(learner, roblox)).text).toMatch(/Timed, second attempt.*left of 60:00.*Give up/);
+});
