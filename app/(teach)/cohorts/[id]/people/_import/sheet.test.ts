@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Person } from '#contract/roster/person.ts';
 import type { Choice } from '#contract/roster/row.ts';
 import { readText } from '#server/roster/reading/read-roster.ts';
+import { invited } from '../testing/invited.ts';
 import { openSheet, reviewSheet, type Sheet, withEdit, withSkipped } from './sheet.ts';
 
 const list = `Name,Email,Status,Section,Lab
@@ -17,11 +17,6 @@ function open(text: string, choice: Choice = {}, before?: Sheet): Sheet {
 }
 
 const imported = (sheet: Sheet) => reviewSheet(sheet, []).rows.map(({ name, section }) => `${name} ${section}`);
-
-const invited = (name: string, email: string): Person => ({
-  ...{ invitation: email, name, email, studentId: null, username: null, section: null },
-  ...{ account: null, place: 'invited', listed: true, code: 'ABCD', sinceMs: 0 },
-});
 
 it('an instructor can skip a ready row, and include one that was set aside', () => {
   const sheet = open(list);
