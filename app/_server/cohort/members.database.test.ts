@@ -4,8 +4,9 @@ import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { someActor, someConfirmedActor, withServerDatabase } from '../testing/database.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode } from './cohorts.ts';
-import { appointInstructor, dismissMember, findAppointee, joinCohort, stepDown } from './members.ts';
+import { appointInstructor, dismissMember, findAppointee, joinCohort, leaveCohort, stepDown } from './members.ts';
 import { selectOptionalCohort } from './queries.ts';
+import { roleIn } from './roles.ts';
 
 withServerDatabase();
 
@@ -20,6 +21,7 @@ interface Class {
 }
 
 const joinCodeOf = async (id: string) => (await database().cohort.findUniqueOrThrow({ where: { id } })).joinCode;
+const remove = ({ id }: Actor) => database().account.update({ where: { id }, data: { removedAt: new Date() } });
 
 /** A cohort with an instructor who is not an operator, the operator who created it, and a learner. */
 async function someClass(): Promise<Class> {
@@ -105,4 +107,44 @@ it('a cohort’s managers see each change in its log', async () => {
   ]);
   expect(found!.page.changes[3]).toMatchObject({ by: 'Somebody', detail: { from: 'Autumn', to: 'Autumn 2026' } });
   expect(await selectOptionalCohortChanges(learner, id)).toBeNull();
+});
+
+it('a learner leaves only the cohort that they name, and only once', async () => {
+  const { id, instructor, learner } = await someClass();
+  const other = await someClass();
+  await joinCohort(learner, await joinCodeOf(other.id));
+  expect(await leaveCohort(learner, other.id)).toEqual(done);
+  expect(await roleIn(id, learner.id)).toBe('learner');
+  expect(await roleIn(other.id, other.learner.id)).toBe('learner');
+  expect(await leaveCohort(learner, other.id)).toEqual(refused('aren’t in this cohort'));
+  expect(await leaveCohort(instructor, id)).toEqual(refused('aren’t in this cohort'));
+});
+
+it('a dismissed instructor returns as a learner by the join code, and as an instructor by appointment', async () => {
+  const { id, operator, instructor } = await someClass();
+  const code = await joinCodeOf(id);
+  expect(await joinCohort(instructor, code)).toEqual(refused('You’re an instructor'));
+  await dismissMember(operator, id, instructor.id);
+  await joinCohort(instructor, code);
+  expect(await roleIn(id, instructor.id)).toBe('learner');
+  await leaveCohort(instructor, id);
+  await appointInstructor(operator, id, instructor.email);
+  expect(await roleIn(id, instructor.id)).toBe('instructor');
+});
+
+it('nobody joins an archived cohort, and nobody appoints a removed account', async () => {
+  const { id, operator, learner } = await someClass();
+  await remove(learner);
+  expect(await appointInstructor(operator, id, learner.email)).toEqual(refused('No account uses this email'));
+  await archiveCohort(operator, id, true);
+  expect(await joinCohort(await someActor(), await joinCodeOf(id))).toEqual(refused('join code isn’t valid'));
+});
+
+it('a cohort keeps its last instructor who can sign in', async () => {
+  const { id, operator, instructor, learner } = await someClass();
+  await remove(operator);
+  expect(await stepDown(instructor, id)).toEqual(refused('only instructor'));
+  expect(await dismissMember(await someActor(true), id, instructor.id)).toEqual(refused('only instructor'));
+  expect(await dismissMember(instructor, id, operator.id)).toEqual(done);
+  expect(await dismissMember(instructor, id, learner.id)).toEqual(done);
 });

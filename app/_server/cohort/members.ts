@@ -114,7 +114,7 @@ export async function leaveCohort(actor: Actor, cohortId: string): Promise<Cohor
 export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   database().$transaction(async (transaction) => {
     const role = await roleIn(cohortId, actor.id, transaction);
-    const decision = mayStepDown(role, await lockInstructors(transaction, cohortId));
+    const decision = mayStepDown(role, await lockInstructors(transaction, cohortId, actor.id));
     if (decision.kind === 'denied') return refused(decision.message);
     await end(transaction, cohortId, actor.id);
     const kept = { by: actor.id, cohort: cohortId, about: actor.id };
@@ -125,7 +125,7 @@ export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
 /** Dismisses a learner or another instructor. A learner's submitted work stays with the cohort, as if they had left. */
 export const dismissMember = (actor: Actor, cohortId: string, accountId: string): Promise<CohortDone> =>
   database().$transaction(async (transaction) => {
-    const instructors = await lockInstructors(transaction, cohortId);
+    const instructors = await lockInstructors(transaction, cohortId, accountId);
     const role = await roleIn(cohortId, accountId, transaction);
     const own = await roleIn(cohortId, actor.id, transaction);
     const decision = mayDismiss(actor, own, { id: accountId, role }, instructors);
@@ -136,10 +136,18 @@ export const dismissMember = (actor: Actor, cohortId: string, accountId: string)
     return { kind: 'done' };
   });
 
-/** Counts a cohort's instructors under a lock, so that two who step down at once cannot leave it with none. */
-async function lockInstructors(transaction: Prisma.TransactionClient, cohortId: string): Promise<number> {
+/**
+ * Counts a cohort's instructors under a lock, so that two who step down at once cannot leave it with none. A removed
+ * account can replace nobody, so it counts only if it is the one `leaving`.
+ */
+async function lockInstructors(
+  transaction: Prisma.TransactionClient,
+  cohortId: string,
+  leaving: string,
+): Promise<number> {
   await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
-  return transaction.membership.count({ where: { cohortId, role: 'instructor', leftAt: null } });
+  const account = { OR: [{ removedAt: null }, { id: leaving }] };
+  return transaction.membership.count({ where: { cohortId, role: 'instructor', leftAt: null, account } });
 }
 
 async function end(transaction: Prisma.TransactionClient, cohortId: string, accountId: string): Promise<void> {
