@@ -62,3 +62,19 @@ it('a learner gets one email for all unread comments, and none for those read in
   await comment(16, 1);
   expect(await inMinutes(20, deliver)).toHaveLength(1);
 });
+
+it.each([
+  ['has left', { leftAt: new Date(0) }],
+  ['does not share', { sharesSince: null }],
+  ['is in an archived cohort', { cohort: { update: { archivedAt: new Date(0) } } }],
+])('a learner who %s by the time of sending gets no email about a comment', async (_what, data) => {
+  const { instructor, cohort, learner } = await someClass();
+  const submission = await someFailure(learner.id, (await someAttempt(database(), learner.id)).id);
+  await writeComment(instructor, { submission, cohort, place: { kind: 'line', line: 1 }, text: 'Look here.' });
+  expect(await database().mail.count()).toBe(1);
+  await database().membership.update({
+    where: { cohortId_accountId: { cohortId: cohort, accountId: learner.id } },
+    data,
+  });
+  expect(await inMinutes(5, deliver)).toEqual([]);
+});
