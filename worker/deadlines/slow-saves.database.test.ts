@@ -1,10 +1,9 @@
 /** Saves that arrive in time, but reach the database after the deadline's worker or after a later save. */
 import { randomUUID } from 'node:crypto';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
-import { eventually } from '#prisma/testing/eventually.ts';
 import { start } from '#server/attempt/start.ts';
 import { database } from '#server/database.ts';
 import { answerDraftSave } from '#server/draft/requests.ts';
@@ -171,17 +170,81 @@ it('a slow save from a stale tab does not displace the last draft', async () => 
   expect(await submitted()).toEqual(['last']);
 });
 
-it('a timely save that the database failed is judged once the database is back', async () => {
-  const { route, expire, submitted } = await begin();
-  const log = vi.spyOn(console, 'error').mockReturnValue();
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldClearNativeTimers: true });
-  onTestFinished(() => void vi.useRealTimers());
-  await database().$executeRaw`alter table "Draft" add constraint refuse_all check (false) not valid`;
-  expect((await route(-500, 0, 'last')).status).toBe(503);
-  expect((await route(late, 0, 'overtime')).status).toBe(503);
-  await expire();
-  await database().$executeRaw`alter table "Draft" drop constraint refuse_all`;
-  vi.advanceTimersByTime(2000).useRealTimers();
-  await eventually(async () => expect(await submitted()).toEqual(['last']));
-  log.mockRestore();
+describe('saves that the database failed', () => {
+  const due: (() => unknown)[] = [];
+
+  // Fake timers would not wait for a retry's writes, so the test catches the retry and calls it.
+  beforeEach(() => {
+    const log = vi.spyOn(console, 'error').mockReturnValue();
+    const real = setTimeout;
+    const timers = vi.spyOn(globalThis, 'setTimeout').mockImplementation((run, ms, ...rest) => {
+      if (ms !== 2000) return real(run, ms, ...rest);
+      due.push(run);
+      return real(() => {}, 0);
+    });
+    return () => {
+      timers.mockRestore();
+      log.mockRestore();
+    };
+  });
+
+  async function retry(): Promise<void> {
+    for (const run of due.splice(0)) await withClock(new Date('2026-03-02T00:00:00Z'), run);
+  }
+
+  async function duringOutage(work: () => Promise<unknown>): Promise<void> {
+    await database().$executeRaw`alter table "Draft" add constraint refuse_all check (false) not valid`;
+    await work().finally(() => database().$executeRaw`alter table "Draft" drop constraint refuse_all`);
+  }
+
+  it('a timely save that the database failed is judged once the database is back', async () => {
+    const { route, expire, submitted } = await begin();
+    await duringOutage(async () => {
+      expect((await route(-500, 0, 'last')).status).toBe(503);
+      expect((await route(late, 0, 'overtime')).status).toBe(503);
+      await expire();
+      await retry();
+    });
+    await retry();
+    expect(await submitted()).toEqual(['last']);
+  });
+
+  it('every attempt gets its last held save, whoever else saves after the outage', async () => {
+    const [first, second, third] = await Promise.all([begin(), begin(), begin()]);
+    await duringOutage(async () => {
+      await first.route(-900, 0, 'older');
+      await first.route(-800, 0, 'first');
+      await second.route(-700, 0, 'second');
+    });
+    await third.route(-100, 0, 'third');
+    for (const { expire } of [first, second]) await expire();
+    await retry();
+    expect(await first.submitted()).toEqual(['first']);
+    expect(await second.submitted()).toEqual(['second']);
+  });
+
+  it.each([
+    ['an earlier save', -900, {}],
+    ['a save in overtime', late, {}],
+    ['a refused save', -100, { base: -1 }],
+  ])('a held save is still judged after %s', async (_what, ms, more) => {
+    const { route, expire, submitted } = await begin();
+    await duringOutage(() => route(-500, 0, 'last'));
+    await route(ms, 0, 'other', more);
+    await retry();
+    await expire();
+    expect(await submitted()).toEqual(['last']);
+  });
+
+  it('the site holds 2 MiB of saves for each account', async () => {
+    const [greedy, modest] = await Promise.all([begin(), begin()]);
+    await duringOutage(async () => {
+      for (let count = 0; count < 8; count += 1) await greedy.route(late, 0, 'x'.repeat(256 * 1024));
+      for (const { route } of [greedy, modest]) await route(-500, 0, 'last');
+    });
+    await retry();
+    for (const { expire } of [greedy, modest]) await expire();
+    expect(await greedy.submitted()).toEqual([]);
+    expect(await modest.submitted()).toEqual(['last']);
+  });
 });

@@ -65,3 +65,20 @@ it('a copy is hidden during a from-memory attempt of its kata, and another learn
   });
   expect(await askAboutCopy(actor, copy)).toEqual({ kind: 'hidden' });
 });
+
+it('a copy is not saved by another learner’s text, another kata’s, or a submission without its prose', async () => {
+  const { actor } = await givenUp();
+  const { id: attempt, kata } = await someAttempt(database(), actor.id, { kata: 'raft-election' });
+  const copy = { attempt, source: 'saved', prose: argument };
+  expect(await askAboutCopy(actor, copy)).toEqual({ kind: 'missing', last: null });
+
+  const classmate = await someActor();
+  const { id } = await someAttempt(database(), classmate.id);
+  expect(await askAboutCopy(classmate, { ...copy, attempt: id })).toEqual({ kind: 'missing', last: null });
+
+  await saveDraft(actor, { attempt }, { tab: randomUUID(), base: 0, language: 'python', source: 'old' }, new Date(0));
+  await database().submission.create({
+    data: { accountId: actor.id, attemptId: attempt, kata, language: 'python', source: Buffer.from('saved') },
+  });
+  expect(await askAboutCopy(actor, copy)).toEqual({ kind: 'missing', last: { source: 'saved', prose: null } });
+});

@@ -4,6 +4,7 @@ import pg from 'pg';
 import { describe, expect, it } from 'vitest';
 import { draftAnswerSchema } from '#contract/attempt/draft.ts';
 import { byDepth } from '#contract/testing/depth.ts';
+import { decodeDraft } from '#domain/attempt/stored-draft.ts';
 import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
@@ -121,6 +122,52 @@ it.each(byDepth([1], [1, 2, 3]))(
     expect(await useOf(quick)).toEqual(await useOf(locked));
   },
 );
+
+describe.each([
+  ['quick', 'put'],
+  ['locked', 'putLocked'],
+] as const)('a %s save', (name, path) => {
+  const first = { language: 'typescript', source: 'a', prose: { argument: 'a' } };
+
+  it.each([{ language: 'javascript' }, { source: 'b' }, { source: '' }, { prose: { argument: 'b' } }, { prose: null }])(
+    `a ${name} save that changes only %j is stored, or is a conflict on an old base`,
+    async (change) => {
+      const { [path]: save, history } = await begin();
+      const changed = { ...first, ...change };
+      await save(1, { ...first, tab, base: 0 });
+      expect(await save(2, { ...changed, tab: otherTab, base: 0 })).toMatchObject({ kind: 'diverged', theirs: first });
+      expect(await save(3, { ...changed, tab, base: 1 })).toMatchObject({ kind: 'saved', revision: 2 });
+      expect(decodeDraft((await history()).at(-1)!)).toEqual({ ...changed, tab, revision: 2, savedAt: +at(3) });
+    },
+  );
+
+  it(`a ${name} save that changes nothing keeps the revision and its time`, async () => {
+    const { [path]: save } = await begin();
+    await save(1, draftOf(0, 'a'));
+    expect(await save(700, draftOf(1, 'a'))).toMatchObject({ kind: 'saved', revision: 1, savedAt: +at(1) });
+  });
+
+  it(`a ${name} save replaces no other attempt’s revision`, async () => {
+    const { [path]: save } = await begin();
+    const other = await begin();
+    await other.put(1, draftOf(0, 'theirs'));
+    await save(1, draftOf(0, 'a'));
+    await save(2, draftOf(1, 'ab'));
+    expect((await other.history()).map(decodeDraft)).toMatchObject([{ revision: 1, source: 'theirs' }]);
+  });
+
+  it.each(['handed_in', 'abandoned'])(`a ${name} save finds no overtime in an attempt that was %s`, async (end) => {
+    const { [path]: save } = await begin({ ...timed, endedAt: at(60), end });
+    for (const seconds of [61, 700]) expect(await save(seconds, draftOf(0, 'a'))).toMatchObject({ kind: 'ended' });
+  });
+
+  it(`a ${name} save in overtime is refused once the next attempt has begun`, async () => {
+    const { [path]: save, actor } = await begin({ ...timed, endedAt: at(600), end: 'expired' });
+    expect(await save(700, draftOf(0, 'a'))).toMatchObject({ kind: 'saved' });
+    const next = await someAttempt(database(), actor.id);
+    expect(await save(701, draftOf(1, 'ab'))).toMatchObject({ kind: 'ended', current: next.id });
+  });
+});
 
 describe('the very next save', () => {
   type Begun = Awaited<ReturnType<typeof begin>>;

@@ -172,3 +172,12 @@ test('an older copy without a list of other languages still opens', () => {
   storage.setItem('quorum-dojo/draft/ada/one/a', JSON.stringify(old));
   expect(readCopies(storage, owner)).toEqual([copy()]);
 });
+
+test.each<Partial<LocalCopy>>([
+  { language: 'javascript', sources: { javascript: 'mine' } },
+  { prose: { argument: 'why' } },
+  { sources: { typescript: '' } },
+  { beside: ['python'] },
+])('the editor recovers a copy that differs from the server’s draft only in %j', (change) => {
+  expect(recover(server(3, 'mine'), [copy(change)])).toEqual({ kind: 'copy', copy: copy(change) });
+});

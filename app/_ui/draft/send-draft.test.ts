@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
-import { draftAddress, readAnswer } from './send-draft.ts';
+import { draftAddress, readAnswer, sendDraft } from './send-draft.ts';
 
 const savedAt = Date.UTC(2026, 10, 23, 18, 42, 7);
 const attempt = '01999999-0000-7000-8000-000000000000';
@@ -50,4 +50,38 @@ test('each kind of work has its own URL-safe address', () => {
   expect(address({ kind: 'explanation', kata: 'raft-election' })).toBe('/api/drafts/leisure/explanation/raft-election');
   expect(address({ kind: 'again', writing: attempt })).toBe(`/api/drafts/leisure/again/${attempt}`);
   expect(address({ kind: 'explanation', kata: '../x' })).toBe('/api/drafts/leisure/explanation/..%2Fx');
+});
+
+/** Sends a draft to a stand-in for the network, which then fails. */
+async function sendOffline(source: string) {
+  const network = vi.spyOn(globalThis, 'fetch').mockRejectedValue(new TypeError('offline'));
+  const content = { language: 'python', source, prose: { argument: 'why' } } as const;
+  const answer = await sendDraft('/api/drafts/one', { tab: 'a', base: 3, content, unsavedMs: 70 });
+  const request = network.mock.lastCall?.[1];
+  network.mockRestore();
+  return { answer, request };
+}
+
+test('a save carries the whole draft and its base, and a lost connection is temporary trouble', async () => {
+  const { answer, request } = await sendOffline('x');
+  expect(request).toMatchObject({ method: 'PUT', headers: { 'Content-Type': 'application/json' } });
+  const body = { tab: 'a', base: 3, language: 'python', source: 'x', prose: { argument: 'why' }, unsavedMs: 70 };
+  expect(JSON.parse(request!.body as string)).toEqual(body);
+  expect(answer).toEqual({ kind: 'failed', trouble: { kind: 'unreachable' } });
+});
+
+test('a small save outlives its page, a large one is still sent, and an oversized one is not', async () => {
+  expect((await sendOffline('x'.repeat(50_000))).request).toMatchObject({ keepalive: true });
+  for (const kib of [64, 256])
+    expect((await sendOffline('é'.repeat(kib * 512))).request).toMatchObject({ keepalive: false });
+  expect(await sendOffline('é'.repeat(256 * 512 + 1))).toMatchObject({
+    answer: { kind: 'too-large' },
+    request: undefined,
+  });
+});
+
+test('the editor learns how long a busy server wants it to wait', () => {
+  expect(read(200, { kind: 'saved', attempt, revision: 1, savedAt, nextSaveMs: 4000 })).toMatchObject({
+    nextSaveMs: 4000,
+  });
 });
