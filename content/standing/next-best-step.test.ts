@@ -10,7 +10,7 @@ import {
   selfAssessed,
   submission,
 } from '../testing/work-items.ts';
-import { nextSteps } from './next-best-step.ts';
+import { nextSteps, stepForKata } from './next-best-step.ts';
 import { requirementsOf, standingOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
 
@@ -139,4 +139,17 @@ it('a pass offers one step per requirement, starting with that kata’s explanat
     [4, '/katas/outage-postmortem'],
     [1, '/katas/logical-clocks?start=from-memory'],
   ]);
+});
+
+it('the next step returns to a running attempt only while its argument is too short', () => {
+  const running = attempt('idempotent-payments', 'timed', { end: null, endedAt: null });
+  expect(next(submission(running), argument(running, { words: 49 })).kind).toBe('resume');
+  expect(next(submission(running), argument(running, { words: 50 })).kind).toBe('explain');
+});
+
+it('a kata’s own step is its requirement, then its explanation, then nothing', () => {
+  const stepAfter = (...work: WorkItem[]) => stepForKata(requirementsOf(work), allOpen, 'raft-election')?.step;
+  expect(stepAfter()).toMatchObject({ kind: 'begin', kata: 'raft-election' });
+  expect(stepAfter(pass('raft-election'))).toMatchObject({ kind: 'explain', kata: 'raft-election' });
+  expect(stepAfter(pass('raft-election'), ...everySentence)).toBeUndefined();
 });

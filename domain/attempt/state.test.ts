@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { attemptState, deadlineOf, inTime, takesWork, usedMs } from './state.ts';
+import { attemptState, deadlineOf, inTime, isAtWork, takesWork, usedMs } from './state.ts';
 
 const startedAt = new Date('2026-03-01T10:00:00Z');
 const deadlineAt = new Date('2026-03-01T10:20:00Z');
@@ -49,4 +49,13 @@ it('an attempt accepts work while it is open or in overtime', () => {
   expect(takesWork({ ...open, endedAt: deadlineAt, end: 'expired' })).toBe(true);
   expect(takesWork({ ...open, endedAt: deadlineAt, end: 'handed_in' })).toBe(false);
   expect(takesWork({ ...open, endedAt: deadlineAt, end: 'abandoned' })).toBe(false);
+});
+
+it('a learner is at work until the grace ends, or in practice for two hours after a save', () => {
+  expect(isAtWork(open, null, after(graceMs))).toBe(true);
+  expect(isAtWork(open, null, after(graceMs + 1))).toBe(false);
+  expect(isAtWork({ ...open, endedAt: startedAt }, null, after(0))).toBe(false);
+  const practice = { ...open, deadlineAt: null };
+  expect(isAtWork(practice, after(0), after(7_200_000))).toBe(true);
+  expect(isAtWork(practice, after(0), after(7_200_001))).toBe(false);
 });

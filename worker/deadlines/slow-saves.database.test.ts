@@ -170,6 +170,15 @@ it('a slow save from a stale tab does not displace the last draft', async () => 
   expect(await submitted()).toEqual(['last']);
 });
 
+it('a slow save from another tab counts if it continues the last timely draft', async () => {
+  const { lock, expire, submitted } = await begin();
+  await lock(-9000, 0, 'older');
+  await lock(12_000, 1, 'overtime');
+  await lock(-500, 1, 'last', { tab: randomUUID() });
+  await expire();
+  expect(await submitted()).toEqual(['last']);
+});
+
 describe('saves that the database failed', () => {
   const due: (() => unknown)[] = [];
 

@@ -128,3 +128,13 @@ it('the API shares the pages’ limit on submissions', async () => {
   await expect(submitted(actor, new Date())).rejects.toThrow('Too many submissions.');
   expect((await submit()).said).toBe('429 rate-limited');
 });
+
+it('a submission’s key covers neither another key, another kata nor another language', async () => {
+  const { submit, count } = await someLearner();
+  const idempotencyKey = randomUUID();
+  await submit({ idempotencyKey });
+  await submit({ idempotencyKey: randomUUID() });
+  await submit({ idempotencyKey, kata: raft });
+  expect((await submit({ idempotencyKey, language: 'python' })).said).toContain('key-reused');
+  expect(await count()).toBe(3);
+});

@@ -142,3 +142,14 @@ describe('an attempt’s end', () => {
     expect(writings).toMatchObject([{ kind: 'argument', kata: payments, words: 50, by: 'learner', createdAt: soon }]);
   });
 });
+
+it('an analysis needs an incident and no code, and cannot be finished while it is blank', async () => {
+  const actor = await someActor();
+  const analysis = { kata: 'outage-postmortem', incident: 'github-2018-10-21' };
+  await expect(started(actor, 'timed', startedAt, { kata: analysis.kata })).rejects.toThrow('Choose an incident');
+  await expect(started(actor, 'from-memory', startedAt, analysis)).rejects.toThrow('is a written kata');
+  const { id } = await started(actor, 'timed', startedAt, analysis);
+  await expect(submitted(actor, startedAt, analysis)).rejects.toThrow('doesn’t support this language');
+  const ended = await withClock(startedAt, () => end(actor, { attempt: id, as: 'handed-in' }));
+  expect(ended).toMatchObject({ kind: 'refused', message: expect.stringContaining('nothing to submit yet') });
+});

@@ -29,6 +29,12 @@ it('the first-steps checklists follow the set-up of an installation and a cohort
   });
   expect(await steps()).toMatchObject({ reports: 1 });
 
+  const former = { cohortId: id, accountId: learner.id, role: 'instructor', leftAt: new Date(0) } as const;
+  await database().membership.create({ data: former });
+  await someAttempt(database(), learner.id);
+  expect(await steps()).toMatchObject({ hasInstructors: false });
+  expect(await selectFirstSteps(id)).toMatchObject({ tried: false });
+
   await appointInstructor(operator, id, colleague.email);
   expect(await steps()).toMatchObject({ hasInstructors: true });
   await database().assignment.create({ data: { cohortId: id, kata: 'raft-election', due: '2027-02-12T23:59' } });

@@ -109,3 +109,13 @@ it('nobody is asked to share with an archived cohort, whose instructors see no w
   expect(await answerSharing(learner, id, true)).toEqual(refused('This cohort is archived'));
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'archived' }]);
 });
+
+it('a learner who agrees in one cohort shares nothing with another', async () => {
+  const { id, learner } = await earlierMember();
+  const other = await earlierMember();
+  await database().membership.create({ data: { cohortId: other.id, accountId: learner.id, role: 'learner' } });
+  expect(await selectOptionalQuestion(learner)).toMatchObject({ id });
+  await answerSharing(learner, id, true);
+  expect(await seesWorkOf(other.instructor, learner.id)).toBe(false);
+  expect(await selectOptionalQuestion(learner)).toMatchObject({ id: other.id });
+});

@@ -188,6 +188,12 @@ describe('the first draft outside an attempt', () => {
     expect(await listDrafts(actor, attempt.id)).toEqual([]);
   });
 
+  it('a practice draft opens a new attempt once the timed one is finished', async () => {
+    const { actor } = await learnerWith({ mode: 'timed', deadlineAt: at(60), endedAt: at(9), end: 'handed_in' });
+    await saveDraft(actor, { kata }, content('again'));
+    expect(await selectOpenAttempt(actor, kata)).toMatchObject({ mode: 'practice', draft: { source: 'again' } });
+  });
+
   it('the site refuses a practice draft for an unknown kata', async () => {
     const actor = await someActor();
     expect(await saveDraft(actor, { kata: '../..' }, content('x'))).toMatchObject({ because: 'unknown' });

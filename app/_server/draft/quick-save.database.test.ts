@@ -161,8 +161,9 @@ describe.each([
     for (const seconds of [61, 700]) expect(await save(seconds, draftOf(0, 'a'))).toMatchObject({ kind: 'ended' });
   });
 
-  it(`a ${name} save in overtime is refused once the next attempt has begun`, async () => {
+  it(`a ${name} save in overtime is refused only once the kata’s next attempt has begun`, async () => {
     const { [path]: save, actor } = await begin({ ...timed, endedAt: at(600), end: 'expired' });
+    await someAttempt(database(), actor.id, { kata: 'raft-election', number: 9 });
     expect(await save(700, draftOf(0, 'a'))).toMatchObject({ kind: 'saved' });
     const next = await someAttempt(database(), actor.id);
     expect(await save(701, draftOf(1, 'ab'))).toMatchObject({ kind: 'ended', current: next.id });

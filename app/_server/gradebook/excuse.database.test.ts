@@ -7,6 +7,7 @@ import { excuseSchema, setExcuse } from './excuse.ts';
 import { isGraded } from './gradebook.ts';
 import { selectGradebook } from './select-gradebook.ts';
 import { explain, pass, raft, someTerm } from './testing/term.ts';
+import { listOwnCohorts } from '../cohort/own-memberships.ts';
 
 withServerDatabase();
 
@@ -55,4 +56,19 @@ test('nobody excuses themselves, a former member, an unknown kata or work in an 
   await database().cohort.update({ where: { id: cohort }, data: { archivedAt: new Date() } });
   expect(await setExcuse(instructor, given)).toMatchObject({ kind: 'refused' });
   expect(await database().excuse.count({ where: { cohortId: cohort } })).toBe(0);
+});
+
+test('withdrawing an excuse keeps those for other learners, katas and cohorts', async () => {
+  const { instructor, cohortId, ...term } = await someTerm();
+  const ada = await term.member('Ada');
+  const excuse = { cohortId, accountId: ada.id, kata: raft, excusedAt: new Date(0) };
+  const others = [
+    { ...excuse, accountId: (await term.member('Ben')).id },
+    { ...excuse, kata: 'logical-clocks' },
+    { ...excuse, cohortId: (await someTerm()).cohortId },
+  ];
+  await database().excuse.createMany({ data: [excuse, ...others] });
+  await setExcuse(instructor, { cohort: cohortId, account: ada.id, kata: raft, excused: 'no' });
+  expect(await database().excuse.findMany()).toEqual(expect.arrayContaining(others));
+  expect(await listOwnCohorts(ada.id)).toMatchObject([{ excused: ['logical-clocks'] }]);
 });

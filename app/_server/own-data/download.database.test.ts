@@ -6,6 +6,7 @@ import type { Actor } from '../session/actor.ts';
 import { kata, started } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { exportOwnData } from './download.ts';
+import { someScene } from '../erasure/testing/scene.ts';
 
 withServerDatabase();
 
@@ -75,4 +76,10 @@ it('a learner can download their data only ten times an hour', async () => {
   const learner = await someActor();
   for (let count = 0; count < 10; count++) await download(learner);
   expect(await exportOwnData(learner)).toMatchObject({ kind: 'refused', status: 429 });
+});
+
+it('a newcomer’s download holds nothing of anyone else’s', async () => {
+  await someScene();
+  const lists = Object.entries(JSON.parse(await download(await someActor())) as object);
+  expect(lists.filter(([, rows]) => Array.isArray(rows) && rows.length > 0)).toEqual([]);
 });

@@ -9,8 +9,14 @@ import { listWaiting } from '../review/waiting.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectLearnerWork } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { selectOptionalWriting } from './queries.ts';
+import { listWritings, selectOptionalWriting } from './queries.ts';
 import { receiveExplanation } from './submit.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { writtenBy } from '../review/testing/classroom.ts';
+import { explanationOf, selectLatest } from './next-version.ts';
+import { listEarlierVersions } from './earlier.ts';
+import { saveDraft } from '../draft/save.ts';
+import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 
 withServerDatabase();
 
@@ -148,5 +154,51 @@ describe('the key of an analysis', () => {
     expect(await keyOf(learner, id)).toBeNull();
     await over(attempt);
     expect(await keyOf(learner, id)).not.toBeNull();
+  });
+});
+
+describe('a writer with several texts', () => {
+  it('a newer version closes a text’s review, but a text on another subject does not', async () => {
+    const { instructor, learner } = await someCohort();
+    const { id: attemptId } = await someAttempt(database(), learner.id);
+    const first = await writtenBy(learner);
+    for (const other of [{ kata: 'logical-clocks' }, { kind: 'argument' }, { incident: 'one' }, { attemptId }] as const)
+      await writtenBy(learner, other);
+    expect(await selectOptionalWriting(instructor, first)).toMatchObject({ followedBy: null, may: { review: true } });
+    expect(await selectLatest(database(), explanationOf(learner.id, 'raft-election'))).toMatchObject({ id: first });
+    expect(await recordReview(instructor, reviewOf(first))).toMatchObject({ kind: 'recorded' });
+    expect(await listWritings(learner, { kind: 'argument' })).toHaveLength(1);
+    expect(await listWritings(learner, { kata: 'logical-clocks' })).toHaveLength(1);
+
+    const second = await writtenBy(learner);
+    const third = await writtenBy(learner);
+    expect(await selectOptionalWriting(instructor, second)).toMatchObject({
+      followedBy: third,
+      may: { review: false },
+    });
+    expect(await recordReview(instructor, reviewOf(second))).toMatchObject({ kind: 'refused' });
+    expect(await listEarlierVersions(instructor, { id: third })).toMatchObject([{ id: second }, { id: first }]);
+  });
+
+  it('submitting one text keeps the drafts of the others', async () => {
+    const learner = await someActor();
+    const standalone = { kind: 'explanation', kata: 'logical-clocks' } as const;
+    const prose = { sentence: 'Half a' };
+    await saveDraft(learner, { standalone }, { tab: learner.id, base: 0, prose });
+    await explained(learner);
+    expect(await selectOptionalStandaloneDraft(learner, standalone)).toMatchObject({ prose });
+  });
+
+  it('a from-memory attempt hides only the earlier texts on its kata', async () => {
+    const learner = await someActor();
+    await writtenBy(learner);
+    const other = await writtenBy(learner, { kata: 'logical-clocks' });
+    const attempt = await someAttempt(database(), learner.id, { kata: 'raft-election', mode: 'from_memory' });
+    expect((await selectLearnerWork(learner)).work).toMatchObject([
+      { sentence: null },
+      { sentence: expect.any(String) },
+    ]);
+    const own = await writtenBy(learner, { kind: 'argument', attemptId: attempt.id });
+    expect(await listWritings(learner)).toMatchObject([{ id: own }, { id: other }]);
   });
 });

@@ -426,3 +426,41 @@ describe('conflicts', () => {
     expect(sent[2]!.tab).not.toBe(sent[3]!.tab);
   });
 });
+
+test.each<[string, SaveAnswer]>([
+  ['changed again elsewhere', theirs('a third')],
+  ['Too large.', { kind: 'too-large', message: 'Too large.' }],
+  ['Sign in.', { kind: 'failed', trouble: { kind: 'refused', message: 'Sign in.' } }],
+])('a learner keeps their text if taking the other version fails with “%s”', async (words, failure) => {
+  const { store, type, answer } = await openEditor();
+  type('mine');
+  pass(1000);
+  await answer(theirs('other'));
+  const refusal = store.takeTheirs();
+  await answer(failure);
+  expect(await refusal).toContain(words);
+  expect(store.current()).toMatchObject({ work: workOf('mine'), sync: { kind: 'diverged' } });
+});
+
+test('the browser keeps an oversized text as unsaved after another language is saved', async () => {
+  const { store, stored, type, answer } = await openEditor();
+  store.writeSource('python', 'x'.repeat(300_000));
+  type('small');
+  pass(1000);
+  await answer(saved(1));
+  expect(store.current().sync.kind).toBe('saved');
+  expect(stored()).toMatchObject([{ unsaved: true, beside: ['python'] }]);
+});
+
+test('an editor fetches only another tab’s newer revision', async () => {
+  const { store, sent, asked, type, answer } = await openEditor();
+  type('mine');
+  pass(1000);
+  await answer(saved(2));
+  void store.follow({ revision: 3, tab: sent[0]!.tab });
+  void store.follow({ revision: 2, tab: 'another' });
+  await settled();
+  expect(asked).toHaveLength(1);
+  void store.follow({ revision: 3, tab: 'another' });
+  expect(asked).toHaveLength(2);
+});

@@ -157,3 +157,13 @@ test('the offline warning stays up during a retry', () => {
   expect(troubleOf(after(offline, sent(3_500), saved(4, 3_600)))).toBeNull();
   expect(troubleOf(after(clean, typed(0), sent(1_000)))).toBeNull();
 });
+
+test('a draft that was shortened while the server refused its size is sent again', () => {
+  const refused = after(clean, typed(0), sent(1), typed(2), { kind: 'too-large', message: 'Too large.' });
+  expect(saveDueAt(refused)).toBe(2 + pauseMs);
+});
+
+test('an editor that has saved still follows another tab', () => {
+  const followed = after(clean, typed(0), sent(1), saved(4, 2), { kind: 'followed', ...base });
+  expect(followed).toEqual({ kind: 'clean', known: base });
+});

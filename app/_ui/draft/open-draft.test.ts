@@ -186,3 +186,13 @@ test('saved copies of other work stay for a day', () => {
   openDraft({ storage, owner, tab: 'new', living, server: null, work, now: 0, wallNow: day + 9_001 });
   expect(readCopies(storage, other).map(({ tab }) => tab)).toEqual(['today']);
 });
+
+test('a dead tab’s copy stays if the browser has no room for the new tab’s', () => {
+  const storage = new FakeStorage();
+  keepCopy(storage, owner, copy());
+  storage.setItem = () => {
+    throw new Error('full');
+  };
+  expect(open([], { storage }).opened.recovered).toBe(true);
+  expect(readCopies(storage, owner)).toEqual([copy()]);
+});

@@ -6,6 +6,7 @@ const unsaved = { firstAt: 1, lastAt: 1 };
 
 test('a learner who submits an unsaved draft learns why, and whether a retry can help', () => {
   expect(unsavedWords({ kind: 'saved', known })).toBeNull();
+  expect(unsavedWords({ kind: 'dirty', known, unsaved })).toContain('Couldn’t save');
   const offline = { kind: 'offline', known, unsaved, tries: 1, retryAt: 1 } as const;
   expect(unsavedWords({ ...offline, trouble: { kind: 'unreachable' } })).toContain('Try again');
   const message = 'You’re signed out.';
