@@ -10,7 +10,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { signUpBySignOn } from '../actions.ts';
 import { thisArrival } from '../cookies.ts';
 import { answerReturn, answerStart } from '../requests.ts';
-import { jar } from './browser.ts';
+import { jar } from '../../testing/browser.ts';
 import { type Member, startProvider, type TestProvider } from './provider.ts';
 
 /** Nothing listens here: the tests call the routes directly. */
