@@ -126,6 +126,11 @@ test('an oversized draft stays in the browser until it changes', () => {
   expect(saveDueAt(after(large, typed(9_000)))).toBe(9_000 + pauseMs);
 });
 
+test('an oversized draft still counts as unsaved after its attempt ends', () => {
+  const large = after(clean, typed(0), sent(1_000), { kind: 'too-large', message: 'More than 256 KiB.' });
+  expect(isUnsaved(after(large, { kind: 'ended' }))).toBe(true);
+});
+
 test('an ended attempt stops the saving, and reports any unsaved changes', () => {
   expect(after(clean, typed(0), sent(1_000), { kind: 'ended' })).toMatchObject({
     kind: 'ended',

@@ -50,7 +50,7 @@ export type DraftSync =
   /** Two editors have changed it. Nothing is sent until the user chooses what to keep. */
   | { kind: 'diverged'; known: Known; unsaved: Unsaved; theirs: ServerDraft }
   /** Kept only in this browser until it is smaller. */
-  | { kind: 'too-large'; known: Known; message: string }
+  | { kind: 'too-large'; known: Known; unsaved: Unsaved; message: string }
   /** The attempt accepts no more drafts. */
   | { kind: 'ended'; known: Known; unsaved: Unsaved | null };
 
@@ -122,12 +122,12 @@ export function syncDraft(state: DraftSync, event: DraftEvent): DraftSync {
       if (state.kind !== 'saving') return state;
       return state.changed
         ? { kind: 'dirty', known, unsaved: state.changed }
-        : { kind: 'too-large', known, message: event.message };
+        : { kind: 'too-large', known, unsaved: state.sent, message: event.message };
     case 'ended':
       return {
         kind: 'ended',
         known,
-        unsaved: hasUnsaved(state) ? unsavedOf(state) : state.kind === 'ended' ? state.unsaved : null,
+        unsaved: hasUnsaved(state) ? unsavedOf(state) : 'unsaved' in state ? state.unsaved : null,
       };
     case 'failed': {
       if (state.kind !== 'saving') return state;

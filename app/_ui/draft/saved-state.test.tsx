@@ -26,7 +26,11 @@ test.each<[string, string, DraftSync]>([
   ['Offline', 'during a retry', { ...saving, trouble: offline.trouble }],
   ['Not saved', 'after a refusal', { ...offline, trouble: { kind: 'refused', message: 'Sign in.' } }],
   ['Changed elsewhere', 'in a conflict', { kind: 'diverged', known, unsaved, theirs }],
-  ['Too large', 'over the limit', { kind: 'too-large', known, message: 'Shorten it.' }],
+  [
+    'Too large',
+    'over the limit',
+    { kind: 'too-large', known, unsaved: { firstAt: 0, lastAt: 0 }, message: 'Shorten it.' },
+  ],
   ['Ended', 'after the attempt', { kind: 'ended', known, unsaved: null }],
   ['Not included', 'if changes missed the end', { kind: 'ended', known, unsaved }],
 ])('the editor says “%s” %s', (label, _when, sync) => {

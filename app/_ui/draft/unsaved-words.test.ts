@@ -11,5 +11,7 @@ test('a learner who submits an unsaved draft learns why, and whether a retry can
   expect(unsavedWords({ ...offline, trouble: { kind: 'unreachable' } })).toContain('Try again');
   const message = 'You’re signed out.';
   expect(unsavedWords({ ...offline, trouble: { kind: 'refused', message } })).toBe(message);
-  expect(unsavedWords({ kind: 'too-large', known, message: 'Larger than 256 KiB.' })).toBe('Larger than 256 KiB.');
+  expect(
+    unsavedWords({ kind: 'too-large', known, unsaved: { firstAt: 0, lastAt: 0 }, message: 'Larger than 256 KiB.' }),
+  ).toBe('Larger than 256 KiB.');
 });
