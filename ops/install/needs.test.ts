@@ -84,3 +84,11 @@ it('every package is in exactly one batch', () => {
   const wanted = packagesFor(locked, 'all', linux);
   expect(inBatches(wanted).flatMap(Object.keys).toSorted()).toEqual(Object.keys(wanted).toSorted());
 });
+
+it('two cores share the largest packages', () => {
+  const largest = ['next', 'lucide-react', 'monaco-editor'];
+  const shares = inBatches(packagesFor(locked, 'site', linux), 2).map((batch: object) =>
+    largest.filter((name) => `node_modules/${name}` in batch).join(', '),
+  );
+  expect(shares.toSorted()).toEqual(['lucide-react, monaco-editor', 'next']);
+});

@@ -55,7 +55,12 @@ function run(args, cwd, signal) {
   // npm passes its own path to scripts, so we install with the npm that the user ran.
   const cli = process.env.npm_execpath ?? '';
   const [program, ...first] = /npm-cli\.c?js$/.test(cli) ? [process.execPath, cli] : ['npm'];
-  const env = { ...process.env, PATH: [dirname(process.execPath), process.env.PATH].join(delimiter) };
+  const env = {
+    // npm makes many tiny calls for each file, and waking several threads for them costs more than it gains.
+    UV_THREADPOOL_SIZE: '1',
+    ...process.env,
+    PATH: [dirname(process.execPath), process.env.PATH].join(delimiter),
+  };
   const stdio = ['ignore', 'pipe', 'pipe'];
   // On a gentler signal, npm would first finish unpacking what we are about to delete.
   const child = spawn(program, [...first, ...args, ...quietly], { cwd, env, stdio, signal, killSignal: 'SIGKILL' });

@@ -3,7 +3,7 @@
 const fs = require('node:fs');
 const os = require('node:os');
 const { join } = require('node:path');
-const { folderOf, narrowLock, only } = require('./lockfile.cjs');
+const { folderOf, nameOf, narrowLock, only } = require('./lockfile.cjs');
 const { readInstalled } = require('./node-modules.cjs');
 
 /** @typedef {import('./lockfile.cjs').Packages} Packages */
@@ -12,17 +12,27 @@ const { readInstalled } = require('./node-modules.cjs');
 const foldersPerBatch = 50;
 const batchesMax = 4;
 
+/** These take as long to unpack as this many ordinary packages. The lockfile has no sizes. */
+const weights = { next: 180, basedpyright: 80, 'lucide-react': 80, 'monaco-editor': 50, effect: 40 };
+
+/** @param {string} folder */
+const weightOf = (folder) => weights[nameOf(folder)] ?? 1;
+
 /**
- * One npm keeps only one core busy, so each core gets a batch.
+ * One npm keeps only one core busy, so each core gets a batch of about the same weight.
  * @param {Packages} packages
  * @returns {Packages[]}
  */
-function inBatches(packages) {
-  const folders = [...new Set(Object.keys(packages).map(folderOf))];
-  const length = Math.min(Math.ceil(folders.length / foldersPerBatch), os.availableParallelism?.() ?? 1, batchesMax);
-  return Array.from({ length }, (_, batch) =>
-    only(packages, (path) => folders.indexOf(folderOf(path)) % length === batch),
-  );
+function inBatches(packages, cores = os.availableParallelism?.() ?? 1) {
+  const folders = [...new Set(Object.keys(packages).map(folderOf))].sort((a, b) => weightOf(b) - weightOf(a));
+  const length = Math.min(Math.ceil(folders.length / foldersPerBatch), cores, batchesMax);
+  const batches = Array.from({ length }, () => ({ held: new Set(), weight: 0 }));
+  for (const folder of folders) {
+    const [lightest] = batches.sort((a, b) => a.weight - b.weight);
+    lightest.held.add(folder);
+    lightest.weight += weightOf(folder);
+  }
+  return batches.map(({ held }) => only(packages, (path) => held.has(folderOf(path))));
 }
 
 /**
