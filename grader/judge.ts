@@ -111,8 +111,7 @@ export function createJudge(options: JudgeOptions): Judge {
         ),
       );
       await Promise.all(katas.flatMap(({ staticFile }) => (staticFile ? [staticsOf(staticFile)] : [])));
-      // A Python that cannot be built must not stop other languages. Its first job logs why.
-      await Promise.allSettled(katas.map((kata) => context.engineOf('python').versionFor(kata)));
+      await warmPython(katas, context);
       await parser.wake();
       await stopBundling();
     },
@@ -156,4 +155,13 @@ export function createJudge(options: JudgeOptions): Judge {
       await stopBundling();
     },
   };
+}
+
+/** Builds the missing memory images. A failure stops no other language, and each Python job tries again. */
+async function warmPython(katas: readonly JudgedKata[], { engineOf, log }: JobContext): Promise<void> {
+  try {
+    await Promise.all(katas.filter(({ python }) => python).map((kata) => engineOf('python').versionFor(kata)));
+  } catch (error) {
+    log(`Python submissions are not judged, and count against nobody, until you fix this: ${(error as Error).message}`);
+  }
 }

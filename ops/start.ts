@@ -8,7 +8,6 @@
  */
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { ensurePython } from './build/build-python.ts';
 import { ensure, ensureGenerated, site } from './build/products.ts';
 import { removeOutdated } from './build/remove-outdated.ts';
 import type { Branch } from './build/together.ts';
@@ -66,17 +65,9 @@ function buildsFor(parts: readonly ('web' | 'worker')[], settings: Settings): Br
     await ensureGenerated(log, signal);
     if (parts.includes('web') && !keepsBuilds) await ensure(site(), log, signal);
   };
-  const languages: Branch = async (signal) => {
-    await ensurePython(log, signal).catch(goOnWithoutPython);
-    await renewAddedGo(settings, log, { signal });
-  };
-  return parts.includes('worker') ? [code, languages] : [code];
-}
-
-/** Other languages still work, and the judge tries again with each Python job. */
-function goOnWithoutPython(error: unknown): void {
-  if (!(error instanceof OperatorError)) throw error;
-  log(`Warning: ${error.message}\nUntil you fix this, Python submissions are not judged and count against nobody.`);
+  // The worker prepares Python as it warms up, so the first page need not wait for that.
+  const go: Branch = (signal) => renewAddedGo(settings, log, { signal });
+  return parts.includes('worker') ? [code, go] : [code];
 }
 
 function partsOf(name: string | undefined): readonly ('web' | 'worker')[] {

@@ -2,7 +2,7 @@
  * Builds memory images. It runs as a process of its own, because it blocks for seconds: see images.ts. No learner's
  * code ever runs here.
  */
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { withChecksum } from '../../checksum.ts';
 import type { Addresses, ImageHead } from '../transport/image.ts';
 import { type Exports, instantiate } from '../transport/instance.ts';
@@ -68,6 +68,8 @@ function run(code: string): string {
 function write(file: string, bytes: Uint8Array): void {
   const draft = `${file}.${process.pid}.tmp`;
   writeFileSync(draft, withChecksum(bytes));
+  // The sandbox's processes run as another user.
+  chmodSync(draft, 0o644);
   renameSync(draft, file);
 }
 

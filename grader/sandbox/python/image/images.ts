@@ -52,11 +52,9 @@ export async function ensureImages(
     images: missing.map(({ kata, image }) => ({ kata, file: image })),
   };
   await requireFolder();
-  await build(order, signal);
-
-  const built = [order.module, ...order.images.map(({ file }) => file)];
   // The sandbox's processes run as another user.
-  await Promise.all([chmod(folder, 0o755), ...built.map((file) => chmod(file, 0o644))]);
+  await chmod(folder, 0o755);
+  await build(order, signal);
 }
 
 async function requireFolder(): Promise<void> {
