@@ -155,6 +155,16 @@ test('a source that keeps the parser busy holds up no other @slow', async () => 
   expect(judged).toEqual(['passed', 'rejected']);
 });
 
+test('a judge that cannot prepare Python says why as it warms up, and judges other languages @slow', async () => {
+  const lines: string[] = [];
+  const python = { module: 'toy', stubFile: 'missing.pyi', driverFile: 'missing.py' };
+  const broken = createJudge({ children: 1, katas: [{ ...toyKata, python }], log: (line) => lines.push(line) });
+  onTestFinished(() => broken.close());
+  await broken.warm();
+  expect(lines).toEqual([expect.stringMatching(/^Python submissions are not judged.*missing\.py/)]);
+  expect(await broken.grade(request(toySolution()))).toMatchObject({ kind: 'passed' });
+});
+
 describe('a verdict’s CPU time', () => {
   test('the judge bills CPU time only to the job that used it', async () => {
     const loop = toySolution('for (let i = 0; i < 1e8; i++);');

@@ -71,12 +71,18 @@ async function build(order: Order, signal: AbortSignal | undefined): Promise<voi
   const builder = join(import.meta.dirname, 'build-images.ts');
   // Optimising the interpreter would take longer than it runs here.
   const args = ['--liftoff-only', '--no-warnings', builder, JSON.stringify(order)];
+  const building = promisify(execFile)(process.execPath, args, { signal });
+  // A worker that is stopped while it warms up must leave nothing running.
+  const stop = (): void => void building.child.kill();
+  process.once('exit', stop);
   try {
-    await promisify(execFile)(process.execPath, args, { signal });
+    await building;
   } catch (cause) {
     const { stderr, signal: killedBy, code } = cause as { stderr?: string; signal?: string; code?: unknown };
     const reason =
       stderr?.trim() || `it ended with ${killedBy ?? String(code)}. Check that there is enough free memory.`;
     throw new Error(`The builder of Python’s memory images failed: ${reason}`, { cause });
+  } finally {
+    process.off('exit', stop);
   }
 }
