@@ -218,7 +218,7 @@ describe('saves that the database failed', () => {
     expect(await submitted()).toEqual(['last']);
   });
 
-  it('every attempt gets its last held save, whoever else saves after the outage', async () => {
+  it('every attempt gets its last held save, even if others save after the outage', async () => {
     const [first, second, third] = await Promise.all([begin(), begin(), begin()]);
     await duringOutage(async () => {
       await first.route(-900, 0, 'older');
