@@ -60,6 +60,8 @@ export type ErrorName =
  *
  * If the SDK hears nothing, it may send a write again by itself. You get
  * only the last attempt's answer, so your own write can fail your condition.
+ *
+ * Calls in flight keep no order: a later one may take effect first.
  */
 export interface Table {
   /** Without `consistentRead`, it may miss the writes of the last 2 seconds. */

@@ -38,6 +38,9 @@ export interface SetOptions {
  *   this kata's simplification: a write may still reach real Redis afterwards
  * - 'OOM', only from `set`: memory is full, and nothing changed
  *
+ * Calls in flight keep no order, as with a pool of connections: a later one
+ * may take effect first.
+ *
  * A failover may silently undo the writes of the last second, even
  * acknowledged ones: values, deletions and times to live. It happens at most
  * once per payment.
