@@ -13,4 +13,5 @@ export const kata: Kata = {
   schedules: 600,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],
   required: false,
+  formerStarters: ['4deb94f7ae672829', 'da948bd1f72b919c'],
 };

@@ -13,8 +13,9 @@ export class Candidate {
     while (!this.stopped) {
       try {
         await this.campaign();
-      } catch {
-        // Any call to etcd can fail.
+      } catch (error) {
+        // Any call to etcd can fail. An error without a code is a bug here.
+        if (!(error instanceof Error && 'code' in error)) throw error;
       }
       await this.env.sleep(500);
     }
