@@ -215,6 +215,9 @@ def _mend_copying() -> None:
         vars(twin).update(vars(self), data=self.data.copy())
         return twin
 
+    # An alias copies itself by looking its name up in typing's globals, and a learner can choose that name too.
+    forms = {name: one for name, one in vars(typing).items() if isinstance(one, typing._NotIterable)}
+    vars(typing)["globals"] = forms.copy
     vars(copy).update(_reconstruct=checked_reconstruct, _keep_alive=keep_alive)
     patch(collections.UserDict, "__copy__", copy_wrapper)
     patch(collections.UserList, "__copy__", copy_wrapper)
