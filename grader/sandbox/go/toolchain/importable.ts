@@ -6,9 +6,13 @@ export const importable: readonly string[] = [
   ...['sync', 'sync/atomic', 'time', 'unicode', 'unicode/utf8'],
 ];
 
+/** A random id or a counter would give a retried payment a new key, and so a second charge. */
+const steadyIds = 'Build an id from values that stay the same after a retry or a restart, with fmt or crypto/sha256.';
+
 /** What to use in place of the packages that learners ask for. */
 export const instead: ReadonlyMap<string, string> = new Map([
-  ['crypto/rand', 'Use math/rand/v2, which the judge seeds.'],
+  ['crypto/rand', `${steadyIds} For a random number, use the one that the contract offers, if any.`],
+  ['github.com/google/uuid', steadyIds],
   ['log/slog', 'Use log or fmt.'],
   ['net/http', 'Write a status as a number, such as 409.'],
   ['os', 'There are no files. To print, use fmt or log.'],
