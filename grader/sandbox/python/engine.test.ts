@@ -46,10 +46,18 @@ const changes = {
   'a full set': ['left = {1, 2}', 'left.remove(1)'],
   'a function’s attribute': ['def f(): pass', 'assert not hasattr(f, "x")\nf.x = 1'],
   'a method': ['class A:\n    def f(self): return 0', 'assert not A().f()\nA.f = lambda self: 1\nassert A().f()'],
+  'a logger': [
+    'import logging\nlog = logging.getLogger("raft.node")',
+    'assert not log.isEnabledFor(10) and not log.hasHandlers()\nlogging.basicConfig(level=10)\nlog.debug("up")',
+  ],
+  'a time zone inside a date': [
+    'from datetime import datetime, tzinfo\nday = datetime(2025, 1, 1, tzinfo=type("Zone", (tzinfo,), {})())',
+    'assert not hasattr(day.tzinfo, "x")\nday.tzinfo.x = 1',
+  ],
   'a generator of its own': ['from random import Random\nown = Random(1)', 'assert own.random() == Random(1).random()'],
 } as const;
 
-test.each(sample(Object.keys(changes), ['a move between lists', 'an attribute’s name', 'an iterator']))(
+test.each(sample(Object.keys(changes), ['a move between lists', 'an attribute’s name', 'an iterator', 'a logger']))(
   'no Python node sees another node’s change to its module: %s',
   async (name) => {
     const [top, start] = changes[name as keyof typeof changes];

@@ -11,11 +11,11 @@ import { describe, expect, test } from 'vitest';
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const python = await loadPyodide({ env: { PYTHONHASHSEED: '0' } });
-for (const file of [...globSync(here('{runtime,guard}/*.py')), ...globSync(here('testing/guard_*.py'))])
+for (const file of [...globSync(here('{runtime,guard,library}/*.py')), ...globSync(here('testing/guard_*.py'))])
   python.FS.writeFile(basename(file), readFileSync(file));
 // The harness seals the interpreter, which then imports no more files.
 python.runPython('import small_asyncio, tasks');
-python.runPython('from guard_harness import run, writable_shared_objects');
+python.runPython('from guard_harness import guarded_names_in_logging, run, writable_shared_objects');
 
 /** The `repr` of the program's `result`, or its error. Several programs run as nodes, and the last one answers. */
 const run = (...nodes: string[]): string => (python.globals.get('run') as (...nodes: string[]) => string)(...nodes);
@@ -41,11 +41,15 @@ test('no permitted attribute leads from a module or a built-in to something that
   expect(python.runPython('writable_shared_objects()')).toBe('');
 });
 
+test('logging names no attribute that another class keeps private', () => {
+  expect(python.runPython('guarded_names_in_logging()')).toBe('');
+});
+
 test.each(globSync('content/katas/*/api.pyi'))('%s lists the modules that a learner may import', (file) => {
   const listed = /The only other modules are ([^.]+)\./.exec(readFileSync(file, 'utf8'))![1]!.split(/,\s|\sand\s/);
   const standard = python.runPython('import guard_imports; " ".join(guard_imports.STANDARD)') as string;
   const named = standard.split(' ').filter((name) => !/[_.]/.test(name));
-  expect(listed).toEqual([...named, 'random'].sort());
+  expect(listed).toEqual([...named, 'logging', 'random', 'sys'].sort());
 });
 
 describe('the text of a program', () => {
@@ -62,7 +66,10 @@ describe('the text of a program', () => {
   test.each([
     ['x = 1\ny = "\0"', 'syntax at 2:6: Delete the invisible character'],
     ['x = "😀"; import time', "import at 1:18: You can't import time here: the judge's time is virtual."],
-    ['\r\nimport logging', "import at 2:8: You can't import logging here: use print"],
+    ['\r\nimport pprint', "import at 2:8: You can't import pprint here: use print"],
+    ['import uuid', 'Build an id from values that stay the same after a retry or a restart'],
+    ['import threading', 'no lock could keep another out'],
+    ['import logging.handlers', 'Use logging.basicConfig or logging.StreamHandler.'],
     ['from . import x', 'Remove the dot.'],
     ['import json.decoder', 'Import what you need from json itself.'],
     ['import antigravity', 'You can import __future__, abc,'],

@@ -13,7 +13,7 @@ test('the editor finds the names that each kata’s Python contract requires', (
 test('the editor allows the standard modules that the judge allows', () => {
   const guard = readFileSync('grader/sandbox/python/guard/guard_imports.py', 'utf8');
   const judges = /^STANDARD = \([^]*?^\)/m.exec(guard)![0].match(/(?<=")[\w.]+(?=")/g)!;
-  expect(standardModules).toEqual([...judges, 'random'].sort());
+  expect(standardModules).toEqual([...judges, 'logging', 'random', 'sys'].sort());
 });
 
 test('only a kata with coroutines offers asyncio', () => {
@@ -22,7 +22,7 @@ test('only a kata with coroutines offers asyncio', () => {
 });
 
 test('the editor finds refused imports, but not in strings, comments or blocks that may never run', () => {
-  const source = `\uFEFFimport json, time as t, os.path  # import sys\r
+  const source = `\uFEFFimport json, time as t, os.path  # import io\r
 from uuid import uuid4
 from kata import Message
 '''

@@ -1,10 +1,9 @@
 /** What the editor reads from Python's text itself, because basedpyright knows neither the kata nor the judge. */
 
 /** The standard modules that the judge offers in every kata. A test compares them with the judge's own list. */
-export const standardModules = `__future__ abc bisect collections collections.abc contextlib copy dataclasses enum
-  functools graphlib hashlib heapq http itertools json math operator random re string textwrap types typing`.split(
-  /\s+/,
-);
+export const standardModules = `__future__ abc bisect collections collections.abc contextlib copy dataclasses datetime
+  enum functools graphlib hashlib heapq http itertools json logging math operator random re string sys textwrap types
+  typing`.split(/\s+/);
 
 /** Stands in for a hidden contract: every import from it resolves, and reveals nothing. */
 export const standInStub = 'from typing import Any\n\ndef __getattr__(name: str) -> Any: ...\n';

@@ -180,17 +180,13 @@ async def answer(handler: Callable[[Request, Environment], object], request: Req
 
 
 class Driver(Life):
-    __slots__ = ("charges", "epoch_ms", "handler", "last_call", "loop", "pending", "store")
+    __slots__ = ("charges", "handler", "last_call", "loop", "pending", "store")
 
     def __init__(self) -> None:
         super().__init__()
         self.loop = Loop(sleep)
         self.pending: dict[int, Future] = {}
         self.last_call = 0
-
-    def on_start(self, seed: int, epoch_ms: float, watched: bool) -> Frame:
-        self.epoch_ms = epoch_ms
-        return super().on_start(seed, epoch_ms, watched)
 
     def on_describe(self) -> Frame:
         rows = self.namespace["failure_modes"]

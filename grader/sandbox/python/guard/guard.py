@@ -14,6 +14,7 @@ import warnings
 from collections.abc import Callable, Collection, Mapping
 from types import CodeType, ModuleType
 
+import clockless_datetime
 import guard_addresses
 import guard_attributes
 import guard_imports
@@ -54,6 +55,7 @@ def seal(
     warnings.simplefilter("ignore")
     guard_modules.furnish(offered, own_builtins)
     guard_library.mend()
+    clockless_datetime.mend()
     guard_addresses.hide()
     guard_shared.freeze(make_immutable)
     guard_attributes.find_private_names()

@@ -47,6 +47,8 @@ _FORWARDING = (GenericAlias, MethodType, super, vars(typing)["_BaseGenericAlias"
 
 PRIVATE: dict[str, set[int]] = {"obj": {id(AttributeError)}}
 """Each private name, with the shared classes that have it. `AttributeError.obj` is what a library was reading."""
+OPEN: set[int] = set(map(id, (FunctionType, SimpleNamespace, _lru_cache_wrapper, partial)))
+"""The shared classes whose instances may show a learner their `__dict__`."""
 _opaque: set[int] = set()
 _receiver_of = super.__dict__["__self__"].__get__
 
@@ -115,7 +117,7 @@ def own(thing: Any, name: str) -> Any:
 
 def own_dict(thing: object) -> dict[str, Any]:
     kind = type(thing)
-    plain = id(kind) not in SHARED or kind in (FunctionType, SimpleNamespace, _lru_cache_wrapper, partial)
+    plain = id(kind) not in SHARED or id(kind) in OPEN
     if not plain or is_foreign(thing) or issubclass(kind, type):
         raise AttributeError(refusal("__dict__"))
     return thing.__dict__

@@ -3,23 +3,27 @@
 from collections.abc import Collection
 
 STANDARD = (
-    *("__future__", "abc", "bisect", "collections", "collections.abc", "contextlib", "copy", "dataclasses", "enum"),
-    *("functools", "graphlib", "hashlib", "heapq", "http", "itertools", "json", "math", "operator", "re", "string"),
-    *("textwrap", "types", "typing"),
+    *("__future__", "abc", "bisect", "collections", "collections.abc", "contextlib", "copy", "dataclasses"),
+    *("datetime", "enum", "functools", "graphlib", "hashlib", "heapq", "http", "itertools", "json", "math"),
+    *("operator", "re", "string", "textwrap", "types", "typing"),
 )
-"""`random` is not here: the runtime offers its own."""
+"""`logging`, `random` and `sys` are not here: the runtime offers its own."""
 
 _ADVICE = {
-    "time datetime calendar zoneinfo sched timeit": (
-        "the judge's time is virtual. Write durations as numbers, and use the environment's now(), if there is one"
+    "time calendar zoneinfo sched timeit": (
+        "the judge's time is virtual. Use the environment's now(), if there is one, which counts milliseconds"
     ),
-    "uuid secrets": "runs must repeat. Use a counter, or the random module, which is seeded",
-    "logging warnings traceback pprint pdb": "use print, whose output appears with the verdict",
+    "uuid secrets": (
+        "runs must repeat. Build an id from values that stay the same after a retry or a restart, as an f-string or"
+        " with hashlib. For a random number, use the one that the contract offers, if any"
+    ),
+    "warnings traceback pprint pdb loguru structlog": "use print or logging, whose output appears with the verdict",
     "threading _thread multiprocessing concurrent queue signal": (
-        "your code runs on one thread, so it needs no locks. For a queue, use collections.deque"
+        "each node or request has one thread and its own memory, so no lock could keep another out. Coordinate them"
+        " through what the judge passes to you. For a queue, use collections.deque"
     ),
     "asyncio trio anyio": "this kata is synchronous. Write plain functions, without async or await",
-    "os sys io pathlib shutil subprocess tempfile sqlite3 shelve": (
+    "os io pathlib shutil subprocess tempfile sqlite3 shelve": (
         "your code has no files or processes. Use print for output, and what the judge passes to you for the rest"
     ),
     "socket ssl select selectors urllib requests httpx aiohttp flask fastapi django redis": (
@@ -41,6 +45,8 @@ def import_refusal(name: str, offered: Collection[str]) -> str | None:
     start = f"You can't import {name[:60]} here"
     if not package:
         return f"{start}: your code is one file, in no package. Remove the dot."
+    if package == "logging":
+        return f"{start}. Use logging.basicConfig or logging.StreamHandler."
     if package in STANDARD or package in offered:
         return f"{start}. Import what you need from {package} itself."
     for modules, advice in _ADVICE.items():

@@ -78,7 +78,6 @@ export function bootSystem(memory: () => Buffer, library: Buffer, print: (text: 
     __hiwire_deduplicate_new: () => null,
     _emscripten_get_progname: nothing,
     _Py_emscripten_runtime: nothing,
-    _tzset_js: nothing,
-    _localtime_js: nothing,
+    _tzset_js: (_offset: number, _hasSummer: number, name: number) => memory().write('UTC\0', name),
   };
 }

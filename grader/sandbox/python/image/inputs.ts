@@ -18,7 +18,7 @@ export const pyodideFile = (name: string): string =>
 
 /** `modules` holds each module's source by its name. */
 export function readRuntime(): { boot: string; modules: Record<string, string> } {
-  const files = globSync('{runtime,guard}/*.py', { cwd: engineFolder });
+  const files = globSync('{runtime,guard,library}/*.py', { cwd: engineFolder });
   const modules = files.map((file) => [basename(file, '.py'), read(engineFolder, file)] as const);
   modules.sort(([one], [other]) => (one < other ? -1 : 1));
   return { boot: read(engineFolder, 'image', 'boot.py'), modules: Object.fromEntries(modules) };
@@ -36,5 +36,5 @@ export const commonInputs = (): string[] => [
   (JSON.parse(read(pyodideFile('package.json'))) as { version: string }).version,
   JSON.stringify(readRuntime()),
   ...['boot-system.ts', 'build-images.ts', 'slim-module.ts'].map((file) => read(engineFolder, 'image', file)),
-  read(engineFolder, 'transport', 'instance.ts'),
+  ...['calendar.ts', 'instance.ts'].map((file) => read(engineFolder, 'transport', file)),
 ];

@@ -13,6 +13,7 @@ from wire import DONE, Frame, call, calls
 
 class Life:
     __slots__ = (
+        "epoch_ms",
         "generator",
         "had_effects",
         "last_timer",
@@ -33,8 +34,9 @@ class Life:
         self.timers: dict[int, Callable[[], object]] = {}
         self.last_timer = self.numbers_copied = 0
 
-    def on_start(self, seed: int, _epoch_ms: float, watched: bool) -> Frame:
+    def on_start(self, seed: int, epoch_ms: float, watched: bool) -> Frame:
         self.seed = seed
+        self.epoch_ms = epoch_ms
         self.watched = wire.watched = watched
         self.lent = namespaces.borrow(watched, lambda: self.had_effects or self.generator is not None)
         self.namespace: dict[str, Any] = self.lent.namespace

@@ -18,6 +18,8 @@ from typing import Any
 
 import guard
 import restoring
+import wire
+from clockless_datetime import is_constant
 from guard_shared import SHARED, dict_of
 from restoring import EMPTY, Slot, Undo, value_in
 
@@ -90,6 +92,8 @@ def borrow(watched: bool, had_effects: Callable[[], bool]) -> Lent:
         return _idle.pop()
     _misses += 1
     lent = Lent(guard.new_namespace())
+    # `logging` keeps its variables there, and the module may use it at once.
+    wire.life.namespace = lent.namespace
     # Each instance gets its own code, because the interpreter specialises code for the classes that it meets.
     exec(marshal.loads(_code), lent.namespace)
     if _misses <= _MISSES_MAX + _hits and not had_effects() and _find_holders(lent):
@@ -141,7 +145,7 @@ def _find_holders(lent: Lent) -> bool:
     while pending:
         one = pending.pop()
         kind = type(one)
-        if kind in _UNCHANGING or id(one) in seen or _is_shared(one, recent):
+        if kind in _UNCHANGING or id(one) in seen or _is_shared(one, recent) or is_constant(one):
             continue
         seen.add(id(one))
         base = next(each for each in kind.__mro__ if not _is_written_in_python(each)).__name__

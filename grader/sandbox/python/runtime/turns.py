@@ -13,7 +13,9 @@ import guard
 import identity
 import namespaces
 import output
+import own_logging
 import seeded_random
+import small_sys
 import trials
 import wire
 from failure import failed
@@ -42,7 +44,8 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
         if method.startswith("on_"):
             first, *others = method.removeprefix("on_").split("_")
             _handlers[first + "".join(map(str.capitalize, others))] = getattr(driver.Driver, method)
-    offered = {name: contract, "random": seeded_random.module(), **getattr(driver, "OFFERED", {})}
+    standard = {"logging": own_logging.module(), "random": seeded_random.module(), "sys": small_sys.module()}
+    offered = {name: contract, **standard, **getattr(driver, "OFFERED", {})}
     _offered.extend(offered)
     guard.seal(offered, {"print": output.print, **getattr(driver, "BUILTINS", {})}, make_immutable)
     gc.collect()

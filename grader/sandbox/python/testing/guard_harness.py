@@ -2,13 +2,16 @@
 
 import sys
 from dataclasses import dataclass, field
-from types import ModuleType
+from types import FunctionType, ModuleType
 from typing import Any, TypedDict
 
 import guard
 import guard_attributes
 import guard_modules
 import guard_shared
+import own_logging
+import small_sys
+import wire
 
 
 @dataclass(slots=True)
@@ -36,13 +39,21 @@ class Environment:
         self._world.append(message)
 
 
+class Life:
+    epoch_ms = now = 0
+
+    def __init__(self, namespace: dict[str, object]) -> None:
+        self.namespace = namespace
+
+
 def run(*nodes: str) -> str:
     names: dict[str, object] = {}
     try:
         for source in nodes:
             names = guard.new_namespace() | {"environment": Environment(["secret"])}
             alive.append(names)
-            exec(guard.admit(source, ["kata"]), names)
+            wire.life = Life(names)
+            exec(guard.admit(source, offered), names)
         return repr(names.get("result"))
     except guard.Refused as refused:
         return f"{refused.reason} at {refused.line}:{refused.column}: {refused.message}"
@@ -70,7 +81,7 @@ def writable_shared_objects() -> str:
             waiting += [(f"{path}[…]", member, fresh and id(member) not in guard_shared.SHARED) for member in members]
         for name in dir(thing):
             try:
-                first, second = (guard_attributes.checked_getattr(thing, name) for _ in range(2))
+                first, second = (_read_in_a_new_life(thing, name) for _ in range(2))
             except Exception:
                 continue
             is_new = first is not second or (fresh and id(first) not in guard_shared.SHARED)
@@ -78,6 +89,19 @@ def writable_shared_objects() -> str:
             if not (is_new and callable(first)):
                 waiting.append((f"{path}.{name}", first, fresh + 1 if is_new else 0))
     return "\n".join(found)
+
+
+def _read_in_a_new_life(thing: object, name: str) -> object:
+    wire.life = Life({})
+    return guard_attributes.checked_getattr(thing, name)
+
+
+def guarded_names_in_logging() -> str:
+    codes = [one.__code__ for one in guard_shared._kept if type(one) is FunctionType]
+    names = {name for code in codes if code.co_filename == "logging.py" for name in code.co_names}
+    names -= vars(own_logging.logging).keys()
+    assert "_fmt" in names
+    return " ".join(sorted(names & {*guard_attributes.PRIVATE, "__dict__"}))
 
 
 def _is_writable(thing: object) -> bool:
@@ -99,6 +123,7 @@ def _make_immutable(cls: type) -> None:
 alive: list[dict[str, object]] = []
 kata = ModuleType("kata")
 vars(kata).update(Ping=Ping, Body=Body, Environment=Environment)
-guard.seal({"kata": kata}, {"print": lambda *_, **__: None}, _make_immutable)
+offered = {"kata": kata, "logging": own_logging.module(), "sys": small_sys.module()}
+guard.seal(offered, {"print": lambda *_, **__: None}, _make_immutable)
 # The judge's interpreter has no files either.
 sys.meta_path[:] = [finder for finder in sys.meta_path if getattr(finder, "__name__", "") == "BuiltinImporter"]

@@ -2,6 +2,7 @@
  * Instantiates CPython's WebAssembly module without Pyodide's JavaScript. Of its hundreds of imports only the given
  * ones and a few constants work. Every other stops the interpreter.
  */
+import { calendarImports } from './calendar.ts';
 
 /** The exports that the engine uses. image/slim-module.ts removes all others. */
 export const keptExports = [
@@ -59,6 +60,7 @@ export function instantiate(
     random_get: (to: number, length: number) => zero(to, length),
     __syscall_openat: () => noSuchFile,
     __syscall_stat64: () => noSuchFile,
+    ...calendarImports(() => exports.memory.buffer),
     ...given,
   };
   const zero = (at: number, length: number): 0 => {
