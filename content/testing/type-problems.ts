@@ -1,5 +1,6 @@
 /** Type-checks learner code as the editor does: with its options, the contract importable as './<slug>', and no DOM. */
 import ts from 'typescript';
+import { sandboxGlobals } from '#contract/language/sandbox-globals.ts';
 
 const shared: ts.CompilerOptions = {
   target: ts.ScriptTarget.ESNext,
@@ -14,8 +15,6 @@ const shared: ts.CompilerOptions = {
 
 /** The standard library's files, parsed once per process. */
 const library = new Map<string, ts.SourceFile | undefined>();
-
-const globals = 'declare const console: { log(...values: unknown[]): void };';
 
 /**
  * Returns one line per problem: "file(line): message". TypeScript is fully checked, and JavaScript only against its
@@ -47,7 +46,7 @@ function check(
   const virtual = new Map([
     ...files.map(([name, text]) => [pathOf(name), text] as const),
     [`/kata/${slug}.d.ts`, contract],
-    ['/kata/globals.d.ts', globals],
+    ['/kata/globals.d.ts', sandboxGlobals],
   ]);
   const host = ts.createCompilerHost(options);
   const fromDisk = { fileExists: host.fileExists, readFile: host.readFile };

@@ -40,8 +40,6 @@ export const absentGlobals: Readonly<Record<string, Want>> = {
   self: 'a machine',
   document: 'a machine',
   localStorage: 'a machine',
-  AbortController: 'a machine',
-  AbortSignal: 'a machine',
   EventTarget: 'a machine',
   Intl: 'a machine',
   URL: 'a machine',

@@ -48,6 +48,7 @@ export const corners = [
   'Array.prototype.last = 1;',
   'globalThis.kept = 1;',
   'try { Math.kept = 1; } catch {} try { kept = 1; } catch {} console.log(Math.kept, typeof kept);',
+  'const one = new AbortController(); AbortSignal.any([one.signal]).onabort = ({ type }) => console.log(type); one.abort(); one.signal.throwIfAborted();',
   'new Function("")();',
   'console.log(typeof new Map().getOrInsert, typeof Math.sumPrecise, typeof Uint8Array.fromHex);',
   'enum A { B, C = 4, D } enum E { F = "f" } console.log(A, A[5], E.F);',

@@ -6,10 +6,15 @@ import { format } from 'node:util';
 import { transformSync } from 'esbuild';
 import type { Program } from '#contract/judge/judge-session.ts';
 import { isPromising } from '#grader/sandbox/module-wrapper.ts';
+import { AbortController, AbortSignal } from '#grader/sandbox/realm/abort/abort-controller.ts';
+import { DOMException } from '#grader/sandbox/realm/abort/dom-exception.ts';
 import { createRandomness } from '#grader/sandbox/realm/randomness.ts';
 import { unhandled } from './in-time.ts';
 
-type Evaluate = (math: Math, console: object) => Record<string, unknown>;
+type Evaluate = (math: Math, console: object, ...classes: object[]) => Record<string, unknown>;
+
+/** Node's own would end the test's process with a listener's error. */
+const classes = { AbortController, AbortSignal, DOMException };
 
 /** esbuild lists a module's exports at its end. Its CommonJS wrapper would cost a tenth of a suite's time. */
 const returningExports = (code: string): string =>
@@ -28,7 +33,12 @@ const describe: Program['describe'] = (thrown) => ({
  */
 export function inProcessProgram(source: string, { inSteps = false } = {}): Program {
   const { code } = transformSync(source, { loader: 'ts', format: 'esm', target: 'es2024' });
-  const evaluate = new Function('Math', 'console', `${returningExports(code)}\nreturn {};`) as Evaluate;
+  const evaluate = new Function(
+    'Math',
+    'console',
+    ...Object.keys(classes),
+    `${returningExports(code)}\nreturn {};`,
+  ) as Evaluate;
   const virtualMath = Object.create(Math) as Math;
   const randomness = createRandomness();
   virtualMath.random = randomness.next;
@@ -37,7 +47,7 @@ export function inProcessProgram(source: string, { inSteps = false } = {}): Prog
   const console = { log, info: log, warn: log, error: log, debug: log };
   return {
     promising: inSteps && isPromising(code),
-    instantiate: () => evaluate(virtualMath, console),
+    instantiate: () => evaluate(virtualMath, console, ...Object.values(classes)),
     handOver: (value) => value,
     Error,
     describe,

@@ -19,6 +19,7 @@ export const allowedGlobals = new Set<PropertyKey>([
   ...['parseFloat', 'parseInt', 'isFinite', 'isNaN'],
   ...['decodeURI', 'decodeURIComponent', 'encodeURI', 'encodeURIComponent', 'escape', 'unescape'],
   ...['console', 'structuredClone', 'queueMicrotask', absentHolder],
+  ...['AbortController', 'AbortSignal', 'DOMException'],
 ]);
 
 /**

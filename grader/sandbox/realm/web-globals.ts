@@ -1,10 +1,15 @@
 /// <reference lib="esnext.error" />
-/** Two platform functions that ordinary solutions use and the language lacks: structuredClone and queueMicrotask. */
+/** The platform's globals that ordinary solutions use and the language lacks. */
+import { AbortController, AbortSignal } from './abort/abort-controller.ts';
+import { DOMException } from './abort/dom-exception.ts';
 
-/** Installs both. Must run before the realm is frozen. */
+/** Installs them. Must run before the realm is frozen. */
 export function installWebGlobals(): void {
   const define = (name: string, value: unknown) =>
     Object.defineProperty(globalThis, name, { value, writable: true, enumerable: false, configurable: true });
+  // The bundler may rename a class.
+  for (const [name, made] of Object.entries({ AbortController, AbortSignal, DOMException }))
+    define(name, Object.defineProperty(made, 'name', { value: name }));
   define('structuredClone', { structuredClone: (value: unknown) => clone(value, new Map()) }.structuredClone);
   const ready = Promise.resolve();
   define(

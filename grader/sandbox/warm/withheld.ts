@@ -15,6 +15,8 @@ export const withheldGlobals: readonly string[] = [
   'queueMicrotask',
   'DisposableStack',
   'AsyncDisposableStack',
+  'AbortController',
+  'AbortSignal',
   // Reports a failed write instead of throwing.
   'Reflect',
   // Its traps get argument lists that were made in the caller's realm.
@@ -27,6 +29,7 @@ export const withheldGlobals: readonly string[] = [
 export const withheldErrors: readonly string[] = [
   'Error',
   'AggregateError',
+  'DOMException',
   'EvalError',
   'RangeError',
   'ReferenceError',

@@ -14,19 +14,6 @@ export const contractPath = (language: Language, slug: string): string => `${fol
 export const checkPath = (language: Language): string => `${folderOf(language)}/contract-check.ts`;
 export const globalsPath = (language: Language): string => `${folderOf(language)}/globals.d.ts`;
 
-/** The sandbox's globals beyond ECMAScript. It has no DOM and no Node APIs. */
-export const sandboxGlobals = `interface Console {
-  /** Printed next to the verdict or run, with its line number. */
-  log(...values: unknown[]): void;
-  info(...values: unknown[]): void;
-  warn(...values: unknown[]): void;
-  error(...values: unknown[]): void;
-  debug(...values: unknown[]): void;
-}
-declare const console: Console;
-declare function structuredClone<Value>(value: Value): Value;
-`;
-
 /** The names of the values (not the types) that the contract requires a solution to export, in order. */
 export function exportedNames(contract: string): string[] {
   const declarations = contract.matchAll(

@@ -1,4 +1,5 @@
 /** Gives a kata's contract to the editor's TypeScript service, and asks it about a solution. Client only. */
+import { sandboxGlobals } from '#contract/language/sandbox-globals.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import {
   checkPath,
@@ -7,7 +8,6 @@ import {
   exportedNames,
   globalsPath,
   readContractProblems,
-  sandboxGlobals,
   standInContract,
   type Diagnostic,
 } from '../checks/contract.ts';
