@@ -32,6 +32,10 @@ export function inLanguage<Result extends Verdict | RunReport>(result: Result, w
       given.remarks && { remarks: given.remarks.map((remark) => ({ ...remark, message: say(remark.message) })) }),
     ...('complaints' in given && { complaints: given.complaints.map(say) }),
     ...('error' in given && { error: say(given.error) }),
+    ...('tooManyEvents' in given &&
+      given.tooManyEvents?.call !== undefined && {
+        tooManyEvents: { ...given.tooManyEvents, call: translate(given.tooManyEvents.call, spelling) },
+      }),
     ...('trace' in given && { trace: { ...given.trace, spelling } }),
     ...('sample' in given && { sample: { ...given.sample, spelling } }),
     ...('counterexample' in given && given.counterexample && { counterexample: spelt(given.counterexample, spelling) }),

@@ -151,7 +151,7 @@ async function decide(
   if (outcome.kind === 'broken') return outcome;
   if (outcome.kind === 'unplayable' && job.kind === 'grade' && job.replay)
     throw new CannotReplay(printable(outcome.message, refusalUnitsMax));
-  const ending = endingOf(outcome, admission.positions, limits);
+  const ending = endingOf(outcome, admission.positions, stretched);
   if (ending.kind === 'rejected' && engine.explain) return engine.explain(ending, source);
   if (!statics) return ending;
 

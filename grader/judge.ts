@@ -119,7 +119,7 @@ export function createJudge(options: JudgeOptions): Judge {
     async grade(request, onProgress) {
       const kata = kataOf(request);
       const { schedules = kata.schedules, replay, seed = replay?.seed } = request;
-      const job = { kind: 'grade', schedules, replay } as const;
+      const job = { kind: 'grade', schedules, budgeted: request.schedules === undefined, replay } as const;
       const verdict = await carryOut({ ...request, kata, seed, job, onProgress }, asVerdict, context);
       return inLanguage(verdict, kata.wordings?.[request.language]);
     },

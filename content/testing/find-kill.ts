@@ -54,8 +54,8 @@ async function openAt(index: number, suite: KitSuite, program: Program): Promise
     if (isSkipping) throw skipped;
     program.reseed(programSeed);
   };
-  // Without effort, a session shrinks nothing. Without a number of schedules it has no budget of events, and so plays
-  // the remaining directed schedules even if another rule breaks first.
+  // Without effort, a session shrinks nothing. Without a budget, it plays the remaining directed schedules even
+  // if another rule breaks first.
   const session = suite.open({ ...program, reseed }, { seed, schedules: Infinity, effort: 0 });
   // This asks the program which stages it has started.
   await inTime(session.exploring(0), suite);

@@ -85,7 +85,7 @@ export const queues = [
     retryLimit: 3,
     retryDelay: 0,
     heartbeatSeconds: 10,
-    /** Beyond any kata's time limit, even for a sandbox that gets a thirtieth of a core, so such a job is lost. */
+    /** Over twice the CPU time that a job can earn, and thirty times what a ticker needs, so such a job is lost. */
     expireInSeconds: 900,
     deleteAfterSeconds: hourSeconds,
   },

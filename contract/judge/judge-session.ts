@@ -5,7 +5,15 @@
  */
 import type { Replay } from '../verdict/replay.ts';
 import type { Trace } from '../verdict/trace.ts';
-import type { Counterexample, Remark, RuleResult, StageResult, Verdict, Violation } from '../verdict/verdict.ts';
+import type {
+  Counterexample,
+  Remark,
+  RuleResult,
+  StageResult,
+  TooManyEvents,
+  Verdict,
+  Violation,
+} from '../verdict/verdict.ts';
 
 /** The kind of value that a kata's contract requires of an export. */
 export type ExportKind = 'class' | 'function' | 'string' | 'array';
@@ -33,11 +41,16 @@ export interface Staged {
   unfinished?: true;
 }
 
+/** A timer or a call that makes events. */
+export type EventSource = Pick<TooManyEvents, 'call' | 'timerMs'> & Partial<Position>;
+
 /** The program threw. Only a crash that a session reports has a whole tally, rules and perhaps a counterexample. */
 export interface Crash extends CrashSite, Partial<Tally>, Staged {
   kind: 'crashed';
   counterexample?: Counterexample;
   rules?: RuleResult[];
+  /** Set if the session stopped the program at a ceiling. The verdict is then `exhausted`. */
+  tooManyEvents?: TooManyEvents & EventSource;
 }
 
 /**
@@ -97,6 +110,8 @@ export interface Program extends ProgramRealm {
   discardOutput?(): void;
   /** Restarts the virtual Math.random and Date for a schedule, so that no schedule depends on the one before it. */
   reseed(seed: number): void;
+  /** Tells the sandbox of this many more events, which earn the program CPU time. */
+  earn?(events: number): void;
 }
 
 /** A violation whose line, column and `within` are those of the generated module: see `Program.locate`. */
@@ -116,6 +131,14 @@ export type SessionResult = Tally &
 
 export type RunResult = Staged &
   ({ kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] } | Crash);
+
+/** What a session plays. */
+export interface Exploration {
+  schedules: number;
+  /** Whether a budget of events may end the session sooner. It does unless a request names a number of schedules. */
+  budgeted?: boolean;
+  replay?: Replay;
+}
 
 /** The default export of a kata's `suite/index.ts`, made by the kit's `defineSuite`. */
 export interface Suite {
@@ -141,7 +164,7 @@ export interface Suite {
    * With `replay`, the session plays that one schedule and shrinks nothing. If the suite cannot read the schedule, this
    * throws an Error whose message starts with `Cannot replay: `.
    */
-  open(program: Program, options: { seed: number; schedules: number; effort?: number; replay?: Replay }): JudgeSession;
+  open(program: Program, options: Exploration & { seed: number; effort?: number }): JudgeSession;
   /** Executes the visible scenario once. Throws if the submission must be awaited. */
   run(program: Program, options: { seed: number }): RunResult;
   /** As `run`, in steps. */

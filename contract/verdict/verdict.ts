@@ -122,6 +122,19 @@ const provenance = {
 export const rejectionReasons = ['syntax', 'import', 'missing-export', 'too-large'] as const;
 export const resources = ['time', 'memory', 'output'] as const;
 
+/** A ceiling on events that a program reached, and the timer or call that made the most. */
+const tooManyEventsSchema = z.object({
+  ceiling: z.number().int().positive(),
+  per: z.enum(['execution', 'verdict']),
+  /** The call's name, unless it was a timer. */
+  call: z.string().optional(),
+  /** The timer's usual delay, in virtual milliseconds. */
+  timerMs: z.number().nonnegative().optional(),
+  /** In the learner's source, from 1. */
+  line: z.number().int().positive().optional(),
+});
+export type TooManyEvents = z.infer<typeof tooManyEventsSchema>;
+
 /**
  * Verdicts and run reports share the following kinds, which end an execution before it says anything about the rules.
  */
@@ -147,6 +160,8 @@ export const exhaustedSchema = z.object({
       schedule: z.number().int().positive(),
     })
     .optional(),
+  /** Set if a count ended the job. The resource is then `time`, and `limit` the CPU time that it could have used. */
+  tooManyEvents: tooManyEventsSchema.optional(),
 });
 export const rejectedSchema = z.object({
   kind: z.literal('rejected'),

@@ -55,7 +55,7 @@ export async function gradeProgram(request: ProgramRequest, options: Options = {
   // It is JavaScript's version, because no engine of ours takes part.
   const suite = statics.hash === undefined ? script.hash : mergedHash(script.hash, statics.hash);
   const seed = request.seed ?? replay?.seed ?? seedOf(suite, command);
-  const job = statics.jobFor({ kind: 'grade', schedules, replay });
+  const job = statics.jobFor({ kind: 'grade', schedules, budgeted: request.schedules === undefined, replay });
 
   const sat = await withSittings({ ...options, kata: kata.slug, command, timeouts }, (sit) =>
     judgeSteadily(sit, { script: script.code, seed, job }),

@@ -20,8 +20,6 @@ export interface Concluding {
   harms: ReadonlySet<string>;
   unfinishedAs: 'crashed' | 'failed';
   evidence: ((subject: Subject) => Steps<Record<string, string>>) | undefined;
-  /** Events to spend in all: see `SuiteDefinition.eventsPerSchedule`. */
-  eventsMax: number;
   subject: Subject;
   program: Program;
   /** 32 bits. */
@@ -90,11 +88,11 @@ function* shownViolations(options: Concluding, { tally, failures }: Found): Step
   return violations;
 }
 
-const shrinkingOf = ({ program, subject, replay, eventsMax, effort = 1 }: Concluding): Shrinking => ({
+const shrinkingOf = ({ program, subject, replay, effort = 1 }: Concluding): Shrinking => ({
   program,
   subject,
   triesMax: replay ? 0 : shrinkTries * effort,
-  eventsMax: Math.min(shrinkEvents, eventsMax / 5) * effort,
+  eventsMax: shrinkEvents * effort,
 });
 
 /** The result if the only fault is a stage that is not started. Its kind keeps any reader from seeing a pass. */
@@ -124,7 +122,7 @@ function* evidenceOf({ evidence, program, subject, seed }: Concluding): Steps<Pi
 function* typicalSample(sampling: Concluding): Steps<Trace | null> {
   for (const [index, play] of sampling.scenarios.flatMap(({ typical }) => typical).entries()) {
     // Each gets its own seed, or code that draws from Math.random would do the same in all of them.
-    const outcome = yield* playOnce(sampling, play, (sampling.seed + index) >>> 0, tallyLog());
+    const outcome = yield* playOnce(sampling, play, (sampling.seed + index) >>> 0, tallyLog(sampling.subject.meter));
     const sample = outcome.kind === 'played' && outcome.findings.size === 0 ? outcome.sample() : null;
     if (sample) return sample;
   }

@@ -26,7 +26,7 @@ const doubles = rule('doubles', (answer, number) => answer === 2 * number);
 const isEven = rule('is-even', (answer) => typeof answer === 'number' && answer % 2 === 0);
 
 /** A kata of one function, which doubles numbers. */
-const suite = (bonus = false, worst = doubles, eventsPerSchedule = Infinity) =>
+const suite = (bonus = false, worst = doubles) =>
   defineSuite({
     exports: { double: 'function' },
     scenarios: [
@@ -52,7 +52,6 @@ const suite = (bonus = false, worst = doubles, eventsPerSchedule = Infinity) =>
         }),
       }),
     ],
-    eventsPerSchedule,
     rules: [worst, { id: isEven.id, bonus }],
     visible: () => ({ kind: 'ran', trace: { nodes: 1, events: [] }, complaints: [] }),
   });
@@ -78,12 +77,6 @@ function judge(
   while (!explored.finished) explored = session.explore(step);
   return session.conclude();
 }
-
-test('a program that exhausts its budget of events still gets a thousand schedules', () => {
-  const program = programOf((number) => 2 * number);
-  const session = suite(false, doubles, 1).open(program, { seed: 1, schedules: 3_000 });
-  expect(session.explore(3_000)).toEqual({ schedules: 1_000, broken: 0, finished: true });
-});
 
 test('a program that keeps every rule is explored to the end', () => {
   expect(judge((number) => 2 * number)).toMatchObject({

@@ -2,36 +2,35 @@
  * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite,
  * program, seed and number of schedules, never on how many are explored at a time.
  *
- * A pass plays every schedule, because seeded ones still find new bugs after the 700th. They are short, because many
- * short ones find more bugs than a few long ones. One process plays them all: if idle slots shared them, a program that
- * leaks memory would get another verdict on a busy machine.
+ * A pass plays every schedule that its budget allows, because seeded ones still find new bugs after the 700th. They are
+ * short, because many short ones find more bugs than a few long ones. One process plays them all: if idle slots shared
+ * them, a program that leaks memory would get another verdict on a busy machine.
  */
-import type { Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
+import type { Exploration, Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
 import { atOnce, type Steps } from '../check/steps.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
+import { eventBudget, seededMin } from './event-limits.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { playOnce } from './scenario/playing.ts';
-import { type Scheduled, schedulesOf } from './scenario/schedules.ts';
+import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { type Stage, type StageSheet, stageSheet } from './stages.ts';
-import { sessionLog } from './world/log.ts';
+import { type CeilingReached, tooManyEvents } from './too-many-events.ts';
+import { Overrun, sessionLog } from './world/log.ts';
 import { unstartedOf } from './world/started.ts';
 
-export interface SessionOptions extends Concluding {
+export interface SessionOptions extends Concluding, Exploration {
   /** Worst first. */
   rules: readonly ListedRule[];
   stages: readonly Stage[];
-  schedules: number;
+  /** See `SuiteDefinition` for these two. */
+  ceiling: number;
+  eventsAfterFailure: number;
 }
 
-/**
- * A submission that breaks no rule must pass at least this many schedules, even after its events are spent. Only the
- * time limit stops it sooner.
- */
-const schedulesMin = 1_000;
 /**
  * How many more schedules a session searches for other broken rules, once it has one and the directed schedules are
  * done.
@@ -42,17 +41,20 @@ const breachesKept = 3;
 
 /** Opens a session, which does not run the program until it explores. Throws if `replay` cannot be rebuilt. */
 export function openSession(options: SessionOptions): Required<JudgeSession> {
-  const { rules, harms, effort = 1, replay } = options;
+  const { rules, harms, ceiling, budgeted = false, effort = 1, replay } = options;
   const replayed = replay && rebuilt(options, replay);
   const schedules = replayed ? 1 : options.schedules;
   const bonus = new Set(rules.filter((rule) => rule.bonus).map(({ id }) => id));
   const sheet = ruleSheet(rules);
-  const log = sessionLog();
+  const log = sessionLog(options.subject.meter);
   // One schedule says nothing about a stage, but the static checks must still know which stages to leave out.
   const stages = options.stages.filter(({ staticRules }) => !replayed || staticRules);
-  const directed = options.scenarios.reduce((sum, scenario) => sum + scenario.directed.length, 0);
+  const directed = directedCountOf(options.scenarios);
+  const compulsory = directed + seededMin;
   const failures = new Map<string, Broken>();
   let crashed: Found['crashed'];
+  let reached: CeilingReached | undefined;
+  let busiest: (Scheduled & { events: number }) | undefined;
   let first: Trace = { nodes: 1, events: [] };
   /** Known once the program has been asked which stages it has started. */
   let course: { staging: StageSheet; scheduleAt: (index: number) => Scheduled | null } | undefined;
@@ -67,9 +69,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     failures.size >= effort * violationsShown && (harms.size === 0 || [...harms].some((id) => failures.has(id)));
 
   const finished = (): boolean => {
-    if (crashed || next >= schedules) return true;
-    if (firstFailure === undefined) return next >= Math.max(directed, schedulesMin) && log.events >= options.eventsMax;
-    if (log.events - eventsAtFailure >= (effort * options.eventsMax) / 5) return true;
+    if (crashed || reached || next >= schedules) return true;
+    if (firstFailure === undefined) return budgeted && next >= compulsory && log.events >= eventBudget;
+    if (log.events - eventsAtFailure >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
     if (next < directed) return false;
     return full() || next >= Math.max(firstFailure, directed) + effort * schedulesAfterFailure;
   };
@@ -85,6 +87,14 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     const before = log.events;
     const outcome = yield* playOnce(options, play, seed, log);
     explored += 1;
+    const played = log.events - before;
+    if (busiest === undefined || played > busiest.events) busiest = { play, seed, events: played };
+    if (outcome.kind === 'crashed' && outcome.crash instanceof Overrun) {
+      reached = { ceiling: played - 1, per: 'execution', busiest };
+      return;
+    }
+    // Later schedules do not count, so that asking for more of them changes no verdict.
+    if (next <= compulsory && log.events > ceiling) reached = { ceiling, per: 'verdict', busiest };
     sheet.note(outcome);
     staging.note(play, outcome);
     if (outcome.kind === 'crashed') {
@@ -95,7 +105,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     }
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
-      const events = outcome.told(finding)?.length ?? log.events - before;
+      const events = outcome.told(finding)?.length ?? played;
       const breach = { play, seed, finding, observed: outcome.observed, events };
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;
@@ -123,6 +133,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
         rules: sheet.results(),
         ...(staged.length > 0 && { stages: staged }),
       };
+      // A broken rule or a crash tells the learner more than a ceiling does.
+      if (reached && firstFailure === undefined && !crashed)
+        return { ...tally, ...(yield* tooManyEvents(options, reached)) };
       return yield* conclusionOf(options, { tally, failures, crashed, first });
     },
   };

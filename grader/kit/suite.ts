@@ -1,6 +1,8 @@
 import type { Program, JudgeSession, Suite } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
+import { eventBudget, executionCeilingOf, usualCeiling } from './event-limits.ts';
 import type { Scenario } from './scenario/scenario.ts';
+import { directedCountOf } from './scenario/schedules.ts';
 import { openSession } from './session.ts';
 import { checkStages, type Stage } from './stages.ts';
 import { type Subject, subjectOf } from './world/subject.ts';
@@ -12,13 +14,10 @@ export interface SuiteDefinition extends WorldDefinition {
   reset?: () => void;
   /** Their directed schedules are played in this order. */
   scenarios: readonly Scenario[];
-  /**
-   * The budget of events per requested schedule, counting at least 1,000 schedules. Once it is spent and 1,000
-   * schedules are played, the session stops. It spends a fifth of the budget on searching further after a broken rule,
-   * and another fifth on shrinking each counterexample. Set it if submissions control the number of events, by polling.
-   * Default: no limit.
-   */
-  eventsPerSchedule?: number;
+  /** Replaces `usualCeiling`, if the prompt allows a ticker or a poller that would reach it. */
+  ceiling?: number;
+  /** The budget of events for finding more broken rules, once a session has one. Default: `eventBudget`. */
+  eventsAfterFailure?: number;
   /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
   rules: readonly { id: string; bonus?: boolean }[];
   /** The world's stages, each with what judges it. */
@@ -32,6 +31,9 @@ export interface SuiteDefinition extends WorldDefinition {
 /** A suite built by the kit. It has every optional part of the contract, except perhaps `reset`. */
 export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'reset'> {
   open(program: Program, options: Parameters<Suite['open']>[1]): Required<JudgeSession>;
+  /** How many directed schedules it has. */
+  directed: number;
+  ceiling: number;
 }
 
 /**
@@ -42,7 +44,12 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
   const checked = new Map(definition.scenarios.flatMap((scenario) => scenario.rules).map((rule) => [rule.id, rule]));
   for (const id of checked.keys()) if (!ids.includes(id)) throw new Error(`rule ${id} is checked but not listed`);
   for (const id of ids) if (!checked.has(id)) throw new Error(`rule ${id} is listed but never checked`);
-  const { stages = [], unfinishedAs = 'crashed' } = definition;
+  const {
+    stages = [],
+    unfinishedAs = 'crashed',
+    ceiling = usualCeiling,
+    eventsAfterFailure = eventBudget,
+  } = definition;
   checkStages(stages, definition.scenarios);
 
   const bonus = new Set(definition.rules.flatMap((rule) => (rule.bonus ? [rule.id] : [])));
@@ -52,6 +59,8 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
   return {
     ...{ exports, instead, promises, hearsRejections, run, running },
     rules: ids.filter((id) => !bonus.has(id)),
+    directed: directedCountOf(definition.scenarios),
+    ceiling,
     reset: definition.reset,
     open: (program, options) =>
       openSession({
@@ -61,8 +70,10 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
         stages,
         unfinishedAs,
         evidence: definition.evidence,
-        eventsMax: (definition.eventsPerSchedule ?? Infinity) * Math.max(1_000, options.schedules),
-        subject: subjectOf(program),
+        ceiling,
+        eventsAfterFailure,
+        // A stored counterexample may be longer than an execution may be now.
+        subject: subjectOf(program, options.replay ? ceiling : executionCeilingOf(ceiling)),
         program,
         ...options,
       }),

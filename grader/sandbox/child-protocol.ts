@@ -2,7 +2,7 @@
  * Messages between the parent and a sandbox process, one JSON object per line. It imports only types, so that the
  * process loads no extra code.
  */
-import type { Replay } from '#contract/verdict/replay.ts';
+import type { Exploration } from '#contract/judge/judge-session.ts';
 import type { AdmittedProgram } from './admitted-program.ts';
 import type { Limits } from './limits.ts';
 import type { Endless, Outcome } from './outcome.ts';
@@ -13,7 +13,7 @@ export const asLine = (message: ChildRequest | ChildReply): string =>
   `${JSON.stringify(message).replaceAll('\u2028', '\\u2028').replaceAll('\u2029', '\\u2029')}\n`;
 
 /** What to do with a source: judge it on hidden schedules, or execute the visible scenario once. */
-export type Job = { kind: 'grade'; schedules: number; replay?: Replay } | { kind: 'run' };
+export type Job = ({ kind: 'grade' } & Exploration) | { kind: 'run' };
 
 /** A judge script, sent once to each process; later named by its hash. */
 type LoadRequest = { kind: 'load'; hash: string; code: string; ownRealm: string };
@@ -35,8 +35,8 @@ export type ChildRequest = LoadRequest | JudgeRequest | WarmRequest | EndlessReq
 
 export type ChildReply =
   | { kind: 'progress'; schedules: number; of: number }
-  /** Another execution has begun, so the time limit for one execution starts again. */
-  | { kind: 'pulse' }
+  /** The job has got on, so the time limit for one execution starts again. `events`: all of the job's so far. */
+  | { kind: 'pulse'; events: number }
   | { kind: 'loaded'; description: SuiteDescription }
   | { kind: 'judged'; outcome: Outcome }
   | WarmReply

@@ -4,7 +4,7 @@ import { printable } from '#contract/text/sanitise.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Counterexample, Remark, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import type { SourcePositions } from './engine.ts';
-import type { Limits } from './limits.ts';
+import { type Limits, totalCpuMsOf } from './limits.ts';
 import type { Outcome } from './outcome.ts';
 
 /** The fields that a verdict has however its job ended. */
@@ -115,6 +115,11 @@ function crashEnding(crash: Crash, positions: SourcePositions, limits: Limits): 
   const tally: Tally = { schedules, events, traceHash, coverage };
   if (crash.error === allocationFailed)
     return { ...tally, kind: 'exhausted', resource: 'memory', limit: limits.memoryMib };
+  if (crash.tooManyEvents) {
+    const { line, column, ...reached } = crash.tooManyEvents;
+    const tooManyEvents = { ...reached, ...lineOf({ line, column }, positions) };
+    return { ...tally, kind: 'exhausted', resource: 'time', limit: totalCpuMsOf(limits, events), tooManyEvents };
+  }
   const told = printable(positions.rewrite(crash.error), errorUnitsMax);
   const advice = changesFrozen.test(told) ? '. Values passed to your code are frozen. Change a copy instead.' : '';
   return {

@@ -8,7 +8,7 @@ import type { rejectedSchema } from '#contract/verdict/verdict.ts';
 import type { AdmittedProgram } from './admitted-program.ts';
 
 export interface Engine {
-  /** How many times the CPU time of one execution a whole job may take. Default: see processes/watch-process.ts. */
+  /** How many times the CPU time of one execution a whole job starts with. Default: see limits.ts. */
   cpuFactor?: number;
   /**
    * Makes the engine ready for a kata. Returns a hash of everything outside the judge's script that can change a

@@ -3,9 +3,9 @@
  * own limits.
  */
 export interface Limits {
-  /** Milliseconds of CPU time for one execution, over all threads of the sandbox process. */
+  /** Milliseconds of CPU time for one execution, or for 1,000 events of a longer one, over all threads. */
   cpuMs: number;
-  /** How many times `cpuMs` a whole job gets, if its engine needs more than processes/watch-process.ts allows. */
+  /** How many times `cpuMs` a whole job starts with, if its engine needs more than `usualCpuFactor`. */
   cpuFactor?: number | undefined;
   /**
    * Wall-clock milliseconds with almost no CPU time used. This is a backstop for our own failures, because a submission
@@ -36,6 +36,23 @@ export const defaultLimits: Limits = {
   isolatedReplays: 20,
   lifeMib: 16,
 };
+
+const usualCpuFactor = 3;
+/** For Python and Go, whose events cost about three times as much. They earn more in the same proportion. */
+export const hostedCpuFactor = 9;
+
+/** This many events earn a second of CPU time: several times what they cost, so that no ticker meets the clock. */
+export const eventsPerCpuSecond = 10_000;
+/** Bounds how long a hostile program can hold a slot. */
+export const earnedMsMax = 300_000;
+
+/** The backstop for a whole job that has had this many events. Only heavy work within handlers reaches it. */
+export function totalCpuMsOf(limits: Pick<Limits, 'cpuMs' | 'cpuFactor'>, events: number): number {
+  const { cpuMs, cpuFactor = usualCpuFactor } = limits;
+  if (cpuFactor === Infinity) return Infinity;
+  const earnedMs = (1_000 * events * cpuFactor) / (eventsPerCpuSecond * usualCpuFactor);
+  return cpuFactor * cpuMs + Math.min(Math.floor(earnedMs), earnedMsMax);
+}
 
 /**
  * What a submission may use in a warm isolate before a fresh one takes over. These are far below its real limits, so

@@ -2,8 +2,7 @@
  * The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON.
  */
 import type { Game, Steered } from '#contract/game/steering.ts';
-import type { ExportKind } from '#contract/judge/judge-session.ts';
-import type { Replay } from '#contract/verdict/replay.ts';
+import type { Exploration, ExportKind } from '#contract/judge/judge-session.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */
@@ -16,6 +15,9 @@ export const goOn = '';
  */
 export const rejected = '!';
 
+/** The places in the counter that the realm shares with its process: see child/pulse.ts. */
+export const pulsePlaces = { executions: 0, events: 1 } as const;
+
 export type RealmCommand =
   | { kind: 'describe' }
   /**
@@ -24,7 +26,7 @@ export type RealmCommand =
    */
   | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number }
   /** Explores `count` more of the session's `schedules`. */
-  | { kind: 'explore'; seed: number; schedules: number; replay?: Replay; count: number }
+  | ({ kind: 'explore'; seed: number; count: number } & Exploration)
   | { kind: 'conclude' }
   | { kind: 'run'; seed: number }
   /** Only in a browser. */

@@ -2,7 +2,7 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python|go|variants]
+ *                               [--only languages|python|go|variants|tickers]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
  *   a quarter of an hour.
@@ -10,6 +10,7 @@
  * - `--only languages` measures only what Python, Go and `grade --exec` cost, in a few minutes per kata.
  *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
  *   `--only variants` measures only what a variant costs beside its kata, in about a minute each.
+ *   `--only tickers` measures only how near its limits the fastest allowed ticker comes.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -32,6 +33,7 @@ import { measureLanguage } from './judge/languages.ts';
 import * as measure from './judge/measure.ts';
 import { searchShortest } from './judge/shortest-known.ts';
 import * as speed from './judge/speed.ts';
+import { measureTickers } from './judge/tickers.ts';
 import { measureVariant } from './judge/variants.ts';
 
 const flag = { type: 'boolean' } as const;
@@ -45,7 +47,7 @@ const print = (figures: readonly Figure[]) =>
   console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const furtherLanguages = languages.filter(isFurtherLanguage);
-const parts = ['languages', ...furtherLanguages, 'variants'];
+const parts = ['languages', ...furtherLanguages, 'variants', 'tickers'];
 if (values.only !== undefined && !parts.includes(values.only)) {
   say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
@@ -91,13 +93,16 @@ const ofKata = async (kata: MeasuredKata) => {
   await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };
-for (const kata of katas)
-  for (const further of kata.furtherLanguages)
-    await take(`${kata.slug} in ${further.language}`, measureLanguage(kata, further, say));
+if (values.only !== 'tickers')
+  for (const kata of katas)
+    for (const further of kata.furtherLanguages)
+      await take(`${kata.slug} in ${further.language}`, measureLanguage(kata, further, say));
 if ([undefined, 'languages'].includes(values.only) && katas.some(({ slug }) => slug === 'raft-election'))
   await take('grade --exec', measureExec(say));
 if (values.only === undefined || values.only === 'variants')
   for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
+if (values.only === undefined || values.only === 'tickers')
+  for (const kata of katas) await take(`${kata.slug}, tickers`, measureTickers(judge, kata));
 if (values.only === undefined) {
   await judge.warm();
   for (const kata of katas) await ofKata(kata);

@@ -75,3 +75,13 @@ it('a verdict shows a coverage key by its label, or as it is if it has none', ()
   expect(coverageLabel('idempotent-payments', 'Charges asked for')).toBe('Charge calls');
   expect(coverageLabel('raft-election', 'Elections')).toBe('Elections');
 });
+
+test('a verdict with too many events names the call and its line, and no CPU time', () => {
+  const tooManyEvents = { ceiling: 200_000, per: 'execution', call: 'get', line: 12 } as const;
+  const verdict = { ...exhausted('time', 35_000), tooManyEvents };
+  expect(headingOf(verdict)).toBe('Too many events');
+  expect(explainEnding(verdict)).toBe(
+    'Your code caused more than 200,000 events in one execution. The call to get at line 12 caused the most. Poll less often.',
+  );
+  expect(lineOf(verdict)).toEqual({ line: 12 });
+});

@@ -9,6 +9,7 @@ import { counted } from '#contract/text/counted.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
+import { explainTooManyEvents } from '#contract/verdict/too-many-events.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { outcomes } from '../signs/status.tsx';
 
@@ -30,7 +31,8 @@ export const exhaustedHeadings: Record<Extract<Verdict, { kind: 'exhausted' }>['
 
 /** The heading for each kind of outcome. */
 export function headingOf(outcome: Verdict | RunReport): string {
-  if (outcome.kind === 'exhausted') return exhaustedHeadings[outcome.resource];
+  if (outcome.kind === 'exhausted')
+    return outcome.tooManyEvents ? 'Too many events' : exhaustedHeadings[outcome.resource];
   const shown = shownOutcome(outcome);
   return shown === 'ran' ? 'Ran' : outcomes[shown].word;
 }
@@ -41,6 +43,7 @@ export function explainEnding(ended: Ending): string {
     case 'crashed':
       return visibleText(ended.error);
     case 'exhausted':
+      if (ended.tooManyEvents) return explainTooManyEvents(ended.tooManyEvents);
       return ended.endless ? explainEndless(ended.endless, ended.limit) : explainExhausted(ended.resource, ended.limit);
     case 'rejected':
       // A compiler's message has no full stop.
@@ -64,7 +67,7 @@ function explainEndless(
 /** The limit on one execution. A longer one is the limit on all of them together, each of which returned. */
 const executionLimitMs = 5000;
 const endless = 'Check for an infinite loop or recursion.';
-const tooSlow = 'Check for work that it repeats too often, such as polling.';
+const tooSlow = 'Check for heavy work that it repeats in every event.';
 
 function explainExhausted(resource: keyof typeof exhaustedHeadings, limit: number): string {
   switch (resource) {
@@ -79,7 +82,10 @@ function explainExhausted(resource: keyof typeof exhaustedHeadings, limit: numbe
 
 /** The source line that an outcome points to, or null. */
 export function lineOf(outcome: Verdict | RunReport): { line: number; column?: number } | null {
-  if (outcome.kind === 'exhausted') return outcome.endless ? { line: outcome.endless.line } : null;
+  if (outcome.kind === 'exhausted') {
+    const line = (outcome.endless ?? outcome.tooManyEvents)?.line;
+    return line === undefined ? null : { line };
+  }
   if ((outcome.kind !== 'crashed' && outcome.kind !== 'rejected') || outcome.line === undefined) return null;
   return outcome.kind === 'rejected' ? { line: outcome.line, column: outcome.column } : { line: outcome.line };
 }

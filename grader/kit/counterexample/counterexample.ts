@@ -182,15 +182,15 @@ function simplerThan(one: Smaller<Finding>, other: Smaller<Finding>): boolean {
 
 function* again(shrinking: Shrinking, rule: string, best: Smaller<Finding>): Steps<Broken['first'] | undefined> {
   const { schedule: play, seed } = best;
-  const outcome = yield* playOnce(shrinking, play, seed, tallyLog());
+  const outcome = yield* playOnce(shrinking, play, seed, tallyLog(shrinking.subject.meter));
   if (outcome.kind !== 'played') return undefined;
   const finding = outcome.findings.get(rule);
   return finding && { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) };
 }
 
 /** One counterexample's budget. Each start may spend half of what is left, so that the first cannot take it all. */
-function budgetOf({ triesMax, eventsMax }: Shrinking) {
-  const log = tallyLog();
+function budgetOf({ subject, triesMax, eventsMax }: Shrinking) {
+  const log = tallyLog(subject.meter);
   let tries = 0;
   const within = (moreTries: number, moreEvents: number) => {
     const [triesEnd, eventsEnd] = [tries + moreTries, log.events + moreEvents];

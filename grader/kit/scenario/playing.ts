@@ -17,6 +17,7 @@ interface Played {
  */
 export function playOnce({ program, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
   program.reseed(play.programSeed ?? seed);
+  subject.meter.begin();
   return play.attempt(subject, log);
 }
 
@@ -38,7 +39,7 @@ export function* playedClosely(
   const sights: Sights = new Map();
   subject.sights = sights;
   program.listen(true);
-  const outcome = yield* playOnce({ program, subject }, play, seed, tallyLog());
+  const outcome = yield* playOnce({ program, subject }, play, seed, tallyLog(subject.meter));
   program.listen(false);
   subject.sights = null;
   return { outcome, sights };

@@ -8,6 +8,9 @@ export interface Scheduled {
   seed: number;
 }
 
+export const directedCountOf = (scenarios: readonly Scenario[]): number =>
+  scenarios.reduce((sum, scenario) => sum + scenario.directed.length, 0);
+
 /**
  * Returns the schedule at each index, or null if its scenario is `unplayed`. Each has its own random stream, so none
  * depends on those before it.

@@ -1,6 +1,9 @@
+import type { Meter } from './meter.ts';
+import { Crash } from './subject.ts';
+
 /** A session's log of its executions: a running hash, the number of events, and coverage counts. */
 export interface Log {
-  /** Hashes and counts one event. Pass only integers that the judge has checked. */
+  /** Hashes and counts one event. Pass only integers that the judge has checked. May throw an `Overrun`. */
   event(...words: readonly number[]): void;
   /** Hashes an answer without counting an event. */
   answer(...words: readonly number[]): void;
@@ -15,15 +18,27 @@ export interface SessionLog extends Log {
   coverage(): Record<string, number>;
 }
 
+/** Ends an execution that has too many events. */
+export class Overrun extends Crash {
+  constructor() {
+    super('Too many events');
+    // No verdict shows it, so no scenario need build its trace.
+    this.trace = { nodes: 1, events: [] };
+  }
+}
+
 /** Records nothing, for executions that do not count towards a verdict. */
 export const silent: Log = { event() {}, answer() {}, reached() {} };
 
 /** A log that only counts events. */
-export function tallyLog(): Log & { readonly events: number } {
+export function tallyLog(meter: Meter): Log & { readonly events: number } {
   let events = 0;
   return {
     ...silent,
-    event: () => void (events += 1),
+    event() {
+      events += 1;
+      if (!meter.count()) throw new Overrun();
+    },
     get events() {
       return events;
     },
@@ -34,7 +49,7 @@ export function tallyLog(): Log & { readonly events: number } {
  * A log that records everything. Its hash has two 32-bit lanes of FNV-1a over words, with a shift in each step so that
  * high bits count, too.
  */
-export function sessionLog(): SessionLog {
+export function sessionLog(meter: Meter): SessionLog {
   let low = 0x811c9dc5 | 0;
   let high = 0x2f0b4f1d | 0;
   let events = 0;
@@ -62,6 +77,7 @@ export function sessionLog(): SessionLog {
     event(...words) {
       events += 1;
       fold(words);
+      if (!meter.count()) throw new Overrun();
     },
     reached: (what, times = 1) => void reached.set(what, (reached.get(what) ?? 0) + times),
     get events() {

@@ -4,6 +4,8 @@
  */
 import type { Program, ProgramRealm, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
+import type { Census } from '#grader/sim/census.ts';
+import { type Meter, meterOf } from './meter.ts';
 
 /** The submission ended the execution. Line and column refer to the generated module, as in `Program.describe`. */
 export class Crash extends Error {
@@ -42,6 +44,9 @@ export interface Subject extends ProgramRealm {
    * violation.
    */
   sights: Sights | null;
+  /** Null except in the one execution that looks for the source of too many events. */
+  census: Census | null;
+  readonly meter: Meter;
   /** See `Program.escaped`. */
   escaped: NonNullable<Program['escaped']>;
   /** The program's output since the last call. Always '' unless `sights` is set. */
@@ -49,7 +54,7 @@ export interface Subject extends ProgramRealm {
 }
 
 /** Wraps a program for one session or run, so that everything it throws becomes a `Crash`. */
-export function subjectOf(program: Program): Subject {
+export function subjectOf(program: Program, executionCeiling = Infinity): Subject {
   const crash = (thrown: unknown): Crash => {
     const { error, line, column } = program.describe(thrown);
     return new Crash(error, line, column);
@@ -82,6 +87,8 @@ export function subjectOf(program: Program): Subject {
     },
     promising: program.promising,
     sights: null,
+    census: null,
+    meter: meterOf(program, executionCeiling),
     escaped: () => program.escaped?.(),
     printed: () => program.printed(),
   };

@@ -48,14 +48,14 @@ export async function driveRealm<Submission>(
 async function grade(
   ask: Ask<never>,
   seed: number,
-  { schedules, replay }: Job & { kind: 'grade' },
+  { schedules, budgeted, replay }: Job & { kind: 'grade' },
   progress: { schedules: number },
   report: (progress: ChildReply) => void,
 ): Promise<RealmReply> {
   const count = Math.ceil(schedules / slices);
   let reportedAt = performance.now();
   for (;;) {
-    const reply = await ask({ kind: 'explore', seed, schedules, replay, count });
+    const reply = await ask({ kind: 'explore', seed, schedules, budgeted, replay, count });
     if (reply.kind !== 'advanced') return reply;
     progress.schedules = reply.schedules;
     if (reply.finished) return ask({ kind: 'conclude' });

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import type { GoKata, JudgedKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
 import type { Engine, Submitted, SourcePositions } from '../engine.ts';
+import { hostedCpuFactor } from '../limits.ts';
 import type { Limits } from '../limits.ts';
 import { createLanes } from '../processes/lanes.ts';
 import { exportsOf, mainOf } from './binding.ts';
@@ -38,7 +39,7 @@ export function createGoEngine(limits: Limits, lanes: number): Engine {
 
   return {
     // A right program may wake every millisecond, and each event costs several times what it does in JavaScript.
-    cpuFactor: 9,
+    cpuFactor: hostedCpuFactor,
     async versionFor(kata) {
       const { go, toolchain } = toolsFor(kata);
       const inputs = [toolchain.release, commonHash(), kataHash(go), await transportCode()];

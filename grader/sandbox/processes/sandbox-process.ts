@@ -14,7 +14,7 @@ import { endsWithParent } from '../confine/steps.ts';
 import type { Limits } from '../limits.ts';
 import { diedOfMemory } from './died-of-memory.ts';
 import { readUsage } from './process-usage.ts';
-import { within, type Excess } from './watch-process.ts';
+import { within, type Excess, type GetsOn } from './watch-process.ts';
 
 export type Exchange =
   /**
@@ -53,12 +53,12 @@ export async function openSandboxProcess(): Promise<SandboxProcess> {
 
   const exchange: SandboxProcess['exchange'] = async (request, limits, onProgress) => {
     const end = Promise.withResolvers<Exchange>();
-    let getsOn = (): void => undefined;
+    let getsOn: GetsOn = () => undefined;
     const onLine = (line: string) => {
       const reply = parseReply(line);
       if (!reply)
         end.resolve({ kind: 'died', note: `The sandbox process wrote an invalid reply: ${line.slice(0, 200)}` });
-      else if (reply.kind === 'pulse') getsOn();
+      else if (reply.kind === 'pulse') getsOn(reply.events);
       else if (reply.kind === 'progress') {
         getsOn();
         onProgress?.(reply.schedules, reply.of);

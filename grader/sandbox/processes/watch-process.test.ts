@@ -1,8 +1,9 @@
 import { spawn } from 'node:child_process';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { totalCpuMsOf } from '../limits.ts';
 import type * as processUsage from './process-usage.ts';
 import { readUsage, usageSource } from './process-usage.ts';
-import { cpuFactor, pauseMsBefore, within } from './watch-process.ts';
+import { pauseMsBefore, within } from './watch-process.ts';
 
 /** Two of every three polls fail, including the first. */
 vi.mock('./process-usage.ts', async (original) => {
@@ -22,9 +23,14 @@ test('the time limit is enforced even if some polls fail', async () => {
   expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
 });
 
-test.each([undefined, 9])(
-  'a process that keeps reporting progress is still stopped at the limit for the whole job, with cpuFactor %s',
-  async (own) => {
+test.each([
+  [undefined, 0, 300],
+  [9, 0, 900],
+  [undefined, 2_000, 500],
+  [9, 1_000, 1_200],
+])(
+  'a process that keeps reporting progress with cpuFactor %s and %i events is stopped after %i ms',
+  async (own, events, limit) => {
     let cpuMs = 0;
     let getsOn = (): void => undefined;
     onTestFinished(() => void vi.mocked(readUsage).mockReset());
@@ -33,12 +39,27 @@ test.each([undefined, 9])(
       return Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 });
     });
     const outcome = await within(0, { cpuMs: 100, cpuFactor: own, idleMs: 60_000, memoryMib: 1024 }, (report) => {
-      getsOn = report;
+      getsOn = () => report(events);
       return new Promise(() => {});
     });
-    expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: (own ?? cpuFactor) * 100 });
+    expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit });
   },
 );
+
+test('events earn nothing for an endless loop', async () => {
+  let cpuMs = 0;
+  onTestFinished(() => void vi.mocked(readUsage).mockReset());
+  vi.mocked(readUsage).mockImplementation(() => Promise.resolve({ cpuMs: (cpuMs += 60), residentMib: 0 }));
+  const outcome = await within(0, { cpuMs: 100, idleMs: 60_000, memoryMib: 1024 }, (report) => {
+    report(1_000_000);
+    return new Promise(() => {});
+  });
+  expect(outcome).toEqual({ kind: 'exhausted', resource: 'time', limit: 100 });
+});
+
+test('events earn at most five minutes', () => {
+  expect(totalCpuMsOf({ cpuMs: 5_000, cpuFactor: 9 }, 6_000_000)).toBe(345_000);
+});
 
 test.for<[Parameters<typeof pauseMsBefore>[0], number]>([
   [{ cpuMs: 10_000, residentMib: 1024 }, 50],

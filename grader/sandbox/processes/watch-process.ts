@@ -1,4 +1,5 @@
 /** Enforces a process's limits for one request, by polling the operating system's counters. */
+import { totalCpuMsOf } from '../limits.ts';
 import type { Exhausted } from '../outcome.ts';
 import { readUsage, usageSource, type Usage } from './process-usage.ts';
 import { putOnBill } from './processor-time.ts';
@@ -7,7 +8,7 @@ import { putOnBill } from './processor-time.ts';
 export interface Allowance {
   /** Milliseconds of CPU time, over all its threads, since it last reported progress. */
   cpuMs: number;
-  /** Replaces the usual `cpuFactor` below. */
+  /** See `Limits`. */
   cpuFactor?: number | undefined;
   /** Wall-clock milliseconds with almost no CPU time used, which indicates a stopped or starved process. */
   idleMs: number;
@@ -22,11 +23,8 @@ export type Excess =
   /** The process neither answered nor used CPU time. A submission cannot cause this. */
   | { kind: 'stalled'; note: string };
 
-/**
- * A job that keeps making progress may take this many times `cpuMs`: a correct handler that polls has a hundred times
- * as many events as others.
- */
-export const cpuFactor = 3;
+/** Reports progress, and perhaps how many events the job has had in all. */
+export type GetsOn = (events?: number) => void;
 
 /** CPU time that a process may spend on housekeeping and still count as idle. */
 const idleCpuMs = 20;
@@ -53,11 +51,12 @@ export const pauseMsBefore = (left: Usage): number =>
 export async function within<T>(
   pid: number,
   allowance: Allowance,
-  action: (getsOn: () => void) => Promise<T>,
+  action: (getsOn: GetsOn) => Promise<T>,
 ): Promise<T | Excess> {
-  const seen: Seen = { over: false, gotOnAtMs: 0 };
+  const seen: Seen = { over: false, gotOnAtMs: 0, events: 0 };
   const watching = watch(pid, allowance, seen);
-  const acting = action(() => {
+  const acting = action((events = seen.events) => {
+    seen.events = events;
     if (seen.first && seen.last) seen.gotOnAtMs = seen.last.cpuMs - seen.first.cpuMs;
   });
   try {
@@ -74,6 +73,7 @@ interface Seen {
   over: boolean;
   /** CPU time used at the last progress report, as of the poll before it. */
   gotOnAtMs: number;
+  events: number;
   first?: Usage;
   last?: Usage;
 }
@@ -84,7 +84,6 @@ interface Seen {
  */
 async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Excess | undefined> {
   seen.first = seen.last = await readUsage(pid);
-  const totalMs = (allowance.cpuFactor ?? cpuFactor) * allowance.cpuMs;
   let busyCpuMs = 0;
   let idleMs = 0;
   let lookedAt = performance.now();
@@ -101,6 +100,7 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     if (grownMib > allowance.memoryMib) return { kind: 'exhausted', resource: 'memory', limit: allowance.memoryMib };
     if (cpuMs - seen.gotOnAtMs > allowance.cpuMs)
       return { kind: 'exhausted', resource: 'time', limit: allowance.cpuMs };
+    const totalMs = totalCpuMsOf(allowance, seen.events);
     if (cpuMs > totalMs) return { kind: 'exhausted', resource: 'time', limit: totalMs };
     const cpuMsMax = Math.min(seen.gotOnAtMs + allowance.cpuMs, totalMs);
     left = { cpuMs: cpuMsMax - cpuMs, residentMib: allowance.memoryMib - grownMib };

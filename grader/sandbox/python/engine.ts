@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';
 import type { Engine, SourcePositions } from '../engine.ts';
+import { hostedCpuFactor } from '../limits.ts';
 import { memoise } from '../memoise.ts';
 import { explainRefusal } from './explain-refusal.ts';
 import { ensureImages, imageFilesOf } from './image/images.ts';
@@ -20,7 +21,7 @@ export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
   });
   return {
     // An event costs three to five times what it does in JavaScript, and a right program may tick every millisecond.
-    cpuFactor: 9,
+    cpuFactor: hostedCpuFactor,
     versionFor: async ({ slug }) => (await prepared(slug)).version,
     explain: explainRefusal,
     async admit({ kata, source }) {

@@ -6,7 +6,7 @@ import type { Game, Steered } from '#contract/game/steering.ts';
 import type { CrashSite, Program, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';
 import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
 import type { Exhausted } from '../outcome.ts';
-import { goOn, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
+import { goOn, pulsePlaces, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
 import { furnish } from './furnish.ts';
 import { harden } from './harden.ts';
 import type { OwnRealm, ProgramModule } from './own-realm.ts';
@@ -38,8 +38,8 @@ export function openRealm(
   let program: Program | undefined;
   let transport: Transport | undefined;
   let session: JudgeSession | undefined;
-  /** How many executions have begun: see child/pulse.ts. A warm isolate has none, because its limits decide nothing. */
-  let begun: Int32Array | undefined;
+  /** Executions and events so far: see child/pulse.ts. A warm isolate has none, because its limits decide nothing. */
+  let pulse: Float64Array | undefined;
   let memoryMib = 0;
   let alarm: OwnRealm['alarm'] | undefined;
 
@@ -61,8 +61,11 @@ export function openRealm(
     },
     reseed(seed) {
       escaped = undefined;
-      if (begun) begun[0]! += 1;
+      if (pulse) pulse[pulsePlaces.executions]! += 1;
       counted.reseed(seed);
+    },
+    earn(events) {
+      if (pulse) pulse[pulsePlaces.events]! += events;
     },
   });
 
@@ -102,9 +105,9 @@ export function openRealm(
         return { kind: 'opened', texts: textsOf(exports, suite.exports) };
       }
       case 'explore': {
-        const { seed, schedules, replay, count } = command;
+        const { seed, schedules, budgeted, replay, count } = command;
         try {
-          session ??= suite.open!(program!, { seed, schedules, replay });
+          session ??= suite.open!(program!, { seed, schedules, budgeted, replay });
         } catch (thrown) {
           // `open` runs none of the program's code, so a submission cannot forge this refusal.
           if (replay && isRefusal(thrown)) return { kind: 'unplayable', message: thrown.message };
@@ -143,7 +146,7 @@ export function openRealm(
       if (!isWaiting || !suite.hearsRejections) return rejected;
       escaped = JSON.parse(command.slice(rejected.length)) as CrashSite;
     }
-    if (counter) begun = new Int32Array(counter);
+    if (counter) pulse = new Float64Array(counter);
     let reply: RealmReply;
     try {
       if (!goesOn) answering = answer(JSON.parse(command) as RealmCommand, submission);

@@ -1,5 +1,6 @@
 /** What a world's processes and lines stand on: its clock, its history, and the code that it runs. */
 import type { Sights } from '#contract/judge/judge-session.ts';
+import type { Census } from '../census.ts';
 import type { History } from './history.ts';
 import type { Types } from './service.ts';
 
@@ -14,6 +15,7 @@ interface Clock {
 export interface Programs {
   readonly Error: ErrorConstructor;
   readonly sights: Sights | null;
+  readonly census?: Census | null;
   crash(thrown: unknown): Error;
   misuse(message: string, by: unknown): Error;
   escaped(): { error: string; thrown: unknown } | undefined;

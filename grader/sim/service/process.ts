@@ -6,7 +6,7 @@
  * the program's code until the library has finished.
  */
 import { grouped } from '#contract/text/counted.ts';
-import type { Ground } from './ground.ts';
+import type { Ground, Programs } from './ground.ts';
 import type { Cause, Deed, Life, Reply, Request, Turn } from './history.ts';
 import type { Types } from './service.ts';
 
@@ -58,6 +58,10 @@ export class Process<T extends Types> {
   /** The world's clock. The program's own counts from `life.startedAt`. */
   get now(): number {
     return this.#ground.now;
+  }
+
+  get census(): Programs['census'] {
+    return this.#ground.programs.census;
   }
 
   receive(arrival: Arrival<T>): void {
@@ -112,6 +116,7 @@ export class Process<T extends Types> {
   request<Read, Value>(name: string, read: () => Read, act: (read: Read, to: Settling<Value>) => void): Promise<Value> {
     const { promise, resolve, reject } = Promise.withResolvers<Value>();
     const request: Request = { kind: 'request', name };
+    this.census?.call(name);
     const settling: Settling<Value> = {
       request,
       resolve: (value) => this.tell(() => resolve(copyOf(value))),

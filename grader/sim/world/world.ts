@@ -9,6 +9,7 @@
  * It is one class for speed: handling steps in an object of their own makes Raft's verdicts about 5 % slower.
  */
 import type { ProgramRealm } from '#contract/judge/judge-session.ts';
+import type { Census } from '../census.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';
@@ -36,7 +37,7 @@ export class World<M, D> implements Host<M, D> {
   readonly guard = new Guard();
   readonly protocol: Protocol<M, D>;
   /** Where the nodes' code lives. */
-  realm: ProgramRealm = { handOver: (value) => value, Error };
+  realm: ProgramRealm & { census?: Census | null } = { handOver: (value) => value, Error };
   schedule!: WorldSchedule<D>;
 
   readonly #observer: Observer<M, D>;
@@ -121,6 +122,7 @@ export class World<M, D> implements Host<M, D> {
   /** Sends a node's message. Only its environment may call this. */
   send(slot: Slot<M, D>, to: number, message: M): void {
     if (this.#cutShort !== null) return;
+    this.realm.census?.call('send');
     const { index, disk } = slot;
     const flight: Flight<M, D> = { what: 'deliver', id: this.#flights++, from: index, to, message, disk };
     if (this.step.sent === nothing) this.step.sent = this.#outbox = [flight];
@@ -135,7 +137,8 @@ export class World<M, D> implements Host<M, D> {
    * Sets a node's timer and returns its number. Numbers begin at 1, because people test for a timer with `if (timer)`.
    * Only its environment may call this.
    */
-  setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number {
+  setTimer(slot: Slot<M, D>, milliseconds: number, given: () => unknown): number {
+    const callback = this.realm.census?.timer(milliseconds, given) ?? given;
     const timer: Timer = { what: 'timer', node: slot.index, life: slot.life, callback, live: true };
     this.#queue.push(this.now + milliseconds, timer);
     return slot.timers.push(timer);

@@ -19,8 +19,11 @@ import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { rejectionReasons, resources, verdictSchema } from '#contract/verdict/verdict.ts';
 import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
 import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
-import { defaultLimits } from '#grader/sandbox/limits.ts';
-import { cpuFactor } from '#grader/sandbox/processes/watch-process.ts';
+import raftSuite from '#content/katas/raft-election/suite/index.ts';
+import { grouped } from '#contract/text/counted.ts';
+import { usualCeiling } from '#grader/kit/event-limits.ts';
+import { eventsPerReport } from '#grader/kit/world/meter.ts';
+import { earnedMsMax, eventsPerCpuSecond, totalCpuMsOf, defaultLimits } from '#grader/sandbox/limits.ts';
 import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
 import { exitCodes } from '#ops/commands/grade/exit-code.ts';
@@ -50,16 +53,18 @@ test('the settings table has every setting, with its default', () => {
 
 test('the manual states the limits that the judge enforces', () => {
   const { cpuMs, memoryMib, answerKib, consoleKib } = defaultLimits;
+  const total = seconds(totalCpuMsOf(defaultLimits, 0));
   expect(pairsOf('docs/judge.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
-    'CPU time in one execution': seconds(cpuMs),
-    'CPU time in total': seconds(cpuMs * cpuFactor),
+    events: `${grouped(usualCeiling)}, or ${grouped(raftSuite.ceiling)} in Raft; a tenth of that in one execution`,
+    'CPU time in one execution': `${seconds(cpuMs)}, which start again every ${grouped(eventsPerReport)} events`,
+    'CPU time in total': `${total}, plus 1 s per ${grouped(eventsPerCpuSecond)} events. Events earn at most ${seconds(earnedMsMax)}`,
     memory: mib(memoryMib),
     'output: the traces in a verdict': mib(answerKib / 1024),
     'console output kept from a run': `${consoleKib} KiB`,
   });
   expect(textOf('README.md')).toContain(
-    `${kib(sourceLimitBytes)}, ${seconds(cpuMs * cpuFactor)} of CPU time (${seconds(cpuMs)} for one execution), ${mib(memoryMib)} of memory`,
+    `${kib(sourceLimitBytes)}, ${mib(memoryMib)} of memory, and at least ${total} of CPU time`,
   );
   expect(tableOf('docs/sandbox.md', 'Parsers').map((row) => row.slice(1, 3))).toEqual(
     [parserAllowance, staticAllowance].map((allowance) => [seconds(allowance.cpuMs), mib(allowance.memoryMib)]),

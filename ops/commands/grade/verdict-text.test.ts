@@ -126,8 +126,17 @@ test.each([
     '○ Stopped: more than 5000 ms of CPU time. Check for an infinite loop.',
   ],
   [
+    {
+      kind: 'exhausted',
+      resource: 'time',
+      limit: 215_000,
+      tooManyEvents: { ceiling: 2_000_000, per: 'verdict', timerMs: 1, line: 38 },
+    },
+    '○ Stopped: too many events. Your code caused more than 2,000,000 events. The 1 ms timer at line 38 caused the most. Tick less often, and clear timers that you replace.',
+  ],
+  [
     { kind: 'exhausted', resource: 'time', limit: 15_000 },
-    '○ Stopped: more than 15000 ms of CPU time. Together, the executions took too long. Do less work in each, or poll less often.',
+    '○ Stopped: more than 15000 ms of CPU time. Together, the executions took too long. Do less work in each event.',
   ],
   [{ kind: 'crashed', error: 'TypeError: no', line: 3 }, '○ Crashed at line 3: TypeError: no'],
   [{ kind: 'rejected', reason: 'syntax', message: 'No.', line: 1, column: 2 }, '○ Not judged at line 1, column 2: No.'],

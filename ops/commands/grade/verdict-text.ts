@@ -10,6 +10,7 @@ import {
   type Violation,
   violationsOf,
 } from '#contract/verdict/verdict.ts';
+import { explainTooManyEvents } from '#contract/verdict/too-many-events.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
 import { type Paint, painter, shown } from './paint.ts';
@@ -85,6 +86,8 @@ function body(verdict: Verdict, paint: Paint): string[] {
         ...(verdict.counterexample ? ['', ...tableOf(verdict.counterexample, paint)] : []),
       ];
     case 'exhausted':
+      if (verdict.tooManyEvents)
+        return [`${paint('yellow', '○ Stopped')}: too many events. ${explainTooManyEvents(verdict.tooManyEvents)}`];
       return [
         `${paint('yellow', '○ Stopped')}: ${exhaustion(verdict.resource, verdict.limit)}${verdict.resource === 'time' ? timeAdvice(verdict) : ''}`,
       ];
@@ -109,7 +112,7 @@ const exhaustion = (resource: 'time' | 'memory' | 'output', limit: number): stri
 function timeAdvice({ limit, endless }: Extract<Verdict, { kind: 'exhausted' }>): string {
   // Only the limit for the whole verdict is higher.
   if (limit > defaultLimits.cpuMs && !endless)
-    return ' Together, the executions took too long. Do less work in each, or poll less often.';
+    return ' Together, the executions took too long. Do less work in each event.';
   if (!endless) return ' Check for an infinite loop.';
   const { name, line, schedule } = endless;
   return ` ${name ? `${shown(name)}()` : 'A function'}, which starts at line ${line}, never returned in schedule ${schedule}.`;

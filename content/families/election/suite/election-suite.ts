@@ -73,7 +73,6 @@ export function electionSuite(variant: Variant): KitSuite {
       play('own', `What only ${on.words.service} does`, variant.directed),
       play('seeded', 'Anything, in any order', [], 1),
     ],
-    eventsPerSchedule: 1_500,
     rules,
   });
 }

@@ -18,12 +18,15 @@ export function environmentOf(process: Process<ElectionTypes>, seed: number, own
 
   const later = (name: string, milliseconds: unknown, callback: unknown): number => {
     const id = ++timersSet;
-    const fire = (): void => void (timers.delete(id) && process.tell(() => (callback as () => void)()));
+    let action = (): unknown => (callback as () => void)();
+    const fire = (): void => void (timers.delete(id) && process.tell(action));
     timers.set(id, undefined);
     process.ask(
       () => {
         if (typeof callback !== 'function') throw new Misuse(`${name} needs a function, not ${described(callback)}.`);
-        return readDelay(name, milliseconds);
+        const ms = readDelay(name, milliseconds);
+        action = process.census?.timer(ms, action) ?? action;
+        return ms;
       },
       (ms) => timers.has(id) && timers.set(id, process.after(ms, fire, 'timer')),
     );

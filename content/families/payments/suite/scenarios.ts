@@ -55,4 +55,4 @@ export const scenarioOn =
       ...own,
     });
 
-export const settings = { unfinishedAs: 'failed', eventsPerSchedule: 150 } as const;
+export const settings = { unfinishedAs: 'failed', eventsAfterFailure: 45_000 } as const;

@@ -126,6 +126,8 @@ export default defineSuite({
     usual = new Player(rules);
   },
 
+  // The prompt's 60,000 events a second allow each of seven nodes to tick eight times a millisecond.
+  ceiling: 6_000_000,
   scenarios: [
     scenario({
       ...plan,

@@ -50,6 +50,7 @@ export function environmentFor(process: Process<BackEnd>, store: Store, issue: (
       return promise;
     }
     if (calls++ >= callsMax) return promise;
+    process.census?.call(name);
     const asked: Asked = { kind: 'request', name, args: text, resolve, reject };
     const read = (): Asked => asked;
     process.ask(read, issue, read);

@@ -1,0 +1,27 @@
+/** Counts every event that a program causes, in the executions that shrink a counterexample too. */
+import type { Program } from '#contract/judge/judge-session.ts';
+
+export interface Meter {
+  /** Another execution begins. */
+  begin(): void;
+  /** Counts an event, and returns whether the execution may go on. */
+  count(): boolean;
+}
+
+/** The sandbox hears of this many events at a time. */
+export const eventsPerReport = 1_000;
+
+export function meterOf(program: Pick<Program, 'earn'>, executionCeiling: number): Meter {
+  let unreported = 0;
+  let inExecution = 0;
+  return {
+    begin: () => void (inExecution = 0),
+    count() {
+      if (++unreported === eventsPerReport) {
+        program.earn?.(unreported);
+        unreported = 0;
+      }
+      return ++inExecution <= executionCeiling;
+    },
+  };
+}
