@@ -1,7 +1,7 @@
 /** Explains why a program reached a ceiling on events. */
 import type { Crash, Program } from '#contract/judge/judge-session.ts';
 import type { Steps } from '../check/steps.ts';
-import { Census } from '../sim/census.ts';
+import { Census } from '../sim/world/census.ts';
 import { playOnce } from './scenario/playing.ts';
 import type { Scheduled } from './scenario/schedules.ts';
 import { tallyLog } from './world/log.ts';

@@ -39,7 +39,7 @@ describe('a verdict’s words', () => {
 
   it('a verdict suggests an infinite loop only if one execution ran too long', () => {
     expect(explainEnding(exhausted('time', 5000))).toContain('infinite loop');
-    expect(explainEnding(exhausted('time', 15_000))).toContain('repeats too often');
+    expect(explainEnding(exhausted('time', 15_000))).toContain('heavy work');
   });
 
   it('a verdict shows any error as harmless text', () => {
@@ -76,7 +76,7 @@ it('a verdict shows a coverage key by its label, or as it is if it has none', ()
   expect(coverageLabel('raft-election', 'Elections')).toBe('Elections');
 });
 
-test('a verdict with too many events names the call and its line, and no CPU time', () => {
+it('a verdict with too many events names the call and its line, and no CPU time', () => {
   const tooManyEvents = { ceiling: 200_000, per: 'execution', call: 'get', line: 12 } as const;
   const verdict = { ...exhausted('time', 35_000), tooManyEvents };
   expect(headingOf(verdict)).toBe('Too many events');

@@ -4,7 +4,7 @@
  */
 import type { Program, ProgramRealm, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Census } from '#grader/sim/census.ts';
+import type { Census } from '#grader/sim/world/census.ts';
 import { type Meter, meterOf } from './meter.ts';
 
 /** The submission ended the execution. Line and column refer to the generated module, as in `Program.describe`. */

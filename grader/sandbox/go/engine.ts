@@ -38,7 +38,6 @@ export function createGoEngine(limits: Limits, lanes: number): Engine {
   };
 
   return {
-    // A right program may wake every millisecond, and each event costs several times what it does in JavaScript.
     cpuFactor: hostedCpuFactor,
     async versionFor(kata) {
       const { go, toolchain } = toolsFor(kata);

@@ -20,7 +20,6 @@ export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
     return { transport, ...files, version: createHash('sha256').update(`${hash}\n${transport}`).digest('hex') };
   });
   return {
-    // An event costs three to five times what it does in JavaScript, and a right program may tick every millisecond.
     cpuFactor: hostedCpuFactor,
     versionFor: async ({ slug }) => (await prepared(slug)).version,
     explain: explainRefusal,

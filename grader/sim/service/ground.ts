@@ -1,6 +1,6 @@
 /** What a world's processes and lines stand on: its clock, its history, and the code that it runs. */
 import type { Sights } from '#contract/judge/judge-session.ts';
-import type { Census } from '../census.ts';
+import type { Census } from '../world/census.ts';
 import type { History } from './history.ts';
 import type { Types } from './service.ts';
 

@@ -9,7 +9,7 @@
  * It is one class for speed: handling steps in an object of their own makes Raft's verdicts about 5 % slower.
  */
 import type { ProgramRealm } from '#contract/judge/judge-session.ts';
-import type { Census } from '../census.ts';
+import type { Census } from './census.ts';
 import { Agenda } from './agenda.ts';
 import type { Host } from './environment.ts';
 import { EventQueue } from './event-queue.ts';

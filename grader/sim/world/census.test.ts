@@ -15,3 +15,11 @@ test('a census names the line with the most events and its usual delay, and igno
   for (let times = 0; times < 4; times++) census.call('get');
   expect(census.busiest()).toEqual({ call: 'get', line: 9, column: 1 });
 });
+
+test('a census of a long execution finds few lines, and still names a call that starts late', () => {
+  let located = 0;
+  const census = new Census({ Error, locate: () => void (located += 1) });
+  for (let times = 0; times < 100_000; times++) census.call(times < 40_000 ? 'early' : 'late');
+  expect(census.busiest().call).toBe('late');
+  expect(located).toBeLessThan(6_000);
+});
