@@ -14,6 +14,7 @@ import { range, seededCluster } from './schedules/seeded.ts';
 
 const plain = 'class-with-fields.ts';
 const nextHeartbeat = 'this.heartbeatTimer = this.environment.setTimer(50, () => this.heartbeat());';
+const asksAgain = "if (this.state === 'Candidate' && now >= this.askAgainAt) this.askForVotes();";
 const sendsHeartbeat =
   "this.environment.send(peer, { type: 'AppendEntries', term: this.currentTerm, leaderId: this.id, entries: [] })";
 
@@ -88,6 +89,22 @@ const habits: [habit: string, solution: string, edits: Edit[]][] = [
       ['this.currentTerm += 1;', 'this.save(); this.currentTerm += 1; this.votedFor = null; this.save();'],
       ['this.currentTerm = term;', 'this.save(); this.currentTerm = term;'],
       ['this.log = saved?.log ?? [];', 'this.log = saved?.log ?? []; this.save(); this.save();'],
+    ],
+  ],
+  [
+    'sends its heartbeats, and only then checks its majority',
+    'leads-while-heard.ts',
+    [
+      ['if (!this.isMajority(heard)) return this.becomeFollower();', ''],
+      ['this.then(50,', 'if (!this.isMajority(heard)) this.becomeFollower(); else this.then(50,'],
+    ],
+  ],
+  [
+    'asks again, and only then checks its timeout',
+    'ticker.ts',
+    [
+      [asksAgain, ''],
+      ['if (now >= this.electionAt)', `${asksAgain} if (now >= this.electionAt)`],
     ],
   ],
   ['steps down after five seconds without a majority', 'leads-while-heard.ts', [['= 300', '= 5_000']]],

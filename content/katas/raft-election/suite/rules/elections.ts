@@ -20,7 +20,7 @@ export const candidacyStartsNewTerm: Rule = {
   reached: ({ election }) => election,
   check(turn, books) {
     const { node } = turn;
-    const asks = turn.sent.filter((flight) => flight.message.type === 'RequestVote');
+    const asks = turn.sent.filter((flight) => flight.message.type === 'RequestVote' && !asksOnceMore(turn, flight));
     for (const flight of asks) {
       const { message } = flight;
       if (message.term !== turn.term)
@@ -48,6 +48,12 @@ export const candidacyStartsNewTerm: Rule = {
     return null;
   },
 };
+
+/** A candidate may ask again, and time out later in the same tick. */
+function asksOnceMore({ election, node, term, sent }: Turn, { message }: Turn['sent'][number]): boolean {
+  if (!election || node.role !== 'Candidate' || message.term !== node.term) return false;
+  return sent.some((flight) => flight.message.term === term);
+}
 
 /** Starting is not an election: a node must come up as a follower, in its previous term. */
 function comesUpOtherwise(turn: Turn): Finding | null {

@@ -135,6 +135,14 @@ function lateBeat(turn: Turn, peer: NodeBook, { happened }: Books): Finding {
   return finding`${Name(turn.node)}, leader of term ${turn.node.term}, sent AppendEntries to ${name(peer)} ${when(last)} and ${next} ${when(turn)}, ${milliseconds(turn.at - last.at)} later. The maximum is ${beatMaxMs} ms.`;
 }
 
+/** A leader may send its heartbeats, and find later in the same tick that it has lost its majority. */
+const beatsAndStepsDown = ({ kind, node, role, term, sent }: Turn): boolean =>
+  kind === 'timer' &&
+  node.role === 'Leader' &&
+  role === 'Follower' &&
+  term === node.term &&
+  sent.every(({ message }) => message.term === term);
+
 export const deposedLeaderSilent: Rule = {
   id: 'deposed-leader-silent',
   title: 'Only a leader sends AppendEntries',
@@ -150,7 +158,7 @@ export const deposedLeaderSilent: Rule = {
     )
       return null;
     const beat = beatOf(turn);
-    if (beat === undefined) return null;
+    if (beat === undefined || beatsAndStepsDown(turn)) return null;
     const peer = books.nodes[beat.to] as NodeBook;
     if (turn.role === 'Leader')
       return finding`${Name(turn.node)}, leader of term ${turn.term}, sent ${name(peer)} an AppendEntries for term ${beat.message.term} ${when(turn, beat)}.`;
