@@ -13,6 +13,10 @@ const importing = (...paths: string[]): Edit => ['"dojo/raft"', ['"dojo/raft"', 
 const declaring = (...lines: string[]): Edit => ['func Start(', [...lines, 'func Start(']];
 const timeout = 'time.Duration(150+int(151*n.env.Random())) * time.Millisecond';
 const sendingToEach = ['for _, peer := range n.env.Peers() {', '\tn.env.Send(peer, m)', '}'];
+const savingLast = (...more: string[]): Edit[] => [
+  [['n.CurrentTerm+1, id', 'n.env.Save(n.Persistent)'], 'n.CurrentTerm+1, id'],
+  ['n.count(id)', ['n.env.Save(n.Persistent)', ...more, 'n.count(id)']],
+];
 
 const habits: [habit: string, of: string, edits: Edit[]][] = [
   [
@@ -23,6 +27,68 @@ const habits: [habit: string, of: string, edits: Edit[]][] = [
       ['n.env.Send(peer, m)', 'go n.env.Send(peer, m)'],
       [timeout, 'time.Duration(150+rand.Intn(150)) * time.Millisecond'],
       ['n.count(id)', ['log.Printf("%d is a %v: %+v", id, n.state, n.Persistent)', 'n.count(id)']],
+    ],
+  ],
+  [
+    'starts its senders before it saves, but holds the mutex that they need',
+    timers,
+    [...savingLast(), ['n.env.Send(peer, m)', 'go func() { n.mu.Lock(); n.mu.Unlock(); n.env.Send(peer, m) }()']],
+  ],
+  [
+    'starts its senders before it saves, and they poll until it has',
+    timers,
+    [
+      declaring(
+        'var gate sync.Mutex',
+        'var saved int',
+        'func savedTerm() int { gate.Lock(); defer gate.Unlock(); return saved }',
+      ),
+      ...savingLast('gate.Lock(); saved = n.CurrentTerm; gate.Unlock()'),
+      ['n.env.Send(peer, m)', 'go func() { for savedTerm() < m.GetTerm() {}; n.env.Send(peer, m) }()'],
+    ],
+  ],
+  [
+    'queues its saves and sends for one goroutine',
+    selects,
+    [
+      declaring(
+        'type queued struct{ raft.Env }',
+        'var jobs = make(chan func(), 2)',
+        'func init() { go func() { for job := range jobs { job() } }() }',
+        'func (q queued) Save(p raft.Persistent) { jobs <- func() { q.Env.Save(p) } }',
+        'func (q queued) Send(to int, m raft.Message) { jobs <- func() { go q.Env.Send(to, m) } }',
+      ),
+      ['env:       env,', 'env: queued{env},'],
+    ],
+  ],
+  [
+    'has no mutex, and two tickers that wake together',
+    sleeps,
+    [
+      declaring('type open struct{ sync.Locker }', 'func (open) Lock() {}', 'func (open) Unlock() {}'),
+      ['sync.Mutex', 'open'],
+      ['go n.ticker()', 'go n.ticker(); go n.ticker()'],
+    ],
+  ],
+  [
+    'sends heartbeats in a goroutine while it decides whether to step down',
+    sleeps,
+    [
+      declaring(
+        'var heard time.Time',
+        'func (n *Node) leadsOn(term int) bool {',
+        '  go n.sendHeartbeats(term)',
+        '  n.mu.Lock()',
+        '  defer n.mu.Unlock()',
+        '  if n.state == raft.Leader && len(n.peers) > 0 && time.Since(heard) > time.Second {',
+        '    n.state = raft.Follower',
+        '    n.postponeElection()',
+        '  }',
+        '  return n.state == raft.Leader && n.currentTerm == term',
+        '}',
+      ),
+      ['for n.sendHeartbeats(term)', 'for n.leadsOn(term)'],
+      ['switch m :=', 'heard = time.Now(); switch m :='],
     ],
   ],
   [
@@ -246,7 +312,7 @@ const habits: [habit: string, of: string, edits: Edit[]][] = [
   ],
 ];
 
-test.each(sample(habits, [habits[0]![0]], ([habit]) => habit))(
+test.each(sample(habits, [habits[0]![0], habits[1]![0]], ([habit]) => habit))(
   'a node passes if it %s @go',
   { timeout: 120_000 },
   async (_habit, of, edits) => {

@@ -2,6 +2,8 @@
 package driver
 
 import (
+	"runtime"
+
 	"dojo/clocks"
 	"dojo/wire"
 )
@@ -53,6 +55,8 @@ func init() {
 }
 
 func handle(event wire.Word) report {
+	// Simulate must repeat its trace in another life, and may rely on its goroutines to repeat their order.
+	runtime.DojoShuffles = event != onSimulate
 	switch event {
 	case onNewProcess:
 		return create(wire.ReadInt(), wire.ReadInt())

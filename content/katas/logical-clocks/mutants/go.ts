@@ -201,4 +201,42 @@ export default mutants({
       ['return pairs', 'return slices.Collect(maps.Keys(pairs))'],
     ],
   },
+  'pairs-in-the-order-of-goroutines': {
+    of: 'channels.go',
+    killedBy: 'pairs-in-order-once',
+    bug: 'A goroutine per event adds its pairs under a mutex, and nothing sorts them.',
+    edits: [
+      ['for i := range trace {', ['var mu sync.Mutex', 'row := func(i int) {', '\tmu.Lock()', '\tdefer mu.Unlock()']],
+      [
+        'return pairs',
+        [
+          'var rows sync.WaitGroup',
+          'for i := range trace {',
+          '\trows.Go(func() { row(i) })',
+          '}',
+          'rows.Wait()',
+          'return pairs',
+        ],
+      ],
+    ],
+  },
+  'tick-races-the-merge': {
+    of: 'channels.go',
+    killedBy: 'lamport-exceeds-both',
+    bug: 'A receive merges in one goroutine and ticks in another, which may take the mutex first.',
+    edits: [
+      [
+        ['p.lamport.witness(m.Lamport)', 'p.vector.witness(m.Vector)', 'return p.LocalEvent()'],
+        [
+          'var mu sync.Mutex',
+          'var steps sync.WaitGroup',
+          'steps.Go(func() { mu.Lock(); p.lamport.witness(m.Lamport); mu.Unlock() })',
+          'steps.Go(func() { mu.Lock(); p.lamport.tick(); mu.Unlock() })',
+          'steps.Wait()',
+          'p.vector.witness(m.Vector)',
+          'return clocks.Stamp{Lamport: p.lamport.time, Vector: p.vector.tick()}',
+        ],
+      ],
+    ],
+  },
 });

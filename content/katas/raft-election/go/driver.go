@@ -2,6 +2,7 @@
 package driver
 
 import (
+	"runtime"
 	"strconv"
 
 	"dojo/raft"
@@ -33,6 +34,7 @@ func Start[N raft.Node](given func(raft.Env) N) {
 func init() {
 	wire.Handle, wire.Observe, wire.Report = handle, observe, report
 	wire.HasTimers, wire.HasPauses = true, true
+	runtime.DojoShuffles = true
 }
 
 func handle(event wire.Word) {

@@ -1,6 +1,7 @@
 package driver
 
 import (
+	"runtime"
 	"slices"
 
 	"dojo/raft"
@@ -25,6 +26,7 @@ func (e *env) Load() raft.Persistent {
 }
 
 func (e *env) Save(p raft.Persistent) {
+	runtime.DojoBeSlow()
 	e.disk.CurrentTerm, e.disk.VotedFor, e.disk.Log = p.CurrentTerm, p.VotedFor, append(e.disk.Log[:0], p.Log...)
 	wire.Here()
 	wire.Begin(save)

@@ -1,5 +1,35 @@
 /** Mutants with mistakes that are typical of Go. Each compiles. The slow run judges the first. */
-import { mutants } from '#content/testing/mutants.ts';
+import { type Edit, mutants } from '#content/testing/mutants.ts';
+
+/** Replaces a candidate's save in after-func.go. */
+const savingFirst = (...lines: string[]): Edit => [
+  ['n.CurrentTerm+1, id', 'n.env.Save(n.Persistent)'],
+  ['n.CurrentTerm+1, id', ...lines],
+];
+/** Moves it behind the candidate's broadcast. */
+const savingLast = (...lines: string[]): Edit[] => [savingFirst(), ['n.count(id)', [...lines, 'n.count(id)']]];
+
+const lockedGoroutine = (call: string): string[] => [
+  'go func() {',
+  '\tn.mu.Lock()',
+  '\tdefer n.mu.Unlock()',
+  `\t${call}`,
+  '}()',
+];
+const sendingUnderLock: Edit = ['n.env.Send(peer, m)', lockedGoroutine('n.env.Send(peer, m)')];
+
+const worker = [
+  'func worker() chan<- func() {',
+  '\tjobs := make(chan func(), 16)',
+  '\tgo func() {',
+  '\t\tfor job := range jobs {',
+  '\t\t\tjob()',
+  '\t\t}',
+  '\t}()',
+  '\treturn jobs',
+  '}',
+  '',
+];
 
 export default mutants({
   'zero-value-as-no-vote': {
@@ -183,5 +213,79 @@ export default mutants({
     killedBy: 'won-election-taken',
     bug: 'Messages are values, so a case for a pointer never matches.',
     edits: [['case raft.RequestVoteReply:', 'case *raft.RequestVoteReply:']],
+  },
+  'senders-started-before-the-save': {
+    of: 'after-func.go',
+    killedBy: 'durable-before-send',
+    bug: 'A candidate starts a goroutine for each request, and only then saves.',
+    edits: [...savingLast('n.env.Save(n.Persistent)'), ['n.env.Send(peer, m)', 'go n.env.Send(peer, m)']],
+  },
+  'save-started-before-the-senders': {
+    of: 'after-func.go',
+    killedBy: 'durable-before-send',
+    bug: 'The goroutine that saves starts first, but nothing makes it finish first.',
+    edits: [savingFirst('go n.env.Save(n.Persistent)'), ['n.env.Send(peer, m)', 'go n.env.Send(peer, m)']],
+  },
+  'save-in-the-background': {
+    of: 'after-func.go',
+    killedBy: 'durable-before-send',
+    bug: 'A candidate leaves its save to a goroutine, and sends at once.',
+    edits: [savingFirst('go n.env.Save(n.Persistent)')],
+  },
+  'saver-and-senders-race-for-the-lock': {
+    of: 'after-func.go',
+    killedBy: 'durable-before-send',
+    bug: 'The goroutines that save and send all take the mutex, but in any order.',
+    edits: [savingFirst(...lockedGoroutine('n.env.Save(n.Persistent)')), sendingUnderLock],
+  },
+  'lock-released-before-the-save': {
+    of: 'after-func.go',
+    killedBy: 'durable-before-send',
+    bug: 'A candidate unlocks and locks again before it saves, which lets its senders in.',
+    edits: [...savingLast('n.mu.Unlock()', 'n.mu.Lock()', 'n.env.Save(n.Persistent)'), sendingUnderLock],
+  },
+  'reply-queued-before-the-save': {
+    of: 'select-loop.go',
+    killedBy: 'durable-before-send',
+    bug: 'A voter queues its reply before it saves, and three goroutines pass the reply on meanwhile.',
+    edits: [
+      [
+        'type envelope struct {',
+        [...worker, 'var encoder, router, sender = worker(), worker(), worker()', '', 'type envelope struct {'],
+      ],
+      ['s.remember(m.Term, m.CandidateID)', 'defer s.remember(m.Term, m.CandidateID)'],
+      [
+        's.env.Send(from, raft.RequestVoteReply{Term: s.CurrentTerm, VoteGranted: granted})',
+        [
+          'reply := raft.RequestVoteReply{Term: s.CurrentTerm, VoteGranted: granted}',
+          'send := func() { s.env.Send(from, reply) }',
+          'encoder <- func() { router <- func() { sender <- send } }',
+        ],
+      ],
+    ],
+  },
+  'senders-jump-the-queue': {
+    of: 'after-func.go',
+    killedBy: 'durable-before-send',
+    bug: 'One goroutine saves and sends in order, but the requests may reach its queue before the save.',
+    edits: [
+      ['type Node struct {', [...worker, 'var output = worker()', '', 'type Node struct {']],
+      ...savingLast('state := n.Persistent', 'output <- func() { n.env.Save(state) }'),
+      ['n.env.Send(peer, m)', ['go func() {', '\toutput <- func() { n.env.Send(peer, m) }', '}()']],
+    ],
+  },
+  'older-save-lands-last': {
+    of: 'select-loop.go',
+    killedBy: 'durable-before-send',
+    bug: 'A node waits for its saves before it sends, but the new term’s save may overwrite the vote’s.',
+    edits: [
+      ['"time"', ['"sync"', '"time"']],
+      ['type envelope struct {', ['var saves sync.WaitGroup', '', 'type envelope struct {']],
+      ['s.env.Save(s.Persistent)', ['state := s.Persistent', 'saves.Go(func() { s.env.Save(state) })']],
+      ...['s.env.Send(from, raft.Request', 's.env.Send(from, raft.Append', 's.env.Send(peer'].map((send): Edit => [
+        send,
+        ['saves.Wait()', send],
+      ]),
+    ],
   },
 });

@@ -17,11 +17,12 @@ var (
 	dojoChoices  uint64
 )
 
-// DojoStart gives a restored snapshot its own randomness (math/rand, map order and select), and initialises the
-// learner's package.
+// DojoStart gives a restored snapshot its own randomness (math/rand, select, and the order of maps and goroutines), and
+// initialises the learner's package.
 func DojoStart(seed uint64, epochNanos int64) {
 	getg().m.chacha8.Init64([4]uint64{seed})
 	dojoChoices = rand()
+	dojoOrderSeed = seed
 	dojoEpoch = epochNanos
 	maxstacksize = dojoStackMax
 	dojoStarted = true
@@ -46,9 +47,14 @@ func dojoDefer(task *initTask) bool {
 // differently.
 //
 //go:nosplit
-func dojoChoose(n uint32) uint32 {
-	dojoChoices = dojoChoices*6364136223846793005 + 1442695040888963407
-	return uint32((dojoChoices >> 32) * uint64(n) >> 32)
+func dojoChoose(n uint32) uint32 { return dojoDraw(&dojoChoices, n) }
+
+// dojoDraw advances a generator, and returns a number below n.
+//
+//go:nosplit
+func dojoDraw(state *uint64, n uint32) uint32 {
+	*state = *state*6364136223846793005 + 1442695040888963407
+	return uint32((*state >> 32) * uint64(n) >> 32)
 }
 
 // DojoWritable returns the first address that a program without package unsafe can change.

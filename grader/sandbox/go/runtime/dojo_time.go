@@ -18,6 +18,7 @@ var (
 func DojoBegin(nanos int64, timersFire bool) {
 	dojoNanos, dojoTimersHeld = nanos+1, !timersFire
 	dojoCaller.set(getg())
+	dojoBeginOrder(timersFire)
 }
 
 // DojoHoldChannels keeps the channels of timers that are due from this time on silent, except in a timer's event.
@@ -30,7 +31,7 @@ func dojoWall() (sec int64, nsec int32) {
 
 // DojoSettle returns once every other goroutine is blocked, and every timer that may fire has done so.
 func DojoSettle() {
-	if !dojoTimersHeld || !runqempty(getg().m.p.ptr()) || !sched.runq.empty() {
+	if !dojoTimersHeld || dojoWaiting > 0 || !runqempty(getg().m.p.ptr()) || !sched.runq.empty() {
 		dojoSettling = true
 		gopark(nil, nil, waitReasonZero, traceBlockGeneric, 1)
 	}

@@ -12,8 +12,8 @@ test.each(['go1.25.9', 'go1.27.0', 'go1.260', 'go1.2'])('the judge refuses %s, a
 });
 
 test('patching Go’s runtime keeps its line numbers', () => {
-  expect(hooked('go1.26.3', 'runtime/proc.go', 'func doInit1(t *initTask) {\n}\n')).toBe(
-    'func doInit1(t *initTask) { if dojoDefer(t) { return };\n}\n',
+  expect(hooked('go1.26.3', 'runtime/lock_wasip1.go', 'func beforeIdle(int64, int64) (*g, bool) {\n}\n')).toBe(
+    'func beforeIdle(int64, int64) (*g, bool) { if true { return dojoIdle() };\n}\n',
   );
 });
 

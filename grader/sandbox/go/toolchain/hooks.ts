@@ -17,8 +17,16 @@ interface Hook {
 const after = (find: string, statement: string): Hook => ({ find, replace: `${find} ${statement};` });
 const followed = (find: string, statement: string): Hook => ({ find, replace: `${find}; ${statement}` });
 
+const contend = 'runtime.DojoContend(sys.GetCallerPC())';
+
 /** By their files' paths in Go's `src`. */
 export const hooks: Readonly<Record<string, readonly Hook[]>> = {
+  'runtime/chan.go': [
+    after(
+      'func chansend(c *hchan, ep unsafe.Pointer, block bool, callerpc uintptr) bool {',
+      'if block { DojoContend(callerpc) }',
+    ),
+  ],
   'runtime/lock_wasip1.go': [after('func beforeIdle(int64, int64) (*g, bool) {', 'if true { return dojoIdle() }')],
   'runtime/mem_wasm.go': [
     after('func sbrk(n uintptr) unsafe.Pointer {', 'dojoReuse(bloc + memRound(n))'),
@@ -33,11 +41,18 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
     after('func fatal(s string) {', 'dojoFatal(s)'),
     { find: '\tfatalpanic(&p)', replace: '\tdojoPanic(&p)' },
   ],
-  'runtime/proc.go': [after('func doInit1(t *initTask) {', 'if dojoDefer(t) { return }')],
+  'runtime/proc.go': [
+    after('func doInit1(t *initTask) {', 'if dojoDefer(t) { return }'),
+    after('func runqput(pp *p, gp *g, next bool) {', 'if dojoQueue(gp) { return }'),
+    after('func runqget(pp *p) (gp *g, inheritTime bool) {', 'if gp = dojoDequeue(); gp != nil { return gp, false }'),
+  ],
   'runtime/runtime.go': [
     after('func syscall_Exit(code int) {', 'dojoFatal("the program exited, as log.Fatal makes it do")'),
   ],
-  'runtime/select.go': [{ find: 'j := cheaprandn(', replace: 'j := dojoChoose(' }],
+  'runtime/select.go': [
+    { find: 'j := cheaprandn(', replace: 'j := dojoChoose(' },
+    after('nsends, nrecvs int, block bool) (int, bool) {', 'if block && nsends > 0 { DojoContend(sys.GetCallerPC()) }'),
+  ],
   'runtime/stack.go': [after('if newsize > maxstacksize || newsize > maxstackceiling {', 'dojoOverflow(gp)')],
   'runtime/time.go': [
     after('type timer struct {', 'dojoHastyLine int32'),
@@ -52,10 +67,16 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
   ],
   // A mutex remembers where it was locked, for ../runtime/dojo_deadlock.go.
   'sync/mutex.go': [
-    after('import (', '"internal/runtime/sys"'),
+    after('import (', '"internal/runtime/sys"; "runtime"'),
+    after('func (m *Mutex) Lock() {', contend),
     followed('mu isync.Mutex', 'dojoLockedAt uintptr'),
     followed('m.mu.Lock()', 'm.dojoLockedAt = sys.GetCallerPC()'),
     after('func (m *Mutex) Unlock() {', 'm.dojoLockedAt = 0'),
+  ],
+  'sync/rwmutex.go': [
+    after('import (', '"internal/runtime/sys"; "runtime"'),
+    after('func (rw *RWMutex) Lock() {', contend),
+    after('func (rw *RWMutex) RLock() {', contend),
   ],
 };
 
