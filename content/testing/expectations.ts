@@ -76,13 +76,17 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
   const knownKills = readKnownKills(slug);
   const advice = `For a new mutant, run: npm run bench -- --shortest --kata ${slug}`;
 
-  /** Two fifths of the schedules include all the directed ones, which come first. */
-  const schedulesIn = (language: Language): number =>
-    isFurtherLanguage(language) && !isFull ? Math.ceil((2 * kata.schedules) / 5) : kata.schedules;
+  const loadSuite = async (): Promise<KitSuite> => ((await import(judged.suiteFile)) as { default: KitSuite }).default;
+
+  /** A further language plays at least all the directed schedules, which come first, and a few seeded ones. */
+  async function schedulesIn(language: Language): Promise<number> {
+    if (!isFurtherLanguage(language) || isFull) return kata.schedules;
+    return Math.max(Math.ceil((2 * kata.schedules) / 5), (await loadSuite()).directed + 20);
+  }
 
   /** Judges with the submission's default seed and, at full depth, with `seeds`. */
   async function judgeWith({ language, source }: Program, seeds: readonly number[], compared: boolean) {
-    const request = { kata: slug, language, source, schedules: schedulesIn(language) };
+    const request = { kata: slug, language, source, schedules: await schedulesIn(language) };
     const verdicts = [await judge.grade(request)];
     if (isFull && compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
@@ -126,8 +130,9 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     }
     if (!original) return;
     const { language, source, file } = original;
+    const schedules = await schedulesIn(solution.language);
     for (const { seed, traceHash } of verdicts) {
-      const same = await judge.grade({ kata: slug, language, source, seed, schedules: schedulesIn(solution.language) });
+      const same = await judge.grade({ kata: slug, language, source, seed, schedules });
       expect(traceHash, `the trace hash of ${file}`).toBe(same.traceHash);
     }
   }
@@ -155,7 +160,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
   }
 
   async function isKilled(mutant: Mutant): Promise<void> {
-    const { default: suite } = (await import(judged.suiteFile)) as { default: KitSuite };
+    const suite = await loadSuite();
     if ((await killsEarly(mutant, { suite, schedules: kata.schedules }, knownKills)) || (await killsStatically(mutant)))
       expect(known[slug], advice).toHaveProperty([mutant.file]);
     else await isKilledLegibly(mutant, false);

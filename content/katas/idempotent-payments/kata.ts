@@ -12,7 +12,7 @@ export const kata: Kata = {
   prose: 'argument',
   status: 'open',
   source: 'IETF draft 07, Idempotency-Key header',
-  schedules: 1500,
+  schedules: 1400,
   lineLimit: handlerLimit,
   steerable: true,
   concepts: ['failure-models', 'idempotency'],

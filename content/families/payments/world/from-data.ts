@@ -44,6 +44,7 @@ export function fromData(entries: readonly Entry[], store: Store): Schedule | nu
 const readRequest = (entry: Entry): RequestPlan => ({
   arrives: readArrival(entry),
   key: entry.has('key') ? entry.text('key', keyLengthMax) : null,
+  ...(entry.has('clash') && { clash: entry.integer('clash', index) }),
   body: entry.integer('body', [0, bodies.length - 1]),
   reordered: entry.boolean('reordered'),
   proxied: entry.has('proxied') && entry.boolean('proxied'),

@@ -37,7 +37,7 @@ export interface Call {
   faulted: boolean;
   /** Whether that fault came only after the store or the processor had carried it out. */
   answerLost: boolean;
-  /** Whether the judge made it slow. If so, a handler that gave up on it did wait first. */
+  /** Whether the judge made it slow. */
   slowed: boolean;
   /** Whether it created, changed or deleted the record under its key. */
   wrote: boolean;

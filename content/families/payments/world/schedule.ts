@@ -35,6 +35,8 @@ export interface RequestPlan {
   arrives: Arrival;
   /** The Idempotency-Key's value, or null if the header is missing. */
   key: string | null;
+  /** An index into the keys of clashing-keys.ts, which come in pairs. If there is such a key, it replaces `key`. */
+  clash?: number;
   /** An index into `bodies`. */
   body: number;
   /** Whether the body's members are in a different order than usual. */
@@ -90,7 +92,7 @@ export interface Schedule {
    * After the last turn, calls go by due time.
    */
   turns: readonly number[];
-  /** Whether long waits are played out and held to their ten minutes: see durations.ts. */
+  /** Whether all long waits are played out and held to their ten minutes: see durations.ts. */
   timed?: true;
 }
 
@@ -133,11 +135,12 @@ export const after = (ms: number): Arrival => ({ kind: 'after', ms });
 /** The schedule as plain decisions, enough to replay it. */
 export function asData(schedule: Schedule): ScheduleEntry[] {
   return [
-    ...schedule.requests.map(({ arrives, key, body, reordered, proxied, lost }): ScheduleEntry => ({
+    ...schedule.requests.map(({ arrives, key, clash, body, reordered, proxied, lost }): ScheduleEntry => ({
       kind: 'request',
       arrives: arrives.kind,
       ...('ms' in arrives && arrives.ms !== undefined ? { ms: arrives.ms } : {}),
       ...(key === null ? {} : { key }),
+      ...(clash === undefined ? {} : { clash }),
       body,
       reordered,
       ...(proxied ? { proxied } : {}),

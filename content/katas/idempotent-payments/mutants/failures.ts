@@ -158,4 +158,23 @@ export default mutants({
     bug: 'Writes createdAt in seconds.',
     edits: [['createdAt: now(),', 'createdAt: Math.floor(now() / 1000),']],
   },
+  'new-downstream-key-after-five-tries': {
+    of: 'reopens-its-record.ts',
+    killedBy: 'unknown-outcome-charged-once',
+    bug: 'Counts tries in its record, and takes the downstream key for stuck after five.',
+    edits: [
+      ['readonly bornAt: Instant }', 'readonly bornAt: Instant; readonly tries: number }'],
+      ['bornAt: since };', 'bornAt: since, tries: 1 };'],
+      [
+        'const won = await',
+        ['const tries = Number((record.response?.body as { tries?: number })?.tries ?? 0) + 1;', 'const won = await'],
+      ],
+      ['bornAt: sealed.bornAt }', 'bornAt: sealed.bornAt, tries }'],
+      [': { response };', ': { response: counted };'],
+      ['const changes:', ['const counted = { ...response, body: { tries: claimed.tries } };', 'const changes:']],
+      ['if (!free || expiring) return refused(record.response ?? busy);', 'if (!free) return refused(busy);'],
+      ['const expiring = since - sealed.bornAt > LIFETIME - 2 * ABANDONED_AFTER;', ''],
+      ['bornAt: claimed.bornAt }', 'bornAt: claimed.bornAt, stuck: claimed.tries > 5 }'],
+    ],
+  },
 });

@@ -171,4 +171,15 @@ export default mutants({
     bug: 'Every column is NOT NULL, although a claim’s Response is nil.',
     edits: [['response     jsonb,', 'response     jsonb NOT NULL,']],
   },
+  'sleeps-instead-of-joining': {
+    of: 'claim-and-release.go',
+    killedBy: 'saved-before-answered',
+    bug: 'Leaves the last write to a goroutine, and trusts that it is done after 100 ms.',
+    edits: [
+      [
+        '_ = settle(env.Store, key, mine, resp)',
+        ['go settle(env.Store, key, mine, resp)', 'time.Sleep(100 * time.Millisecond)'],
+      ],
+    ],
+  },
 });

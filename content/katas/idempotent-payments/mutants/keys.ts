@@ -113,4 +113,16 @@ export default mutants({
       ],
     ],
   },
+  'answer-name-is-a-valid-key': {
+    of: 'plain.js',
+    killedBy: 'different-keys-are-different-payments',
+    bug: 'Keeps its answer in a second record, whose name is another payment’s key.',
+    edits: [
+      ['await store.get(key);', '(await store.get(`${key}/done`)) ?? (await store.get(key));'],
+      [
+        "store.update(key, { status: 'completed', response })",
+        "store.insert(`${key}/done`, { ...fresh, status: 'completed', response }, { ttlMs: TTL })",
+      ],
+    ],
+  },
 });

@@ -227,4 +227,13 @@ export default mutants({
     bug: 'Puts the card into the downstream key, so another card pays again under a released key.',
     edits: [['idempotencyKey: key', 'idempotencyKey: `${key} ${cardToken}`']],
   },
+  'first-claim-dates-the-downstream-key': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'unknown-outcome-charged-once',
+    bug: 'Its downstream key holds the date, and it never takes over, so only a released key shows that.',
+    edits: [
+      ['charge(request, key, charges)', 'charge(request, `${key}/${Math.floor(now() / day)}`, charges)'],
+      ['stale = 120_000', 'stale = Infinity'],
+    ],
+  },
 });

@@ -272,4 +272,65 @@ export default mutants({
       ],
     ],
   },
+  'deletes-a-stored-failure': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'one-create-at-a-time',
+    bug: 'Reopens a stored failure by deleting it, so the slower of two retries deletes the other’s claim.',
+    edits: [
+      ['if (response.status >= 500)', "if (JSON.stringify(response).includes('KEY_REUSED'))"],
+      [
+        'if (found.response) return',
+        [
+          'if (Number(found.response?.status) >= 500) return await reopen(key, request, environment);',
+          'if (found.response) return',
+        ],
+      ],
+      [
+        'async function settle',
+        [
+          'async function reopen(key: string, request: Request, environment: Environment): Promise<Response> {',
+          '  await environment.store.delete(key);',
+          '  return handlePayment(request, environment);',
+          '}',
+          '',
+          'async function settle',
+        ],
+      ],
+    ],
+  },
+  'ignores-failed-renewals': {
+    of: 'state-machine.js',
+    killedBy: 'completed-is-terminal',
+    bug: 'Works on although its renewals fail, and then releases a key that another request has paid.',
+    edits: [
+      [
+        'await c.environment.sleep(1_000);',
+        [
+          'const createdAt = c.environment.now();',
+          'const renewal = c.environment.store.update(c.key, { createdAt }, { createdAt: c.record.createdAt });',
+          'if (await renewal.catch(() => false)) c.record.createdAt = createdAt;',
+        ],
+      ],
+    ],
+  },
+  'reads-instead-of-awaiting': {
+    of: 'plain.js',
+    killedBy: 'saved-before-answered',
+    bug: 'Does not await its update, and trusts that a later read cannot overtake it.',
+    edits: [
+      [
+        "await store.update(key, { status: 'completed', response });",
+        ["void store.update(key, { status: 'completed', response });", 'await store.get(key);'],
+      ],
+    ],
+  },
+  'gives-its-release-half-a-second': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'saved-before-answered',
+    bug: 'Answers a transient failure after half a second, even if the key is not released yet.',
+    edits: [
+      ['{ store }: Env', '{ store, sleep }: Env'],
+      ['await store.delete(key);', 'await Promise.race([store.delete(key), sleep(500)]);'],
+    ],
+  },
 });

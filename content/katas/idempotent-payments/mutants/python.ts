@@ -169,4 +169,16 @@ export default mutants({
       ['await environment.store.update(key, status="completed", response=response)', 'answers[key] = response'],
     ],
   },
+  'sleeps-instead-of-awaiting-its-task': {
+    of: 'claim-or-refuse.py',
+    killedBy: 'saved-before-answered',
+    bug: 'Leaves the last write to a task, and trusts that it is done after 100 ms.',
+    edits: [
+      ['from idempotent_payments import (', ['import asyncio', '', 'from idempotent_payments import (']],
+      [
+        'await settle(store, key, record, response)',
+        ['asyncio.create_task(settle(store, key, record, response))', 'await asyncio.sleep(0.1)'],
+      ],
+    ],
+  },
 });

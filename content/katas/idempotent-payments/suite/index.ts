@@ -1,13 +1,6 @@
 /** Payments on an ideal table: all that payments share, with rules that read its records, and two more exports. */
 import { rulesWith } from '#content/families/payments/suite/rules/order.ts';
-import { chargedWithAClaim } from '#content/families/payments/suite/rules/processing.ts';
-import {
-  anything,
-  everyStore,
-  keyChangesHands,
-  scenarioOn,
-  settings,
-} from '#content/families/payments/suite/scenarios.ts';
+import { scenariosOn, settings } from '#content/families/payments/suite/scenarios.ts';
 import { handlerStage, onePayment } from '#content/families/payments/world/play/payments-world.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
@@ -20,7 +13,7 @@ import { noClaimLeftBehind } from './rules/claims.ts';
 import { completedIsTerminal } from './rules/completed.ts';
 import * as takeovers from './rules/takeovers.ts';
 import * as times from './rules/times.ts';
-import { expiry, lastSecond } from './schedules.ts';
+import { exactExpiry } from './schedules.ts';
 import { handlerUnder30Lines, schemaIsAValidTable } from './static/rules.ts';
 
 const rules = rulesWith({ 'calls-as-agreed': [noClaimLeftBehind], 'one-create-at-a-time': [completedIsTerminal] }, [
@@ -34,22 +27,20 @@ const rules = rulesWith({ 'calls-as-agreed': [noClaimLeftBehind], 'one-create-at
 ]);
 const bonus = takeovers.staleClaimRecovered;
 
-const play = scenarioOn(table, [...rules, bonus]);
-const playLeniently = scenarioOn(table, [chargedWithAClaim, completedIsTerminal]);
-const directed = [
-  ...everyStore.map(play),
-  play(['expiry', 'A key before and after its 24 hours', expiry]),
-  playLeniently(['last-second', 'A retry just before the key expires', lastSecond]),
-  play(keyChangesHands),
-];
-const seeded = play(anything);
+const handling = scenariosOn(table, [...rules, bonus], {
+  directed: [['last-second', 'A key expires to the millisecond', exactExpiry]],
+  omits: {
+    because: 'The contract knows one way for a store call to fail, and promises that it has no effect.',
+    matches: ({ troubles }) => troubles.some((trouble) => 'how' in trouble),
+  },
+});
 
 export default defineSuite({
   ...world,
   ...settings,
-  scenarios: [...directed, claims, seeded],
+  scenarios: [...handling, claims],
   stages: [
-    { ...handlerStage(table), scenarios: [...directed, seeded], staticRules: [handlerUnder30Lines.id] },
+    { ...handlerStage(table), scenarios: handling, staticRules: [handlerUnder30Lines.id] },
     { ...tableStage, staticRules: [schemaIsAValidTable.id] },
     { ...failureModesStage, scenarios: [claims], needs: ['handler'] },
   ],

@@ -31,7 +31,7 @@ test.each(sample(Object.keys(oddHabits), typical))(
   'the suite passes a handler that %s @slow',
   { timeout: 120_000 },
   async (habit) => {
-    expect(await brokenBy(oddHabits[habit]!, { schedules: 600 })).toEqual([]);
+    expect(await brokenBy(oddHabits[habit]!, { schedules: 720 })).toEqual([]);
   },
 );
 

@@ -1,19 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { changingHands, longWaits } from '#content/families/payments/suite/schedules/directed-waits.ts';
-import * as directed from '#content/families/payments/suite/schedules/directed.ts';
+import { everyStore } from '#content/families/payments/suite/scenarios.ts';
+import { faultNames } from '#content/families/payments/suite/schedules/failure-modes.ts';
 import { seededSchedule } from '#content/families/payments/suite/schedules/seeded.ts';
 import { fromData } from '#content/families/payments/world/from-data.ts';
 import { asData, type Schedule } from '#content/families/payments/world/schedule.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
+import { inTime } from '#grader/kit/testing/in-time.ts';
 import { expectToReplay, verdictSeed } from '#grader/kit/testing/replaying.ts';
 import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { table } from '../world/table.ts';
 import suite from './index.ts';
-import { expiry } from './schedules.ts';
+import { exactExpiry } from './schedules.ts';
 
 const solution = readFileSync(new URL('../solutions/key-trimmed.ts', import.meta.url), 'utf8');
 const mended = inProcessProgram(solution);
@@ -25,20 +26,31 @@ test.each(sample)('the counterexamples of %s replay @slow', async (name) => {
   await expectToReplay(suite, inProcessProgram(source), mended);
 });
 
+/** Every store's schedules, but for those in which a call fails in a way that this contract rules out. */
+const shared: Schedule[] = everyStore
+  .flatMap(([, , schedules]) => schedules)
+  .filter(({ troubles }) => !troubles.some((trouble) => 'how' in trouble));
+
+test('the suite plays every shared schedule that its contract allows, and its own', () => {
+  expect(suite.directed).toBe(shared.length + exactExpiry.length + faultNames.length);
+});
+
 test('every directed schedule and 300 seeded ones can be rebuilt from their data', () => {
   const random = randomOf(1);
   const seeded = Array.from({ length: 300 }, () => seededSchedule(random));
-  const { alone, crashes, duplicates, otherBodies, otherKeys, retries, withoutAKey } = directed;
-  const groups = [alone, crashes, duplicates, expiry, otherBodies, otherKeys, retries, withoutAKey, seeded];
-  groups.push(changingHands, longWaits);
-  const schedules: Schedule[] = [...groups.flat(), ...directed.processorFailures, ...directed.storeFailures];
-  for (const schedule of schedules)
+  for (const schedule of [...shared, ...exactExpiry, ...seeded])
     expect(
       fromData(
         asData(schedule).map((data, index) => new Entry(data, index)),
         table,
       ),
     ).toEqual(schedule);
+});
+
+test('a counterexample replays although its seed leads to no schedule that is like it', async () => {
+  const replay = { seed: 1, schedule: asData(shared[0]!), invariant: 'money-moves-once-per-key' };
+  const session = suite.open(mended, { seed: verdictSeed, schedules: 1, replay });
+  expect(await inTime(session.exploring(1))).toMatchObject({ schedules: 1, broken: 0 });
 });
 
 const request = { kind: 'request', arrives: 'together', key: 'order-81', body: 0, reordered: false, lost: false };

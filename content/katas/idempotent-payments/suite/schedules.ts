@@ -10,7 +10,6 @@ import {
 } from '#content/families/payments/suite/schedules/building-blocks.ts';
 import {
   at0,
-  callMsMax,
   dayMs,
   duringCharge,
   forgotten,
@@ -19,10 +18,7 @@ import {
   type Schedule,
 } from '#content/families/payments/world/schedule.ts';
 
-/** A retry in the key's last second. A right handler may be too slow to find the record, but never removes it. */
-export const lastSecond: readonly Schedule[] = [schedule([request(at0), request(later(dayMs - 1_000))])];
-
-export const expiry: readonly Schedule[] = [
+export const exactExpiry: readonly Schedule[] = [
   schedule([request(at0), request(nearlyADay)]),
   schedule([request(at0), request(forgotten, { body: 1 }), request(soon, { body: 1 })]),
   schedule([request(at0), request(forgotten), request(soon)]),
@@ -35,8 +31,8 @@ export const expiry: readonly Schedule[] = [
     [request(at0), request(duringCharge), request({ kind: 'forgotten', ms: 0 }, { body: 1 })],
     [...claimedAgain, slowCharge(1, 0), slowStore(2, 0, 0)],
   ),
-  // The second request finds the key taken, but it expires before that request reads the record.
-  schedule([request(at0), request(later(dayMs - 10_000))], [killedAtCharge(false), slowStore(1, 1, callMsMax - 1_000)]),
+  // A right handler may be too slow to find the record in its last second, but never removes it.
+  schedule([request(at0), request(later(dayMs - 1_000))]),
   schedule(
     [request(at0), request(soon), request(forgotten, { body: 1 })],
     [{ kind: 'charge-fails', request: 0, nth: 0, code: 'CARD_DECLINED', applied: false }],

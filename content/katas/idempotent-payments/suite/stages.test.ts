@@ -10,7 +10,7 @@ const [noTable, noModes] = ["export const schema = '\\n';\n", 'export const fail
 const noHandler = 'export const handlePayment = async () => ({ status: 503, body: null });\n';
 
 const outcomesOf = async (source: string) =>
-  (await judge(source, { schedules: 600 })).stages?.map(({ outcome }) => outcome);
+  (await judge(source, { schedules: 720 })).stages?.map(({ outcome }) => outcome);
 
 test.each(['starter.js', 'starter.ts', 'memory.js', 'memory.ts'])('%s has started no stage', async (file) => {
   expect(await outcomesOf(read(file))).toEqual(['not-started', 'not-started', 'not-started']);

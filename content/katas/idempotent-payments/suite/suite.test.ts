@@ -34,8 +34,8 @@ test('the same seed always gives the same events in 500 schedules', async () => 
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "3b898e1dcde97e87",
-      6736,
+      "3b460845fb0852a9",
+      6775,
     ]
   `);
   expect(await judge(plain, { seed: 7301, schedules: 500 })).toEqual(result);
@@ -148,7 +148,7 @@ describe('a finding', () => {
     ['second-claim-skips-the-hash', 'Compare the hash on every read'],
     ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
   ])('the first finding about %s names the cause @slow', async (name, words) => {
-    const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 540 });
+    const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 700 });
     expect(first).toContain(words);
   });
 
@@ -161,7 +161,7 @@ describe('a finding', () => {
 
   test('a finding explains that a response after more than 60 seconds counts as none @slow', async () => {
     const waits = readFileSync(join(folder, 'solutions/waits-with-sleep.ts'), 'utf8');
-    const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 540 });
+    const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 700 });
     expect(late).toMatch(/got 409 at .*, but that took more than 60 seconds, so the row must say null/);
   });
 

@@ -32,4 +32,18 @@ export default mutants({
     bug: 'Each owner sends its own downstream key, so a takeover charges again.',
     edits: [['charge(environment, key, request)', 'charge(environment, owner, request)']],
   },
+  'receipt-name-is-a-valid-key': {
+    of: 'plain.js',
+    killedBy: 'different-keys-are-different-payments',
+    bug: 'It writes a receipt, whose name is another payment’s key.',
+    edits: [
+      [
+        'const response = await charge(charges, key, request.body);',
+        [
+          'const response = await charge(charges, key, request.body);',
+          'await table.putItem({ pk: `RECEIPT#${key}`, status: response.status, expiresAt: claim.expiresAt }).catch(() => {});',
+        ],
+      ],
+    ],
+  },
 });

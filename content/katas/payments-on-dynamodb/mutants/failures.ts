@@ -71,4 +71,34 @@ export default mutants({
       ['?? 503, code)', "?? 503, code + ' at ' + now())"],
     ],
   },
+  'note-overtakes-the-answer': {
+    of: 'waits-and-stores.ts',
+    killedBy: 'saved-before-answered',
+    bug: 'It awaits a note that it has finished, but not the write of its answer before it.',
+    edits: [
+      [
+        'else await table.updateItem(key, { set: { response: JSON.stringify(response) } }, { condition }).catch(() => {});',
+        [
+          'else void table.updateItem(key, { set: { response: JSON.stringify(response) } }, { condition }).catch(() => {});',
+          'await table.updateItem(key, { set: { finished: true } }, { condition }).catch(() => {});',
+        ],
+      ],
+    ],
+  },
+  'gives-up-after-six-attempts': {
+    of: 'read-and-swap.ts',
+    killedBy: 'transient-failure-stored-or-released',
+    bug: 'It counts a key’s attempts, and answers 409 for good after six.',
+    edits: [
+      [
+        'const expiresAt = live',
+        [
+          'const attempts = Number(seen?.attempts ?? 0) + 1;',
+          "if (attempts > 6) return refusal(409, 'Too many attempts');",
+          'const expiresAt = live',
+        ],
+      ],
+      ['now(), expiresAt }', 'now(), expiresAt, attempts }'],
+    ],
+  },
 });

@@ -1,11 +1,15 @@
 /** Hand-written schedules for repeated writes, stale reads and expired items. */
 import {
   anotherDay,
+  duplicate,
+  endings,
+  first,
   killedAtCharge,
   neverCharges,
   nextDay,
   orders,
   range,
+  retry,
   schedule,
   slowCharge,
   slowStore,
@@ -13,10 +17,9 @@ import {
   stale,
   storeFails,
 } from '#content/families/payments/suite/schedules/building-blocks.ts';
-import { endings } from '#content/families/payments/suite/schedules/directed-real-stores.ts';
+import { processorDown, timeAfterTime } from '#content/families/payments/suite/schedules/directed-recoveries.ts';
 import {
   after,
-  at0,
   dayMs,
   duringCharge,
   later,
@@ -25,8 +28,6 @@ import {
   together,
   type Trouble,
 } from '#content/families/payments/world/schedule.ts';
-
-const [first, retry, duplicate] = [request(at0), request(soon), request(duringCharge)];
 
 const sentTwice = (of: number, nth: number, ms = 100): Trouble => ({ kind: 'sent-twice', request: of, nth, ms });
 
@@ -38,6 +39,7 @@ export const repeatedWrites: readonly Schedule[] = range(4).flatMap((nth) => [
   ...[sentTwice(1, nth), storeFails(1, nth, 'unheard'), storeFails(1, nth)].map((trouble) =>
     schedule([first, nextDay, request(soon, { body: 1 })], [trouble]),
   ),
+  ...(nth < 2 ? [timeAfterTime((of) => sentTwice(of, nth), processorDown)] : []),
   // Between the two attempts of a release, another request claims the key, or even pays.
   ...[[], [slowCharge(1, 29_000)]].map((slow) =>
     schedule(

@@ -8,7 +8,7 @@ testVariant({
   suite,
   store: dynamodb,
   directed: [...repeatedWrites, ...staleReads, ...expiredItems],
-  pinned: '9bcb9c4992495d69',
+  pinned: 'f71e233e054e9f0b',
   sentences: {
     'release-without-a-condition': 'deleted B’s claim with the second attempt of its deleteItem',
     'expired-item-blocks-the-claim': 'had expired but was still there',
@@ -20,5 +20,19 @@ testVariant({
     'uses all ten minutes of tolerance': [null, ['86_400 + 60', '87_000'], ['Math.floor', 'Math.ceil']],
     'keeps its item two seconds too long': ['every-item-expires', ['86_400 + 60', '87_002']],
     'frees its key two seconds early': ['keys-live-24-hours', ['86_400 + 60', '86_398']],
+  },
+  habits: {
+    'does not await a note that it has finished': [
+      'waits-and-stores.ts',
+      [
+        '// A 422 means',
+        ['void table.updateItem(key, { set: { finished: true } }, { condition }).catch(() => {});', '// A 422 means'],
+      ],
+    ],
+    'stores a transient failure at the sixth attempt': [
+      'read-and-swap.ts',
+      ['now(), expiresAt }', 'now(), expiresAt, attempts: Number(seen?.attempts ?? 0) + 1 }'],
+      ['if (isFinal(response))', 'if (isFinal(response) || (response.status >= 500 && Number(claim.attempts) >= 6))'],
+    ],
   },
 });

@@ -49,4 +49,59 @@ export default mutants({
     bug: 'Each owner sends its own downstream key, even after a timeout.',
     edits: [['charge(environment, key, request)', 'charge(environment, owner, request)']],
   },
+  'circuit-stays-open': {
+    of: 'plain.js',
+    killedBy: 'first-request-is-charged',
+    bug: 'Six failed charges open its circuit breaker, and no success can close it.',
+    edits: [
+      ['redis.delex(key,', 'redis.delex(`entry:${key}`,'],
+      ['redis.set(key, claim', 'redis.set(`entry:${key}`, claim'],
+      ['redis.set(key, completed', 'redis.set(`entry:${key}`, completed'],
+      [
+        'const found =',
+        [
+          "const failures = Number(await redis.get('failures'));",
+          "if (failures >= 6) return refusal(503, 'The circuit is open');",
+          'const found =',
+        ],
+      ],
+      [
+        'const response = await charge(charges, key, request.body);',
+        [
+          'const response = await charge(charges, key, request.body);',
+          'if (response.status >= 500) await countFailure(redis).catch(() => {});',
+        ],
+      ],
+      [
+        'function answerFrom',
+        [
+          'async function countFailure(redis) {',
+          "  const failures = Number(await redis.get('failures')) + 1;",
+          "  await redis.set('failures', String(failures), { PX: dayMs });",
+          '}',
+          '',
+          'function answerFrom',
+        ],
+      ],
+    ],
+  },
+  'sixth-takeover-starts-afresh': {
+    of: 'takes-over.ts',
+    killedBy: 'crash-charged-once',
+    bug: 'It counts takeovers, and falls back on a new downstream key after five.',
+    edits: [
+      [
+        ['owner: string;', 'claimedAt: number;'],
+        ['owner: string;', 'claimedAt: number;', 'takeovers?: number;'],
+      ],
+      ['...entry, owner,', '...entry, takeovers: (entry.takeovers ?? 0) + 1, owner,'],
+      [
+        'const response = await charge(environment, key, request);',
+        [
+          'const { takeovers = 0 } = JSON.parse(outcome.claim) as Entry;',
+          'const response = await charge(environment, takeovers > 5 ? owner : key, request);',
+        ],
+      ],
+    ],
+  },
 });

@@ -2,27 +2,27 @@
 import {
   anotherDay,
   declined,
+  endings,
+  first,
   killedAtCharge,
   neverCharges,
   nextDay,
   range,
+  retry,
   schedule,
   slowCharge,
-  storeFails,
   soon,
   stale,
+  storeFails,
 } from '#content/families/payments/suite/schedules/building-blocks.ts';
-import { endings } from '#content/families/payments/suite/schedules/directed-real-stores.ts';
 import {
   after,
-  at0,
   duringCharge,
   request,
   type Schedule,
   type Trouble,
 } from '#content/families/payments/world/schedule.ts';
 
-const [first, retry] = [request(at0), request(soon)];
 const other = request(soon, { body: 1 });
 const all = 9;
 

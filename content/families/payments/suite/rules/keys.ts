@@ -3,8 +3,8 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
-import { arrived, ended, keyText, made, Name, name, when } from '../../world/phrases.ts';
-import type { Run } from '../../world/runs.ts';
+import { arrived, because, done, ended, keyText, made, Name, name, when } from '../../world/phrases.ts';
+import type { Call, Run } from '../../world/runs.ts';
 import {
   answerOf,
   chargeState,
@@ -56,10 +56,10 @@ export const differentKeysAreDifferentPayments = defineRule<History>({
     (run, { runs }) => wasCharged(run) && runs.some((other) => other.plan.key !== run.plan.key && movedMoney(other)),
   ),
   check: ofAnyRun((run, history) => {
-    const { runs, calls, store } = history;
+    const { runs, calls } = history;
     const answer = answerOf(run);
     if (!answer || !run.plan.key) return null;
-    if (!isCharged(answer)) return store.readable ? null : refusedByAnotherKey(run, history);
+    if (!isCharged(answer)) return refusedByAnotherKey(run, history);
     const move = calls.find(({ moved }) => moved && moved.id === namedId(run));
     const owner = move && runs[move.request]!;
     if (!owner || owner.plan.key === run.plan.key) return null;
@@ -71,13 +71,32 @@ export const differentKeysAreDifferentPayments = defineRule<History>({
   }),
 });
 
+/** The request's last call that met an entry from a request with another key, and that entry's write. */
+function foreignEntry(run: Run, { calls, runs }: History): { mixed: Call; write: Call; owner: Run } | null {
+  const foreign = calls.filter(
+    ({ wrote, after, request }) => wrote && after && runs[request]!.plan.key !== run.plan.key,
+  );
+  const writes = new Map(foreign.map((call) => [call.after, call]));
+  const mixed = run.storeCalls.findLast(({ seen }) => writes.has(seen));
+  const write = mixed && writes.get(mixed.seen);
+  return write ? { mixed, write, owner: runs[write.request]! } : null;
+}
+
+/** Explains a refusal that comes from an entry for all keys, such as a circuit breaker's count of failures. */
+function leftByAFailure(run: Run, history: History): Finding | null {
+  const met = foreignEntry(run, history);
+  if (!met || (untroubled(met.owner) && !wasDeclined(met.owner))) return null;
+  const { mixed, write, owner } = met;
+  if (mixed.storeKey!.includes(run.plan.key!)) return null;
+  return finding`${Name(owner)} had met a failure, and written the store key ${described(mixed.storeKey)} ${done(write)}. ${Name(run)} found that entry ${done(mixed)}. Once a fault is over, payments must work again.`;
+}
+
 /** The names that a handler made from two keys collide, so one payment's entry keeps the other from being charged. */
 function refusedByAnotherKey(run: Run, history: History): Finding | null {
   if (!untroubled(run) || run.creates.length > 0 || run.mates.length > 0) return null;
-  const mixed = run.calls.findLast(({ seen }) => seen !== null);
-  const write = mixed && history.calls.find(({ wrote, after }) => wrote && after === mixed.seen);
-  const owner = write && history.runs[write.request]!;
-  if (!owner || owner.plan.key === run.plan.key) return null;
+  const met = foreignEntry(run, history);
+  if (!met || leftByAFailure(run, history)) return null;
+  const { mixed, owner } = met;
   return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, mixed)}, because both used the store key ${described(mixed.storeKey)}.`;
 }
 
@@ -101,6 +120,7 @@ export const firstRequestIsCharged = defineRule<History>({
     const declined = [run, ...mates].some(wasDeclined);
     // Under a released key the processor may still know another body's charge.
     if ((!free && !nobody) || declined || chargeState(run) === 'refused') return null;
-    return finding`${Name(run)} arrived ${arrived(run)} while its key was free, but got ${answer.status} ${ended(run)}; expected 200 or 201.`;
+    const found = finding`${Name(run)} arrived ${arrived(run)} while its key was free, but got ${answer.status} ${ended(run)}; expected 200 or 201.`;
+    return because(found, leftByAFailure(run, history));
   }),
 });

@@ -7,6 +7,7 @@ import * as ends from './claims.ts';
 import * as expiry from './expiry.ts';
 import * as failures from './failures.ts';
 import * as keys from './keys.ts';
+import * as lastWrites from './last-writes.ts';
 import * as money from './money.ts';
 import * as processing from './processing.ts';
 import * as replays from './replays.ts';
@@ -41,7 +42,7 @@ const sharedRules: readonly PaymentRule[] = [
   expiry.keysExpire,
   failures.unavailableIs503,
   failures.processorFailureIsTold,
-  processing.savedBeforeAnswered,
+  lastWrites.savedBeforeAnswered,
   failures.transientFailureStoredOrReleased,
   answers.neverRejects,
   answers.everyRequestAnswered,

@@ -7,7 +7,7 @@ import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';
 import { answerOf, foundNothing, isSettled, mayClaim, ofAnyRun, sameBody, settledBy } from './facts.ts';
 import { expiredEarly } from './retention.ts';
-import { answered, charging, duplicateInFlight, retried } from './situations.ts';
+import { charging, duplicateInFlight, retried } from './situations.ts';
 import { workedTooLong } from './takeovers.ts';
 
 /** A handler that charges after its store call failed has broken another rule first. */
@@ -35,32 +35,6 @@ export const chargedWithAClaim = defineRule<History>({
     return finding`${Name(run)}’s ${lost.name} ${wasRefused} ${done(lost)}: another request had the key. ${gone ? `The record was gone when ${gone.name} looked for it, and its` : 'Its'} handler called create ${made(call)} anyway, without a claim of its own.`;
   }),
 });
-
-export const savedBeforeAnswered = defineRule<History>({
-  id: 'saved-before-answered',
-  title: 'The record is written before the response is sent',
-  explanation:
-    'A client may retry as soon as it has an answer. If the write comes later, that retry finds the key still claimed, and nobody notices if the write fails.',
-  source: 'the prompt: “Answer last”',
-  reached: answered(({ calls }) => calls.some(({ settlesClaim }) => settlesClaim)),
-  check: ofAnyRun((run, { store }) => {
-    const answer = answerOf(run);
-    if (!answer || run.storeFailedInTime) return null;
-    const settles = (call: Call): boolean => call.settlesClaim || (!store.readable && wasMissed(call, run));
-    const late = run.storeCalls.find((call) => call.effectIn! > run.endedIn && !call.slowed && settles(call));
-    if (!late) return null;
-    return finding`${Name(run)} got ${answer.status} ${ended(run)}, but the ${late.name} that ${!late.after ? 'releases its key' : 'saves its response'} only took effect ${done(late)}. A retry in between finds the key claimed, and a failure of that call goes unnoticed. Await it before responding.`;
-  }),
-});
-
-/** Of several writes after a charge, the judge knows which one counts only if a retry is turned away for lack of it. */
-function wasMissed({ wrote, before }: Call, { creates, mates, storeCalls, endedIn }: Run): boolean {
-  const [retry, another] = mates;
-  if (!wrote || creates.length === 0 || !retry || another || storeCalls.some(({ slowed }) => slowed)) return false;
-  return (
-    retry.startedIn > endedIn && answerOf(retry)?.status === 409 && retry.storeCalls.some(({ seen }) => seen === before)
-  );
-}
 
 /** Explains a needless charge of `run`, if it comes from a takeover of a claim whose handler was still working. */
 type Overtaken = (run: Run, call: Call, history: History) => Finding | null;

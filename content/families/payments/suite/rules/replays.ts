@@ -19,6 +19,7 @@ import {
   untroubled,
   wasDeclined,
 } from './facts.ts';
+import { slippedIn } from './last-writes.ts';
 import { expiredEarly, toRepeat } from './retention.ts';
 import { duplicateInFlight, retried, wasCharged } from './situations.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
@@ -33,8 +34,9 @@ export const inFlightDuplicate = defineRule<History>({
     const answer = answerOf(run);
     const { mates } = run;
     const first = mates.find((mate) => metBeforeAnswer(mate, run) && sameBody(mate, run));
-    // A request that called the processor is not a duplicate: other rules judge it by the processor's answer.
-    if (!answer || !first || answer.status === 409 || answer.status === 400 || run.creates.length > 0) return null;
+    // If a request came by the key fairly, it is no duplicate: other rules judge it by the processor's answer.
+    if (first && run.creates.length > 0) return slippedIn(first, run);
+    if (!answer || !first || answer.status === 409 || answer.status === 400) return null;
     if (![run, ...mates].every((one) => untroubled(one) && sameBody(one, run))) return null;
     if (answer.status === 402 && [run, ...mates].some(wasDeclined)) return null;
     if (!isCharged(answer) && !mates.some((mate) => mate.creates.length > 0 && wasRepeated(run, mate)))

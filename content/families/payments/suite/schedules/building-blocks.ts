@@ -1,7 +1,10 @@
 /** The building blocks of the directed schedules. */
 import {
   after,
+  type Arrival,
+  at0,
   callMsMax,
+  duringCharge,
   request,
   type RequestPlan,
   type Schedule,
@@ -48,9 +51,9 @@ export function chargeFails(
 ): Trouble {
   return { kind: 'charge-fails', request: of, nth, code, applied };
 }
-/** The first request's handler is killed at its first charge. With `applied`, the money has moved. */
-export function killedAtCharge(applied: boolean): Trouble {
-  return { kind: 'killed', request: 0, on: 'charge', nth: 0, applied };
+/** The handler of request `of` is killed at its first charge. With `applied`, the money has moved. */
+export function killedAtCharge(applied: boolean, of = 0): Trouble {
+  return { kind: 'killed', request: of, on: 'charge', nth: 0, applied };
 }
 /** The first request's handler is killed after its `nth` store call has taken effect. */
 export function killedAtStore(nth: number): Trouble {
@@ -81,3 +84,11 @@ export const nextDay = request({ kind: 'forgotten', ms: toleranceMs + 1_000 }, {
 
 /** The first request releases the key while its duplicate reads the record, so the duplicate claims it at a second try. */
 export const claimedAgain: Trouble[] = [...neverCharges(0), slowStore(1, 1, callMsMax - 1_000)];
+
+/** The ways in which a first request can end. Each may write with a time to live of its own. */
+export const endings: readonly Trouble[][] = [[], [declined(0)], neverCharges(0), [killedAtCharge(true)]];
+
+export const first = request(at0);
+export const retry = request(soon);
+export const duplicate = request(duringCharge);
+export const newPayment = (arrives: Arrival): RequestPlan => request(arrives, { body: 1 });

@@ -19,6 +19,7 @@ import {
   slowStore,
   soon,
   stale,
+  storeFails,
 } from './building-blocks.ts';
 import { catalogue } from './failure-modes.ts';
 
@@ -92,6 +93,20 @@ export const changingHands: readonly Schedule[] = [
       ...[1, 2, 3, 4].map((nth) => slowStore(0, nth, slowMs)),
       ...[1, 2, 3].map((nth): Trouble => ({ kind: 'store-fails', request: 0, nth })),
     ],
+  ),
+  // Renewals fail, so the claim ages although its handler tends it. They start after up to two reads and the claim.
+  ...[1, 2, 3].flatMap((from) =>
+    [
+      // Four slow calls stay within the two minutes, and the fifth lands after the takeover.
+      ...[2, 3, 4].map((renewals) => [
+        ...range(4 - renewals).map((nth) => slowCharge(0, slowMs, nth)),
+        ...range(renewals).map((nth) => storeFails(0, from + nth)),
+        ...range(renewals + 1).map((nth) => slowStore(0, from + nth, slowMs)),
+      ]),
+      [...range(6).map((nth) => slowCharge(0, slowMs, nth)), ...range(15).map((nth) => storeFails(0, from + nth))],
+    ].map((troubles) =>
+      schedule([request(at0), request(later(125_000)), request(soon)], [...neverCharges(0), ...troubles]),
+    ),
   ),
   // A duplicate waits for a dead server and takes over. Its own claim must then look new to the next request.
   ...[115_000, 125_000].map((ms) =>

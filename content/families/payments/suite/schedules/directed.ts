@@ -236,13 +236,11 @@ export const crashes: readonly Schedule[] = [
     [killedAtCharge(true), ...range(4).map((nth) => slowStore(1, nth, 0))],
   ),
   // Two servers find a dead server's claim, and only one may take it over.
-  ...[false, true].flatMap((applied) =>
-    orders(7, [1, 2]).map((turns) =>
-      schedule(
-        [request(at0), request(stale), request(together), request(soon)],
-        [killedAtCharge(applied)],
-        [0, 0, 0, ...turns],
-      ),
+  ...orders(7, [1, 2]).map((turns, index) =>
+    schedule(
+      [request(at0), request(stale), request(together), request(soon)],
+      [killedAtCharge(index % 2 === 1)],
+      [0, 0, 0, ...turns],
     ),
   ),
   // The date has changed, and so has any value that a handler derives from it.

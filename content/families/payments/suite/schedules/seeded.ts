@@ -13,6 +13,26 @@ import {
   staleMs,
   type Trouble,
 } from '../../world/schedule.ts';
+import type { Store } from '../../world/store.ts';
+import { nextDay } from './building-blocks.ts';
+
+/** Draws a store's own troubles for a schedule with that many requests. */
+export type OwnTroubles = (random: Random, requests: number) => Trouble[];
+
+/** Draws one schedule, with the ways in which this store fails. */
+export function seededOn(store: Store, random: Random, own: OwnTroubles = () => []): Schedule {
+  const { requests, troubles, turns } = seededSchedule(random);
+  const varied = troubles.map((trouble): Trouble => {
+    if (store.readable || (trouble.kind !== 'store-fails' && trouble.kind !== 'store-down')) return trouble;
+    const how = random.pick([null, 'turned-away', 'unheard', 'unheard'] as const);
+    return how ? { ...trouble, how } : trouble;
+  });
+  return {
+    requests: random.chance(0.15) ? [...requests, nextDay] : requests,
+    troubles: [...varied, ...own(random, requests.length)],
+    turns,
+  };
+}
 
 /** Draws one schedule. The same state of `random` gives the same schedule. */
 export function seededSchedule(random: Random): Schedule {

@@ -5,8 +5,11 @@ import { after, type RequestPlan, type Schedule, type Trouble } from '../../worl
 import { slowStore } from './building-blocks.ts';
 
 /** Candidates, boldest first; each is smaller by some measure. */
-export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
+export function* smallerSchedules(schedule: Schedule, history: History | undefined): Generator<Schedule> {
   const { requests, troubles, turns } = schedule;
+  // Once the keys are written out, the requests from which they were derived can go.
+  if (history && requests.some(({ clash }) => clash !== undefined))
+    yield { ...schedule, requests: history.runs.map(({ plan }) => plan) };
   for (let gone = requests.length - 1; gone >= 0 && requests.length > 1; gone--) yield withoutRequest(schedule, gone);
   for (const fewer of withoutChunks(troubles)) yield { ...schedule, troubles: fewer };
   for (const fewer of withoutChunks(turns)) yield { ...schedule, turns: fewer };

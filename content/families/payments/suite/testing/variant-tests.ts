@@ -12,7 +12,7 @@ import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { fromData } from '../../world/from-data.ts';
 import { asData, type Schedule } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
-import { expiryWithTolerance, laterClaims, ownFormats, unknownWrites } from '../schedules/directed-real-stores.ts';
+import { everyStore } from '../scenarios.ts';
 
 export interface Tried {
   slug: string;
@@ -26,14 +26,18 @@ export interface Tried {
   sentences: Readonly<Record<string, string>>;
   /** Small changes to plain.js, each with the first rule that it breaks, or null if it is still right. */
   changes: Readonly<Record<string, readonly [rule: string | null, ...edits: Edit[]]>>;
+  /** Right handlers that are close to a mutant, as edits of a solution. */
+  habits: Readonly<Record<string, readonly [file: string, ...edits: Edit[]]>>;
 }
 
-/** Enough for all the directed schedules that only variants have. */
+/** Enough for a variant's own schedules, and those for neighbours, expiry and late writes. */
 const early = 380;
 /** Fewer than 1,000 schedules are directed, so at least 5,000 of these are seeded. */
 const many = 6_000;
 
-export function testVariant({ slug, suite, store, directed, pinned, sentences, changes }: Tried): void {
+const shared = everyStore.flatMap(([, , schedules]) => schedules);
+
+export function testVariant({ slug, suite, store, directed, pinned, sentences, changes, habits }: Tried): void {
   const solutions = solutionsOf(slug);
   const plain = solutions.find(({ file }) => file === 'plain.js')!.source;
 
@@ -49,8 +53,12 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     expect(await judge(plain)).toMatchObject({ violations: [], traceHash: pinned });
   });
 
+  test('a variant plays every shared schedule, and its own', () => {
+    expect(suite.directed).toBe(shared.length + directed.length);
+  });
+
   test('every directed schedule can be rebuilt from its data', () => {
-    for (const schedule of [...directed, ...expiryWithTolerance, ...unknownWrites, ...ownFormats, ...laterClaims])
+    for (const schedule of [...directed, ...shared])
       expect(
         fromData(
           asData(schedule).map((data, index) => new Entry(data, index)),
@@ -65,7 +73,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
   });
 
   test.each(Object.entries(sentences))('the verdict on %s names the cause first', async (name, words) => {
-    const { violations } = await judge((await mutantOf(slug, name)).source);
+    const { violations } = await judge((await mutantOf(slug, name)).source, suite.directed);
     expect(violations[0]?.message).toContain(words);
   });
 
@@ -76,6 +84,12 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
       expect(violations[0]?.invariant ?? null).toBe(rule);
     },
   );
+
+  test.each(Object.entries(habits))('the judge passes a handler that %s @slow', async (_, [file, ...edits]) => {
+    const { source } = solutions.find((solution) => solution.file === file)!;
+    const { violations } = await judge(applied(edits, source), isFull ? many : suite.directed);
+    expect(violations.map(({ message }) => message)).toEqual([]);
+  });
 
   test.each(Object.keys(sentences).slice(0, isFull ? undefined : 1))(
     'the counterexamples of %s replay',

@@ -14,7 +14,7 @@ import type { Books } from './books.ts';
 /**
  * How the store treats a request that polls. `hurried` applies both slowdowns of durations.ts. `patient` holds the
  * second back while a row of the failure-mode table depends on the time. `fast` leaves out the first, and in a timed
- * schedule holds the second back for as long as the prompt promises.
+ * wait holds the second back for as long as the prompt promises.
  */
 export type Pace = 'hurried' | 'patient' | 'fast';
 

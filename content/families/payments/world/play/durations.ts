@@ -38,7 +38,7 @@ const pollLimits = {
 /**
  * The second slowdown hurries a long wait along: each poll takes a share of the time that the request has waited, so
  * that about a hundred polls reach any deadline. A handler that counts its polls then overshoots, and is not to blame.
- * So only a timed schedule at the fast pace judges a long wait.
+ * So only the fast pace judges a long wait, and only a timed one.
  */
 const hurry = {
   afterCalls: 250,
@@ -54,9 +54,26 @@ export const fastCallsMax = 25_000;
 /** Whether the request has made enough calls for either slowdown to have begun. */
 export const hasPolled = ({ calls }: Run): boolean => calls.length > pollLimits.spinning.brief.afterCalls;
 
+/**
+ * Whether the request's wait is played out. Only a wait that a right handler could have is cut short to save steps: any
+ * other ends in the answer that shows the mistake.
+ */
+export function isTimed(run: Run, { schedule, books: { history } }: Deeds): boolean {
+  if (schedule.timed) return true;
+  return !history.loss && !history.runs.some((one) => one.payment === run.payment && mayLeaveItsClaim(one));
+}
+
+/** A single failed call before the charge must not lock the key. */
+const mayLeaveItsClaim = (run: Run): boolean =>
+  run.end.kind === 'killed' ||
+  (run.storeFailed &&
+    (run.creates.length > 0 || hasPolled(run) || run.storeCalls.filter(({ faulted }) => faulted).length > 1));
+
 /** Whether the request has made so many calls that its wait is hurried along. */
-export function isHurried({ calls, arrivedAt }: Run, { schedule, pace }: Deeds): boolean {
-  if (pace === 'fast' && schedule.timed) return calls.length > fastCallsMax;
+export function isHurried(run: Run, deeds: Deeds): boolean {
+  const { calls, arrivedAt } = run;
+  const { pace } = deeds;
+  if (pace === 'fast' && isTimed(run, deeds)) return calls.length > fastCallsMax;
   const isEarly = pace === 'patient' && (calls.at(-1)?.issuedAt ?? arrivedAt) - arrivedAt <= retryMsMax;
   return calls.length > (isEarly ? hurry.afterCallsIfPatient : hurry.afterCalls);
 }
@@ -71,12 +88,12 @@ export function durationOf(call: Call, run: Run, deeds: Deeds): number {
   const isPoll = call.name !== 'sleep' || run.calls.at(-2)?.name === 'sleep';
   const hurried = isPoll && isHurried(run, deeds);
   call.slowed = hurried || slow !== undefined;
-  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs, deeds)) : usualMs);
+  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs, isTimed(run, deeds))) : usualMs);
 }
 
-/** In a timed schedule the polls shorten again near the limit, so that a wait that ends just before it is on time. */
-function hurriedMs(waitedMs: number, { schedule }: Deeds): number {
-  const spanMs = schedule.timed ? Math.min(waitedMs, Math.abs(answerMsMax - waitedMs)) : waitedMs;
+/** In a timed wait the polls shorten again near the limit, so that a wait that ends just before it is on time. */
+function hurriedMs(waitedMs: number, timed: boolean): number {
+  const spanMs = timed ? Math.min(waitedMs, Math.abs(answerMsMax - waitedMs)) : waitedMs;
   return Math.min(hurry.callMsMax, storeMs + Math.round(hurry.shareOfWait * spanMs));
 }
 

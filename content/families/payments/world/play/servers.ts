@@ -3,6 +3,7 @@ import type { Log } from '#grader/kit/world/log.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Turn } from '#grader/sim/service/history.ts';
 import { placeOf } from '../book-entries.ts';
+import { withKeyChosen } from '../clashing-keys.ts';
 import type { Call, Run } from '../runs.ts';
 import { callMsMax, type RequestPlan } from '../schedule.ts';
 import { type Invocation, limitOf, type Pending } from './agenda.ts';
@@ -10,7 +11,7 @@ import type { BackEnd } from './back-end.ts';
 import { isPoll } from './chronicle.ts';
 import { errorOf, listen, requestOf } from './crossing.ts';
 import { carryOut, type Deeds, troubleWith } from './deeds.ts';
-import { durationOf, isHurried } from './durations.ts';
+import { durationOf, isHurried, isTimed } from './durations.ts';
 import { type Asked, environmentFor } from './environment.ts';
 
 const counted = { store: 'Store calls', charge: 'Charges asked for', sleep: 'Sleeps' };
@@ -31,7 +32,7 @@ export class Servers {
 
   start(plan: RequestPlan): void {
     const { world, books } = this.#deeds;
-    const run = books.arrival(plan);
+    const run = books.arrival(withKeyChosen(plan, books.history.runs));
     const process = world.start(run.index, () => process.tell(() => this.#handle(invocation)));
     const invocation: Invocation = { process, run, said: null };
     this.invocations.push(invocation);
@@ -80,14 +81,14 @@ export class Servers {
 
   /** Ends the handlers whose time is up. A hurried one may only be late because of that, so its server dies instead. */
   giveUpOnTheLate(): void {
-    const { world, books, schedule } = this.#deeds;
+    const { world, books } = this.#deeds;
     for (const invocation of this.invocations) {
       const { process, run } = invocation;
       if (process.condition === 'down' || limitOf(invocation) > world.now) continue;
       const awaited = this.pending.find(({ call }) => call.request === run.index)?.call;
       this.#close(run);
       if (run.end.kind !== 'unanswered') continue;
-      if (awaited && !schedule.timed && isHurried(run, this.#deeds)) books.kill(run, awaited, true);
+      if (awaited && !isTimed(run, this.#deeds) && isHurried(run, this.#deeds)) books.kill(run, awaited, true);
       else books.end(run, { kind: 'unanswered' });
     }
   }

@@ -180,5 +180,24 @@ export const oddHabits: Record<string, string> = {
       ],
     ],
   ),
+  'frees a key by a mark, so that its next payment has only the rest of the 24 hours': edited(
+    'plain.js',
+    ['{ ttlMs: TTL }))) {', '{ ttlMs: TTL })) && !(await reopened(key, fresh, store))) {'],
+    ['known === null ||', '!known?.requestHash ||'],
+    ['known !== null && known.status', 'known?.requestHash && known.status'],
+    ["'completed', response }", "'completed', response, ...(response.status === 503 && { requestHash: '' }) }"],
+    ['retryResponse: 503, charges: 0', 'retryResponse: 201, charges: 1'],
+    [
+      'const statuses =',
+      [
+        'async function reopened(key, fresh, store) {',
+        '  const { requestHash, createdAt } = (await store.get(key)) ?? fresh;',
+        '  return !requestHash && createdAt < fresh.createdAt && store.update(key, fresh, { createdAt });',
+        '}',
+        '',
+        'const statuses =',
+      ],
+    ],
+  ),
   ...longWaiters,
 };

@@ -183,8 +183,9 @@ export const unusualHandlers: Record<string, string> = {
       delete request.body.extra;
       request.body.note = 'mine to change';
       const response = await charges.create(order(request, key)).then((body) => ({ status: 201, body }), (error) => no(statusOf(error)));
-      void store.update(key, { status: 'completed', response }).catch(() => {});
+      const saved = store.update(key, { status: 'completed', response }).catch(() => {});
       await environment.sleep(50);
+      await saved;
       return response;
     }`,
 };
