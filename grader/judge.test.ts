@@ -55,19 +55,14 @@ describe('a verdict', () => {
   });
 
   test.each([
-    ['setTimeout(() => {}, 100);', 'setTimeout does not exist here. Use a good book instead.'],
-    ["const { createHash } = require('crypto');", 'require does not exist here.'],
+    ['setTimeout(() => {}, 100);', 'setTimeout does not exist here. Instead, use a good book.'],
+    [
+      "const { createHash } = require('crypto');",
+      'require does not exist here. Instead, use only the language and what the contract passes to your code.',
+    ],
   ])('a verdict names a missing global and what to use instead: %s', async (line, message) => {
     const error = `ReferenceError: ${message}`;
     expect(await judge.grade(request(toySolution(line)))).toMatchObject({ kind: 'crashed', error, line: 9 });
-  });
-
-  test('a verdict names a missing global if the program caught the error and then failed', async () => {
-    const wrong = toySolution('let more = 0;\ntry {\n  more = performance.now();\n} catch {\n  more = 1;\n}');
-    const verdict = await judge.grade(request(wrong.replace('this.n += n', 'this.n += n + more')));
-    const message =
-      'Your code used performance, which does not exist here, so it threw an error (which your code may have caught). This may be the cause of other failures.';
-    expect(verdict).toMatchObject({ kind: 'failed', remarks: [{ message, line: 11 }] });
   });
 
   test('a program may test whether a global exists, or declare its own with that name', async () => {
@@ -95,12 +90,6 @@ describe('a verdict', () => {
         /^TypeError: .*\. Values passed to your code are frozen\. Change a copy instead\.$/,
       ) as string,
     });
-  });
-
-  test('a verdict says that the clock is frozen if a failing program read it', async () => {
-    const ticking = toySolution().replace('this.n += n', 'this.n += n * Date.now()');
-    const { remarks } = (await judge.grade(request(ticking))) as { remarks?: object[] };
-    expect(remarks).toEqual([{ message: 'Date is frozen here: it always returns the same time.', line: 4 }]);
   });
 
   test('a verdict places a crash in the learner’s own source', async () => {

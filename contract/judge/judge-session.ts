@@ -29,6 +29,19 @@ export interface CrashSite extends Partial<Position> {
   error: string;
 }
 
+/** The program's first use, in one execution, of something that its language has elsewhere. `error` gives advice. */
+export interface Missed extends CrashSite {
+  /** What the program got: an error, no value, or a time that stands still. */
+  effect: 'threw' | 'undefined' | 'frozen';
+  times: number;
+}
+
+/** A `Date` that gains `stepMs` at each reading. */
+export interface MovingDate {
+  nowMs: number;
+  stepMs: number;
+}
+
 /** How much a session has explored. A verdict carries these fields unchanged. */
 export type Tally = Pick<Verdict, 'schedules' | 'events' | 'traceHash' | 'coverage'>;
 
@@ -51,6 +64,8 @@ export interface Crash extends CrashSite, Partial<Tally>, Staged {
   rules?: RuleResult[];
   /** Set if the session stopped the program at a ceiling. The verdict is then `exhausted`. */
   tooManyEvents?: TooManyEvents & EventSource;
+  /** For a crash that no session has explained: in a run, while the module loads, or in a microtask. */
+  missed?: Missed[];
 }
 
 /**
@@ -102,6 +117,10 @@ export interface Program extends ProgramRealm {
    * `locate`. Unless the suite sets `hearsRejections`, such a rejection ends the job instead.
    */
   escaped?(): { error: string; thrown: unknown } | undefined;
+  /** What the program has found missing since `reseed`, even if it caught the error. */
+  missed?(): Missed[];
+  /** Null freezes `Date` again. Nodes can signal through a moving one, so use it only on a program that has failed. */
+  moveDate?(date: MovingDate | null): void;
   /** Starts or stops recording the program's console output. The program cannot detect this. */
   listen(on: boolean): void;
   /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */

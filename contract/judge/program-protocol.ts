@@ -2,7 +2,7 @@
  * The program protocol (docs/engines.md): how the judge talks to a program that is not JavaScript. A kata's facade
  * knows no language, an engine's transport knows no kata, and this file is all that they share.
  */
-import type { ExportKind, Program, LocatedRemark } from './judge-session.ts';
+import type { ExportKind, Program, LocatedRemark, Missed } from './judge-session.ts';
 
 /** A symbol stands for a value that no frame can carry: see `foreignValue`. */
 export type Value = number | string | boolean | null | symbol | readonly Value[];
@@ -37,6 +37,8 @@ export interface Transport {
   load(exports: Readonly<Record<string, ExportKind>>): Refusal | undefined;
   /** What the source or a watched life showed that may explain a failure. Called once, at the end. */
   remarks?(): LocatedRemark[];
+  /** What the lives have found missing since `restart`. */
+  missed?(): Missed[];
   open(listener: Listener): Channel;
   /** Ends every life, because another execution begins. */
   restart(seed: number): void;

@@ -8,6 +8,7 @@ import { violationsShown, violationWithoutExecution } from '#contract/verdict/vi
 import type { Steps } from '../check/steps.ts';
 import type { Broken } from './counterexample/breaches.ts';
 import { crashOf, endOf, violationOf, located, type Shrinking, type Told } from './counterexample/counterexample.ts';
+import { missingBehind } from './missing-facility.ts';
 import { playOnce } from './scenario/playing.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
 import { tallyLog } from './world/log.ts';
@@ -50,13 +51,25 @@ export function* conclusionOf(options: Concluding, found: Found): Steps<SessionR
   const { tally, crashed } = found;
   if (crashed) {
     const crash = yield* crashOf(shrinkingOf(options), crashed.play, crashed.seed, crashed.crash);
-    return { kind: 'crashed', ...crash, ...tally };
+    const cause = yield* missingBehind(options, crashed);
+    return { kind: 'crashed', ...crash, ...cause, ...(cause ? unaccused(tally) : tally) };
+  }
+  for (const { id, bonus } of tally.rules) {
+    const broken = bonus ? undefined : found.failures.get(id);
+    const cause = broken && (yield* missingBehind(options, broken.first, id));
+    if (cause) return { kind: 'crashed', ...cause, ...unaccused(tally) };
   }
   const failed = tally.rules.some(({ id, bonus }) => !bonus && found.failures.has(id));
   const missing = options.replay ? '' : notStartedSentence(tally.stages ?? []);
   const result = missing !== '' && !failed ? unfinished(options, missing) : yield* judged(options, found, failed);
   return { ...tally, ...result, ...(result.kind === 'explored' ? yield* evidenceOf(options) : {}) };
 }
+
+/** A rule that broke for want of a facility has had no fair test. */
+const unaccused = (tally: Found['tally']): Found['tally'] => ({
+  ...tally,
+  rules: tally.rules.map((rule) => (rule.outcome === 'broken' ? { ...rule, outcome: 'not-reached' } : rule)),
+});
 
 function* judged(options: Concluding, found: Found, failed: boolean) {
   const { tally, failures, first } = found;

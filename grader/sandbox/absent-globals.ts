@@ -6,49 +6,53 @@
  * instead. A name that the submission declares itself is unaffected, and `typeof setTimeout` is still 'undefined'.
  */
 
-/** Why a learner would use a global. A kata's suite may offer a replacement for each purpose. */
-export type Want = 'to wait' | 'the time' | 'chance' | 'a network' | 'a module' | 'bytes' | 'a machine';
+/** Their names, by what a learner would want of them. It has all of Node's, and leaves out most of the DOM. */
+const namesByWant = {
+  'to wait': `setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate requestAnimationFrame
+    cancelAnimationFrame requestIdleCallback cancelIdleCallback scheduler TaskController TaskSignal`,
+  'the time': `performance Temporal Performance PerformanceEntry PerformanceMark PerformanceMeasure
+    PerformanceObserver PerformanceObserverEntryList PerformanceResourceTiming`,
+  chance: `crypto Crypto CryptoKey SubtleCrypto`,
+  'a network': `fetch WebSocket WebSocketStream WebTransport XMLHttpRequest EventSource RTCPeerConnection
+    BroadcastChannel MessageChannel MessagePort postMessage`,
+  'a module': `require module exports importScripts`,
+  'plain data': `Buffer TextEncoder TextDecoder btoa atob Intl URL URLPattern URLSearchParams Request Response
+    Headers FormData Blob File FileReader DOMParser XMLSerializer ReadableStream
+    ReadableStreamDefaultReader ReadableStreamDefaultController ReadableStreamBYOBReader
+    ReadableStreamBYOBRequest ReadableByteStreamController WritableStream
+    WritableStreamDefaultController WritableStreamDefaultWriter TransformStream
+    TransformStreamDefaultController TextEncoderStream TextDecoderStream CompressionStream
+    DecompressionStream ByteLengthQueuingStrategy CountQueuingStrategy`,
+  events: `EventTarget Event CustomEvent MessageEvent CloseEvent ErrorEvent ProgressEvent PromiseRejectionEvent
+    Observable MutationObserver addEventListener removeEventListener dispatchEvent`,
+  output: `alert reportError`,
+  'a machine': `process global __dirname __filename window self document navigator Navigator location history screen
+    origin confirm prompt localStorage sessionStorage Storage indexedDB caches cookieStore Lock
+    LockManager Worker SharedWorker Notification QuotaExceededError eval WeakRef FinalizationRegistry
+    Atomics SharedArrayBuffer WebAssembly`,
+};
+
+export type Want = keyof typeof namesByWant;
+
+/** A kata's replacements. Each ends a sentence that begins with "Instead, use". */
+export type Instead = Partial<Record<Want, string>>;
+
+export const absentGlobals: Readonly<Record<string, Want>> = Object.fromEntries(
+  Object.entries(namesByWant).flatMap(([want, names]) => names.split(/\s+/).map((name) => [name, want as Want])),
+);
+
+const inEveryKata: Instead = {
+  'plain data': 'strings, plain objects and JSON',
+  events: 'your own list of callbacks',
+  output: 'console.log',
+};
+
+/** A sentence, with a space before it. */
+export const adviceFor = (want: Want, instead: Instead): string =>
+  ` Instead, use ${instead[want] ?? inEveryKata[want] ?? 'only the language and what the contract passes to your code'}.`;
 
 /** A name that no learner would give a variable. */
 export const absentHolder = '$absent$';
-
-export const absentGlobals: Readonly<Record<string, Want>> = {
-  setTimeout: 'to wait',
-  setInterval: 'to wait',
-  setImmediate: 'to wait',
-  clearTimeout: 'to wait',
-  clearInterval: 'to wait',
-  clearImmediate: 'to wait',
-  requestAnimationFrame: 'to wait',
-  performance: 'the time',
-  Temporal: 'the time',
-  crypto: 'chance',
-  fetch: 'a network',
-  WebSocket: 'a network',
-  XMLHttpRequest: 'a network',
-  require: 'a module',
-  module: 'a module',
-  exports: 'a module',
-  Buffer: 'bytes',
-  TextEncoder: 'bytes',
-  TextDecoder: 'bytes',
-  btoa: 'bytes',
-  atob: 'bytes',
-  process: 'a machine',
-  global: 'a machine',
-  window: 'a machine',
-  self: 'a machine',
-  document: 'a machine',
-  localStorage: 'a machine',
-  EventTarget: 'a machine',
-  Intl: 'a machine',
-  URL: 'a machine',
-  WeakRef: 'a machine',
-  FinalizationRegistry: 'a machine',
-  Atomics: 'a machine',
-  SharedArrayBuffer: 'a machine',
-  WebAssembly: 'a machine',
-};
 
 /** For the parser: what to print in place of each free name. */
 export const absentDefines: Readonly<Record<string, string>> = Object.fromEntries(

@@ -2,7 +2,7 @@
  * Messages between the parent and a sandbox process, one JSON object per line. It imports only types, so that the
  * process loads no extra code.
  */
-import type { Exploration } from '#contract/judge/judge-session.ts';
+import type { Crash, Exploration } from '#contract/judge/judge-session.ts';
 import type { AdmittedProgram } from './admitted-program.ts';
 import type { Limits } from './limits.ts';
 import type { Endless, Outcome } from './outcome.ts';
@@ -40,7 +40,7 @@ export type ChildReply =
   | { kind: 'loaded'; description: SuiteDescription }
   | { kind: 'judged'; outcome: Outcome }
   | WarmReply
-  | { kind: 'found'; endless?: Endless }
+  | { kind: 'found'; endless?: Endless | Crash }
   | { kind: 'probed'; facts: ProbeFacts }
   /** Our own code failed. */
   | { kind: 'failed'; note: string };

@@ -1,5 +1,6 @@
 /** Turns an outcome into what a verdict or a report says. Lines become the learner's own, and nothing of ours shows. */
 import type { Crash, LocatedRemark, LocatedViolation, Position, Staged, Tally } from '#contract/judge/judge-session.ts';
+import { explained } from '#contract/judge/missed.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import type { Counterexample, Remark, Verdict, Violation } from '#contract/verdict/verdict.ts';
@@ -120,13 +121,14 @@ function crashEnding(crash: Crash, positions: SourcePositions, limits: Limits): 
     const tooManyEvents = { ...reached, ...lineOf({ line, column }, positions) };
     return { ...tally, kind: 'exhausted', resource: 'time', limit: totalCpuMsOf(limits, events), tooManyEvents };
   }
-  const told = printable(positions.rewrite(crash.error), errorUnitsMax);
+  const site = unfinished ? crash : explained(crash, crash.missed ?? []);
+  const told = printable(positions.rewrite(site.error), errorUnitsMax);
   const advice = changesFrozen.test(told) ? '. Values passed to your code are frozen. Change a copy instead.' : '';
   return {
     ...tally,
     kind: 'crashed',
     error: told + advice,
-    ...lineOf(crash, positions),
+    ...lineOf(site, positions),
     ...(counterexample && { counterexample: inOwnWords(counterexample, positions) }),
     ...(rules && { rules }),
     ...(stages && { stages }),

@@ -2,7 +2,7 @@
  * The commands that the sandbox process sends to the realm inside the isolate, and the replies. Both travel as JSON.
  */
 import type { Game, Steered } from '#contract/game/steering.ts';
-import type { Exploration, ExportKind } from '#contract/judge/judge-session.ts';
+import type { Exploration, ExportKind, Missed } from '#contract/judge/judge-session.ts';
 import type { Outcome } from './outcome.ts';
 
 /** Sent instead of a reply if the program's microtasks must run first. They run as the call returns. */
@@ -31,6 +31,8 @@ export type RealmCommand =
   | { kind: 'run'; seed: number }
   /** Only in a browser. */
   | { kind: 'steer'; game: Game }
+  /** For a job that ended in the middle of an execution: see `Program.missed`. */
+  | { kind: 'missed' }
   | { kind: 'console' };
 
 export interface SuiteDescription {
@@ -47,6 +49,7 @@ export type RealmReply =
   /** `texts`: the values of the string exports, for static checks. */
   | { kind: 'opened'; texts: Record<string, string> }
   | { kind: 'advanced'; schedules: number; finished: boolean }
+  | { kind: 'missed'; missed: Missed[] }
   | { kind: 'printed'; text: string }
   | { kind: 'steered'; steered: Steered }
   | Outcome;

@@ -1,5 +1,6 @@
 /** The commands that judge one submission, in order. Fresh isolates, warm ones and browsers get the same ones. */
 import type ivm from 'isolated-vm';
+import type { Missed } from '#contract/judge/judge-session.ts';
 import type { ChildReply, Job, JudgeRequest } from '../child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmCommand, RealmReply } from '../realm-protocol.ts';
@@ -34,14 +35,14 @@ export async function driveRealm<Submission>(
     // Only a session that concluded has a whole tally.
     if ('traceHash' in outcome && opened.kind === 'opened')
       return { ...outcome, texts: { ...outcome.texts, ...opened.texts } };
-    if (outcome.kind === 'crashed') return { ...outcome, ...progress, ...(await output()) };
+    if (outcome.kind === 'crashed') return { ...outcome, missed: await missed(ask), ...progress, ...(await output()) };
     return outcome.kind === 'ran' ? { ...outcome, ...(await output()) } : outcome;
   } catch (thrown) {
     if (isolate.isDisposed) throw thrown;
     // The realm catches every error during a command, so this one came from a later microtask.
     const site = describeThrownOut(thrown);
     const error = `Unhandled promise rejection. ${site.error}`;
-    return { kind: 'crashed', ...site, error, ...progress, ...(await output()) };
+    return { kind: 'crashed', ...site, error, missed: await missed(ask), ...progress, ...(await output()) };
   }
 }
 
@@ -67,9 +68,21 @@ async function grade(
 
 function asOutcome(reply: RealmReply): Outcome {
   const { kind } = reply;
-  if (kind === 'described' || kind === 'opened' || kind === 'advanced' || kind === 'printed' || kind === 'steered')
+  if (
+    kind === 'described' ||
+    kind === 'opened' ||
+    kind === 'advanced' ||
+    kind === 'missed' ||
+    kind === 'printed' ||
+    kind === 'steered'
+  )
     throw new Error(`The realm answered ${kind} instead of concluding`);
   return reply;
+}
+
+async function missed(ask: Ask<never>): Promise<Missed[]> {
+  const reply = await ask({ kind: 'missed' }).catch(() => undefined);
+  return reply?.kind === 'missed' ? reply.missed : [];
 }
 
 async function printed(ask: Ask<never>): Promise<string> {

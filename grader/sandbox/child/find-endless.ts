@@ -4,6 +4,7 @@
  * neither a profiler nor a time limit per step, because each costs more than most steps.
  */
 import ivm from 'isolated-vm';
+import type { Crash } from '#contract/judge/judge-session.ts';
 import type { JudgeRequest } from '../child-protocol.ts';
 import type { Endless } from '../outcome.ts';
 import { goOn, type RealmCommand, type RealmReply, waiting } from '../realm-protocol.ts';
@@ -16,13 +17,15 @@ const firstStepMs = 1_500;
 const stepMsMax = 45_000;
 /** An endless step has used at least this many milliseconds of CPU time by then. Other steps need only a few. */
 const busyMs = 500;
+/** A loop that retries something missing has done so far more often than this by then. */
+const retriesMin = 500;
 
 /** Undefined if every step finished, or if no single function stands out. */
 export async function findEndless(
   script: LoadedScript,
   request: JudgeRequest,
   stepMs = firstStepMs,
-): Promise<Endless | undefined> {
+): Promise<Endless | Crash | undefined> {
   const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
   const { entry, compiled } = await enterWith(isolate, script, request);
   if (compiled.kind === 'uncompilable') return undefined;
@@ -37,7 +40,21 @@ export async function findEndless(
     isolate.dispose();
     return findEndless(script, request, Math.min(Math.ceil((2 * busyMs * stepMs) / cpuMs), stepMsMax));
   }
-  return suspect && { ...suspect, schedule };
+  return retriedInVain(entry, stepMs) ?? (suspect && { ...suspect, schedule });
+}
+
+/** A loop that catches every error never gets to wait, if what it waits with is missing. */
+function retriedInVain(entry: Entry, timeout: number): Crash | undefined {
+  try {
+    const command: RealmCommand = { kind: 'missed' };
+    const reply = JSON.parse(
+      entry.applySync(undefined, [JSON.stringify(command)], { timeout }) as unknown as string,
+    ) as RealmReply;
+    const retried = reply.kind === 'missed' ? reply.missed.find(({ times }) => times >= retriesMin) : undefined;
+    return retried && { kind: 'crashed', error: retried.error, missed: [retried] };
+  } catch {
+    return undefined;
+  }
 }
 
 /** A step that did not finish: its schedule's number, from 1, and how long it ran. */

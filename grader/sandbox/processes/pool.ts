@@ -2,7 +2,7 @@
 import type { JudgeScript } from '../bundle.ts';
 import type { ChildRequest, JudgeRequest, ProbeFacts } from '../child-protocol.ts';
 import { defaultLimits, jobsPerChild, submissionsPerIsolate, warmLimits, type Limits } from '../limits.ts';
-import type { Broken, Endless, Outcome } from '../outcome.ts';
+import type { Broken, Exhausted, Outcome } from '../outcome.ts';
 import type { SuiteDescription } from '../realm-protocol.ts';
 import { openSandboxProcess, type Exchange, type OnProgress, type SandboxProcess } from './sandbox-process.ts';
 
@@ -145,9 +145,15 @@ export function createPool(
       : undefined;
   };
 
-  const findEndless = async (slot: Slot, script: JudgeScript, request: PoolRequest): Promise<Endless | undefined> => {
+  const findEndless = async (
+    slot: Slot,
+    script: JudgeScript,
+    request: PoolRequest,
+    exhausted: Exhausted,
+  ): Promise<Outcome> => {
     const found = await send(slot, script, { kind: 'find-endless', hash: script.hash, ...request }, request.limits);
-    return found.kind === 'replied' && found.reply.kind === 'found' ? found.reply.endless : undefined;
+    const endless = found.kind === 'replied' && found.reply.kind === 'found' ? found.reply.endless : undefined;
+    return endless && 'error' in endless ? endless : { ...exhausted, endless };
   };
 
   return {
@@ -183,7 +189,7 @@ export function createPool(
           if (exchanged.kind === 'exhausted')
             // Look for an endless loop only if a single execution ran out of time, not the job as a whole.
             return exchanged.resource === 'time' && exchanged.limit <= request.limits.cpuMs
-              ? { ...exchanged, endless: await findEndless(slot, script, request) }
+              ? findEndless(slot, script, request, exchanged)
               : exchanged;
           if (exchanged.kind === 'replied' && exchanged.reply.kind === 'judged') return exchanged.reply.outcome;
           notes.push(

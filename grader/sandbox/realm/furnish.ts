@@ -1,5 +1,5 @@
 /** What every realm gets in place of the platform's own globals. */
-import type { Want } from '../absent-globals.ts';
+import type { Instead } from '../absent-globals.ts';
 import { type Allocation, installAllocation } from './allocation.ts';
 import { installConsole, type Output } from './console.ts';
 import { type Errors, installErrors } from './errors.ts';
@@ -16,12 +16,11 @@ export interface Furnishings {
 }
 
 /** Installs the globals. Must run before the realm is frozen. `instead`: what the kata offers for absent ones. */
-export function furnish(instead: Partial<Record<Want, string>> = {}): Furnishings {
+export function furnish(instead: Instead = {}): Furnishings {
   const allocation = installAllocation();
   const output = installConsole();
   const errors = installErrors();
-  const platform = installPlatform(errors);
-  platform.offer(instead);
+  const platform = installPlatform(errors, instead);
   const world = installVirtualWorld(platform.askedForTime);
   installWebGlobals();
   return { allocation, output, errors, platform, world };

@@ -3,7 +3,7 @@
  * judge built. So none of the program's values is ever copied out, and a later microtask cannot change the reply.
  */
 import type { Game, Steered } from '#contract/game/steering.ts';
-import type { CrashSite, Program, JudgeSession, LocatedRemark, Suite } from '#contract/judge/judge-session.ts';
+import type { CrashSite, Program, JudgeSession, LocatedRemark, Missed, Suite } from '#contract/judge/judge-session.ts';
 import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, pulsePlaces, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
@@ -51,9 +51,13 @@ export function openRealm(
     ...(program?.promising && suite.promises ? [{ message: suite.promises }] : []),
   ];
 
+  const missed = (): Missed[] => transport?.missed?.() ?? platform.missed();
+
   /** Every execution begins with `reseed`, those that shrink a counterexample too. */
   const counting = (counted: Program): Program => ({
     ...counted,
+    missed,
+    moveDate: world.moveDate,
     escaped() {
       const site = escaped;
       escaped = undefined;
@@ -62,6 +66,7 @@ export function openRealm(
     reseed(seed) {
       escaped = undefined;
       if (pulse) pulse[pulsePlaces.executions]! += 1;
+      platform.restart();
       counted.reseed(seed);
     },
     earn(events) {
@@ -130,6 +135,8 @@ export function openRealm(
       }
       case 'steer':
         return { kind: 'steered', steered: yield* suite.steering!(program!, command.game) };
+      case 'missed':
+        return { kind: 'missed', missed: missed() };
       case 'console':
         return { kind: 'printed', text: output.text() };
     }

@@ -3,6 +3,7 @@
  * any machine.
  */
 
+import type { MovingDate } from '#contract/judge/judge-session.ts';
 import { createRandomness } from './randomness.ts';
 
 /**
@@ -14,6 +15,8 @@ const startOfTimeMs = 1_735_689_600_000;
 export interface VirtualWorld {
   /** Restarts Math.random for a schedule. */
   reseed(seed: number): void;
+  /** See `Program.moveDate`. */
+  moveDate(date: MovingDate | null): void;
 }
 
 /**
@@ -23,16 +26,17 @@ export interface VirtualWorld {
 export function installVirtualWorld(askedForTime: () => void): VirtualWorld {
   const randomness = createRandomness();
   Object.defineProperty(Math, 'random', { value: { random: () => randomness.next() }.random });
-  installDate(askedForTime);
-  return { reseed: randomness.reseed };
+  let moving: MovingDate | null = null;
+  const now = (): number => {
+    askedForTime();
+    return moving ? (moving.nowMs += moving.stepMs) : startOfTimeMs;
+  };
+  installDate(now);
+  return { reseed: randomness.reseed, moveDate: (date) => void (moving = date && { ...date }) };
 }
 
-function installDate(asked: () => void): void {
+function installDate(now: () => number): void {
   const RealDate = Date;
-  const now = (): number => {
-    asked();
-    return startOfTimeMs;
-  };
   const VirtualDate = function Date(...parts: unknown[]): unknown {
     if (!new.target) return new RealDate(now()).toString();
     return Reflect.construct(RealDate, parts.length === 0 ? [now()] : parts, new.target);

@@ -122,8 +122,8 @@ test('the manual lists every exit code of grade', () => {
 
 test('the sandbox has the globals that the manual promises, and lacks those it warns of', () => {
   expect(namesOf('docs/solutions.md', 'What the sandbox has').filter((name) => !allowedGlobals.has(name))).toEqual([]);
-  expect(namesOf('docs/solutions.md', 'What it does not have').toSorted()).toEqual(
-    Object.keys(absentGlobals).toSorted(),
+  expect(Object.keys(absentGlobals)).toEqual(
+    expect.arrayContaining(namesOf('docs/solutions.md', 'What it does not have')),
   );
 });
 

@@ -23,7 +23,11 @@ export const shown: Schedule = {
 export const electionWorld = (on: Coordination<ElectionTypes>): KitWorld =>
   defineWorld({
     exports: { Candidate: 'class' },
-    instead: { 'to wait': 'environment.sleep', 'the time': 'environment.now()', chance: 'environment.random()' },
+    instead: {
+      'to wait': 'environment.sleep, or environment.setTimer and clearTimer',
+      'the time': 'environment.now()',
+      chance: 'environment.random()',
+    },
     hearsRejections: true,
     visible: (subject) => visible(on, subject),
   });

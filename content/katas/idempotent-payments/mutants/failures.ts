@@ -149,8 +149,8 @@ export default mutants({
   'created-by-the-machines-clock': {
     of: 'polls-and-races.ts',
     killedBy: 'calls-as-agreed',
-    bug: 'Takes createdAt from the machine’s own clock.',
-    edits: [['environment.now()', 'Date.now()']],
+    bug: 'Takes createdAt from a clock that is not the store’s.',
+    edits: [['environment.now()', 'Date.UTC(2025, 0, 1)']],
   },
   'created-in-seconds': {
     of: 'small-steps.ts',

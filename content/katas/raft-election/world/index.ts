@@ -5,7 +5,7 @@ import { visible } from './visible.ts';
 export default defineWorld({
   exports: { Node: 'class' },
   instead: {
-    'to wait': 'environment.setTimer',
+    'to wait': 'environment.setTimer and clearTimer',
     'the time': 'environment.now()',
     chance: 'environment.random()',
     'a network': 'environment.send',

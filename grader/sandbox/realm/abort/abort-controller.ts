@@ -69,7 +69,7 @@ export class AbortSignal {
   }
 
   throwIfAborted(): void {
-    if (this.#reason !== undefined) throw this.#reason;
+    if (this.aborted) throw this.#reason;
   }
 
   get onabort(): unknown {

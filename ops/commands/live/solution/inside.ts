@@ -29,7 +29,12 @@ export function host<Exports>(code: string, owner: string, report: (report: Solu
     if (!(error instanceof Error) || stackOf(error).includes(`${programFile}:`)) report(thrown(error));
     else giveUp(error);
   });
-  return () => (runInThisContext(code, { filename: programFile }) as () => Exports)();
+  // Our clients' libraries need the real `AbortSignal.timeout`, so only the solution gets this stand-in.
+  const signals = new Proxy(AbortSignal, {
+    get: (real, name): unknown => (name === 'timeout' ? undefined : Reflect.get(real, name)),
+  });
+  type Module = (signals: object) => () => Exports;
+  return () => (runInThisContext(`(AbortSignal)=>${code}`, { filename: programFile }) as Module)(signals)();
 }
 
 function consoleFor(report: (report: SolutionReport) => void): Console {

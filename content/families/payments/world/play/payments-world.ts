@@ -10,6 +10,9 @@ import type { Store } from '../store.ts';
 import { playSchedule } from './play.ts';
 import { visible } from './visible.ts';
 
+/** Advice that offered only a new id would lead to a double charge. */
+const sameKey = 'environment.hash: a downstream key must be the same on every retry, so it cannot be random';
+
 /** The world of a payments handler on this store. */
 export const paymentsWorld = (store: Store): KitWorld =>
   defineWorld({
@@ -17,7 +20,7 @@ export const paymentsWorld = (store: Store): KitWorld =>
     instead: {
       'to wait': 'environment.sleep',
       'the time': 'environment.now()',
-      chance: store.readable ? 'environment.hash' : 'environment.uuid() or environment.hash',
+      chance: store.readable ? sameKey : `${sameKey}. For a token that marks one attempt, use environment.uuid()`,
     },
     stages: [handlerStage(store)],
     visible: (subject, _seed, started) => (started('handler') ? visible(store, subject) : null),

@@ -1,0 +1,120 @@
+/** @slow Right programs that use something the sandbox lacks, in the real katas. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, test } from 'vitest';
+import { languageOfFile } from '#contract/language/languages.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { absentGlobals } from './sandbox/absent-globals.ts';
+import { allowedGlobals } from './sandbox/realm/harden.ts';
+import { hastyJudge } from './sandbox/testing/hasty-judge.ts';
+import { judge } from './sandbox/testing/shared-judge.ts';
+
+/** Makes requests for a solution with `before` replaced. A comment, HERE, marks the line that a verdict must name. */
+const editing = (kata: string, file: string, before: string | RegExp) => (after: string) => {
+  const solution = readFileSync(new URL(`../content/katas/${kata}/solutions/${file}`, import.meta.url), 'utf8');
+  const source = solution.replace(before, after);
+  if (source === solution) throw new Error(`${file} has no ${before}`);
+  return { kata, language: languageOfFile(file), source, seed: 1, schedules: 12 };
+};
+const lineIn = ({ source }: { source: string }): number =>
+  source.split('\n').findIndex((line) => line.includes('HERE')) + 1;
+
+function expectMissing(verdict: Verdict, request: { source: string }, words: string): void {
+  expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringContaining(words), line: lineIn(request) });
+  expect(JSON.stringify('rules' in verdict && verdict.rules)).not.toContain('"broken"');
+}
+
+/** Its caller catches every error. */
+const inCampaign = editing('election-on-etcd', 'polling.js', 'async campaign() {');
+const inStop = editing('election-on-etcd', 'polling.js', 'async stop() {');
+const inStart = editing('election-on-etcd', 'polling.js', 'async start() {');
+const inReceive = editing('raft-election', 'plain.js', 'receive(from, message) {');
+const inHandler = (kata: string) => editing(kata, 'plain.js', /function handlePayment.*/);
+
+test('the sandbox either has each of Node’s globals, or reports it as missing', () => {
+  const input = 'console.log(Object.getOwnPropertyNames(globalThis).join(" "))';
+  const printed = execFileSync(process.execPath, [
+    '--import',
+    `data:text/javascript,${input};process.exit()`,
+    import.meta.filename,
+  ]);
+  const names = String(printed).trim().split(' ');
+  expect(names).toContain('fetch');
+  expect(names.filter((name) => allowedGlobals.has(name) === Object.hasOwn(absentGlobals, name))).toEqual([]);
+});
+
+test.each([
+  ['setTimeout', 'that a catch-all hides', inCampaign('$& await new Promise((go) => setTimeout(go, 1)); // HERE')],
+  ['crypto', 'read from globalThis', inCampaign('$& const { crypto } = globalThis; // HERE\ncrypto.randomUUID();')],
+  ['AbortSignal.timeout', 'that a catch-all hides', inCampaign('$& AbortSignal.timeout(5); // HERE')],
+  ['URLSearchParams', 'that escapes from stop()', inStop('$& new URLSearchParams(); // HERE')],
+  ['fetch', 'after another’s fallback', inStart('$& try { process.env; } catch {}\nfetch(); // HERE')],
+  ['eval', 'that makes a node deaf', inReceive('$& try { eval("1"); } catch { return; } // HERE')],
+  [
+    'performance',
+    'that causes a later error',
+    inReceive('$& let a; try { a = performance; } catch {} // HERE\na.now();'),
+  ],
+  [
+    'process',
+    'read while the module loads',
+    editing('logical-clocks', 'half-odds.js', /^/)('globalThis.process.env; // HERE\n'),
+  ],
+  [
+    'setInterval',
+    'in a task of its own',
+    inHandler('idempotent-payments')('$& (async () => globalThis.setInterval())(); // HERE'),
+  ],
+])('a verdict reports %s, %s, as missing and breaks no rule', async (name, _, request) => {
+  expectMissing(await judge.grade(request), request, `${name} does not exist here. Instead, use `);
+});
+
+test.each(['idempotent-payments', 'payments-on-redis', 'payments-on-dynamodb'])(
+  'the advice on crypto in %s warns of a random downstream key',
+  async (kata) => {
+    const request = inHandler(kata)(
+      '$& try { crypto.randomUUID(); } catch { return { status: 500, body: {} }; } // HERE',
+    );
+    expectMissing(await judge.grade(request), request, 'a downstream key must be the same on every retry');
+  },
+);
+
+test.each([
+  ['waits for it', inCampaign('$& if (Date.now() - (this.born ??= Date.now()) < 100) return; // HERE')],
+  [
+    'mixes it with the kata’s clock',
+    editing('election-on-etcd', 'polling.js', 'deadline - this.env.now();')('deadline - Date.now(); // HERE'),
+  ],
+  ['stores it', editing('idempotent-payments', 'polls-and-races.ts', 'environment.now()')('Date.now() /* HERE */')],
+])('a verdict blames the frozen Date if the program %s', async (_, request) => {
+  expectMissing(await judge.grade(request), request, 'Date is frozen here');
+});
+
+test('a wrong program that only logs the date hears of its own mistake', async () => {
+  const verdict = await judge.grade(inReceive('$& console.log(new Date().toISOString()); return;'));
+  expect(verdict.kind).toBe('failed');
+});
+
+test('a right program may test for a global, shadow it, never reach it or do without it', async () => {
+  const request = inReceive(`$&
+    if (typeof navigator !== 'undefined' || 'fetch' in globalThis || globalThis.crypto?.randomUUID()) process.exit();
+    if (typeof AbortSignal.timeout === 'function') return;
+    class Event {}
+    try { performance.now(); } catch { console.log(new Event(), Date.now()); }`);
+  expect(await judge.grade(request)).toMatchObject({ kind: 'passed' });
+});
+
+test('a verdict names what an endless loop keeps missing', async () => {
+  const hasty = hastyJudge(300);
+  onTestFinished(() => hasty.close());
+  const request = inStart('$& for (;;) try { await new Promise((go) => setTimeout(go, 9)); } catch {} // HERE');
+  expectMissing(await hasty.gradeEndless(request), request, 'setTimeout does not exist here');
+});
+
+test('a run names a missing global, whether or not the program catches the error', async () => {
+  const message = expect.stringContaining('setTimeout does not exist here') as string;
+  const caught = inCampaign('$& globalThis.setTimeout(); // HERE');
+  expect(await judge.run(caught)).toMatchObject({ kind: 'ran', remarks: [{ message, line: lineIn(caught) }] });
+  const uncaught = inReceive('$& globalThis.setTimeout(); // HERE');
+  expect(await judge.run(uncaught)).toMatchObject({ kind: 'crashed', error: message, line: lineIn(uncaught) });
+});
