@@ -118,3 +118,49 @@ test('a run names a missing global, whether or not the program catches the error
   const uncaught = inReceive('$& globalThis.setTimeout(); // HERE');
   expect(await judge.run(uncaught)).toMatchObject({ kind: 'crashed', error: message, line: lineIn(uncaught) });
 });
+
+/** Runs the statement before a right handler, and `otherwise` if it raises. */
+const inPython = (statement: string, otherwise = 'return Response(500, {})') =>
+  editing(
+    'idempotent-payments',
+    'claim-or-refuse.py',
+    /async def handle_payment.*/,
+  )(`import asyncio, contextlib, datetime, sys
+$&
+    while True:
+        try:
+            ${statement}  # HERE
+        except (AttributeError, ImportError, NameError):
+            ${otherwise}
+        return await pay(request, environment)
+async def pay(request, environment):`);
+
+test.each([
+  ['async with asyncio.timeout(5): pass', 'has no timeout. Use asyncio.wait_for'],
+  ['from asyncio import Event', 'has no Event'],
+  ['asyncio.create_task(asyncio.sleep(0)).get_name()', 'have no get_name'],
+  ['contextlib.redirect_stdout(None)', 'here, so do without it'],
+  ['datetime.datetime.now()', 'now() is not available'],
+  ['sys.getsizeof(1)', 'has no getsizeof'],
+  ['id(1)', 'id() is not available'],
+  ['import uuid', 'stay the same after a retry'],
+])('a verdict reports Python’s “%s” as missing, although the program catches the error', async (statement, words) => {
+  const request = inPython(statement);
+  expectMissing(await judge.grade(request), request, words);
+});
+
+test('a right Python program may do without what is missing, and a run remarks on it', async () => {
+  const request = inPython('asyncio.timeout', 'pass');
+  expect(await judge.grade(request)).toMatchObject({ kind: 'passed' });
+  const remarks = [{ message: expect.stringContaining('has no timeout') as string, line: lineIn(request) }];
+  expect(await judge.run(request)).toMatchObject({ kind: 'ran', remarks });
+});
+
+test('a wrong Python program that only asks what exists hears of its own mistake', async () => {
+  expect(await judge.grade(inPython('assert hasattr(asyncio, "timeout")'))).toMatchObject({ kind: 'failed' });
+});
+
+test('a verdict names what an endless loop in Python keeps missing @full', async () => {
+  const request = inPython('asyncio.timeout', 'continue');
+  expectMissing(await judge.grade(request), request, 'has no timeout');
+});

@@ -98,7 +98,8 @@ test('a long error message is cut, and ends with an ellipsis', async () => {
 test('the verdict suggests StrEnum or IntEnum if a node’s state is a plain Enum', async () => {
   const top = 'from enum import Enum\nclass Role(Enum):\n    A = "Follower"';
   const verdict = await judge.grade({ ...request(nodeOf(top, 'self.state = Role.A')), schedules: 1 });
-  expect(JSON.stringify(verdict)).toContain('a member of the enum Role (use StrEnum or IntEnum), not');
+  const error = expect.stringContaining('the plain Enum Role. Use StrEnum or IntEnum') as string;
+  expect(verdict).toMatchObject({ kind: 'crashed', error, line: 2 });
 });
 
 test('a misused call has its line, although the node catches every error', async () => {

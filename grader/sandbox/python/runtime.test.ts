@@ -135,7 +135,7 @@ async def main():
 
   test('the error for a name that asyncio lacks says what to use', () => {
     expect(play(['asyncio.timeout(1)'])).toBe(
-      "AttributeError('The judge’s asyncio has no timeout. Use asyncio.wait_for')",
+      "AttributeError('The judge’s asyncio has no timeout. Use asyncio.wait_for. A call that you stop waiting for may still take effect')",
     );
   });
 });

@@ -11,6 +11,7 @@ from types import FunctionType, GenericAlias, MappingProxyType, MethodType, Meth
 from typing import Any
 
 from guard_shared import LIBRARY, SHARED, all_classes, dict_of, is_ours, mro_of, package_of, unchangeable
+from missing import excuse
 
 
 def _dunders(names: str) -> frozenset[str]:
@@ -199,8 +200,9 @@ def checked_getattr(thing: object, name: str, /, *default: object) -> Any:
     try:
         name = _allowed(thing, plain_text(name))
         return read(thing, name) if name in MEDIATED else getattr(thing, name)
-    except AttributeError:
+    except AttributeError as error:
         if default:
+            excuse(error)
             return default[0]
         raise
 

@@ -11,6 +11,7 @@ from guard_attributes import checked_delattr, checked_getattr, checked_hasattr, 
 from guard_imports import STANDARD, import_refusal
 from guard_shared import unchangeable
 from guard_source import HELPERS
+from missing import lacking
 
 BUILTINS: dict[str, object] = {}
 
@@ -82,6 +83,8 @@ def _frozen_copy(name: str, module: ModuleType) -> ModuleType:
         value: Any = getattr(module, member)
         if member not in _WITHHELD.get(name, "").split() and not isinstance(value, ModuleType):
             vars(copy)[member] = _FROZEN[type(value)](value) if type(value) in _FROZEN else value
+    if name in _WITHHELD or name in _ONLY:
+        vars(copy)["__getattr__"] = _withholding(name, module)
     if name in STANDARD:
         return copy
     # A contract's outline of what the learner defines can be a base class, but `import *` must not bring it.
@@ -95,9 +98,20 @@ def _frozen_copy(name: str, module: ModuleType) -> ModuleType:
     return copy
 
 
+def _withholding(name: str, module: ModuleType) -> Callable[[str], NoReturn]:
+    public = frozenset(member for member in vars(module) if not member.startswith("_"))
+
+    def withheld(member: str) -> NoReturn:
+        if member in public:
+            raise lacking(AttributeError, f"module {name!r} has no attribute {member!r} here, so do without it")
+        raise AttributeError(f"module {name!r} has no attribute {member!r}")
+
+    return withheld
+
+
 def _missing(name: str, advice: str) -> Callable[..., NoReturn]:
     def missing(*_: object, **__: object) -> NoReturn:
-        raise NameError(f"{name}() is not available here. {advice}".strip())
+        raise lacking(NameError, f"{name}() is not available here. {advice}".strip())
 
     missing.__name__ = missing.__qualname__ = name
     return missing
@@ -109,17 +123,17 @@ def _import(name: str, _globals: Any = None, _locals: Any = None, names: Any = N
         return None
     message = import_refusal("." * level + name, _offered)
     if message:
-        raise ModuleNotFoundError(message)
+        raise lacking(ModuleNotFoundError, message)
     # If a name were missing, CPython would look in sys.modules for a submodule of that name.
     for member in names or ():
         if member != "*" and (member.startswith("_") or member not in vars(_modules[name])):
-            raise ImportError(_why_missing(name, member))
+            raise lacking(ImportError, _why_missing(name, member))
     return _modules[name if names else name.partition(".")[0]]
 
 
 def _why_missing(name: str, member: str) -> str:
     members = vars(_modules[name])
-    if "__getattr__" in members and not member.startswith("_"):
+    if name not in STANDARD and "__getattr__" in members and not member.startswith("_"):
         try:
             members["__getattr__"](member)
         except AttributeError as advice:

@@ -4,6 +4,7 @@ from datetime import date, datetime, time, timedelta, timezone
 from typing import Any, NoReturn
 
 from guard_shared import patch
+from missing import lacking
 
 _NO_CLOCK = "Time is virtual: use the environment's now(), if there is one, which counts milliseconds."
 
@@ -18,7 +19,7 @@ def mend() -> None:
 
 def _withhold(cls: type, name: str, advice: str) -> None:
     def withheld(owner: type, *_: object, **__: object) -> NoReturn:
-        raise NameError(f"{owner.__name__}.{name}() is not available here. {advice}")
+        raise lacking(NameError, f"{owner.__name__}.{name}() is not available here. {advice}")
 
     patch(cls, name, classmethod(withheld))
 

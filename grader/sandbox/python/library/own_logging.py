@@ -8,6 +8,7 @@ import logging_system
 import wire
 from guard_attributes import OPEN
 from logging_source import logging, variables
+from missing import lacking
 
 _VARIABLES = ("root", "lastResort")
 _UNLISTED = ("Filterer", "PercentStyle", "PlaceHolder", "RootLogger", "StrFormatStyle", "StringTemplateStyle")
@@ -36,7 +37,8 @@ class _StartTime:
 
 
 def _no_files(*_: object, **__: object) -> NoReturn:
-    raise NameError("logging.FileHandler is not available here. Use StreamHandler, or basicConfig without a filename.")
+    advice = "Use StreamHandler, or basicConfig without a filename."
+    raise lacking(NameError, f"logging.FileHandler is not available here. {advice}")
 
 
 def _variable(name: str) -> Any:

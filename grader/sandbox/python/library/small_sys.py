@@ -5,6 +5,7 @@ from types import ModuleType
 from typing import NoReturn
 
 import output
+from missing import lacking_attribute
 
 
 class Console:
@@ -27,7 +28,7 @@ console = Console()
 
 
 def _lacking(name: str) -> NoReturn:
-    raise AttributeError(f"The judge’s sys has no {name}. It has only stdout, stderr, exc_info and exception")
+    raise lacking_attribute(name, f"The judge’s sys has no {name}. It has only stdout, stderr, exc_info and exception")
 
 
 def module() -> ModuleType:

@@ -5,13 +5,14 @@ from collections.abc import Awaitable, Coroutine
 from types import CoroutineType
 from typing import Any
 
+from missing import lacking_attribute
 from tasks import CANCELLED, CancelledError, Future, Task, running_loop
 
 __all__ = ["CancelledError", "Task", "TimeoutError", "create_task", "gather", "shield", "sleep", "wait_for"]
 
 _INSTEAD = {
     "run": "The judge runs the event loop, so await the coroutine",
-    "timeout": "Use asyncio.wait_for",
+    "timeout": "Use asyncio.wait_for. A call that you stop waiting for may still take effect",
     "wait": "Use asyncio.gather or asyncio.wait_for",
     "TaskGroup": "Use asyncio.gather",
     "ensure_future": "Use asyncio.create_task",
@@ -21,7 +22,7 @@ _INSTEAD = {
 
 def __getattr__(name: str) -> Any:
     advice = _INSTEAD.get(name, f"It has only {', '.join(__all__)}")
-    raise AttributeError(f"The judge’s asyncio has no {name}. {advice}")
+    raise lacking_attribute(name, f"The judge’s asyncio has no {name}. {advice}")
 
 
 def create_task(coro: Coroutine[Any, Any, Any], *, name: object = None) -> Task:

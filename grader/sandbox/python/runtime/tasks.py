@@ -7,7 +7,9 @@ the life, it drops the loop: the guard has removed the finalisers that would run
 from collections import deque
 from collections.abc import Callable, Coroutine, Generator
 from types import CoroutineType
-from typing import Any
+from typing import Any, NoReturn
+
+from missing import lacking
 
 PENDING, FINISHED, CANCELLED = range(3)
 
@@ -114,6 +116,23 @@ class Future:
             self._loop.ready.append((callback, self))
         self._callbacks.clear()
         return True
+
+
+def _absent(name: str) -> property:
+    """A `__getattr__` would slow down every other attribute."""
+
+    def refuse(_: object) -> NoReturn:
+        others = "add_done_callback, cancel, cancelled, done, exception and result"
+        raise lacking(AttributeError, f"The judge’s tasks have no {name}. They have only {others}")
+
+    return property(refuse)
+
+
+for _name in (
+    *("cancelling", "get_context", "get_coro", "get_loop", "get_name", "get_stack", "print_stack"),
+    *("remove_done_callback", "set_exception", "set_name", "set_result", "uncancel"),
+):
+    setattr(Future, _name, _absent(_name))
 
 
 class Task(Future):

@@ -11,6 +11,7 @@ import endless
 import exports
 import guard
 import identity
+import missing
 import namespaces
 import output
 import own_logging
@@ -80,10 +81,14 @@ def turn() -> bool:
 def command() -> None:
     _, name, _, arguments = loads(inbox)
     calls.clear()
-    if name == "end":
+    if name in ("end", "restart"):
         for number in arguments:
             if number in _lives:
                 _lives.pop(number).end()
+        if name == "restart":
+            missing.forget()
+    elif name == "missed":
+        calls.extend(missing.frames())
     elif name == "remarks":
         calls.extend(("remark", *remark) for remark in identity.remarks())
     elif name in ("sampler", "try"):

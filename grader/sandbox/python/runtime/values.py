@@ -5,6 +5,9 @@ from enum import Enum
 _DEPTH_MAX = 8
 _NAME_LENGTH_MAX = 30
 
+plain_enums: list[tuple[str, int | None]] = []
+"""For missing.py: the name and line of the last plain Enum that the judge was given in this execution, if any."""
+
 
 class Foreign:
     """A value that the suite will refuse, and how its sentence describes it."""
@@ -25,8 +28,10 @@ def foreign(value: object) -> Foreign:
     if issubclass(kind, type):
         return Foreign("a class")
     if issubclass(kind, Enum):
-        advice = "" if issubclass(kind, str | int) else " (use StrEnum or IntEnum)"
-        return Foreign(f"a member of the enum {name}{advice}")
+        if not issubclass(kind, str | int):
+            line = type.__dict__["__dict__"].__get__(kind).get("__firstlineno__")
+            plain_enums[:] = [(str.__str__(name), line if type(line) is int else None)]
+        return Foreign(f"a member of the enum {name}")
     return Foreign(f"{'an' if name[:1].lower() in 'aeio' else 'a'} {name}")
 
 

@@ -1,5 +1,5 @@
 /** Python's transport: all lives share one interpreter. Bundled into a script of its own, which runs in the isolate. */
-import type { LocatedRemark } from '#contract/judge/judge-session.ts';
+import type { LocatedRemark, Missed } from '#contract/judge/judge-session.ts';
 import type { Frame, Listener, Refusal, Value } from '#contract/judge/program-protocol.ts';
 import type { OpenTransport } from '../../admitted-program.ts';
 import { readImage } from './image.ts';
@@ -25,8 +25,13 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
   };
   let lives = 0;
   const alive = new Set<number>();
-  const end = (numbers: readonly number[]): void => {
-    if (numbers.length > 0 && !interpreter.collapse()) interpreter.enter(runtime, ['end', 0, ...numbers], ignore);
+  const command = (frame: Frame, listener = ignore): void => {
+    if (!interpreter.collapse()) interpreter.enter(runtime, frame, listener);
+  };
+  const missed = (): Missed[] => {
+    const found: Missed[] = [];
+    command(['missed', 0], (call) => void found.push(missedOf(call)));
+    return found;
   };
   return {
     load(exports) {
@@ -40,9 +45,10 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
       return refusal;
     },
     remarks() {
-      if (!interpreter.collapse()) interpreter.enter(runtime, ['remarks', 0], noteRemark);
-      return remarks;
+      command(['remarks', 0], noteRemark);
+      return [...missed().map(({ error, line }) => ({ message: error, line })), ...remarks];
     },
+    missed,
     open(listener) {
       const life = lives++;
       alive.add(life);
@@ -51,11 +57,13 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
           if (!alive.has(life)) throw new Error('This life has ended');
           interpreter.enter(life, event, replays.listenerFor(life, event, listener));
         },
-        close: () => end(alive.delete(life) ? [life] : []),
+        close() {
+          if (alive.delete(life)) command(['end', 0, life]);
+        },
       };
     },
     restart(seed) {
-      end([...alive]);
+      command(['restart', 0, ...alive]);
       alive.clear();
       replays.begin(seed);
     },
@@ -71,6 +79,13 @@ const isPosition = (value: Value | undefined): value is number => Number.isSafeI
 
 const remarkOf = ([, message, line]: Frame): LocatedRemark => ({
   message: typeof message === 'string' ? message.slice(0, 200) : '',
+  ...(isPosition(line) && { line, column: 1 }),
+});
+
+const missedOf = ([, error, line, times]: Frame): Missed => ({
+  error: typeof error === 'string' ? error.slice(0, 500) : '',
+  effect: 'threw',
+  times: typeof times === 'number' ? times : 1,
   ...(isPosition(line) && { line, column: 1 }),
 });
 
