@@ -15,7 +15,7 @@ for (const file of [...globSync(here('{runtime,guard,library}/*.py')), ...globSy
   python.FS.writeFile(basename(file), readFileSync(file));
 // The harness seals the interpreter, which then imports no more files.
 python.runPython('import small_asyncio, tasks');
-python.runPython('from guard_harness import guarded_names_in_logging, run, writable_shared_objects');
+python.runPython('from guard_harness import guarded_names_in_logging, is_lent_again, run, writable_shared_objects');
 
 /** The `repr` of the program's `result`, or its error. Several programs run as nodes, and the last one answers. */
 const run = (...nodes: string[]): string => (python.globals.get('run') as (...nodes: string[]) => string)(...nodes);
@@ -50,6 +50,30 @@ test.each(globSync('content/katas/*/api.pyi'))('%s lists the modules that a lear
   const standard = python.runPython('import guard_imports; " ".join(guard_imports.STANDARD)') as string;
   const named = standard.split(' ').filter((name) => !/[_.]/.test(name));
   expect(listed).toEqual([...named, 'logging', 'random', 'sys'].sort());
+});
+
+describe('lending a module again, which saves most of a verdict’s time', () => {
+  const isLentAgain = python.globals.get('is_lent_again') as (source: string) => boolean;
+
+  test('a module with loggers, durations and dates serves another life', () => {
+    const source = `import logging
+from datetime import datetime, timedelta, timezone
+DAY, START = timedelta(1), datetime(2025, 1, 1, tzinfo=timezone(timedelta(hours=1)))
+logging.basicConfig(level=logging.INFO, format="%(asctime)s %(message)s")
+logging.getLogger("raft.main").info("loaded")
+def live():
+    logging.getLogger("raft").addHandler(logging.StreamHandler())
+    logging.getLogger("raft.node.1").setLevel(logging.DEBUG)
+    logging.getLogger("raft.node.1").exception("up")`;
+    expect(isLentAgain(source)).toBe(true);
+  });
+
+  test.each([
+    ['its life’s time', 'import logging\nborn = logging.makeLogRecord({}).created'],
+    ['a time zone of its own', 'from datetime import *\nclass Zone(tzinfo): ...\nnoon = time(12, tzinfo=Zone())'],
+  ])('a module that holds %s serves no other life', (_, source) => {
+    expect(isLentAgain(`${source}\ndef live(): ...`)).toBe(false);
+  });
 });
 
 describe('the text of a program', () => {

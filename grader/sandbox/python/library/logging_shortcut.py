@@ -39,7 +39,8 @@ def _message(msg: object, args: Any) -> str:
     if not args:
         return str(msg)
     first = args[0]
-    by_name = len(args) == 1 and type(first) not in _PLAIN and isinstance(first, Mapping) and first
+    # Asking an abstract class is slow here, because the guard has taken its cache.
+    by_name = len(args) == 1 and hasattr(type(first), "keys") and isinstance(first, Mapping) and first
     return str(msg) % (first if by_name else args)
 
 

@@ -47,6 +47,11 @@ class _Rewriter(ast.NodeTransformer):
             return node
         return ast.Subscript(ast.Call(ast.Name("_variables")), ast.Constant(node.id), node.ctx)
 
+    def visit_With(self, node: ast.With) -> ast.AST | list[ast.stmt]:
+        self.generic_visit(node)
+        # There is one thread, so a lock would only cost time.
+        return node.body if ast.unparse(node.items[0]) in ("_lock", "self.lock") else node
+
     def visit_FunctionDef(self, node: ast.FunctionDef) -> ast.AST:
         node.name = _RENAMED.get(node.name, node.name)
         return self.generic_visit(node)

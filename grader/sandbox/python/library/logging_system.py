@@ -6,6 +6,7 @@ import re
 import sys
 import time
 from collections.abc import Iterator
+from functools import lru_cache
 from types import FrameType, SimpleNamespace, TracebackType
 from typing import Any
 
@@ -32,17 +33,35 @@ def _time_ns() -> int:
     return round((life.epoch_ms + life.now) * 1_000) * 1_000
 
 
+@lru_cache(maxsize=16)
+def _second_as_text(pattern: str, second: int) -> str:
+    return time.strftime(pattern, time.localtime(second))
+
+
+def format_time(self: Any, record: Any, datefmt: Any = None) -> str:
+    """Stands for `Formatter.formatTime`, which works the date out anew for each line. The cache has only plain keys."""
+    pattern = datefmt or self.default_time_format
+    created = record.created
+    if self.converter is time.localtime and type(pattern) is str and type(created) is float:
+        text = _second_as_text(pattern, int(created // 1))
+    else:
+        text = time.strftime(pattern, self.converter(created))
+    return text if datefmt or not self.default_msec_format else self.default_msec_format % (text, record.msecs)
+
+
 def _place(frame: FrameType, line: int) -> str:
     return f'  File "{SOLUTION}", line {line}, in {frame.f_code.co_name}\n'
 
 
-def _callers() -> list[FrameType]:
+def _callers(count: int | None = None) -> list[FrameType]:
     """The innermost comes first."""
     frames: list[FrameType] = []
     frame = sys._getframe()
     while frame := frame.f_back:
         if frame.f_code.co_filename == SOLUTION:
             frames.append(frame)
+            if len(frames) == count:
+                break
     return frames
 
 
@@ -52,7 +71,7 @@ def _stack(frames: list[FrameType]) -> str:
 
 def find_caller(_: object, stack_info: bool = False, stacklevel: int = 1) -> tuple[str, int, str, str | None]:
     """Stands for `Logger.findCaller`, which would walk on into the driver."""
-    frames = _callers()
+    frames = _callers(None if stack_info else stacklevel)
     if not frames:
         return "(unknown file)", 0, "(unknown function)", None
     frames = frames[max(stacklevel, 1) - 1 :] or frames[-1:]

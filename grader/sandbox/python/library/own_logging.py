@@ -54,6 +54,7 @@ def module() -> ModuleType:
     logging._addHandlerRef = lambda handler: None
     logging.captureWarnings = lambda capture: None
     logging.FileHandler.__init__ = _no_files
+    logging.Formatter.formatTime = logging_system.format_time
     logging.Logger.findCaller = logging_system.find_caller
     logging.Logger._log = logging_shortcut.log
     OPEN.add(id(logging.LogRecord))

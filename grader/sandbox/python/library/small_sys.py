@@ -5,6 +5,7 @@ from types import ModuleType
 from typing import NoReturn
 
 import output
+import wire
 from missing import lacking_attribute
 
 
@@ -14,7 +15,8 @@ class Console:
     def write(self, text: str, /) -> int:
         if not isinstance(text, str):
             raise TypeError(f"write() argument must be str, not {type(text).__name__}")
-        output.print(text, end="")
+        if wire.watched:
+            output.print(str.__str__(text), end="")
         return len(text)
 
     def flush(self) -> None:

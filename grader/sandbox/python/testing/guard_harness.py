@@ -1,5 +1,6 @@
 """Seals a plain interpreter around a small kata, and runs programs in it for runtime.test.ts."""
 
+import gc
 import sys
 from dataclasses import dataclass, field
 from types import FunctionType, ModuleType
@@ -9,6 +10,7 @@ import guard
 import guard_attributes
 import guard_modules
 import guard_shared
+import namespaces
 import own_logging
 import small_sys
 import wire
@@ -41,6 +43,7 @@ class Environment:
 
 class Life:
     epoch_ms = now = 0
+    had_effects = False
 
     def __init__(self, namespace: dict[str, object]) -> None:
         self.namespace = namespace
@@ -59,6 +62,17 @@ def run(*nodes: str) -> str:
         return f"{refused.reason} at {refused.line}:{refused.column}: {refused.message}"
     except Exception as error:
         return f"{type(error).__name__}: {error}"
+
+
+def is_lent_again(source: str) -> bool:
+    """Whether a module serves a second life, after the first has called its function `live`."""
+    gc.freeze()
+    namespaces.prepare(guard.admit(source, offered))
+    wire.life = life = Life({})
+    first = namespaces.borrow(False, lambda: life.had_effects)
+    first.namespace["live"]()
+    namespaces.give_back(first)
+    return namespaces.borrow(False, lambda: True) is first
 
 
 def writable_shared_objects() -> str:
