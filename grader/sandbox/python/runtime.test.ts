@@ -70,6 +70,7 @@ def live():
 
   test.each([
     ['its life’s time', 'import logging\nborn = logging.makeLogRecord({}).created'],
+    ['a bytearray that calls itself a tuple', 'raw = type("tuple", (bytearray,), {})(1)'],
     ['a time zone of its own', 'from datetime import *\nclass Zone(tzinfo): ...\nnoon = time(12, tzinfo=Zone())'],
   ])('a module that holds %s serves no other life', (_, source) => {
     expect(isLentAgain(`${source}\ndef live(): ...`)).toBe(false);

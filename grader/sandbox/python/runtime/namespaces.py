@@ -20,7 +20,7 @@ import guard
 import restoring
 import wire
 from clockless_datetime import is_constant
-from guard_shared import SHARED, dict_of
+from guard_shared import SHARED, dict_of, mro_of
 from restoring import EMPTY, Slot, Undo, value_in
 
 _HEAP_TYPE = 1 << 9
@@ -148,7 +148,9 @@ def _find_holders(lent: Lent) -> bool:
         if kind in _UNCHANGING or id(one) in seen or _is_shared(one, recent) or is_constant(one):
             continue
         seen.add(id(one))
-        base = next(each for each in kind.__mro__ if not _is_written_in_python(each)).__name__
+        built_in = next(each for each in mro_of(kind) if not _is_written_in_python(each))
+        # A learner's class can take any name, so only a shared one's counts.
+        base = built_in.__name__ if id(built_in) in SHARED else None
         if base in ("_abc_data", "NoDefaultType"):
             continue
         if base not in _FIXED and base not in _TRANSPARENT:
