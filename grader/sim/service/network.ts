@@ -13,6 +13,10 @@ export interface Fate {
   kind: 'usual' | 'slow-call' | 'slow-answer' | 'lost-call' | 'lost-answer';
   /** How long the message takes, or until the client learns of its loss. */
   ms: number;
+  /** When a slow answer arrives, in place of `ms`. */
+  arrivesAt?: number;
+  /** How long the call and its answer usually take, in place of two draws. This is no fault. */
+  usualMs?: readonly [call: number, answer: number];
   /** Called once the service has sent its answer or notice. */
   meanwhile?: (() => void) | undefined;
 }
@@ -145,7 +149,7 @@ export class Network<T extends Types> {
     wire.process.turn.sent.push(message);
     wire.unanswered.push(message);
     if (fate?.kind === 'lost-call') this.#sever(wire, 'calls', fate.ms);
-    this.#carry(wire, up, message, fate?.kind === 'slow-call' ? fate.ms : 0, () => {
+    this.#carry(wire, up, message, fate, () => {
       this.#server.serve(message, wire.id, (answer) => {
         if (!this.#wires.has(wire.id)) return void this.#server.hangUp(wire.id);
         const reply = this.#envelope(wire, 'answer', name, routine) as Reply<T> & { kind: 'answer' };
@@ -162,7 +166,7 @@ export class Network<T extends Types> {
   #reply(wire: Wire<T>, message: Reply<T>, fate: Fate | undefined, handle: () => void): Reply<T> {
     if (fate?.kind === 'lost-answer') this.#sever(wire, 'answers', fate.ms);
     if (fate?.meanwhile) this.#ground.at(this.#ground.now, fate.meanwhile);
-    this.#carry(wire, down, message, fate?.kind === 'slow-answer' ? fate.ms : 0, () =>
+    this.#carry(wire, down, message, fate, () =>
       wire.process.receive({ cause: 'message', message, isVoid: () => wire.stage === 'closed', handle }),
     );
     return message;
@@ -174,12 +178,15 @@ export class Network<T extends Types> {
     return { kind, id: this.#sent++, life, name, routine, sentAt: now, sentIn: history.events.length - 1 };
   }
 
-  #carry(wire: Wire<T>, way: 0 | 1, message: Message<T>, slowMs: number, arrive: () => void): void {
+  #carry(wire: Wire<T>, way: 0 | 1, message: Message<T>, fate: Fate | undefined, arrive: () => void): void {
     const ground = this.#ground;
     const { client } = message.life;
     const { seed, latencyMs } = this.#conditions;
     const nth = (this.#counts[client] = (this.#counts[client] ?? 0) + 1);
-    const usualMs = latencyMs[0] + Math.floor(draw(seed, client, nth) * (latencyMs[1] - latencyMs[0] + 1));
+    const drawnMs = latencyMs[0] + Math.floor(draw(seed, client, nth) * (latencyMs[1] - latencyMs[0] + 1));
+    const usualMs = fate?.usualMs?.[way] ?? drawnMs;
+    const isSlow = fate?.kind === (way === up ? 'slow-call' : 'slow-answer');
+    const slowMs = isSlow ? (fate.arrivesAt ?? ground.now + fate.ms) - ground.now : 0;
     const at = (wire.lastAt[way] = Math.max(wire.lastAt[way], ground.now + Math.max(usualMs, slowMs)));
     if (slowMs > 0) ground.history.outages.push({ kind: 'delay', client, since: ground.now, until: at });
     const lost = wire.losing[way];

@@ -19,7 +19,7 @@ test('a schedule can be rebuilt from its data, even after shrinking', () => {
 test.each([
   [{ starts: [] }, 'starts must be a list of 1 to 5 integers'],
   [{ ttlMs: 2_500 }, 'ttlMs must be whole seconds'],
-  [{ lastsMs: 1e9 }, 'lastsMs must be an integer from 0 to 60,000'],
+  [{ lastsMs: 1e9 }, 'lastsMs must be an integer from 0 to 180,000'],
 ])('a replay refuses an election with %o', (change, why) => {
   expect(() => read([{ ...asData(seeded[0]!)[0]!, ...change }])).toThrow(why);
 });

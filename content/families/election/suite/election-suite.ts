@@ -16,25 +16,23 @@ import { noLitter, stops } from './rules/leaving.ts';
 import type { ElectionRule } from './rules/rule.ts';
 import * as succession from './rules/succession.ts';
 import { asData, fromData } from './schedules/data.ts';
-import * as directed from './schedules/directed.ts';
+import { groupsOf, type ServiceSchedules } from './schedules/list.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
 
 export interface Variant {
   world: KitWorld;
   on: Coordination<ElectionTypes>;
-  /** The name of the call that keeps a hold alive, and of all calls that a seeded trouble may aim at. */
-  renewal: string;
+  /** The names of all calls that a seeded trouble may aim at. */
   calls: readonly string[];
   /** Its own rules: those whose breach explains other violations, and the rest. */
   causes: readonly ElectionRule[];
   others: readonly ElectionRule[];
-  /** For the faults that only this service has. */
-  directed: readonly Schedule[];
+  schedules: ServiceSchedules;
 }
 
 export function electionSuite(variant: Variant): KitSuite {
-  const { on, renewal } = variant;
+  const { on } = variant;
   /** Worst first, and causes before their consequences. */
   const rules = [
     ...[handlesErrors, ...variant.causes, onlyItsOwn],
@@ -61,16 +59,7 @@ export function electionSuite(variant: Variant): KitSuite {
   return defineSuite({
     ...variant.world,
     scenarios: [
-      play('calm', 'Nothing goes wrong', directed.calm),
-      play('departures', 'A node stops, crashes or restarts', directed.departures),
-      play('late-answers', 'Each answer comes late', directed.lateAnswers(renewal)),
-      play('races', 'The node ahead goes at each await', directed.races),
-      play('pauses', 'A node is paused', directed.pauses),
-      play('cuts', 'A node is cut off', directed.cuts),
-      play('lost-calls', 'Each call or its answer is lost', directed.lostCalls(renewal)),
-      play('blows', 'A node is struck at each await', directed.blowsAtEveryAwait),
-      play('again', 'One fault follows another', directed.oneAfterAnother(renewal)),
-      play('own', `What only ${on.words.service} does`, variant.directed),
+      ...groupsOf(variant.schedules).map(({ id, title, schedules }) => play(id, title, schedules)),
       play('seeded', 'Anything, in any order', [], 1),
     ],
     rules,

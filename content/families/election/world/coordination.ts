@@ -2,7 +2,7 @@
 import type { Process } from '#grader/sim/service/process.ts';
 import type { ServiceOf, Types } from '#grader/sim/service/service.ts';
 import type { World } from '#grader/sim/service/world.ts';
-import type { Schedule } from './schedule.ts';
+import type { Intrusion, Schedule } from './schedule.ts';
 
 type Deed = { kind: 'lead'; token: number } | { kind: 'follow' } | { kind: 'stopped' };
 
@@ -92,9 +92,11 @@ export interface Coordination<T extends ElectionTypes> {
   initial(schedule: Schedule): T['state'];
   /** The members of `Environment` that only this variant has. */
   equip(world: World<T>, process: Process<T>, schedule: Schedule): object;
-  /** What neighbours do to the service at a `traffic` or `compaction` fault. Nothing, if it has no such thing. */
-  intrusion(kind: 'traffic' | 'compaction', nth: number): readonly T['call'][];
+  /** The neighbours' calls. None, if the service has no such thing. */
+  intrusion(intrusion: Intrusion): readonly T['call'][];
   holdings(state: T['state']): Holdings;
+  /** For how long from its sending a client relies on an answered call of this name. 0 if it proves nothing. */
+  proofMs(call: string, holdMs: number): number;
   /**
    * The hold that an answer proves alive, and for how long, counted from when its call was sent. Without this, the client
    * library renews holds unseen, so a leader is safe for as long as the service must keep its hold.

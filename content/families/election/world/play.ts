@@ -3,13 +3,14 @@ import type { Steps } from '#grader/check/steps.ts';
 import type { Log } from '#grader/kit/world/log.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Happening, Turn } from '#grader/sim/service/history.ts';
-import type { Conditions } from '#grader/sim/service/network.ts';
+import type { ServiceOf } from '#grader/sim/service/service.ts';
 import { World } from '#grader/sim/service/world.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import type { Election } from './election.ts';
 import { watchForTheEnd } from './ending.ts';
+import { fatesOf } from './fates.ts';
 import { Nodes } from './nodes.ts';
-import { electionNames, type Fault, type Schedule, type Trouble } from './schedule.ts';
+import { electionNames, type Fault, type Schedule } from './schedule.ts';
 import { storyTraceOf } from './story.ts';
 
 /** Throws a `Crash`, with the trace so far, if the module does not load or a call is misused. */
@@ -22,7 +23,11 @@ export function* playElection(
   const on = schedule.renamed ? usual.named(electionNames.other) : usual;
   const { seed, latencyMs } = schedule;
   const world: World<ElectionTypes> = new World({
-    ...{ seed, latencyMs, service: on.service, state: on.initial(schedule), programs: subject },
+    seed,
+    latencyMs,
+    service: schedule.lingers ? lingering(on.service) : on.service,
+    state: on.initial(schedule),
+    programs: subject,
     fateOf: (client, name, routine) => fateOf(client, name, routine),
     afterTurn(turn) {
       logTurn(turn, log);
@@ -31,29 +36,12 @@ export function* playElection(
   });
   const nodes = new Nodes(world, on, schedule, subject);
 
-  let intrusions = 0;
   const inflict = (fault: Fault): void => {
-    if (!('who' in fault)) return on.intrusion(fault.kind, intrusions++).forEach((call) => world.apply(call));
+    if (!('who' in fault)) return on.intrusion(fault).forEach((call) => world.apply(call));
     const node = nodes.find(fault.who);
     if (node) nodes.strike(node, fault);
   };
-
-  /** By trouble: how many messages it has still to let pass. */
-  const toPass = schedule.troubles.map(({ nth }) => nth);
-  const fateOf: Conditions['fateOf'] = (client, name, routine) => {
-    if (world.now > schedule.lastsMs) return undefined;
-    let struck: Trouble | undefined;
-    for (let index = 0; index < toPass.length; index++) {
-      const trouble = schedule.troubles[index]!;
-      const { at, who, call } = trouble;
-      if (toPass[index]! < 0 || world.now < at || (call === 'any' ? routine : call !== name)) continue;
-      if (nodes.find(who)?.process.life.client === client && toPass[index]!-- === 0) struck ??= trouble;
-    }
-    if (!struck) return undefined;
-    const { kind, ms, blow, victim = client } = struck;
-    const fault = blow && (blow.kind === 'compaction' ? { ...blow, at: 0 } : { ...blow, at: 0, who: victim });
-    return { kind, ms, meanwhile: fault && (() => inflict(fault)) };
-  };
+  const fateOf = fatesOf(schedule, { world, on, nodes, inflict });
 
   for (const [client, at] of schedule.starts.entries()) world.at(at, () => nodes.start(client));
   for (const fault of schedule.faults) world.at(fault.at, () => inflict(fault));
@@ -69,6 +57,12 @@ export function* playElection(
   for (const event of election.events) logOther(event, log);
   return election;
 }
+
+/** A call's draw decides how late its hold expires. Ids come from it too, so it must still vary. */
+const lingering = (service: ServiceOf<ElectionTypes>): ServiceOf<ElectionTypes> => ({
+  ...service,
+  apply: (state, call, origin) => service.apply(state, call, { ...origin, draw: 0.99 + origin.draw / 100 }),
+});
 
 const deedCodes = { request: 1, rejected: 2, told: 3, escaped: 4, lead: 5, follow: 6, stopped: 7 };
 

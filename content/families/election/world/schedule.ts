@@ -14,7 +14,19 @@ export type Blow =
   | { kind: 'cut'; ms: number; direction: Direction; noticeMs: number }
   | { kind: 'stop' };
 
-export type Fault = { at: number } & ((Blow & { who: Who }) | { kind: 'traffic' | 'compaction' });
+/** What others do to the service. A `rush` is many writes at once, which only raise its counters. */
+export type Intrusion = { kind: 'traffic' | 'compaction' } | { kind: 'rush'; writes: number };
+
+export type Fault = { at: number } & ((Blow & { who: Who }) | Intrusion);
+
+/** When a slow answer arrives, counted from the end of a proof. Until that end, the node gets no other proof. */
+export interface Edge {
+  /** The proof that the node holds when it calls, or the one that this answer gives. Without the first, the second. */
+  of: 'held' | 'given';
+  offsetMs: number;
+  /** The node is paused until just before the answer, so that a ticker of any length has just ticked. */
+  afterPause: boolean;
+}
 
 /** Strikes one message: the `nth` (from 0) of that name which concerns `who`, from `at` on. */
 export interface Trouble {
@@ -23,10 +35,16 @@ export interface Trouble {
   /** A call's name, `notice`, or `any` for all but notices and routine calls. */
   call: string;
   nth: number;
+  /** It lapses if that message has not come this long after `at`. */
+  withinMs?: number;
   kind: Fate['kind'];
   ms: number;
+  /** In place of `ms`. */
+  edge?: Edge;
   /** Follows once the service has carried the call out, while the answer is on its way. */
   blow?: Blow | { kind: 'compaction' };
+  /** The blow follows this long after the sending instead. */
+  blowAfterMs?: number;
   /** The node that the blow strikes, if it is not the one whose message this is. */
   victim?: Who;
 }
@@ -42,6 +60,10 @@ export interface Schedule {
   fresh: boolean;
   /** Whether the election has its other name. */
   renamed?: boolean;
+  /** Whether the service ends each hold as late as its contract allows. */
+  lingers?: boolean;
+  /** Of a node's calls in flight, the later ones take effect first, or only their answers come first. */
+  overtaking?: 'calls' | 'answers';
   faults: readonly Fault[];
   troubles: readonly Trouble[];
   /** No trouble strikes after this, and the election lasts at least until then. */

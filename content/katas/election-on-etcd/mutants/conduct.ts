@@ -55,4 +55,46 @@ export default mutants({
     bug: 'Its watch begins one revision too early, so the leader’s old put wakes it again and again.',
     edits: [['startRevision: revision + 1', 'startRevision: revision']],
   },
+  'deletes-an-old-key': {
+    of: 'polling.js',
+    killedBy: 'only-its-own',
+    bug: 'It takes a key that is twenty revisions old for abandoned, and deletes it.',
+    edits: [
+      [
+        'const { kvs } = await etcd.get(key);',
+        [
+          'const { kvs, revision: latest } = await etcd.get(key);',
+          'if (!this.stopped && kvs[0] && latest - kvs[0].modRevision >= 20) await etcd.delete(key);',
+        ],
+      ],
+    ],
+  },
+  'revokes-an-old-lease': {
+    of: 'queue.ts',
+    killedBy: 'only-its-own',
+    bug: 'It revokes the lease of the key ahead if that key is a thousand revisions old.',
+    edits: [
+      [
+        'if (place < 0) return;',
+        [
+          'if (place < 0) return;',
+          'const ahead = line[place - 1];',
+          'if (ahead && revision - ahead.createRevision > 1000) await lease.guard(etcd.leaseRevoke(ahead.lease));',
+        ],
+      ],
+    ],
+  },
+  'overwrites-an-old-key': {
+    of: 'polling.js',
+    killedBy: 'only-its-own',
+    bug: 'It takes over a key that is a million revisions old.',
+    edits: [
+      [
+        'const { kvs } = await etcd.get(key);',
+        ['const { kvs, revision: latest } = await etcd.get(key);', 'const created = kvs[0]?.createRevision ?? 0;'],
+      ],
+      ['kvs.length > 0 ||', '(created > 0 && latest - created < 1e6) ||'],
+      ['value: 0 }', 'value: created }'],
+    ],
+  },
 });

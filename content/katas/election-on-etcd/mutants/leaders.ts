@@ -80,4 +80,10 @@ export default mutants({
       ['= await etcd.txn({', '= old ? { succeeded: true, revision: old.createRevision } : await etcd.txn({'],
     ],
   },
+  'token-cut-to-32-bits': {
+    of: 'one-key.ts',
+    killedBy: 'tokens-rise',
+    bug: 'It cuts its token to 32 bits, which a busy store’s revisions outgrow.',
+    edits: [['lead(revision)', 'lead(revision | 0)']],
+  },
 });

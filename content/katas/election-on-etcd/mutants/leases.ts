@@ -107,4 +107,34 @@ export default mutants({
     bug: 'The winner puts its key again to say that it leads, which takes the key off its lease.',
     edits: [['if (place === 0) {', ['if (place === 0) {', '  await lease.guard(etcd.put(key, `${id} leads`));']]],
   },
+  'late-renewal-ends-before-the-tick': {
+    of: 'ticker.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'A late renewal makes it lead again at once, even if that proof ends before the next tick.',
+    edits: [
+      ['TICK_MS = 100', 'TICK_MS = 50'],
+      [
+        'if (TTL === 0 ||',
+        [
+          'if (this.token !== undefined && !this.stopped && this.env.now() < this.provenUntil) this.env.lead(this.token);',
+          'if (TTL === 0 ||',
+        ],
+      ],
+    ],
+  },
+  'wins-with-less-than-a-tick-left': {
+    of: 'ticker.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'It leads on a win if 80 ms of its proof are left, but its next tick may be 100 ms away.',
+    edits: [
+      [
+        ['if (first.key === key) this.token = first.createRevision;', 'this.decide();'],
+        [
+          'if (first.key !== key || this.stopped) return;',
+          'this.token = first.createRevision;',
+          'if (this.env.now() < this.provenUntil - 80) this.env.lead(this.token);',
+        ],
+      ],
+    ],
+  },
 });

@@ -87,4 +87,10 @@ export default mutants({
       ],
     ],
   },
+  'late-release-hits-its-next-key': {
+    of: 'mirror.ts',
+    killedBy: 'follows-before-it-lets-go',
+    bug: 'It releases the key if the value is its id, and bids again while that call may still be in flight.',
+    edits: [["target: 'lease', result: '=', value: bid.lease", "target: 'value', result: '=', value: this.env.id"]],
+  },
 });

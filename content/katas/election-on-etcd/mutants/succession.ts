@@ -96,4 +96,64 @@ export default mutants({
       ],
     ],
   },
+  'renews-after-its-margin': {
+    of: 'one-key.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It steps down 20 ms before its session would close. A renewal in that time keeps the session, but not the lead.',
+    edits: [
+      [
+        'this.timer = this.env.setTimer(deadline - this.env.now(), () => this.close());',
+        [
+          'this.timer = this.env.setTimer(deadline - 20 - this.env.now(), () => {',
+          '  this.env.follow();',
+          '  this.timer = this.env.setTimer(20, () => this.close());',
+          '});',
+        ],
+      ],
+    ],
+  },
+  'back-off-never-shrinks': {
+    of: 'polling.js',
+    killedBy: 'hands-over',
+    bug: 'Each error makes it poll more slowly, and no success undoes that.',
+    edits: [
+      ['timer = 0;', ['timer = 0;', 'delay = 500;']],
+      ['} catch {', ['} catch {', '  this.delay = Math.min(this.delay + 250, 2000);']],
+      ['sleep(500)', 'sleep(this.delay)'],
+    ],
+  },
+  'distrusts-watches-for-good': {
+    of: 'one-key.ts',
+    killedBy: 'hands-over',
+    bug: 'After five broken watches it falls back on slow polling, and never watches again.',
+    edits: [
+      ['private stopped = false;', ['private stopped = false;', 'private broken = 0;']],
+      [
+        'await this.changeAfter(revision, session);',
+        'await (this.broken < 5 ? this.changeAfter(revision, session) : this.env.sleep(2000));',
+      ],
+      [
+        'const done = () => {',
+        ['const done = (response?: { canceled: boolean }) => {', '  if (response?.canceled) this.broken++;'],
+      ],
+    ],
+  },
+  'leases-grow-with-each-term': {
+    of: 'polling.js',
+    killedBy: 'takes-over',
+    bug: 'Once it has led five times it asks for longer leases, even when all is well again.',
+    edits: [
+      ['timer = 0;', ['timer = 0;', 'terms = 0;']],
+      ['leaseGrant(ttl)', 'leaseGrant(this.terms < 5 ? ttl : 3 * ttl)'],
+      ['this.leadUntil(askedAt', ['this.terms++;', 'this.leadUntil(askedAt']],
+    ],
+  },
+  'reads-beside-its-put': {
+    of: 'queue.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It does not await its put, so its read may come first, and it then starts again.',
+    edits: [
+      ['await lease.guard(etcd.put(key, id, { lease: ID }));', 'etcd.put(key, id, { lease: ID }).catch(lease.end);'],
+    ],
+  },
 });

@@ -3,14 +3,13 @@ import { electionSuite } from '#content/families/election/suite/election-suite.t
 import { etcd } from '../world/etcd.ts';
 import world from '../world/index.ts';
 import { everyKeyHasALease } from './rules.ts';
-import { directed } from './schedules.ts';
+import { schedules } from './schedules.ts';
 
 export default electionSuite({
   world,
   on: etcd,
-  renewal: 'leaseKeepAlive',
   calls: ['leaseGrant', 'leaseKeepAlive', 'leaseRevoke', 'get', 'put', 'delete', 'txn', 'watch'],
   causes: [everyKeyHasALease],
   others: [],
-  directed,
+  schedules,
 });

@@ -1,4 +1,4 @@
-/** The fixed schedules for what only etcd does: compactions, broken watches and neighbours in the same store. */
+/** The fixed schedules for what only etcd does: a watch is a call of its own, which can be slow or break alone. */
 import {
   fault,
   hangMs,
@@ -7,13 +7,10 @@ import {
   settledAt,
   trouble,
 } from '#content/families/election/suite/schedules/building-blocks.ts';
-import { atEveryPlace } from '#content/families/election/suite/schedules/directed.ts';
-import type { Fault, Schedule } from '#content/families/election/world/schedule.ts';
+import type { ServiceSchedules } from '#content/families/election/suite/schedules/list.ts';
+import type { Fault } from '#content/families/election/world/schedule.ts';
 
 const stops = (at: number): Fault => fault(at, 0, { kind: 'stop' });
-
-/** The revision that a node has just read is history by the time it watches from there. */
-const compactions = atEveryPlace({ blow: { kind: 'compaction' } });
 
 /** The leader goes after the waiting node has read its key, and before that node's watch reaches etcd. */
 const gaps = [false, true].flatMap((compacted) =>
@@ -38,13 +35,8 @@ const brokenWatches = [0, hangMs].flatMap((ms) => [
   }),
 ]);
 
-/** A neighbour's key goes while the nodes wait. A late node then finds a key that is older than the history. */
-const neighbours = (['traffic', 'compaction'] as const).map((kind) =>
-  schedule({
-    starts: [0, 200, 2_000],
-    faults: [1_000, 1_500, 2_500, 4_000].map((at) => ({ kind, at })),
-    lastsMs: 24_000,
-  }),
-);
-
-export const directed: Schedule[] = [...compactions, ...gaps, ...brokenWatches, ...neighbours];
+export const schedules: ServiceSchedules = {
+  calls: { renewal: 'leaseKeepAlive', claims: ['txn', 'put'], looks: ['get', 'txn'] },
+  omitted: {},
+  own: [...gaps, ...brokenWatches],
+};

@@ -20,8 +20,8 @@ test('the same seed always gives the same result and trace hash', async () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "932b21fc1dd668ef",
-      2373,
+      "c017fbbb814314fe",
+      2425,
     ]
   `);
   expect(await judge(source, 20)).toEqual(result);
@@ -36,8 +36,17 @@ test.each([
   expect(violations.find(({ invariant }) => invariant === 'every-key-has-a-lease')?.message).toMatch(sentence);
 });
 
-/** Fewer than 500 schedules are directed, so at least 3,000 of these are seeded. */
-const schedules = 3_500;
+test('a verdict says that the faults were over when a node was still slow @slow', { timeout: 60_000 }, async () => {
+  const result = await judge((await mutantOf('election-on-etcd', 'back-off-never-shrinks')).source, suite.directed);
+  expect(result).toMatchObject({
+    violations: [
+      { message: expect.stringMatching(/The earlier faults had been over for \d\d s, but node . was still/) },
+    ],
+  });
+});
+
+/** Fewer than 600 schedules are directed, so at least 3,000 of these are seeded. */
+const schedules = 3_600;
 
 test.each(solutions)('$file passes 3,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });

@@ -24,7 +24,9 @@ export type Call =
   /** Its responses are notices to the line that carried it. */
   | ({ name: 'watch'; startRevision?: number } & Range)
   /** Not in the contract: an operator drops the history before `revision`, or before the current one. */
-  | { name: 'compact'; revision?: number };
+  | { name: 'compact'; revision?: number }
+  /** Nor is this: many writes to keys that no candidate reads. */
+  | { name: 'rush'; writes: number };
 
 /** A call that is refused changes nothing. Only `LEASE_NOT_FOUND` reaches a program. */
 interface Refusal {

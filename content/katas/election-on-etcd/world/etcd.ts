@@ -38,11 +38,14 @@ const named = (election: string): Coordination<EtcdTypes> => ({
   },
   equip: (world, process, { ttlMs }) => ({ election, ttl: ttlMs / 1_000, etcd: clientOf(world, process) }),
   /** A compaction follows two revisions, so that even the revision after the last one that anybody has read is gone. */
-  intrusion: (kind) =>
-    kind === 'traffic'
+  intrusion(intrusion) {
+    if (intrusion.kind === 'rush') return [{ name: 'rush', writes: intrusion.writes }];
+    return intrusion.kind === 'traffic'
       ? [{ name: 'delete', key: neighboursChild }, put(neighboursChild)]
-      : [put(neighbour), put(neighbour), { name: 'compact' }],
+      : [put(neighbour), put(neighbour), { name: 'compact' }];
+  },
   holdings: ({ leases, entries }) => ({ holds: leases, claims: entries.map((entry) => claimOf(entry, election)) }),
+  proofMs: (call, holdMs) => (call === 'leaseGrant' || call === 'leaseKeepAlive' ? holdMs : 0),
   provenBy: (answer) => ('TTL' in answer && answer.TTL > 0 ? { hold: answer.ID, ms: answer.TTL * 1_000 } : undefined),
 });
 

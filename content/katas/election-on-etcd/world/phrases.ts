@@ -1,5 +1,6 @@
 /** etcd's calls, answers and watch events, as a diagram labels them. */
 import type { Phrase, Phrases, Short } from '#content/families/election/world/coordination.ts';
+import { grouped } from '#contract/text/counted.ts';
 import type { KeyValue, Operation } from '../api.d.ts';
 import type { EtcdTypes } from './calls.ts';
 
@@ -42,6 +43,8 @@ export const phrases: Phrases<EtcdTypes> = {
       }
       case 'compact':
         return { brief: 'compact', label: 'compact' };
+      case 'rush':
+        return { brief: 'writes', label: `${grouped(call.writes)} writes` };
     }
   },
   answer(answer, call, short) {

@@ -63,6 +63,10 @@ function apply(store: Store, call: Call, origin: Origin): Answered {
       return watch(store, call, origin.line);
     case 'compact':
       return compact(store, call.revision);
+    case 'rush': {
+      const revision = store.revision + call.writes;
+      return { state: { ...store, revision }, answer: { revision } };
+    }
   }
 }
 

@@ -71,4 +71,30 @@ export default mutants({
     bug: 'It polls five times a second.',
     edits: [['400 + 200 * this.env.random()', '180']],
   },
+  'deletes-a-low-number': {
+    of: 'look-again.ts',
+    killedBy: 'only-its-own',
+    bug: 'It takes a znode whose number is twenty below its own for abandoned, and deletes it.',
+    edits: [
+      [
+        'const stat = await',
+        ['if (numberOf(queue[place]) - numberOf(ahead) >= 20) await this.zk.delete(ahead);', 'const stat = await'],
+      ],
+    ],
+  },
+  'deletes-an-old-znode': {
+    of: 'session-per-try.ts',
+    killedBy: 'only-its-own',
+    bug: 'It deletes the znode ahead if that is a thousand transactions older than its own.',
+    edits: [
+      [
+        'if (await zk.exists(ahead[ahead.length - 1], gone.fire)) await gone.done;',
+        [
+          'const other = await zk.exists(ahead[ahead.length - 1], gone.fire);',
+          'if (other && stat.czxid - other.czxid > 1000) await zk.delete(ahead[ahead.length - 1]);',
+          'if (other) await gone.done;',
+        ],
+      ],
+    ],
+  },
 });

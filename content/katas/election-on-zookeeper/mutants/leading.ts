@@ -78,4 +78,31 @@ export default mutants({
     bug: 'Its token is the time of its latest proof.',
     edits: [['environment.lead(token);', 'environment.lead(token * 1e6 + sentAt);']],
   },
+  'margin-shorter-than-its-tick': {
+    of: 'own-proof.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'It looks at its proof every 250 ms, but steps down only if less than 200 ms are left.',
+    edits: [
+      [
+        'async start(): Promise<void> {',
+        [
+          'private tick(): void {',
+          '  if (this.environment.now() >= this.deadline - 200) this.stepDown();',
+          '  if (!this.stopped) this.environment.setTimer(250, () => this.tick());',
+          '}',
+          '',
+          'async start(): Promise<void> {',
+          '  this.tick();',
+        ],
+      ],
+      [
+        [
+          'environment.clearTimer(this.deadline);',
+          'this.deadline = environment.setTimer(leftMs, () => this.stepDown());',
+        ],
+        'this.deadline = environment.now() + leftMs;',
+      ],
+      ['this.environment.clearTimer(this.deadline);', ''],
+    ],
+  },
 });

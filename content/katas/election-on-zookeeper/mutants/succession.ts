@@ -70,4 +70,33 @@ export default mutants({
     bug: 'It steps down before each look at the queue.',
     edits: [['const sentAt = this.environment.now();', ['this.stepDown();', 'const sentAt = this.environment.now();']]],
   },
+  'runs-out-of-sessions': {
+    of: 'look-again.ts',
+    killedBy: 'hands-over',
+    bug: 'It allows itself five new sessions, and a success never resets that count.',
+    edits: [
+      ['private stopped = false;', ['private stopped = false;', 'private retries = 5;']],
+      ["state === 'EXPIRED'", "state === 'EXPIRED' && this.retries-- > 0"],
+    ],
+  },
+  'back-off-never-shrinks': {
+    of: 'polls-one-lock.js',
+    killedBy: 'hands-over',
+    bug: 'Each error makes it poll more slowly, and no success undoes that.',
+    edits: [
+      ['this.stopped = false;', ['this.stopped = false;', 'this.delay = 400;']],
+      ['this.poll().catch(() => {})', 'this.poll().catch(() => (this.delay = Math.min(this.delay + 200, 2000)))'],
+      ['400 + 200 * this.env.random()', 'this.delay'],
+    ],
+  },
+  'stays-first-without-leading': {
+    of: 'own-proof.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'Once its proof has run out it never leads with that znode again, although the session may have survived.',
+    edits: [
+      ['private deadline = -1;', ['private deadline = -1;', 'private spent: number | undefined;']],
+      ['() => this.stepDown());', ['() => {', '  this.spent = token;', '  this.stepDown();', '});']],
+      ['environment.lead(token);', 'if (token !== this.spent) environment.lead(token);'],
+    ],
+  },
 });

@@ -3,14 +3,13 @@ import { electionSuite } from '#content/families/election/suite/election-suite.t
 import { zooKeeper } from '../world/coordination.ts';
 import world from '../world/index.ts';
 import { noHerd, onlyEphemeralChildren } from './rules.ts';
-import { directed } from './schedules.ts';
+import { schedules } from './schedules.ts';
 
 export default electionSuite({
   world,
   on: zooKeeper,
-  renewal: 'ping',
   calls: ['connect', 'ping', 'setWatches', 'create', 'exists', 'getData', 'getChildren', 'delete', 'close'],
   causes: [onlyEphemeralChildren],
   others: [noHerd],
-  directed,
+  schedules,
 });

@@ -15,10 +15,17 @@ export type WatchLists = Record<'data' | 'missing' | 'children', readonly string
 /** What a client library sends of its own accord. `seenZxid` is from the last answer on its previous line. */
 export type Routine = { name: 'ping' } | ({ name: 'setWatches'; seenZxid: number } & WatchLists);
 
+/** Not in the contract: many transactions at once, in some of which children of `path` came and went. */
+interface Rush {
+  name: 'rush';
+  path: string;
+  writes: number;
+}
+
 /** `connect` opens a session if it names none, and otherwise moves that session to the line that carries it. */
 export type Call =
   | { name: 'connect'; session: string | null; timeoutMs: number }
-  | ((Operation | Routine) & { session: string });
+  | ((Operation | Routine | Rush) & { session: string });
 
 export type ErrorCode =
   | 'SESSION_EXPIRED'

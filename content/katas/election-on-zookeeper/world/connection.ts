@@ -23,6 +23,9 @@ export interface Handlers {
   lost(): void;
 }
 
+/** How long after it sent the last call that was answered a client gives its line up. */
+export const silenceMsOf = (timeoutMs: number): number => Math.floor((2 * timeoutMs) / 3);
+
 export class Connection {
   readonly #process: Process<ZooKeeperTypes>;
   readonly #handlers: Handlers;
@@ -40,7 +43,7 @@ export class Connection {
     this.#process = process;
     this.#handlers = handlers;
     this.#idleMs = Math.floor(timeoutMs / 3);
-    this.#silenceMs = Math.floor((2 * timeoutMs) / 3);
+    this.#silenceMs = silenceMsOf(timeoutMs);
     this.#idleAt = process.now + this.#idleMs;
     this.#silentAt = process.now + this.#silenceMs;
     this.#line = world.open(process, { hear: handlers.hear, broken: this.#lose, timeoutMs: this.#silenceMs });

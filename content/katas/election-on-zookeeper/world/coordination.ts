@@ -5,6 +5,7 @@ import { outsider } from '#grader/sim/service/service.ts';
 import { draw } from '#grader/sim/world/draw.ts';
 import type { Server, Znode, ZooKeeperTypes } from './calls.ts';
 import { connectOn } from './connect.ts';
+import { silenceMsOf } from './connection.ts';
 import { phrases } from './phrases.ts';
 import { emptyServer, givenZnode, service } from './service.ts';
 
@@ -65,14 +66,17 @@ const named = (name: string): Coordination<ZooKeeperTypes> => ({
     const connect = connectOn({ world, process, timeoutMs: ttlMs, random });
     return { election: `/${name}`, sessionTimeout: ttlMs, connect };
   },
-  intrusion(kind) {
-    if (kind !== 'traffic') return [];
-    const [path, { session }] = [`${neighbour.path}/busy`, neighbour];
+  intrusion(intrusion) {
+    const { session } = neighbour;
+    if (intrusion.kind === 'rush') return [{ name: 'rush', session, path: `/${name}`, writes: intrusion.writes }];
+    if (intrusion.kind === 'compaction') return [];
+    const path = `${neighbour.path}/busy`;
     return [
       { name: 'create', session, path, data: '', mode: 'EPHEMERAL' },
       { name: 'delete', session, path, version: -1 },
     ];
   },
+  proofMs: (_, holdMs) => silenceMsOf(holdMs),
   holdings({ sessions, znodes }) {
     if (latest.znodes !== znodes) latest = { znodes, claims: znodes.map((znode) => claimOf(znode, `/${name}`)) };
     return { holds: sessions, claims: latest.claims };

@@ -1,5 +1,6 @@
 /** ZooKeeper's calls, answers and watch events, as a diagram labels them. */
 import type { Phrase, Phrases, Short } from '#content/families/election/world/coordination.ts';
+import { grouped } from '#contract/text/counted.ts';
 import type { Granted, ZooKeeperTypes } from './calls.ts';
 
 const plain = (brief: string, label = brief): Phrase => ({ brief, label });
@@ -18,6 +19,7 @@ export const phrases: Phrases<ZooKeeperTypes> = {
   call(call, short) {
     if (call.name === 'connect')
       return call.session === null ? plain('connect') : plain('reconnect', `reconnect to ${short.hold(call.session)}`);
+    if (call.name === 'rush') return plain('writes', `${grouped(call.writes)} writes`);
     if (!('path' in call)) return plain(call.name);
     const label = `${call.name} ${nameOf(call.path, short)}`;
     const how = 'mode' in call ? ` as ${call.mode}` : 'watch' in call && call.watch ? ' with a watch' : '';

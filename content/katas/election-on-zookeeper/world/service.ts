@@ -4,7 +4,7 @@
  */
 import { type Origin, outsider, type ServiceOf } from '#grader/sim/service/service.ts';
 import type { Call, Server, Session, Znode, ZooKeeperTypes } from './calls.ts';
-import { create, type Done, parentOf, read, remove, without } from './tree.ts';
+import { create, type Done, parentOf, read, remove, rush, without } from './tree.ts';
 import { type Change, setAgain, withoutWatches } from './watches.ts';
 
 /** The least and the most that the recorded server grants. */
@@ -56,6 +56,8 @@ function carryOut(before: Server, call: Call, origin: Origin): Done {
       return create(inTransaction(state), call, origin);
     case 'delete':
       return remove(inTransaction(state), call);
+    case 'rush':
+      return rush(state, call);
     case 'close':
       return { ...end({ state }, session), outcome: done };
     case 'exists':

@@ -53,6 +53,19 @@ export function without(change: Change, { path, parent }: Znode): Change {
   return fire(deleted, { type: 'NODE_CHILDREN_CHANGED', path: parent! });
 }
 
+/** Keeps sequence numbers below 2³¹, where a real server's overflow. */
+const rushChildrenMax = 1_200_000;
+
+export function rush(state: Server, { path, writes }: CallTo<'rush'>): Done {
+  const zxid = state.zxid + writes;
+  const children = Math.min(Math.floor(writes / 2), rushChildrenMax);
+  const znodes = state.znodes.map((one) =>
+    one.path === path ? { ...one, counter: one.counter + children, pzxid: zxid } : one,
+  );
+  const changed = fire({ state: { ...state, zxid, znodes } }, { type: 'NODE_CHILDREN_CHANGED', path });
+  return { ...changed, outcome: { value: undefined } };
+}
+
 /** Only `exists` can watch a znode that is missing. */
 export function read(before: Server, call: CallTo<'exists' | 'getData' | 'getChildren'>, origin: Origin): Done {
   const { name, path, session } = call;

@@ -2,7 +2,7 @@
 /** Seeded random calls, made on a real etcd through `live`'s client and on the judge's simulated one. */
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Compare, Etcd, Operation, WatchResponse } from '#content/katas/election-on-etcd/api.d.ts';
-import type { Call, Store } from '#content/katas/election-on-etcd/world/calls.ts';
+import type { Call as SimulatedCall, Store } from '#content/katas/election-on-etcd/world/calls.ts';
 import { emptyStore, etcdService } from '#content/katas/election-on-etcd/world/service.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
 import { realServers } from '../testing/real-servers.ts';
@@ -12,6 +12,9 @@ import { createTurns } from './node/turns.ts';
 const servers = realServers('election-on-etcd');
 const keys = ['jobs', 'jobs/', 'jobs/a', 'jobs/b', 'jobs/é', 'jobs0', 'jobs-2', 'jobs-2/x'];
 const longWait = { timeout: 60_000, interval: 10 };
+
+/** A rush stands for many calls, and no real server has it. */
+type Call = Exclude<SimulatedCall, { name: 'rush' }>;
 
 /** `leases` are the simulated ids of all leases so far, including those that have ended. */
 function randomCall(random: Random, { revision }: Store, leases: readonly string[]): Call {

@@ -37,7 +37,12 @@ function judge(books: Books, { run, struck, how, allowedMs, explains }: Vacancy)
       (one) => one !== run && one.stopping && one.stopping.at <= due && (one.stopped?.at ?? Infinity) >= struck.at,
     );
   if (!heir || disturbed || due >= books.endedAt) return undefined;
-  return finding`The leader, ${name(run)}, ${how} ${when(struck)}. Nothing else went wrong, but ${name(heir)} was still waiting ${seconds(allowedMs)} later, ${when(deadline(books, heir, due))}, and nobody had taken over.`;
+  const faultsEnd = Math.max(...books.election.outages.map(({ since, until }) => (since < struck.at ? until : -1)));
+  const calm =
+    faultsEnd < 0
+      ? 'Nothing else went wrong'
+      : `The earlier faults had been over for ${seconds(Math.floor((struck.at - faultsEnd) / 1_000) * 1_000)}`;
+  return finding`The leader, ${name(run)}, ${how} ${when(struck)}. ${calm}, but ${name(heir)} was still waiting ${seconds(allowedMs)} later, ${when(deadline(books, heir, due))}, and nobody had taken over.`;
 }
 
 const overVacancies = (vacanciesOf: (books: Books) => Vacancy[]): Pick<ElectionRule, 'reached' | 'check'> => ({

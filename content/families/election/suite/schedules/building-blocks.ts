@@ -3,23 +3,44 @@ import type { Direction } from '#grader/sim/service/history.ts';
 import { limits } from '../../world/limits.ts';
 import type { Blow, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
 
+/** What a service calls the calls that every election makes. */
+export interface Calls {
+  /** Keeps a hold alive. */
+  renewal: string;
+  /** Those that can make a claim. */
+  claims: readonly string[];
+  /** Those by which a waiting node can find that the leader has gone. */
+  looks: readonly string[];
+}
+
 export const ttlMs = 3_000;
+/** The least that the contracts allow, which makes a schedule cheaper. */
+export const shortTtlMs = 2_000;
 /** By then a hold has surely ended, and a rival has had time to win. */
 export const beyondMs = ttlMs + 1_600;
 /** How long a call that hangs takes to fail. */
 export const hangMs = limits.callMsMax - 100;
 /** By then every node has found its place, and counts as an heir. */
 export const settledAt = 3_000;
+/** By then most have found their place, which is enough if a fault excuses the heir anyway. */
+export const placedAt = 1_200;
 
 /** Far enough apart that the nodes line up by index. */
 export const inLine = (nodes: number): number[] => Array.from({ length: nodes }, (_, node) => 200 * node);
 
+export const upTo = (count: number): number[] => Array.from({ length: count }, (_, nth) => nth);
+
+export const stop: Blow = { kind: 'stop' };
+export const crash: Blow = { kind: 'crash' };
+export const pause = (ms: number): Blow => ({ kind: 'pause', ms });
 export const cut = (ms: number, direction: Direction = 'both', noticeMs = hangMs): Blow => ({
   kind: 'cut',
   ms,
   direction,
   noticeMs,
 });
+/** The client learns of it at once, and is back long before its hold can end. */
+export const blink = cut(150, 'both', 0);
 export const fault = (at: number, who: Who, blow: Blow): Fault => ({ ...blow, at, who });
 
 export function schedule(parts: Partial<Schedule>): Schedule {

@@ -2,21 +2,21 @@
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { atMost, type Entry, type Range, uint32 } from '#grader/kit/world/schedule-data.ts';
 import { limits } from '../../world/limits.ts';
-import type { Blow, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
+import type { Blow, Edge, Fault, Schedule, Trouble, Who } from '../../world/schedule.ts';
 
 export function asData({ starts, latencyMs, faults, troubles, ...rest }: Schedule): ScheduleEntry[] {
   return [
     { kind: 'election', starts: [...starts], latencyMs: [...latencyMs], ...rest },
     ...faults,
-    ...troubles.flatMap(({ kind: fate, blow, ...aim }) => [
-      { kind: 'trouble', fate, ...aim },
+    ...troubles.flatMap(({ kind: fate, blow, edge, ...aim }) => [
+      { kind: 'trouble', fate, ...aim, ...edge },
       ...(blow ? [{ ...blow, kind: 'then', blow: blow.kind }] : []),
     ]),
   ];
 }
 
 const nodesMax = 5;
-const time: Range = [0, 60_000];
+const time: Range = [0, 180_000];
 const blowKinds = ['crash', 'pause', 'cut', 'stop'] as const;
 
 /** Null unless the first entry is an election. */
@@ -32,6 +32,8 @@ export function fromData([first, ...entries]: readonly Entry[]): Schedule | null
       const blow = entry.oneOf('blow', [...blowKinds, 'compaction']);
       troubles.at(-1)!.blow = blow === 'compaction' ? { kind: blow } : readBlow(blow, entry);
     } else if (kind === 'traffic' || kind === 'compaction') faults.push({ kind, at: entry.integer('at', time) });
+    else if (kind === 'rush')
+      faults.push({ kind, at: entry.integer('at', time), writes: entry.integer('writes', [2, 1e10]) });
     else if (blowKind)
       faults.push({ ...readBlow(blowKind, entry), at: entry.integer('at', time), who: readWho(entry) });
     else entry.unexpected();
@@ -42,7 +44,11 @@ export function fromData([first, ...entries]: readonly Entry[]): Schedule | null
   return {
     ...{ seed: first.integer('seed', uint32), starts: first.integers('starts', time, [1, nodesMax]), ttlMs, latencyMs },
     ...{ fresh: first.boolean('fresh'), lastsMs: first.integer('lastsMs', time), drains: first.boolean('drains') },
-    ...{ faults, troubles, ...(first.has('renamed') && { renamed: first.boolean('renamed') }) },
+    faults,
+    troubles,
+    ...(first.has('renamed') && { renamed: first.boolean('renamed') }),
+    ...(first.has('lingers') && { lingers: first.boolean('lingers') }),
+    ...(first.has('overtaking') && { overtaking: first.oneOf('overtaking', ['calls', 'answers']) }),
   };
 }
 
@@ -65,4 +71,13 @@ const readTrouble = (entry: Entry): Trouble => ({
   nth: entry.integer('nth', [0, 1_000]),
   kind: entry.oneOf('fate', ['usual', 'slow-call', 'slow-answer', 'lost-call', 'lost-answer']),
   ms: entry.integer('ms', [0, limits.callMsMax]),
+  ...(entry.has('withinMs') && { withinMs: entry.integer('withinMs', time) }),
+  ...(entry.has('blowAfterMs') && { blowAfterMs: entry.integer('blowAfterMs', [0, limits.callMsMax]) }),
+  ...(entry.has('offsetMs') && { edge: readEdge(entry) }),
+});
+
+const readEdge = (entry: Entry): Edge => ({
+  of: entry.oneOf('of', ['held', 'given']),
+  offsetMs: entry.integer('offsetMs', [-limits.callMsMax, limits.callMsMax]),
+  afterPause: entry.boolean('afterPause'),
 });

@@ -1,16 +1,28 @@
 /**
- * The fixed schedules that both services get. Programs differ in which calls they make, so most of these aim at "the
+ * The fixed schedules with one or two faults. Programs differ in which calls they make, so most of these aim at "the
  * nth call" of a node, and sweep n.
  */
-import type { Blow, Fault, Schedule, Trouble } from '../../world/schedule.ts';
-import { beyondMs, cut, fault, hangMs, inLine, schedule, settledAt, trouble, ttlMs } from './building-blocks.ts';
+import type { Fault, Schedule, Trouble } from '../../world/schedule.ts';
+import {
+  beyondMs,
+  blink,
+  type Calls,
+  crash,
+  cut,
+  fault,
+  hangMs,
+  inLine,
+  pause,
+  placedAt,
+  schedule,
+  settledAt,
+  stop,
+  trouble,
+  ttlMs,
+  upTo,
+} from './building-blocks.ts';
 
-const stop: Blow = { kind: 'stop' };
-const crash: Blow = { kind: 'crash' };
-const pause = (ms: number): Blow => ({ kind: 'pause', ms });
-const upTo = (count: number): number[] => Array.from({ length: count }, (_, nth) => nth);
-
-const leaderStops = fault(settledAt, 0, stop);
+const leaderStops = fault(placedAt, 0, stop);
 const neighbours = (from: number): Fault[] => [
   { kind: 'traffic', at: from },
   { kind: 'compaction', at: from + 1 },
@@ -20,6 +32,7 @@ export const calm: Schedule[] = [
   schedule({ lastsMs: 2 * ttlMs }),
   schedule({ starts: [0], fresh: true, renamed: true }),
   schedule({ starts: [0, 0, 0, 0, 0], fresh: true, lastsMs: settledAt }),
+  schedule({ starts: [0, 0, 0], fresh: true, latencyMs: [10, 10] }),
   schedule({ starts: [0, 0, 0], latencyMs: [1, 20], seed: 2, lastsMs: settledAt }),
   schedule({ starts: inLine(3), ttlMs: 2_000, lastsMs: 24_000 }),
   schedule({ starts: [0, 7_000], ttlMs: 5_000, latencyMs: [20, 20], lastsMs: 12_000 }),
@@ -33,6 +46,7 @@ export const departures: Schedule[] = [
     schedule({ starts: inLine(5), faults: [fault(settledAt, 2, blow)] }),
     schedule({ ttlMs: 5_000, faults: [fault(settledAt + 400, 'leader', blow)] }),
   ]),
+  schedule({ starts: inLine(5), faults: [fault(settledAt, 4, stop)] }),
   ...[50, ttlMs / 2, beyondMs].flatMap((ms) => [
     schedule({ faults: [fault(settledAt, 'leader', { kind: 'crash', ms })] }),
     schedule({ starts: [0], faults: [fault(settledAt, 'leader', { kind: 'crash', ms })] }),
@@ -43,52 +57,52 @@ export const departures: Schedule[] = [
 /** The places in a campaign: the first node wins, the second waits, and then the first stops and the second wins. */
 const places: { aim: Partial<Trouble>; faults: Fault[] }[] = [
   ...[0, 1].flatMap((who) => upTo(6).map((nth) => ({ aim: { who, nth }, faults: [] }))),
-  ...upTo(3).map((nth) => ({ aim: { at: settledAt, who: 1, nth }, faults: [leaderStops] })),
-  { aim: { at: settledAt, who: 1, call: 'notice' }, faults: [leaderStops] },
+  ...upTo(3).map((nth) => ({ aim: { at: placedAt, who: 1, nth }, faults: [leaderStops] })),
+  { aim: { at: placedAt, who: 1, call: 'notice' }, faults: [leaderStops] },
 ];
 /** A third node is there to win if the second fails. */
-export const atEveryPlace = (...fates: Partial<Trouble>[]): Schedule[] =>
+const atEveryPlace = (...fates: Partial<Trouble>[]): Schedule[] =>
   places.flatMap(({ aim, faults }) =>
     fates.map((fate) =>
       schedule({ starts: inLine(2 + faults.length), faults, troubles: [trouble({ ...aim, ...fate })] }),
     ),
   );
 
-/** `renewal` names the call that keeps a hold alive. */
-export const lateAnswers = (renewal: string): Schedule[] => [
-  ...atEveryPlace(
-    { kind: 'slow-answer', ms: beyondMs },
-    { kind: 'slow-answer', ms: ttlMs - 90 },
-    { kind: 'slow-answer', ms: ttlMs / 2, blow: cut(2 * ttlMs) },
-    { kind: 'slow-call', ms: beyondMs },
-  ),
-  ...[0.3, 0.45, 0.6, 0.7, 0.8, 0.9, 0.97, 1.1].flatMap((share) =>
-    [{}, { blow: cut(2 * ttlMs) }].flatMap((then) =>
-      [[0], inLine(2)].map((starts) =>
-        schedule({
-          starts,
-          troubles: [trouble({ at: 500, call: renewal, kind: 'slow-answer', ms: Math.round(share * ttlMs), ...then })],
-        }),
-      ),
-    ),
-  ),
+/** A renewal's answer takes these shares of a hold's time, and may be the last that the node gets. */
+const lateRenewals = (call: string, shares: readonly number[]): Schedule[] =>
+  shares.flatMap((share) => {
+    const late = trouble({ at: 500, call, kind: 'slow-answer', ms: Math.round(share * ttlMs) });
+    return [schedule({ troubles: [late] }), schedule({ starts: [0], troubles: [{ ...late, blow: cut(2 * ttlMs) }] })];
+  });
+
+export const lateAnswers = ({ renewal }: Calls): Schedule[] => [
+  ...atEveryPlace({ kind: 'slow-answer', ms: ttlMs / 2, blow: cut(2 * ttlMs) }, { kind: 'slow-call', ms: beyondMs }),
+  ...lateRenewals(renewal, [0.3, 0.45, 0.6]),
 ];
+
+export const staleAnswers = ({ renewal }: Calls): Schedule[] => [
+  ...atEveryPlace({ kind: 'slow-answer', ms: beyondMs }),
+  ...lateRenewals(renewal, [0.7, 0.8, 0.9, 0.97, 1.1]),
+];
+
+/** The revision that a node has just read is history by the time it watches from there. */
+export const compactions: Schedule[] = atEveryPlace({ blow: { kind: 'compaction' } });
 
 const losses = [0, hangMs].flatMap((ms): Partial<Trouble>[] => [
   { kind: 'lost-call', ms },
   { kind: 'lost-answer', ms },
 ]);
 
-export const lostCalls = (renewal: string): Schedule[] => [
+export const lostCalls = ({ renewal }: Calls): Schedule[] => [
   ...atEveryPlace(...losses.slice(0, 2), losses[3]!),
   ...losses.flatMap((loss) => [
     ...[0, 1].map((who) => schedule({ troubles: [trouble({ at: 500, who, call: renewal, ...loss })] })),
-    ...upTo(2).map((nth) => schedule({ faults: [leaderStops], troubles: [trouble({ at: settledAt, nth, ...loss })] })),
+    ...upTo(2).map((nth) => schedule({ faults: [leaderStops], troubles: [trouble({ at: placedAt, nth, ...loss })] })),
   ]),
   // A release that is answered late, or arrives when its claim has passed to another.
   ...(['slow-answer', 'slow-call'] as const).flatMap((kind) =>
     upTo(2).map((nth) =>
-      schedule({ faults: [leaderStops], troubles: [trouble({ at: settledAt, nth, kind, ms: beyondMs })] }),
+      schedule({ faults: [leaderStops], troubles: [trouble({ at: placedAt, nth, kind, ms: beyondMs })] }),
     ),
   ),
 ];
@@ -120,7 +134,7 @@ export const races: Schedule[] = upTo(7).flatMap((nth) =>
 );
 
 /** One fault moves a deadline that is counted wrongly, or a back-off, and only another shows it. */
-export const oneAfterAnother = (renewal: string): Schedule[] => [
+export const oneAfterAnother = ({ renewal, claims }: Calls): Schedule[] => [
   // It wins after a late answer, and no renewal gets through.
   ...upTo(3).flatMap((late) =>
     [300, 1_200].map((ms) =>
@@ -132,6 +146,24 @@ export const oneAfterAnother = (renewal: string): Schedule[] => [
         ],
       }),
     ),
+  ),
+  // The answer to a claim is lost, and then so is a call of the search for it, or the hold ends first.
+  ...[0, 1].flatMap((nth) => {
+    const lost = (parts: Partial<Trouble>): Trouble[] =>
+      claims.map((call) => trouble({ call, nth, kind: 'lost-answer', ...parts }));
+    const twice = (who: number, later: number): Schedule =>
+      schedule({
+        starts: inLine(who + 1),
+        troubles: [...lost({ who }), trouble({ who, nth: later, kind: 'lost-answer' })],
+      });
+    return [
+      ...[0, 1].flatMap((who) => [twice(who, 3), twice(who, 4)]),
+      schedule({ troubles: lost({ ms: hangMs, blow: cut(beyondMs) }) }),
+    ];
+  }),
+  // It learns of a cut late, or only once its hold is nearly over, and never gets back in time.
+  ...[100, 1_000, 2_000, 2_800].map((ms) =>
+    schedule({ starts: [0], faults: [fault(settledAt, 0, cut(beyondMs)), fault(settledAt + 1, 0, pause(ms))] }),
   ),
   // Its next calls all fail, however long it waits between them.
   ...['any', renewal].map((call) =>
@@ -172,6 +204,7 @@ export const cuts: Schedule[] = [
       schedule({ faults: [fault(settledAt, 1, cut(beyondMs, direction, noticeMs))] }),
     ]),
   ),
+  schedule({ starts: inLine(3), faults: upTo(3).map((who) => fault(placedAt, who, cut(beyondMs))) }),
   // The leader goes while its heir cannot hear of it.
   ...[300, beyondMs].flatMap((ms) =>
     [0, hangMs].map((noticeMs) =>
@@ -190,4 +223,30 @@ export const cuts: Schedule[] = [
       schedule({ faults: [fault(settledAt, who, cut(21_000, 'both', noticeMs)), fault(settledAt + 100, who, stop)] }),
     ),
   ]),
+];
+
+/** The hold survives, and with it the claim. A second fault may come during the recovery. */
+export const blinks: Schedule[] = [
+  ...[0, 1].flatMap((who) => {
+    const faults = [fault(placedAt, who, blink)];
+    return [
+      schedule({ starts: inLine(2 + who), faults }),
+      schedule({ faults: [...faults, fault(placedAt + 1_000, who, blink)] }),
+      ...upTo(2).map((nth) =>
+        schedule({ faults, troubles: [trouble({ at: placedAt + 200, who, nth, kind: 'lost-answer' })] }),
+      ),
+      // The node ahead goes meanwhile.
+      schedule({
+        starts: inLine(3),
+        faults: [fault(placedAt, who + 1, cut(600, 'both', 0)), fault(placedAt + 100, who, stop)],
+      }),
+    ];
+  }),
+  ...[1, 3].map((nodes) =>
+    schedule({ starts: inLine(nodes), faults: upTo(nodes).map((who) => fault(placedAt, who, blink)) }),
+  ),
+  // It is told to stop just as it reconnects, or just before.
+  ...[100, 250, 400].map((later) =>
+    schedule({ faults: [fault(placedAt, 0, blink), fault(placedAt + later, 0, stop)] }),
+  ),
 ];

@@ -8,9 +8,9 @@ const fates = ['usual', 'slow-call', 'slow-answer', 'lost-call', 'lost-answer'] 
 
 /** `calls` are the names that a trouble may aim at, besides any call and a notice. */
 export function seededSchedule(random: Random, calls: readonly string[]): Schedule {
-  const nodes = random.pick([1, 2, 2, 2, 3, 3, 3, 4, 5]);
-  const ttlMs = random.pick([2_000, 3_000, 3_000, 5_000]);
-  const lastsMs = random.between(ttlMs / 2, 3 * ttlMs);
+  const nodes = random.chance(0.08) ? random.between(4, 5) : random.pick([1, 2, 2, 2, 3]);
+  const ttlMs = random.pick([2_000, 2_000, 2_000, 3_000, 3_000, 4_000, 5_000]);
+  const lastsMs = random.between(ttlMs / 2, 2 * ttlMs);
   const some = <Item>(items: readonly Item[]): Item[] => {
     const chosen = items.filter(() => random.chance(0.5));
     return chosen.length > 0 ? chosen : [random.pick(items)];

@@ -12,6 +12,9 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   if (schedule.drains) yield { ...schedule, drains: false };
   if (schedule.renamed) yield { ...schedule, renamed: false };
   if (schedule.fresh) yield { ...schedule, fresh: false };
+  if (schedule.lingers) yield { ...schedule, lingers: false };
+  const { overtaking, ...inAnyOrder } = schedule;
+  if (overtaking) yield inAnyOrder;
   if (latencyMs[0] < latencyMs[1]) yield { ...schedule, latencyMs: [latencyMs[1], latencyMs[1]] };
   for (const [index, one] of troubles.entries())
     for (const plainer of plainerTroubles(one)) yield { ...schedule, troubles: troubles.with(index, plainer) };
@@ -19,7 +22,10 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
     if ('who' in one)
       for (const blow of plainerBlows(one))
         yield { ...schedule, faults: faults.with(index, { ...blow, at: one.at, who: one.who }) };
-  const times = new Set([...faults.map(({ at }) => at), ...troubles.map(({ at }) => at), lastsMs]);
+  for (const [index, one] of faults.entries())
+    if (one.kind === 'rush' && one.writes >= 20)
+      yield { ...schedule, faults: faults.with(index, { ...one, writes: Math.floor(one.writes / 10) }) };
+  const times = new Set([...starts, ...faults.map(({ at }) => at), ...troubles.map(({ at }) => at), lastsMs]);
   let previous = 0;
   for (const time of [...times].sort((one, other) => one - other)) {
     for (const share of [0.75, 0.5, 0.25]) {
@@ -40,6 +46,7 @@ export function* shorterSchedules(schedule: Schedule): Generator<Schedule> {
 
 function* plainerTroubles({ blow, ...rest }: Trouble): Generator<Trouble> {
   if (blow) yield rest;
+  if (rest.edge?.afterPause) yield { ...rest, edge: { ...rest.edge, afterPause: false } };
   if (blow && rest.kind !== 'usual') yield { ...rest, blow, kind: 'usual', ms: 0 };
   if (rest.kind.startsWith('lost') && rest.ms > 0) yield { ...rest, ...(blow && { blow }), ms: 0 };
   if (blow && blow.kind !== 'compaction') for (const plainer of plainerBlows(blow)) yield { ...rest, blow: plainer };
@@ -56,7 +63,8 @@ function sooner(schedule: Schedule, time: number, ms: number): Schedule {
   const moved = <Timed extends { at: number }>(one: Timed): Timed =>
     one.at >= time ? { ...one, at: one.at - ms } : one;
   const lastsMs = moved({ at: schedule.lastsMs }).at;
-  return { ...schedule, faults: schedule.faults.map(moved), troubles: schedule.troubles.map(moved), lastsMs };
+  const starts = schedule.starts.map((at) => moved({ at }).at);
+  return { ...schedule, starts, faults: schedule.faults.map(moved), troubles: schedule.troubles.map(moved), lastsMs };
 }
 
 /** Removes a node with what befalls it, and renumbers the later nodes. */

@@ -1,0 +1,75 @@
+/** Decides from a schedule what happens to each message. */
+import type { Conditions, Fate } from '#grader/sim/service/network.ts';
+import type { World } from '#grader/sim/service/world.ts';
+import type { Coordination, ElectionTypes } from './coordination.ts';
+import { Edges } from './edges.ts';
+import type { Nodes } from './nodes.ts';
+import type { Fault, Schedule, Trouble } from './schedule.ts';
+
+interface Stage {
+  world: World<ElectionTypes>;
+  on: Coordination<ElectionTypes>;
+  nodes: Nodes;
+  inflict(fault: Fault): void;
+}
+
+/** Any ticker that can keep a hold of 2 s is due within a pause of this length. */
+const tickMsMax = 1_000;
+
+export function fatesOf(schedule: Schedule, { world, on, nodes, inflict }: Stage): Conditions['fateOf'] {
+  const { troubles, lastsMs, ttlMs } = schedule;
+  const edges = troubles.some(({ edge }) => edge) ? new Edges(world, on, ttlMs) : undefined;
+  const usualMsOf = schedule.overtaking && overtaking(schedule, world);
+  /** By trouble: how many messages it has still to let pass. */
+  const toPass = troubles.map(({ nth }) => nth);
+
+  const troubleFor = (client: number, name: string, routine: boolean): Trouble | undefined => {
+    const { now } = world;
+    if (now > lastsMs) return undefined;
+    let struck: Trouble | undefined;
+    for (let index = 0; index < toPass.length; index++) {
+      const trouble = troubles[index]!;
+      const { at, who, call, withinMs = Infinity } = trouble;
+      if (toPass[index]! < 0 || now < at || now > at + withinMs || (call === 'any' ? routine : call !== name)) continue;
+      if (nodes.find(who)?.process.life.client === client && toPass[index]!-- === 0) struck ??= trouble;
+    }
+    return struck;
+  };
+
+  const pauseUntil = (who: number, until: number): void => {
+    const at = Math.max(world.now, until - tickMsMax);
+    if (at < until) world.at(at, () => inflict({ kind: 'pause', at, who, ms: until - at }));
+  };
+
+  const strike = (trouble: Trouble, client: number, name: string): Fate => {
+    const { kind, ms, edge, blow, blowAfterMs, victim = client } = trouble;
+    const landing = edge && edges!.land(client, name, edge);
+    if (landing && edge.afterPause) pauseUntil(client, landing.arrivesAt - 1);
+    const fate = landing ?? { kind, ms };
+    if (!blow) return fate;
+    const fault = blow.kind === 'compaction' ? { ...blow, at: 0 } : { ...blow, at: 0, who: victim };
+    if (blowAfterMs === undefined) return { ...fate, meanwhile: () => inflict(fault) };
+    world.at(world.now + blowAfterMs, () => inflict(fault));
+    return fate;
+  };
+
+  return (client, name, routine) => {
+    const trouble = troubleFor(client, name, routine);
+    const fate = trouble ? strike(trouble, client, name) : edges?.pass(client, name);
+    return usualMsOf ? { kind: 'usual', ms: 0, ...fate, usualMs: usualMsOf(client, name) } : fate;
+  };
+}
+
+/** Within the usual latency, makes a call the faster the more of its node's calls are in flight. */
+function overtaking({ overtaking: what, latencyMs: [least, most] }: Schedule, world: World<ElectionTypes>) {
+  /** By client: when each of its calls is answered. */
+  const answersAt = new Map<number, number[]>();
+  return (client: number, name: string): readonly [number, number] => {
+    // A watch's event comes after a fast answer, and before a slow one.
+    if (name === 'notice') return [least, what === 'calls' ? most : least];
+    const inFlight = (answersAt.get(client) ?? []).filter((at) => at > world.now);
+    const ms = Math.max(least, Math.floor(most / 3 ** inFlight.length));
+    answersAt.set(client, [...inFlight, world.now + ms + least]);
+    return what === 'calls' ? [ms, least] : [least, ms];
+  };
+}
