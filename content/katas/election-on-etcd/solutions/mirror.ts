@@ -1,5 +1,5 @@
 // Callbacks instead of a loop: one lasting watch mirrors the key, and a vacancy starts a bid. It asks for nothing while
-// it waits, and lets go with a conditional delete instead of a revoke.
+// it waits, and as leader lets go with a conditional delete.
 import type { Environment, LeaseID, Timer } from './election-on-etcd';
 
 const RETRY_MS = 500;
@@ -8,6 +8,8 @@ const RETRY_MS = 500;
 interface Bid {
   lease?: LeaseID;
   timer?: Timer;
+  /** Whether etcd has answered the transaction that creates the key. */
+  answered?: boolean;
 }
 
 export class Candidate {
@@ -75,6 +77,7 @@ export class Candidate {
       });
       created.then(
         ({ succeeded, revision }) => {
+          bid.answered = true;
           if (!succeeded || this.bid !== bid || this.env.now() >= deadline) return this.withdraw(bid);
           this.env.lead(revision);
           this.renew(bid, lease);
@@ -116,8 +119,10 @@ export class Candidate {
     this.env.follow();
     this.later(() => this.bidIfVacant());
     if (!bid.lease) return;
-    // By the time this arrives, the key may be a successor's.
     const { etcd, election: key } = this.env;
+    // A delete could overtake that transaction, whereas a revoke works in either order.
+    if (!bid.answered) return etcd.leaseRevoke(bid.lease).catch(() => {});
+    // By the time this arrives, the key may be a successor's.
     const released = etcd.txn({
       compare: [{ key, target: 'lease', result: '=', value: bid.lease }],
       success: [{ type: 'delete', key }],

@@ -10,6 +10,7 @@ import {
   placedAt,
   schedule,
   settledAt,
+  stop,
   trouble,
   upTo,
 } from './building-blocks.ts';
@@ -36,4 +37,8 @@ export const overtaking = ({ renewal }: Calls): Schedule[] => [
       ],
     }),
   ]),
+  // The release in `stop` overtakes the claim.
+  ...upTo(5).map((nth) =>
+    schedule({ starts: [0], latencyMs, overtaking: 'calls', troubles: [trouble({ nth, blow: stop, blowAfterMs: 1 })] }),
+  ),
 ];
