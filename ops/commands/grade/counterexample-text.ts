@@ -94,6 +94,8 @@ function messageText(trace: Trace, { id, type, body }: TraceMessage): string {
 }
 
 function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
+  if (ledger['cause'] === 'neighbour' && typeof ledger['call'] === 'string')
+    return cut(shown(ledger['call']), ledgerUnitsMax);
   if ('cause' in ledger) return deedsText(trace, state, ledger['deeds']);
   const judges = Object.entries(ledger).map(([key, value]) => [`judge's ${key}`, value] as const);
   return [factsText(trace, Object.entries(state), stateUnitsMax), factsText(trace, judges, ledgerUnitsMax)]
