@@ -90,6 +90,23 @@ test.each([
   expectMissing(await judge.grade(request), request, 'Date is frozen here');
 });
 
+const withKey = (key: string) => ({
+  ...editing('payments-on-redis', 'takes-over.ts', 'idempotencyKey: key')(`idempotencyKey: ${key} /* HERE */`),
+  schedules: 300,
+});
+
+test.each(['Date.now()', 'new Date().toISOString().slice(0, 10)'])(
+  'the frozen Date does not let %s pass in a downstream key',
+  async (time) => {
+    const request = withKey(`key + ${time}`);
+    expectMissing(await judge.grade(request), request, 'keep the time out of a downstream key');
+  },
+);
+
+test('a right handler may log the date', async () => {
+  expect(await judge.grade(withKey('(console.log(new Date()), key)'))).toMatchObject({ kind: 'passed' });
+});
+
 test('a wrong program that only logs the date hears of its own mistake', async () => {
   const verdict = await judge.grade(inReceive('$& console.log(new Date().toISOString()); return;'));
   expect(verdict.kind).toBe('failed');

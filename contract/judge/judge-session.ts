@@ -119,7 +119,9 @@ export interface Program extends ProgramRealm {
   escaped?(): { error: string; thrown: unknown } | undefined;
   /** What the program has found missing since `reseed`, even if it caught the error. */
   missed?(): Missed[];
-  /** Null freezes `Date` again. Nodes can signal through a moving one, so use it only on a program that has failed. */
+  /** Whether any execution has asked `Date` for the time. */
+  hasReadDate?(): boolean;
+  /** Null freezes `Date` again. Nodes can signal through a moving one, so it must never earn a pass. */
   moveDate?(date: MovingDate | null): void;
   /** Starts or stops recording the program's console output. The program cannot detect this. */
   listen(on: boolean): void;

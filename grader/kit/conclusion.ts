@@ -8,7 +8,7 @@ import { violationsShown, violationWithoutExecution } from '#contract/verdict/vi
 import type { Steps } from '../check/steps.ts';
 import type { Broken } from './counterexample/breaches.ts';
 import { crashOf, endOf, violationOf, located, type Shrinking, type Told } from './counterexample/counterexample.ts';
-import { missingBehind } from './missing-facility.ts';
+import { hiddenByDate, missingBehind } from './missing-facility.ts';
 import { playOnce } from './scenario/playing.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
 import { tallyLog } from './world/log.ts';
@@ -61,6 +61,10 @@ export function* conclusionOf(options: Concluding, found: Found): Steps<SessionR
   }
   const failed = tally.rules.some(({ id, bonus }) => !bonus && found.failures.has(id));
   const missing = options.replay ? '' : notStartedSentence(tally.stages ?? []);
+  const passes = !failed && missing === '' && !options.replay;
+  const hidden = passes ? yield* hiddenByDate(options, tally.schedules) : undefined;
+  // Its lists would say that everything held.
+  if (hidden) return { kind: 'crashed', ...hidden, ...tally, rules: undefined, stages: undefined };
   const result = missing !== '' && !failed ? unfinished(options, missing) : yield* judged(options, found, failed);
   return { ...tally, ...result, ...(result.kind === 'explored' ? yield* evidenceOf(options) : {}) };
 }

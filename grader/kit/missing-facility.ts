@@ -1,21 +1,19 @@
 /**
  * A program that uses something the sandbox lacks may catch the error, and then break rules although its logic is
- * sound. Its verdict must name what is missing. Only a session that has already failed asks, so no program gains or
- * loses a pass here.
+ * sound. Its verdict must name what is missing. No program gains a pass here.
  */
 import type { CrashSite, Program } from '#contract/judge/judge-session.ts';
 import { explained, likeliest, siteOf } from '#contract/judge/missed.ts';
 import type { Steps } from '../check/steps.ts';
 import { playOnce } from './scenario/playing.ts';
-import type { Scheduled } from './scenario/schedules.ts';
+import type { Scenario } from './scenario/scenario.ts';
+import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
 import { tallyLog } from './world/log.ts';
 import type { Subject } from './world/subject.ts';
 
-/** A clock that is far behind the frozen one, and one that is far ahead and gains over a day at each reading. */
-const otherDates = [
-  { nowMs: 0, stepMs: 1 },
-  { nowMs: 4e12, stepMs: 1e8 },
-];
+const farBehind = { nowMs: 0, stepMs: 1 };
+/** Gains over a day at each reading. */
+const jumpingAhead = { nowMs: 4e12, stepMs: 1e8 };
 
 /** Plays a failed schedule again, to see if it used something missing. `rule` is undefined if it crashed. */
 export function* missingBehind(
@@ -41,11 +39,36 @@ export function* missingBehind(
   // The frozen `Date` is to blame only if another time changes the failure.
   const date = missed.find(({ effect }) => effect === 'frozen');
   if (!date) return undefined;
-  for (const otherDate of otherDates) {
+  for (const otherDate of [farBehind, jumpingAhead]) {
     program.moveDate?.(otherDate);
     const other = yield* again();
     program.moveDate?.(null);
     if (other.told !== told || other.events !== events) return siteOf(date);
+  }
+  return undefined;
+}
+
+/**
+ * Finds whether a program broke no rule only because `Date` is frozen, as with the time in a downstream key. Plays the
+ * directed schedules among the session's first `count` again: see `Rule.onAnyDate`.
+ */
+export function* hiddenByDate(
+  session: { program: Program; subject: Subject; scenarios: readonly Scenario[]; seed: number },
+  count: number,
+): Steps<CrashSite | undefined> {
+  const { program, subject, scenarios } = session;
+  if (!program.hasReadDate?.()) return undefined;
+  const rules = scenarios.flatMap((scenario) => scenario.rules).filter((rule) => rule.onAnyDate);
+  if (rules.length === 0) return undefined;
+  const scheduleAt = schedulesOf(scenarios, session.seed);
+  for (let index = 0; index < Math.min(count, directedCountOf(scenarios)); index++) {
+    const { play, seed } = scheduleAt(index)!;
+    program.moveDate?.(jumpingAhead);
+    const outcome = yield* playOnce(session, play, seed, tallyLog(subject.meter));
+    program.moveDate?.(null);
+    const rule = rules.find(({ id }) => outcome.kind === 'played' && outcome.findings.has(id));
+    const date = rule && program.missed?.().find(({ effect }) => effect === 'frozen');
+    if (date) return { ...siteOf(date), error: `${date.error} If Date moved, your code would break “${rule.title}”.` };
   }
   return undefined;
 }

@@ -10,6 +10,8 @@ export interface Rule<Observed> {
   explanation: string;
   /** Breaking it is damage that a user would see, such as two leaders. A verdict then always has its counterexample. */
   harm?: true;
+  /** The frozen `Date` can hide a breach, so a program that reads it must also keep this rule while it jumps ahead. */
+  onAnyDate?: true;
   /** The paper and section that says so, or the sentence of the contract. */
   source: string;
   /**

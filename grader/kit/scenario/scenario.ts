@@ -106,7 +106,7 @@ export interface Scenario {
   id: string;
   plan: Play['plan'];
   share: number;
-  rules: readonly { id: string; title: string; harm?: true }[];
+  rules: readonly { id: string; title: string; harm?: true; onAnyDate?: true }[];
   directed: readonly Play[];
   typical: readonly Play[];
   seeded(random: Random): Play;

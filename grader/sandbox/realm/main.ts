@@ -57,6 +57,7 @@ export function openRealm(
   const counting = (counted: Program): Program => ({
     ...counted,
     missed,
+    hasReadDate: platform.wasAskedForTime,
     moveDate: world.moveDate,
     escaped() {
       const site = escaped;

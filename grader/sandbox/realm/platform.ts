@@ -7,6 +7,7 @@ import type { Errors } from './errors.ts';
 export interface Platform {
   /** `Date` was asked for the time. */
   askedForTime(): void;
+  wasAskedForTime(): boolean;
   /** Another execution begins. */
   restart(): void;
   /** What the program has tried to use in this execution. */
@@ -42,6 +43,7 @@ export function installPlatform(errors: Errors, instead: Instead): Platform {
     askedForTime() {
       if (!inExecution.has('Date')) note('Date', 'frozen', new Error(frozen));
     },
+    wasAskedForTime: () => inSubmission.has('Date'),
     restart: () => inExecution.clear(),
     missed: () =>
       [...inExecution.values()].map(({ effect, times, message, site }) => ({

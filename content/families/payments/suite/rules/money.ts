@@ -74,6 +74,7 @@ export const unknownOutcomeChargedOnce = defineRule<History>({
   explanation:
     'A charge that timed out may have gone through. Unless the retry carries the same downstream key, the customer pays twice.',
   harm: true,
+  onAnyDate: true,
   source: 'the prompt: “even after a crash or a timeout”',
   reached: retried(({ calls }) => calls.some(({ moved, outcome }) => moved && outcome?.kind === 'failed')),
   check(history) {
@@ -90,6 +91,7 @@ export const crashChargedOnce = defineRule<History>({
   explanation:
     'A server can die after it charges and before it stores the answer. Unless the next charge carries the same downstream key, the customer pays twice.',
   harm: true,
+  onAnyDate: true,
   source: 'the prompt: “even after a crash or a timeout”',
   reached: retried((first) => first.end.kind === 'killed' && movedMoney(first)),
   check(history) {

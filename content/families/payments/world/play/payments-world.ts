@@ -19,7 +19,7 @@ export const paymentsWorld = (store: Store): KitWorld =>
     exports: { handlePayment: 'function' },
     instead: {
       'to wait': 'environment.sleep',
-      'the time': 'environment.now()',
+      'the time': 'environment.now(), but keep the time out of a downstream key',
       chance: store.readable ? sameKey : `${sameKey}. For a token that marks one attempt, use environment.uuid()`,
     },
     stages: [handlerStage(store)],
