@@ -39,8 +39,8 @@ test('the same seed always gives the same events in 500 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "cacc33bf658c706f",
-      56092,
+      "e41b1098cfddec5d",
+      56144,
     ]
   `);
   if (isFull) expect(judge(solution, { schedules: 500 })).toEqual(result);
@@ -327,8 +327,10 @@ describe('crashes', () => {
 const inOrderWithin = (all: readonly number[], some: readonly number[]) =>
   all.reduce((found, item) => (item === some[found] ? found + 1 : found), 0) === some.length;
 
-/** Mutants that fail only in long traces: after event 31 or 255, or once an entry or an index reaches 10. */
+/** Mutants that fail only in long traces: after event 31 or 255, many late messages, or an entry or index of 10. */
 const eventsNeeded: Record<string, number> = {
+  'late-sender-no-longer-merged.ts': 24,
+  'late-sender-no-longer-raises-lamport.ts': 65,
   'verify-in-thirty-two-bits.ts': 33,
   'entries-compared-as-text.js': 13,
   'vector-of-bytes.ts': 256,

@@ -31,6 +31,8 @@ export interface Schedule {
   /** The execution ends after this many events. */
   events: number;
   claims: readonly Claim[];
+  /** Set if a function also gets this trace after many calls with another. */
+  afterMany?: true;
 }
 
 /** A written-out schedule: its moves fix every arrival, so it needs no network. */

@@ -4,6 +4,12 @@ import { type GivenLine, linesOf, type Pair, readPairs, type ReadPairs } from '.
 import { loadFunction } from '../../world/simulated.ts';
 import type { Given } from '../schedules/given-trace.ts';
 
+/** The different trace with which a module is called first, and how often. */
+export interface Earlier {
+  given: Given;
+  calls: number;
+}
+
 export interface Answer {
   given: Given;
   /** The function's name as messages show it, such as `verify()`. */
@@ -16,12 +22,13 @@ export interface Answer {
   second: ReadPairs;
   /** The result from a module that was first called with a different trace. */
   afterAnother: ReadPairs;
+  earlier: Earlier;
   /** The index of the first line that the submission modified, or null if it modified none. */
   changedLine: number | null;
 }
 
-/** Calls `name` twice with the trace, and once more after a call with a different trace. Throws only `Crash`. */
-export function ask(subject: Subject, name: string, given: Given, another: Given, right: readonly Pair[]): Answer {
+/** Calls `name` twice with the trace, and once more after calls with a different trace. Throws only `Crash`. */
+export function ask(subject: Subject, name: string, given: Given, earlier: Earlier, right: readonly Pair[]): Answer {
   const asked = `${name}()`;
   const copyOf = (trace: Given): GivenLine[] => subject.handOver(linesOf(trace));
   const handed = copyOf(given);
@@ -37,11 +44,12 @@ export function ask(subject: Subject, name: string, given: Given, another: Given
   const changed = changedLine(subject, handed, linesOf(given));
 
   const other = loadFunction(subject, name);
-  const once = answerOf(other, copyOf(another));
-  const again = answerOf(other, copyOf(another));
+  const once = answerOf(other, copyOf(earlier.given));
+  const again = answerOf(other, copyOf(earlier.given));
+  for (let call = 2; call < earlier.calls; call++) answerOf(other, copyOf(earlier.given));
   // If the answers for the other trace differ, skip this check: the schedule for that trace reports it.
   const afterAnother = sameAnswer(once, again) ? answerOf(other, copyOf(given)) : second;
-  return { given, asked, function: program, right, first, second, afterAnother, changedLine: changed };
+  return { given, asked, function: program, right, first, second, afterAnother, earlier, changedLine: changed };
 }
 
 const sameAnswer = (a: ReadPairs, b: ReadPairs): boolean =>

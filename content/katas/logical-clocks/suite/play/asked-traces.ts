@@ -7,12 +7,12 @@ import type { Random } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import type { Pair } from '../../world/pairs.ts';
 import { type Schedule, written } from '../../world/schedule.ts';
-import { type Answer, ask } from '../books/answer.ts';
+import { type Answer, ask, type Earlier } from '../books/answer.ts';
 import * as rule from '../rules/answers.ts';
 import { fromData } from '../schedules/data.ts';
-import { directedLies } from '../schedules/directed-lies.ts';
-import { eventsMax, largestTraces, processesMax } from '../schedules/directed-traces.ts';
-import { directedSchedules } from '../schedules/directed.ts';
+import { backwards, directedLies } from '../schedules/directed-lies.ts';
+import { eventsMax, largestTraces, longSilence, processesMax } from '../schedules/directed-traces.ts';
+import { directedSchedules, ordinaryAfterMany } from '../schedules/directed.ts';
 import { drawGiven, type Given, givenBy } from '../schedules/given-trace.ts';
 import { seededSchedule, type Size } from '../schedules/seeded.ts';
 import { smallerSchedules } from '../schedules/smaller.ts';
@@ -22,12 +22,18 @@ import { asData } from '../schedules/written-out.ts';
 const size: Size = { processes: [1, processesMax], events: [0, eventsMax] };
 const nothing: Schedule = written(2, []);
 /** An ordinary trace, used for a module's earlier call. */
-const another = givenBy(directedSchedules[0]!);
+const another: Earlier = { given: givenBy(directedSchedules[0]!), calls: 2 };
+/** A trace in which the function has much to report, again and again. */
+const many = {
+  concurrentPairs: { given: givenBy(longSilence), calls: 12 },
+  verify: { given: givenBy(backwards(ordinaryAfterMany)), calls: 12 },
+};
+const trueTraces = [...directedSchedules.with(0, ordinaryAfterMany), nothing, ...largestTraces];
 
 export const concurrency = scenario<Schedule, Answer>({
   id: 'concurrency',
   title: 'concurrentPairs() on true traces',
-  directed: [...directedSchedules, nothing, ...largestTraces],
+  directed: trueTraces,
   share: 10,
   seeded: (random) => seededSchedule(random, size),
   play: (schedule, subject, log) => put('concurrentPairs', schedule, subject, log, concurrentPairs),
@@ -48,7 +54,7 @@ export const concurrency = scenario<Schedule, Answer>({
 export const verification = scenario<Schedule, Answer>({
   id: 'verification',
   title: 'verify() on true traces, on cut ones and on ones with false stamps',
-  directed: [...directedSchedules, nothing, ...largestTraces, ...directedLies],
+  directed: [...trueTraces, ...directedLies],
   share: 10,
   seeded: (random: Random) => {
     const schedule = seededSchedule(random, size);
@@ -77,7 +83,7 @@ function put(
   rightPairs: (given: Given) => Pair[],
 ): Answer {
   const given = givenBy(schedule);
-  const answer = ask(subject, name, given, another, rightPairs(given));
+  const answer = ask(subject, name, given, schedule.afterMany ? many[name] : another, rightPairs(given));
   given.history.forEach(({ kind, process }, index) => {
     const { lamport, vector } = given.stamps[index]!;
     log.event(kindWords[kind], process, lamport, ...vector);

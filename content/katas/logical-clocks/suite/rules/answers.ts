@@ -12,7 +12,10 @@ const key = ([a, b]: Pair) => `${a} ${b}`;
 const nowhere = (answer: Answer, words: string) => new Citation(Math.max(0, answer.given.history.length - 1), words);
 const again = (answer: Answer, read: ReadPairs) => {
   if (read === answer.second) return ' when called a second time with an equal trace';
-  return read === answer.afterAnother ? ' after an earlier call with a different trace' : '';
+  if (read !== answer.afterAnother) return '';
+  const { given, calls } = answer.earlier;
+  const trace = corruptedIn(given) > 0 ? 'a corrupted trace' : 'a different trace';
+  return ` after ${calls > 2 ? `${calls} earlier calls` : 'an earlier call'} with ${trace}`;
 };
 
 /** Checks all three answers, and returns the first finding. It opens with what was returned and what was expected. */

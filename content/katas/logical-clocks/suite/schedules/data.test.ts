@@ -23,6 +23,7 @@ const sample = [
   'delivers-at-once',
   'stops-at-the-first-ordered-event',
   'verify-forgets-message-zero',
+  'verify-gives-up-after-six-bad-traces',
 ];
 
 test.each(sample)('the counterexamples of %s replay @slow', async (name) => {

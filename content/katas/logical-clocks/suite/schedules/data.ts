@@ -20,7 +20,8 @@ export function fromData([head, ...entries]: readonly Entry[]): Schedule | null 
     cannotReplay('two messages of the schedule have the same number');
   const claims = entries.filter(({ kind }) => kind === 'claim').map((entry) => readClaim(entry, processes, times));
   moves.sort((a, b) => a.at - b.at);
-  return { ...written(processes, moves), claims: atMost(eventsMax, 'claims', claims) };
+  const afterMany = head.has('afterMany') && head.boolean('afterMany');
+  return { ...written(processes, moves), claims: atMost(eventsMax, 'claims', claims), ...(afterMany && { afterMany }) };
 }
 
 /** Reads a call of `simulate`. Null unless the first entry is one. */

@@ -3,7 +3,7 @@ import { type Claim, type Schedule, timesOf, written } from '../../world/schedul
 import { zeroStamp } from '../../world/stamp.ts';
 import { diagram } from './diagram.ts';
 import { largestTraces, longRelay, processesMax } from './directed-traces.ts';
-import { directedSchedules } from './directed.ts';
+import { ordinaryAfterMany } from './directed.ts';
 
 const relay = diagram(
   'o a . . . .', //
@@ -51,16 +51,17 @@ const allFalse = (schedule: Schedule, stamp: (at: number) => Omit<Claim, 'at'>):
   ...schedule,
   claims: timesOf(schedule).map((at) => ({ at, ...stamp(at) })),
 });
-const ordinary = directedSchedules[0]!;
+
+/** Both clocks run backwards. */
+export const backwards = (trace: Schedule): Schedule =>
+  allFalse(trace, (at) => ({ lamport: 99 - at, vector: zeros(trace.processes).fill(99 - at) }));
 
 export const directedLies: readonly Schedule[] = [
   ...singleLies,
   ...falseEntries,
-  allFalse(ordinary, () => ({ lamport: 0 })),
-  allFalse(ordinary, () => ({ vector: zeros(ordinary.processes) })),
-  ...largestTraces.map((trace) =>
-    allFalse(trace, (at) => ({ lamport: 99 - at, vector: zeros(trace.processes).fill(99 - at) })),
-  ),
+  allFalse(ordinaryAfterMany, () => ({ lamport: 0 })),
+  allFalse(ordinaryAfterMany, () => ({ vector: zeros(ordinaryAfterMany.processes) })),
+  ...largestTraces.map(backwards),
   // Only one end of a long chain is wrong, and every other event contradicts it.
   { ...longRelay, claims: [{ at: 0, lamport: 99 }] },
   { ...longRelay, claims: [{ at: timesOf(longRelay).at(-1)!, vector: zeros(processesMax).with(0, 1) }] },

@@ -37,11 +37,6 @@ const overtaking = written(
 );
 
 export const longRelay = relayAmong(processesMax);
+export const longSilence = silenceAmong(processesMax);
 
-export const largestTraces: readonly Schedule[] = [
-  longRelay,
-  relayAmong(2),
-  silenceAmong(processesMax),
-  silenceAmong(1),
-  overtaking,
-];
+export const largestTraces: readonly Schedule[] = [longRelay, relayAmong(2), longSilence, silenceAmong(1), overtaking];

@@ -2,13 +2,26 @@
 import { type Move, type Schedule, written } from '../../world/schedule.ts';
 import { diagram } from './diagram.ts';
 
-/** One process has 256 events, more than a byte can count, before it sends to the other, which replies. */
-const many = 256;
-export const longLife = written(2, [
-  ...Array.from({ length: many }, (_, at): Move => ({ kind: 'local', at, process: 0 })),
-  { kind: 'send', at: many, process: 0, to: 1, message: 0, arrivesAt: many + 1 },
-  { kind: 'send', at: many + 2, process: 1, to: 0, message: 1, arrivesAt: many + 3 },
-]);
+const late = 26;
+const overtaken = Array.from({ length: late }, (_, at): Move => {
+  return { kind: 'send', at, process: 0, to: 1, message: at, arrivesAt: 2 * late - 1 - at };
+});
+
+/** Process 0 is well ahead when it sends, and process 1 replies. */
+const exchangeAfter = (localEvents: number, from: number): Move[] => {
+  const at = from + localEvents;
+  return [
+    ...Array.from({ length: localEvents }, (_, nth): Move => ({ kind: 'local', at: from + nth, process: 0 })),
+    { kind: 'send', at, process: 0, to: 1, message: at, arrivesAt: at + 1 },
+    { kind: 'send', at: at + 2, process: 1, to: 0, message: at + 2, arrivesAt: at + 3 },
+  ];
+};
+
+/**
+ * A process's first messages arrive last first, and its later ones must count all the same. It goes on to have more
+ * events than a byte can count.
+ */
+export const longLife = written(2, [...overtaken, ...exchangeAfter(256, 2 * late)]);
 
 export const directedSchedules: readonly Schedule[] = [
   // An ordinary execution: a relay, two concurrent sends, one message overtaken and one still in flight.
@@ -75,3 +88,6 @@ export const directedSchedules: readonly Schedule[] = [
     'o a . . o b',
   ),
 ];
+
+/** For counters and fallback modes that outlive a call. */
+export const ordinaryAfterMany: Schedule = { ...directedSchedules[0]!, afterMany: true };

@@ -6,6 +6,8 @@ import { writtenOut } from './written-out.ts';
 /** Yields candidates for shrinking, boldest first. A seeded schedule is written out before anything is removed. */
 export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   if (schedule.network !== null) return yield writtenOut(schedule);
+  const { afterMany, ...fresh } = schedule;
+  if (afterMany) yield fresh;
   for (let process = schedule.processes - 1; process >= 0; process--)
     if (schedule.processes > 1) yield withoutProcess(schedule, process);
   for (const times of withoutChunks(timesOf(schedule))) yield only(schedule, times);

@@ -21,7 +21,7 @@ export function writtenOut(seeded: Schedule): Schedule {
 export function asData(seeded: Schedule): ScheduleEntry[] {
   const { processes, moves, claims } = writtenOut(seeded);
   return [
-    { kind: 'processes', count: processes },
+    { kind: 'processes', count: processes, ...(seeded.afterMany && { afterMany: true }) },
     ...moves.map((move) => ({ ...move })),
     ...claims.map((claim) => ({ kind: 'claim', ...claim })),
   ];
