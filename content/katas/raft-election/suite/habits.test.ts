@@ -107,6 +107,14 @@ const habits: [habit: string, solution: string, edits: Edit[]][] = [
       ['if (now >= this.electionAt)', `${asksAgain} if (now >= this.electionAt)`],
     ],
   ],
+  [
+    'backs off after each election, but only as far as 280–300 ms',
+    plain,
+    [
+      ['this.currentTerm += 1;', 'this.currentTerm += 1; this.spread = Math.max(20, (this.spread ?? 150) / 2);'],
+      ['150 + 150 *', '300 - (this.spread ?? 150) *'],
+    ],
+  ],
   ['steps down after five seconds without a majority', 'leads-while-heard.ts', [['= 300', '= 5_000']]],
 ];
 

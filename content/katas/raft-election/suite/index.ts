@@ -25,6 +25,7 @@ import { asData, fromData } from './schedules/data.ts';
 import { directedClusters, splits, typicalClusters } from './schedules/directed-clusters.ts';
 import { directedNodes } from './schedules/directed-nodes.ts';
 import { directedTimers, programSeedOf } from './schedules/directed-timers.ts';
+import { recoveries } from './schedules/recoveries.ts';
 import type { RaftSchedule } from './schedules/schedule.ts';
 import { seededCluster, seededNode } from './schedules/seeded.ts';
 import { shorterSchedules, type Broken } from './schedules/shorter.ts';
@@ -143,6 +144,15 @@ export default defineSuite({
       directed: [...directedClusters, ...twoLeaders, ...splits],
       seeded: seededCluster,
       typical: typicalClusters,
+    }),
+    // It comes last because a stored counterexample finds its origin by index.
+    scenario({
+      ...plan,
+      id: 'recovery',
+      title: 'One node after the same fault has struck many times',
+      directed: recoveries,
+      share: 0,
+      seeded: seededNode,
     }),
   ],
 

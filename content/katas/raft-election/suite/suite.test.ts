@@ -39,8 +39,8 @@ test('the same seed always gives the same events in 300 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "905a38379079933f",
-      26789,
+      "7ddf56bf4161b75c",
+      28705,
     ]
   `);
   expect(judge(solution)).toEqual(result);

@@ -7,13 +7,16 @@ import type { World } from '#grader/sim/world/world.ts';
 import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import type { Books } from '../books/books.ts';
-import type { RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
+import type { Manners, RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
 import { Director } from './peers.ts';
 
 interface Line {
   from: number;
   message: RaftMessage;
 }
+
+const mannersAt = (at: number, manners: Manners): Manners =>
+  manners.later && at >= manners.later.from ? manners.later.manners : manners;
 
 /** Connects the director to the world for one execution. It drops any message that the director does not allow. */
 export class PeerMessages {
@@ -35,7 +38,7 @@ export class PeerMessages {
   hear(flight: Flight<RaftMessage, RaftDisk>, entry: Entry): void {
     this.#director.hears(flight);
     if (this.#peers.kind !== 'scripted') return;
-    const { manners } = this.#peers;
+    const manners = mannersAt(entry.at, this.#peers.manners);
     for (const { message, delayMs } of this.#director.answer(flight, manners, entry))
       this.#sayLater({ from: flight.to, message }, delayMs);
     if (manners.retorts === undefined || flight.message.type !== 'RequestVote') return;

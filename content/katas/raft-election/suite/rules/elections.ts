@@ -137,6 +137,8 @@ function resetsNothing(turn: Turn, { nodes, happened }: Books): string {
 
 /** This many consecutive rounds with delays this close together are not chance, because the draws are well spread. */
 const roundsMin = 8;
+/** This many are not chance with any draws. They expose a back-off that sticks at its cap. */
+const roundsMax = 100;
 const spreadMinMs = 5;
 /** A follower's waits are compared for each cause of a reset. That gives chance more tries, so it takes more waits. */
 const waitsMin = 11;
@@ -152,13 +154,16 @@ export const timeoutDrawnAnew: Rule = {
   reached: ({ node }) => node.waits !== null && node.rounds.length > roundsMin,
   check(turn) {
     const { node } = turn;
-    if (!turn.election || node.waits === null) return null;
-    if (node.role === 'Follower') return sameWaits(turn, node.waits);
-    if (node.rounds.length < roundsMin) return null;
-    const low = Math.min(...node.rounds);
-    const high = Math.max(...node.rounds);
+    if (!turn.election) return null;
+    if (node.role === 'Follower') return node.waits && sameWaits(turn, node.waits);
+    if (node.rounds.length < (node.waits === null ? roundsMax : roundsMin)) return null;
+    const rounds = node.rounds.slice(-roundsMax);
+    const low = Math.min(...rounds);
+    const high = Math.max(...rounds);
     if (high - low >= spreadMinMs) return null;
-    return finding`${Name(node)} started ${node.rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${between(low, high)} after the previous one. Pick a new random timeout each time.`;
+    // A timeout that never varied has a far shorter counterexample where the draws are well spread.
+    if (node.waits === null && Math.max(...node.rounds) - Math.min(...node.rounds) < spreadMinMs) return null;
+    return finding`${Name(node)} started ${rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${between(low, high)} after the previous one. Pick a new random timeout each time.`;
   },
 };
 

@@ -21,6 +21,8 @@ const sample = [
   'heartbeat-resets-no-timer',
   'one-heartbeat-per-term',
   'leader-retires',
+  'backs-off-after-ten-depositions',
+  'back-off-sticks-at-its-cap',
 ];
 
 test.each(sample)('the counterexamples of %s replay @slow', async (name) => {

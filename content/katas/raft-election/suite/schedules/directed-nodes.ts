@@ -58,7 +58,7 @@ const move =
   (at: number, from: number, termOffset = 0, log: Move['log'] = 'equal'): Move => ({ at, from, type, termOffset, log });
 export const request = move('RequestVote');
 export const heartbeat = move('AppendEntries');
-const refusal = move('Refusal');
+export const refusal = move('Refusal');
 
 /** Peer 1 leads the next term, with a heartbeat every 50 ms. */
 const leaderUntil = (end: number): Move[] =>
@@ -178,8 +178,8 @@ const comparedLogs = [
 const longRuns: Directed[] = [
   // A minute alone, with terms past 65,536.
   { seed: 230, endAt: 60_000, disk: { ...saved, term: 65_400 } },
-  // Half a minute as leader, in which one peer falls silent.
-  { seed: 231, endAt: 30_600, manners: generous, faults: unheard([2], 1_000, 30_000) },
+  // Half a minute as leader, in which all but a bare majority fall silent.
+  { size: 5, seed: 231, endAt: 30_600, manners: generous, faults: unheard([3, 4], 1_000, 30_000) },
   // Half a minute as follower, with terms past 256.
   { seed: 232, endAt: 30_600, disk: { ...saved, term: 255 }, moves: leaderUntil(30_000) },
 ];

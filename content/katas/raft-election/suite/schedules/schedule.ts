@@ -46,6 +46,8 @@ export interface Manners {
   ignoresHeartbeatsFrom?: number;
   /** Moves that a peer makes each time it is asked for its vote. Their times count from then. */
   retorts?: readonly Move[];
+  /** From this time on, they have other manners. */
+  later?: { from: number; manners: Manners };
 }
 
 /** A scripted peer's message exactly as it was sent, for a counterexample to replay. */
