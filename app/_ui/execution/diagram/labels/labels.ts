@@ -86,7 +86,11 @@ export function place(wanted: Wanted, obstacles: Obstacles, direction: Direction
     const number = words && find(wanted, [], obstacles, direction, words.box);
     if (number) return kept(obstacles, rank, words, number);
   }
-  const number = find(wanted, [], obstacles, direction) ?? find(wanted, [], obstacles, direction, undefined, true);
+  const number =
+    find(wanted, [], obstacles, direction) ??
+    find(wanted, [], obstacles, direction, undefined, 'lines') ??
+    // On a phone, many lanes leave no room for a number between them.
+    find(wanted, [], obstacles, direction, undefined, 'lines and lanes');
   return number ? { ...kept(obstacles, 1, number), found: false } : nowhere;
 }
 
@@ -112,14 +116,14 @@ function kept(obstacles: Obstacles, rank: number, ...parts: readonly Found[]): P
   return { label: first!.label, badge: second?.badge ?? first!.badge, found: true, whole: rank === 0 };
 }
 
-/** `taken` is room that is promised but not yet reserved. `isOver` lets the label cover lines. */
+/** `taken` is room that is promised but not yet reserved. `over` is what the label may cover. */
 function find(
   wanted: Wanted,
   text: readonly string[],
   obstacles: Obstacles,
   direction: Direction,
   taken?: Box,
-  isOver = false,
+  over?: 'lines' | 'lines and lanes',
 ): Found | null {
   const { badge, size, about, since, anchor, broken = false, faint } = wanted;
   const ground = anchor.kind === 'under';
@@ -129,8 +133,8 @@ function find(
   const extent = direction === 'down' ? block : { x: block.y, y: block.x };
   for (const { x, y, side } of candidates(wanted, extent, direction, taken !== undefined)) {
     const box = { x1: x - extent.x / 2, x2: x + extent.x / 2, y1: y - extent.y / 2, y2: y + extent.y / 2 };
-    if ((taken && overlap(taken, box)) || (isOver ? obstacles.isCovered(box) : obstacles.isTaken(box, ground)))
-      continue;
+    const isInTheWay = over ? obstacles.isCovered(box, over === 'lines and lanes') : obstacles.isTaken(box, ground);
+    if (isInTheWay || (taken && overlap(taken, box))) continue;
     if (anchor.kind === 'along' && obstacles.isAnothers(box, anchor.line)) continue;
     const badgeFirst = direction === 'right' || side > 0;
     const inner = badge ? withoutBadge(box, gap, direction, badgeFirst) : box;
