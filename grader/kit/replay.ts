@@ -35,8 +35,8 @@ export function rebuilt(session: Session, { seed, schedule, invariant }: Replay)
   if (!Array.isArray(schedule) || schedule.length === 0) cannotReplay('the schedule is empty');
   const entries = atMost(entriesMax, 'entries', schedule).map((data, index) => new Entry(data, index));
 
-  const origin = originOf(session, seed);
-  const read = (scenario: Scenario) => scenario.fromData(entries, { ruleId: invariant, origin });
+  const { origin, displaced } = originsOf(session, seed);
+  const read = (scenario: Scenario) => scenario.fromData(entries, { ruleId: invariant, origin, displaced });
   const home = scenarios.find((scenario) => scenario.plan === origin?.plan);
   const play =
     (home && read(home)) ??
@@ -47,12 +47,17 @@ export function rebuilt(session: Session, { seed, schedule, invariant }: Replay)
   return { play, seed };
 }
 
-function originOf({ scenarios, seed: sessionSeed, schedules }: Session, seed: number): Play | undefined {
+function originsOf(
+  { scenarios, seed: sessionSeed, schedules }: Session,
+  seed: number,
+): { origin?: Play; displaced?: Play } {
   const index = indexOfSeed(sessionSeed, seed, Math.max(originsSearched, schedules));
-  if (index === undefined) return undefined;
-  const directed = scenarios.flatMap((scenario) => scenario.directed);
-  if (scenarios.every(({ share }) => share === 0)) return directed[index];
-  return schedulesOf(scenarios, sessionSeed)(index)?.play;
+  if (index === undefined) return {};
+  const directed = scenarios.flatMap((scenario) => scenario.directed)[index];
+  if (scenarios.every(({ share }) => share === 0)) return { origin: directed };
+  const undirected = scenarios.map((scenario) => ({ ...scenario, directed: [] }));
+  const seeded = schedulesOf(undirected, sessionSeed)(index)?.play;
+  return directed ? { origin: directed, displaced: seeded } : { origin: seeded };
 }
 
 /**

@@ -19,6 +19,8 @@ export interface Hints<Schedule> {
   ruleId: string | undefined;
   /** The schedule that it was shrunk from. Undefined if the seeds lead to no schedule of this scenario. */
   origin: Schedule | undefined;
+  /** The origin instead, if the counterexample is older than the directed schedule that has since taken its place. */
+  displaced?: Schedule | undefined;
 }
 
 /** One way to test a submission: its schedules, how to play one, and the rules that it must keep. */
@@ -137,11 +139,12 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
     directed: plan.directed.map(bind),
     typical: plan.typical?.map(bind) ?? [],
     seeded: (random) => bind(plan.seeded(random)),
-    fromData(entries, { ruleId, origin }) {
+    fromData(entries, { ruleId, origin, displaced }) {
       const schedule = plan.fromData
         ? plan.fromData(entries, {
             ruleId,
             origin: origin?.plan === plan ? (origin.schedule as Schedule) : undefined,
+            displaced: displaced?.plan.play === plan.play ? (displaced.schedule as Schedule) : undefined,
           })
         : (plan.directed.find((directed) => sameData(entries, plan.asData(directed))) ?? null);
       return schedule === null ? null : bind(schedule);

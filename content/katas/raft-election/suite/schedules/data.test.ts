@@ -8,6 +8,7 @@ import { randomOf } from '#grader/sim/random.ts';
 import suite from '../index.ts';
 import { asData } from './data.ts';
 import { directedNodes } from './directed-nodes.ts';
+import { seededCluster, seededNode } from './seeded.ts';
 
 const solution = readFileSync(new URL('../../solutions/class-with-fields.ts', import.meta.url), 'utf8');
 const mended = inProcessProgram(solution);
@@ -44,6 +45,21 @@ test('a replay rebuilds the scripted peers’ messages from the seeds if the sch
   const result = await judged(suite, mended, { seed, schedule: asData(directedNodes[3]!) });
   const events = result.kind === 'explored' ? result.sample.events : [];
   expect(events.filter(({ message }) => message?.type === 'RequestVote').map(({ at }) => at)).toEqual([40, 60, 80]);
+});
+
+test('a stored counterexample still finds a seeded origin whose place a directed schedule has taken', async () => {
+  let replayed = 0;
+  for (let index = 138; index < 148; index++) {
+    const random = randomOf(verdictSeed).split(index);
+    const seed = random.uint32();
+    const origin = random.pick([seededNode, seededCluster])(random);
+    if (origin.peers.kind === 'submission') continue;
+    // The data has none of the peers' moves.
+    const result = await judged(suite, mended, { seed, schedule: asData(origin) });
+    expect(result.kind === 'explored' && result.sample.events.some(({ kind }) => kind === 'receive')).toBe(true);
+    replayed += 1;
+  }
+  expect(replayed).toBeGreaterThan(0);
 });
 
 const world = {

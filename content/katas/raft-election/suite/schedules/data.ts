@@ -1,7 +1,7 @@
 /** A schedule as a counterexample stores it, and back. */
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Hints } from '#grader/kit/scenario/scenario.ts';
-import { atMost, cannotReplay, sameData, type Entry } from '#grader/kit/world/schedule-data.ts';
+import { atMost, cannotReplay, sameData, type Entry, uint32 } from '#grader/kit/world/schedule-data.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
 import { cutsOf } from '../../world/links.ts';
 import { count, countOrNone, readWorld, time } from '../../world/read-world.ts';
@@ -47,10 +47,17 @@ function fateAsData({ from, to, nth, outcome, duplicate }: Fate): ScheduleEntry 
 const messagesMax = 10_000;
 
 /** Null unless the first entry describes a world. */
-export function fromData(entries: readonly Entry[], hints: Hints<RaftSchedule>): RaftSchedule | null {
+export function fromData(entries: readonly Entry[], given: Hints<RaftSchedule>): RaftSchedule | null {
   const [head, ...rest] = entries;
   if (head?.kind !== 'world') return null;
+  const hints = { ...given, origin: originOf(head, given) };
   return unshrunk(entries, hints) ?? withLiveness(withComparison(readSchedule(head, rest), hints), hints);
+}
+
+/** The directed schedules that took the places of seeded ones all have scripted peers. */
+function originOf(head: Entry, { origin, displaced }: Hints<RaftSchedule>): RaftSchedule | undefined {
+  if (origin === undefined || displaced === undefined || origin.peers.kind === 'submission') return origin;
+  return !head.boolean('scripted') || head.integer('seed', uint32) === displaced.world.seed ? displaced : origin;
 }
 
 const withComparison = (schedule: RaftSchedule, { ruleId, origin }: Hints<RaftSchedule>): RaftSchedule =>
