@@ -5,6 +5,7 @@ import world from '../world/index.ts';
 import { concurrentPairsStage, processStage, simulateStage, verifyStage } from '../world/stages.ts';
 import { concurrency, verification } from './play/asked-traces.ts';
 import { drivenProcesses } from './play/driven-processes.ts';
+import { lopsidedRuns } from './play/lopsided-runs.ts';
 import { longRuns, manyRuns, shortRuns } from './play/many-runs.ts';
 import { simulatedRuns } from './play/simulated-runs.ts';
 import * as answer from './rules/answers.ts';
@@ -14,7 +15,11 @@ import * as simulate from './rules/simulate.ts';
 
 const stages = [
   { ...processStage, scenarios: [drivenProcesses] },
-  { ...simulateStage, scenarios: [simulatedRuns, manyRuns, shortRuns, longRuns], needs: [processStage.id] },
+  {
+    ...simulateStage,
+    scenarios: [simulatedRuns, manyRuns, shortRuns, longRuns, lopsidedRuns],
+    needs: [processStage.id],
+  },
   { ...concurrentPairsStage, scenarios: [concurrency] },
   { ...verifyStage, scenarios: [verification] },
 ];

@@ -39,8 +39,8 @@ test('the same seed always gives the same events in 500 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "e41b1098cfddec5d",
-      56144,
+      "7a3fc6ebfe3cce9e",
+      58207,
     ]
   `);
   if (isFull) expect(judge(solution, { schedules: 500 })).toEqual(result);
@@ -348,6 +348,11 @@ const eventsNeeded: Record<string, number> = {
   'settles-on-one-receiver.ts': 101,
   'delivers-most-at-the-end.ts': 50,
   'winds-down-by-receiving.ts': 46,
+  // Numbers must run out first, or a queue must fill and empty.
+  'numbers-wrap-at-a-byte.ts': 263,
+  'hundred-numbers-per-sender.ts': 240,
+  'full-queue-drops-the-oldest.ts': 28,
+  'full-queue-drops-the-newest.ts': 74,
 };
 
 describe('mutants @slow', async () => {

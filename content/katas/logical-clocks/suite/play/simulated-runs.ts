@@ -14,12 +14,28 @@ import { callFromData } from '../schedules/data.ts';
 import { sequenceNames } from '../schedules/sequences.ts';
 
 const plain = { draws: 'seeded', between: null } as const;
+const awkward = sequenceNames.filter((name) => name !== 'seeded');
+
+/** The rules that need only one pass over one trace. */
+export const eventRules = [
+  own.ofSimulate(own.traceWellFormed),
+  own.ofSimulate(own.oneEventPerTick),
+  own.ofSimulate(own.messageNumbersAreUnique),
+  own.ofSimulate(own.receiveFollowsSend),
+  own.ofSimulate(own.deliveredOnce),
+  own.ofSimulate(own.neverToItsSender),
+  own.ofTrace(rule.ownEntryCountsEvents, own.orChangedLater),
+  own.ofTrace(rule.onlyOwnEntryMoves, own.orChangedLater),
+  own.ofTrace(rule.mergeTakesMaximum, own.orChangedLater),
+  own.ofTrace(rule.lamportAdvancesByOne),
+  own.ofTrace(rule.lamportExceedsBoth),
+];
 
 export const simulatedRuns = scenario<Call, own.Simulated>({
   id: 'simulated-runs',
   title: 'simulate() with ordinary and with awkward random sequences',
   directed: [
-    ...sequenceNames.flatMap((draws) =>
+    ...awkward.flatMap((draws) =>
       [1, 2, 3, 5].map((processes) => ({ ...plain, processes, ticks: 30, draws, seed: processes })),
     ),
     ...[0, 1, 2].map((ticks) => ({ ...plain, processes: 3, ticks, seed: ticks })),
@@ -39,17 +55,7 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
   }),
   play,
   rules: [
-    own.ofSimulate(own.traceWellFormed),
-    own.ofSimulate(own.oneEventPerTick),
-    own.ofSimulate(own.messageNumbersAreUnique),
-    own.ofSimulate(own.receiveFollowsSend),
-    own.ofSimulate(own.deliveredOnce),
-    own.ofSimulate(own.neverToItsSender),
-    own.ofTrace(rule.ownEntryCountsEvents, own.orChangedLater),
-    own.ofTrace(rule.onlyOwnEntryMoves, own.orChangedLater),
-    own.ofTrace(rule.mergeTakesMaximum, own.orChangedLater),
-    own.ofTrace(rule.lamportAdvancesByOne),
-    own.ofTrace(rule.lamportExceedsBoth),
+    ...eventRules,
     own.ofTrace(rule.vectorOrderIsCausality, own.orChangedLater),
     own.ofSimulate(own.sameSequenceSameTrace),
   ],
@@ -64,15 +70,17 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
   },
   asData: ({ between, ...call }) => [{ kind: 'simulate', ...call, ...(between === null ? {} : { between }) }],
   fromData: callFromData,
-  trace({ processes, books, trace }): Trace {
-    const drawn = books ? drawClocked(books) : drawLines(processes, trace.lines);
-    if (trace.malformed === null && drawn.events.length > 0) return drawn;
-    // An unreadable line or an empty trace still needs an event for the violation to point at.
-    const state: TraceEvent['state'] = trace.malformed === null ? {} : { unreadable: trace.malformed };
-    const unread: TraceEvent = { at: trace.lines.length, node: 0, kind: 'start', state };
-    return { ...drawn, events: [...drawn.events, unread] };
-  },
+  trace: drawSimulated,
 });
+
+export function drawSimulated({ processes, books, trace }: own.Simulated): Trace {
+  const drawn = books ? drawClocked(books) : drawLines(processes, trace.lines);
+  if (trace.malformed === null && drawn.events.length > 0) return drawn;
+  // An unreadable line or an empty trace still needs an event for the violation to point at.
+  const state: TraceEvent['state'] = trace.malformed === null ? {} : { unreadable: trace.malformed };
+  const unread: TraceEvent = { at: trace.lines.length, node: 0, kind: 'start', state };
+  return { ...drawn, events: [...drawn.events, unread] };
+}
 
 function play(call: Call, subject: Subject, log: Log): own.Simulated {
   const { processes, ticks } = call;

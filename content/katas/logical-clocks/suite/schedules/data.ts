@@ -37,6 +37,18 @@ export function callFromData([call, extra]: readonly Entry[]) {
   };
 }
 
+/** Reads a burst of sends. Null unless the first entry is one. */
+export function burstFromData([burst, extra]: readonly Entry[]) {
+  if (burst?.kind !== 'simulate-burst') return null;
+  extra?.unexpected();
+  const processes = burst.integer('processes', processCount);
+  return {
+    processes,
+    sender: burst.integer('sender', [0, processes - 1]),
+    sends: burst.integer('sends', [0, eventsMax]),
+  };
+}
+
 function readMove(entry: Entry, processes: number): Move {
   const { kind } = entry;
   if (kind !== 'local' && kind !== 'send') return entry.unexpected();
