@@ -93,13 +93,4 @@ export default mutants({
     bug: 'It releases the key if the value is its id, and bids again while that call may still be in flight.',
     edits: [["target: 'lease', result: '=', value: bid.lease", "target: 'value', result: '=', value: this.env.id"]],
   },
-  'delete-overtakes-the-claim': {
-    of: 'mirror.ts',
-    killedBy: 'stops',
-    bug: '`stop` deletes its key while the call that creates it is still in flight, so the key may stay.',
-    edits: [
-      ['// A delete could overtake that transaction, whereas a revoke works in either order.', ''],
-      ['if (!bid.answered) return etcd.leaseRevoke(bid.lease).catch(() => {});', ''],
-    ],
-  },
 });

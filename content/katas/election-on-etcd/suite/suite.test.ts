@@ -1,9 +1,10 @@
 /** Tests the suite with in-process programs. content.test.ts judges the solutions and mutants in the sandbox. */
 import { expect, test } from 'vitest';
-import { mutantOf } from '#content/testing/mutants.ts';
+import { applied, mutantOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import { kata } from '../kata.ts';
 import suite from './index.ts';
 
 const solutions = solutionsOf('election-on-etcd');
@@ -43,6 +44,21 @@ test('a verdict says that the faults were over when a node was still slow @slow'
       { message: expect.stringMatching(/The earlier faults had been over for \d\d s, but node . was still/) },
     ],
   });
+});
+
+/** The code of mirror.ts in release 0bcd02d5, which always lets go with a delete. */
+const releasedMirror = applied(
+  [
+    ['answered?: boolean;', ''],
+    ['bid.answered = true;', ''],
+    ['if (!bid.answered) return etcd.leaseRevoke(bid.lease).catch(() => {});', ''],
+  ],
+  solutions.find(({ file }) => file === 'mirror.ts')!.source,
+);
+
+test('the released form of mirror.ts still passes @slow', { timeout: 60_000 }, async () => {
+  const { schedules } = kata;
+  expect(await judge(releasedMirror, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
 });
 
 /** Fewer than 600 schedules are directed, so at least 3,000 of these are seeded. */
