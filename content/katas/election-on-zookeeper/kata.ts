@@ -10,7 +10,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript'],
   status: 'open',
   source: 'ZooKeeper’s programmer’s guide and its election recipe',
-  schedules: 655,
+  schedules: 673,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],
   required: false,
 };

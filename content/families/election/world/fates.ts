@@ -3,8 +3,9 @@ import type { Conditions, Fate } from '#grader/sim/service/network.ts';
 import type { World } from '#grader/sim/service/world.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { Edges } from './edges.ts';
+import { limits } from './limits.ts';
 import type { Nodes } from './nodes.ts';
-import type { Fault, Schedule, Trouble } from './schedule.ts';
+import type { Edge, Fault, Schedule, Trouble } from './schedule.ts';
 
 interface Stage {
   world: World<ElectionTypes>;
@@ -15,6 +16,12 @@ interface Stage {
 
 /** Any ticker that can keep a hold of 2 s is due within a pause of this length. */
 const tickMsMax = 1_000;
+
+/**
+ * How long before the answer a node resumes. If the grace after the pause would outlast the proof, it passes first: a
+ * ticker of 10 or 20 ms has then just ticked again.
+ */
+const awakeMs = ({ offsetMs }: Edge): number => (-offsetMs < limits.graceMs ? limits.graceMs + 1 : 1);
 
 export function fatesOf(schedule: Schedule, { world, on, nodes, inflict }: Stage): Conditions['fateOf'] {
   const { troubles, lastsMs, ttlMs } = schedule;
@@ -44,7 +51,7 @@ export function fatesOf(schedule: Schedule, { world, on, nodes, inflict }: Stage
   const strike = (trouble: Trouble, client: number, name: string): Fate => {
     const { kind, ms, edge, blow, blowAfterMs, victim = client } = trouble;
     const landing = edge && edges!.land(client, name, edge);
-    if (landing && edge.afterPause) pauseUntil(client, landing.arrivesAt - 1);
+    if (landing && edge.afterPause) pauseUntil(client, landing.arrivesAt - awakeMs(edge));
     const fate = landing ?? { kind, ms };
     if (!blow) return fate;
     const fault = blow.kind === 'compaction' ? { ...blow, at: 0 } : { ...blow, at: 0, who: victim };

@@ -137,4 +137,56 @@ export default mutants({
       ],
     ],
   },
+  'wins-between-two-fast-ticks': {
+    of: 'ticker.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'It leads on a win however little of its proof is left, but its next tick may be 10 ms away.',
+    edits: [
+      ['TICK_MS = 100', 'TICK_MS = 10'],
+      [
+        ['if (first.key === key) this.token = first.createRevision;', 'this.decide();'],
+        [
+          'if (first.key !== key || this.stopped) return;',
+          'this.token = first.createRevision;',
+          'if (this.env.now() < this.provenUntil) this.env.lead(this.token);',
+        ],
+      ],
+    ],
+  },
+  'margin-just-under-the-tick': {
+    of: 'ticker.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'It leads on a win if 45 ms of its proof are left, but its next tick may be 50 ms away.',
+    edits: [
+      ['TICK_MS = 100', 'TICK_MS = 50'],
+      [
+        ['if (first.key === key) this.token = first.createRevision;', 'this.decide();'],
+        [
+          'if (first.key !== key || this.stopped) return;',
+          'this.token = first.createRevision;',
+          'if (this.env.now() < this.provenUntil - 45) this.env.lead(this.token);',
+        ],
+      ],
+    ],
+  },
+  'old-win-meets-new-lease': {
+    of: 'ticker.ts',
+    killedBy: 'one-leader',
+    bug: 'It starts a new round if one hangs, and credits the old round’s win to whichever lease it has by then.',
+    edits: [
+      [
+        'await this.round().catch(() => {});',
+        'await Promise.race([this.round().catch(() => {}), this.env.sleep(300)]);',
+      ],
+      ['const { ID, TTL } =', ['const before = this.lease;', 'const { ID, TTL } =']],
+      [
+        'this.lease = ID;',
+        ['if (this.lease !== before || sentAt + ttl * 1000 < this.provenUntil) return;', 'this.lease = ID;'],
+      ],
+      [
+        'if (first.key === key) this.token =',
+        'if (first.key === key && this.env.now() < this.provenUntil) this.token ??=',
+      ],
+    ],
+  },
 });

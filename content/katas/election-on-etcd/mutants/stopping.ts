@@ -93,4 +93,12 @@ export default mutants({
     bug: 'It releases the key if the value is its id, and bids again while that call may still be in flight.',
     edits: [["target: 'lease', result: '=', value: bid.lease", "target: 'value', result: '=', value: this.env.id"]],
   },
+  'back-off-survives-stop': {
+    of: 'mirror.ts',
+    killedBy: 'stops',
+    bug: 'After a failed read it waits and reads again, even if it has stopped meanwhile.',
+    edits: [
+      ['() => this.later(() => this.read()),', '() => this.stopped || this.env.setTimer(200, () => this.read()),'],
+    ],
+  },
 });

@@ -156,4 +156,36 @@ export default mutants({
       ['await lease.guard(etcd.put(key, id, { lease: ID }));', 'etcd.put(key, id, { lease: ID }).catch(lease.end);'],
     ],
   },
+  'failed-grants-slow-it-for-good': {
+    of: 'polling.js',
+    killedBy: 'hands-over',
+    bug: 'After six failed grants it looks only every 5 s, even when etcd has long been well again.',
+    edits: [
+      ['timer = 0;', ['timer = 0;', 'failures = 0;']],
+      [
+        'etcd.leaseGrant(ttl);',
+        ['etcd.leaseGrant(ttl).catch((error) => {', '  this.failures++;', '  throw error;', '});'],
+      ],
+      ['sleep(500)', 'sleep(this.failures < 6 ? 500 : 5000)'],
+    ],
+  },
+  'gives-up-after-late-wins': {
+    of: 'polling.js',
+    killedBy: 'hands-over',
+    bug: 'It gives up for good when a fifth win has come too late.',
+    edits: [
+      ['timer = 0;', ['timer = 0;', 'lateWins = 0;']],
+      ['if (left <= 0)', ['if (left <= 0 && ++this.lateWins === 5) this.stopped = true;', 'if (left <= 0)']],
+    ],
+  },
+  'errors-double-its-lease': {
+    of: 'polling.js',
+    killedBy: 'takes-over',
+    bug: 'After six errors it asks for twice the TTL for good, so its key outlives a crash for too long.',
+    edits: [
+      ['timer = 0;', ['timer = 0;', 'errors = 0;']],
+      ['} catch {', ['} catch {', '  this.errors++;']],
+      ['id, ttl } = this.env;', ['id } = this.env;', 'const ttl = this.env.ttl * (this.errors < 6 ? 1 : 2);']],
+    ],
+  },
 });

@@ -7,6 +7,7 @@ import {
   settledAt,
   trouble,
 } from '#content/families/election/suite/schedules/building-blocks.ts';
+import { backingOff, backingOffMs } from '#content/families/election/suite/schedules/leftovers.ts';
 import type { ServiceSchedules } from '#content/families/election/suite/schedules/list.ts';
 import type { Fault } from '#content/families/election/world/schedule.ts';
 
@@ -35,8 +36,26 @@ const brokenWatches = [0, hangMs].flatMap((ms) => [
   }),
 ]);
 
+/** The waiting node is told to stop just after etcd has refused its watch. */
+const stopAfterCompaction = backingOff(1, {
+  faults: [
+    { kind: 'traffic', at: 600 },
+    { kind: 'compaction', at: 601 },
+  ],
+  troubles: [
+    trouble({
+      who: 1,
+      call: 'watch',
+      kind: 'slow-call',
+      ms: 500,
+      blow: { kind: 'stop' },
+      blowAfterMs: 500 + backingOffMs,
+    }),
+  ],
+});
+
 export const schedules: ServiceSchedules = {
-  calls: { renewal: 'leaseKeepAlive', claims: ['txn', 'put'], looks: ['get', 'txn'] },
-  omitted: {},
-  own: [...gaps, ...brokenWatches],
+  calls: { opening: 'leaseGrant', renewal: 'leaseKeepAlive', claims: ['txn', 'put'], looks: ['get', 'txn'] },
+  omitted: { 'after-timeout': 'The same answers come later still in `stale-answers`, which outlasts more timeouts.' },
+  own: [...gaps, ...brokenWatches, stopAfterCompaction],
 };

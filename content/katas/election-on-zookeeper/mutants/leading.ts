@@ -105,4 +105,34 @@ export default mutants({
       ['this.environment.clearTimer(this.deadline);', ''],
     ],
   },
+  'old-win-meets-new-session': {
+    of: 'polls-one-lock.js',
+    killedBy: 'leads-with-a-claim',
+    bug: 'It replaces a session that is slow to answer, but still leads on that answer if the new session is connected.',
+    edits: [
+      ["if (state !== 'CONNECTED')", ["this.connected = state === 'CONNECTED';", 'if (!this.connected)']],
+      [
+        'await this.poll().catch(() => {});',
+        [
+          'const timer = this.env.setTimer(2500, () => this.stopped || this.replace());',
+          'await this.poll().catch(() => {});',
+          'this.env.clearTimer(timer);',
+        ],
+      ],
+      [
+        'async poll() {',
+        [
+          'replace() {',
+          '  this.connected = false;',
+          '  this.env.follow();',
+          '  this.zk.close().catch(() => {});',
+          '  this.connect();',
+          '}',
+          '',
+          'async poll() {',
+        ],
+      ],
+      ['=== zk.sessionId &&', '=== zk.sessionId && this.connected &&'],
+    ],
+  },
 });

@@ -59,4 +59,10 @@ export default mutants({
     bug: 'It closes its session only on stop, so an abandoned client reconnects.',
     edits: [['await zk.close()', 'if (this.stopped) await zk.close()']],
   },
+  'back-off-survives-stop': {
+    of: 'callbacks.js',
+    killedBy: 'stops',
+    bug: 'After an expiry it waits and connects again, even if it has stopped meanwhile.',
+    edits: [["'EXPIRED') this.start();", "'EXPIRED') this.#env.setTimer(50, () => this.start());"]],
+  },
 });

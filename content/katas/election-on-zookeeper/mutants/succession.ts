@@ -99,4 +99,20 @@ export default mutants({
       ['environment.lead(token);', 'if (token !== this.spent) environment.lead(token);'],
     ],
   },
+  'gives-up-after-lost-creates': {
+    of: 'polls-one-lock.js',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It gives up for good when it has lost its connection during six creates.',
+    edits: [
+      ['this.stopped = false;', ['this.stopped = false;', 'this.losses = 0;']],
+      [
+        "'EPHEMERAL').catch(() => {});",
+        [
+          "'EPHEMERAL').catch(({ code }) => {",
+          "  if (code === 'CONNECTION_LOSS' && ++this.losses === 6) this.stopped = true;",
+          '});',
+        ],
+      ],
+    ],
+  },
 });

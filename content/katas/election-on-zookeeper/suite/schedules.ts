@@ -65,11 +65,17 @@ const missedDepartures: Schedule[] = [
 ];
 
 export const schedules: ServiceSchedules = {
-  calls: { renewal: 'ping', claims: ['create'], looks: ['exists', 'getData', 'getChildren', 'create'] },
+  calls: {
+    opening: 'connect',
+    renewal: 'ping',
+    claims: ['create'],
+    looks: ['exists', 'getData', 'getChildren', 'create'],
+  },
   omitted: {
     'stale-answers': 'The client gives its line up after 2/3 T, so these answers are lost, as in `lost-calls`.',
     'last-moments': 'An answer that arrives at all leaves the session a third of T, and DISCONNECTED needs no tick.',
     overtaking: 'The contract promises that calls and answers keep their order.',
+    'after-expiry': 'The client fails all calls of a session before that session can expire.',
     compactions: 'ZooKeeper has no history that a client could read.',
   },
   own: [...missingParent, ...reconnections, ...missedDepartures],

@@ -5,6 +5,8 @@ import type { Blow, Fault, Schedule, Trouble, Who } from '../../world/schedule.t
 
 /** What a service calls the calls that every election makes. */
 export interface Calls {
+  /** Starts a hold. */
+  opening: string;
   /** Keeps a hold alive. */
   renewal: string;
   /** Those that can make a claim. */
@@ -18,6 +20,10 @@ export const ttlMs = 3_000;
 export const shortTtlMs = 2_000;
 /** By then a hold has surely ended, and a rival has had time to win. */
 export const beyondMs = ttlMs + 1_600;
+/** The most that the contracts allow. */
+export const longTtlMs = 5_000;
+/** By then a hold of `shortTtlMs` has surely ended. */
+export const expiredMs = shortTtlMs + 1_100;
 /** How long a call that hangs takes to fail. */
 export const hangMs = limits.callMsMax - 100;
 /** By then every node has found its place, and counts as an heir. */

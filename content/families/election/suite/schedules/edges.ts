@@ -61,18 +61,22 @@ export function edges({ renewal }: Calls): Schedule[] {
   ];
 }
 
-/** Besides 0 and 50, which every place gets. Each also stands for the margins just below it. */
-const marginsMs = [10, 20, 40, 80, 100, 150, 200, 300, 500];
-const justOutside = (marginMs: number): Partial<Edge> => ({ offsetMs: -marginMs - 2, afterPause: true });
+/** Each also stands for longer ticks with a margin below it. Every place gets the first list. */
+const commonTicksMs = [25, 100];
+const otherTicksMs = [10, 20, 40, 50, 150, 200, 250, 300, 500, 1_000];
+/** The node ticks 1 ms before the answer, and next 2 ms after the proof's end, which is just too late. */
+const withinATick = (tickMs: number): Partial<Edge> => ({ offsetMs: 3 - tickMs, afterPause: true });
 
 /** An answer lets a node lead on a proof that has more time left than its margin, but less than its tick. */
 export function lastMoments({ renewal }: Calls): Schedule[] {
   const renews: Place = { aim: { at: 500, call: renewal } };
   return [
-    ...[...ofTheFirst(4), ...ofTheHeir].flatMap((place) => [0, 50].map((ms) => onTheEdge(place, justOutside(ms)))),
+    ...[...ofTheFirst(4), ...ofTheHeir].flatMap((place) =>
+      commonTicksMs.map((ms) => onTheEdge(place, withinATick(ms))),
+    ),
     // Most designs win with their second or third call.
-    ...[1, 2].flatMap((nth) => marginsMs.map((ms) => onTheEdge({ aim: { nth } }, justOutside(ms)))),
-    ...[0, 50, ...marginsMs].map((ms) => onTheEdge(renews, { ...justOutside(ms), of: 'given' })),
+    ...[1, 2].flatMap((nth) => otherTicksMs.map((ms) => onTheEdge({ aim: { nth } }, withinATick(ms)))),
+    ...[...commonTicksMs, ...otherTicksMs].map((ms) => onTheEdge(renews, { ...withinATick(ms), of: 'given' })),
     ...eitherSide.map((offsetMs) => onTheEdge(renews, { of: 'given', offsetMs })),
   ];
 }

@@ -3,6 +3,7 @@ import type { Schedule } from '../../world/schedule.ts';
 import type { Calls } from './building-blocks.ts';
 import * as directed from './directed.ts';
 import { edges, lastMoments } from './edges.ts';
+import { afterAnExpiry, afterATimeout, stopsInBackOffs } from './leftovers.ts';
 import { neighbours } from './neighbours.ts';
 import { overtaking } from './overtaking.ts';
 import { repeated } from './repeated.ts';
@@ -24,6 +25,9 @@ export const sharedGroups = (calls: Calls) => [
   group('edges', 'Each answer comes as a proof ends', edges(calls)),
   group('last-moments', 'A node wins as its proof ends', lastMoments(calls)),
   group('overtaking', 'Calls overtake one another', overtaking(calls)),
+  group('after-expiry', 'An answer comes after an expiry and a fresh start', afterAnExpiry(calls)),
+  group('after-timeout', 'An answer comes after a node may have given up on it', afterATimeout),
+  group('back-offs', 'A node is stopped while it waits to try again', stopsInBackOffs(calls)),
   group('compactions', 'The history is dropped at each await', directed.compactions),
   group('neighbours', 'Others use the service', neighbours),
   group('repeated', 'Life goes on after many faults', repeated(calls)),

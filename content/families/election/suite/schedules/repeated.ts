@@ -8,7 +8,9 @@ import {
   type Calls,
   crash,
   cut,
+  expiredMs,
   fault,
+  longTtlMs,
   pause,
   placedAt,
   schedule,
@@ -19,8 +21,6 @@ import {
   upTo,
 } from './building-blocks.ts';
 
-/** By then a hold has surely ended. */
-const expiredMs = shortTtlMs + 1_100;
 const recoveredMs = shortTtlMs + limits.recoverPlusMs + 100;
 /** By then a node that has just started counts as an heir, and one that has just won has had to renew. */
 const joinedMs = 2_100;
@@ -41,6 +41,19 @@ const blows = (times: number, everyMs: number, blow: Blow): Ordeal => ({
   everyMs,
   strike: (at, who) => ({ faults: [fault(at, who, blow)] }),
 });
+
+const firstOf = (names: readonly string[], times: number, fate: Partial<Trouble>): Trouble[] =>
+  names.flatMap((call) => upTo(times).map((nth) => trouble({ call, nth, ...fate })));
+
+/** A node opens a hold or claims only when it has to, so these troubles follow its own pace. */
+function inARow(troubles: readonly Trouble[]): Ordeal {
+  const withinMs = 7 * expiredMs;
+  return {
+    times: 1,
+    everyMs: withinMs,
+    strike: (_, who) => ({ troubles: troubles.map((one) => ({ ...one, who, withinMs })) }),
+  };
+}
 
 function inflicted({ times, everyMs, strike }: Ordeal, who: number): Strikes & { overAt: number } {
   const all = upTo(times).map((nth) => strike(placedAt + nth * everyMs, who));
@@ -105,6 +118,20 @@ function asLeader(ordeal: Ordeal, leaves: Blow): Schedule {
   });
 }
 
+/** A hold that has grown with the errors delays the heir most if it was long anyway, and has just been renewed. */
+function crashAfterErrors({ renewal }: Calls): Schedule {
+  const cutMs = 7_000;
+  const calmAt = cutMs + longTtlMs + limits.recoverPlusMs + 100;
+  return schedule({
+    ttlMs: longTtlMs,
+    lingers: true,
+    starts: [0, calmAt - joinedMs],
+    faults: [fault(0, 0, cut(cutMs, 'both', 0))],
+    troubles: [trouble({ at: calmAt, call: renewal, blow: crash })],
+    lastsMs: calmAt + longTtlMs,
+  });
+}
+
 export function repeated(calls: Calls): Schedule[] {
   const messages = (times: number, kind: Trouble['kind'], ms: number): Ordeal => ({
     times,
@@ -119,17 +146,9 @@ export function repeated(calls: Calls): Schedule[] {
   const crashes = blows(6, 800, { kind: 'crash', ms: 100 });
   const slowAnswers = messages(7, 'slow-answer', 600);
   const slowCalls = messages(6, 'slow-call', expiredMs);
-  // A node claims only when it has to, so these follow its own pace.
-  const withinMs = 7 * expiredMs;
-  const lostClaims: Ordeal = {
-    times: 1,
-    everyMs: withinMs,
-    strike: (_, who) => ({
-      troubles: calls.claims.flatMap((call) =>
-        upTo(7).map((nth) => trouble({ who, call, nth, withinMs, kind: 'lost-answer' })),
-      ),
-    }),
-  };
+  const lostClaims = inARow(firstOf(calls.claims, 7, { kind: 'lost-answer' }));
+  const lateWins = inARow(firstOf(calls.claims, 7, { kind: 'slow-answer', ms: shortTtlMs + 100 }));
+  const refusals = inARow(firstOf([calls.opening, ...calls.claims], 12, { kind: 'lost-call' }));
   // Each breaks the watches, which then cannot go on from where they were.
   const blinks: Ordeal = {
     times: 12,
@@ -142,14 +161,16 @@ export function repeated(calls: Calls): Schedule[] {
     asWaiter(calls, { ...expiries, times: 8 }, stop),
     asWaiter(calls, { ...hangs, times: 6 }, crash),
     asWaiter(calls, pauses, stop),
-    asWaiter(calls, crashes, stop),
     asWaiter(calls, blinks, crash),
     asWaiter(calls, slowAnswers, stop),
     asWaiter(calls, slowCalls, stop),
-    asDeposedLeader(calls, expiries, crash),
-    asDeposedLeader(calls, pauses, stop),
+    asDeposedLeader(calls, expiries, stop),
+    asDeposedLeader(calls, pauses, crash),
     asDeposedLeader(calls, slowCalls, stop),
     asDeposedLeader(calls, lostClaims, stop),
+    asDeposedLeader(calls, lateWins, stop),
+    asDeposedLeader(calls, refusals, stop),
+    crashAfterErrors(calls),
     asLeader(hangs, stop),
     asLeader(crashes, stop),
     asLeader(blinks, stop),
