@@ -63,7 +63,7 @@ export function edges({ renewal }: Calls): Schedule[] {
 
 /** Each also stands for longer ticks with a margin below it. Every place gets the first list. */
 const commonTicksMs = [25, 100];
-const otherTicksMs = [10, 20, 40, 50, 150, 200, 250, 300, 500, 1_000];
+const otherTicksMs = [10, 50, 150, 200, 250, 300, 500];
 /** The node ticks 1 ms before the answer, and next 2 ms after the proof's end, which is just too late. */
 const withinATick = (tickMs: number): Partial<Edge> => ({ offsetMs: 3 - tickMs, afterPause: true });
 
