@@ -112,6 +112,48 @@ test('a wrong program that only logs the date hears of its own mistake', async (
   expect(verdict.kind).toBe('failed');
 });
 
+const withHeader = <Request extends { source: string }>(header: string, request: Request): Request => ({
+  ...request,
+  source: `${header}\n${request.source}`,
+});
+const deaf = inReceive('$& return;');
+
+test.each([
+  ['tests for a global at load', withHeader('const debug = globalThis.process?.env?.DEBUG;', deaf)],
+  ['catches a bare name at load', withHeader('try { process.env; } catch {}', deaf)],
+  ['catches a property at load', withHeader('try { globalThis.process.env; } catch {}', deaf)],
+  ['tests an alias', inReceive('$& const { crypto } = globalThis; if (crypto) crypto.randomUUID(); return;')],
+  ['only asks for a type', inReceive('$& console.log(typeof AbortSignal.timeout); return;')],
+  ['tests in a task of its own', inReceive('$& (async () => globalThis.process?.env)(); return;')],
+  ['tests inside a catch-all', inCampaign('$& globalThis.process?.env; await this.env.sleep(60_000);')],
+  ['tests before a typo', inStart('$& globalThis.process?.env;\nthis.nev.now();')],
+  ['has a fallback', withKey('globalThis.crypto?.randomUUID?.() ?? String(Math.random())')],
+])('a wrong program that %s hears of its own mistake', async (_, request) => {
+  expect(await judge.grade(request)).toMatchObject({ kind: 'failed' });
+});
+
+test('a crash after a feature test keeps its own error and line', async () => {
+  const request = inReceive('$& globalThis.process?.env;\nthis.nev.now(); // HERE');
+  const crash = { kind: 'crashed', error: expect.stringMatching(/^TypeError/) as string, line: lineIn(request) };
+  expect(await judge.grade(request)).toMatchObject(crash);
+  expect(await judge.run(request)).toMatchObject(crash);
+});
+
+test.each(['setTimeout()', 'globalThis.setTimeout()', 'globalThis.crypto.randomUUID()', 'new globalThis.URL()'])(
+  'a verdict says whether the program caught the error of %s',
+  async (use) => {
+    const probe = 'globalThis.process?.env;';
+    const swallowed = inReceive(`$& try { ${probe}\n${use}; } catch { return; } // HERE`);
+    expectMissing(await judge.grade(swallowed), swallowed, 'Your code caught this error');
+    for (const place of [inReceive, inStart, inHandler('idempotent-payments')]) {
+      const request = place(`$& ${probe}\n${use}; // HERE`);
+      const verdict = await judge.grade(request);
+      expectMissing(verdict, request, 'does not exist here');
+      expect(verdict).toMatchObject({ error: expect.not.stringContaining('caught') as string });
+    }
+  },
+);
+
 test('a right program may test for a global, shadow it, never reach it or do without it', async () => {
   const request = inReceive(`$&
     if (typeof navigator !== 'undefined' || 'fetch' in globalThis || globalThis.crypto?.randomUUID()) process.exit();
@@ -163,7 +205,9 @@ test.each([
   ['import uuid', 'stay the same after a retry'],
 ])('a verdict reports Python’s “%s” as missing, although the program catches the error', async (statement, words) => {
   const request = inPython(statement);
-  expectMissing(await judge.grade(request), request, words);
+  const verdict = await judge.grade(request);
+  expectMissing(verdict, request, words);
+  expectMissing(verdict, request, 'Your code caught this error');
 });
 
 test('a right Python program may do without what is missing, and a run remarks on it', async () => {
@@ -173,8 +217,22 @@ test('a right Python program may do without what is missing, and a run remarks o
   expect(await judge.run(request)).toMatchObject({ kind: 'ran', remarks });
 });
 
-test('a wrong Python program that only asks what exists hears of its own mistake', async () => {
-  expect(await judge.grade(inPython('assert hasattr(asyncio, "timeout")'))).toMatchObject({ kind: 'failed' });
+const refusing = inPython('return Response(500, {})');
+/** Drawing a number makes each life load the module again. */
+const triesAtLoad = (statement: string) =>
+  withHeader(
+    `import random\nrandom.random()\ntry:\n    ${statement}\nexcept (ImportError, NameError):\n    pass`,
+    refusing,
+  );
+
+test.each([
+  ['hasattr', inPython('assert hasattr(asyncio, "timeout")')],
+  ['getattr', inPython('assert getattr(contextlib, "redirect_stdout", None)')],
+  ['an import at load', triesAtLoad('import uuid')],
+  ['an import of a name at load', triesAtLoad('from asyncio import timeout')],
+  ['a call at load', triesAtLoad('id(1)')],
+])('a wrong Python program that asks what exists with %s hears of its own mistake', async (_, request) => {
+  expect(await judge.grade(request)).toMatchObject({ kind: 'failed' });
 });
 
 test('a verdict names what an endless loop in Python keeps missing @full', async () => {

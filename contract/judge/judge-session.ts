@@ -31,8 +31,8 @@ export interface CrashSite extends Partial<Position> {
 
 /** The program's first use, in one execution, of something that its language has elsewhere. `error` gives advice. */
 export interface Missed extends CrashSite {
-  /** What the program got: an error, no value, or a time that stands still. */
-  effect: 'threw' | 'undefined' | 'frozen';
+  /** What the program got: an error, no value, a time that stands still, or a value that the judge cannot read. */
+  effect: 'threw' | 'undefined' | 'frozen' | 'unreadable';
   times: number;
 }
 
@@ -117,8 +117,13 @@ export interface Program extends ProgramRealm {
    * `locate`. Unless the suite sets `hearsRejections`, such a rejection ends the job instead.
    */
   escaped?(): { error: string; thrown: unknown } | undefined;
-  /** What the program has found missing since `reseed`, even if it caught the error. */
+  /** What the program has found missing since `reseed`, even if it caught the error after its module had loaded. */
   missed?(): Missed[];
+  /**
+   * Replaces one facility's `undefined` with a decoy, until called with null. A decoy passes a feature test, but throws
+   * wherever `undefined` would, and `missed` then lists it as `threw`.
+   */
+  setDecoy?(missed: Missed | null): void;
   /** Whether any execution has asked `Date` for the time. */
   hasReadDate?(): boolean;
   /** Null freezes `Date` again. Nodes can signal through a moving one, so it must never earn a pass. */

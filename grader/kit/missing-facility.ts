@@ -3,7 +3,7 @@
  * sound. Its verdict must name what is missing. No program gains a pass here.
  */
 import type { CrashSite, Program } from '#contract/judge/judge-session.ts';
-import { explained, likeliest, siteOf } from '#contract/judge/missed.ts';
+import { caught, explained, followedBy, likeliest, quotes, siteOf, tellsOfUndefined } from '#contract/judge/missed.ts';
 import type { Steps } from '../check/steps.ts';
 import { playOnce } from './scenario/playing.ts';
 import type { Scenario } from './scenario/scenario.ts';
@@ -15,6 +15,28 @@ const farBehind = { nowMs: 0, stepMs: 1 };
 /** Gains over a day at each reading. */
 const jumpingAhead = { nowMs: 4e12, stepMs: 1e8 };
 
+/** Each costs one more execution. */
+const decoysMax = 8;
+
+interface Ending {
+  crash?: CrashSite;
+  /** The sentence of the crash, or of the rule in question. */
+  told: string;
+  /** The sentences of everything that went wrong. */
+  allTold: string;
+  events: number;
+}
+
+const badCall = /is not a (?:function|constructor)/;
+
+/** The errors of a call and of destructuring quote the program's source, so a decoy cannot copy them. */
+const isAlike = (real: Ending, decoyed: Ending): boolean =>
+  real.events === decoyed.events &&
+  real.crash?.line === decoyed.crash?.line &&
+  (real.allTold === decoyed.allTold ||
+    (badCall.test(real.allTold) && badCall.test(decoyed.allTold)) ||
+    real.allTold.includes('Cannot destructure'));
+
 /** Plays a failed schedule again, to see if it used something missing. `rule` is undefined if it crashed. */
 export function* missingBehind(
   played: { program: Program; subject: Subject },
@@ -23,18 +45,38 @@ export function* missingBehind(
 ): Steps<CrashSite | undefined> {
   const { program } = played;
   if (!program.missed) return undefined;
-  function* again() {
+  function* again(): Steps<Ending> {
     const log = tallyLog(played.subject.meter);
     const outcome = yield* playOnce(played, play, seed, log);
-    const failure = outcome.kind === 'crashed' ? outcome.crash : outcome.findings.get(rule ?? '');
-    return { outcome, told: failure?.message ?? '', events: log.events };
+    const { events } = log;
+    if (outcome.kind === 'crashed') {
+      const { message, line } = outcome.crash;
+      return { crash: { error: message, line }, told: message, allTold: message, events };
+    }
+    const messages = [...outcome.findings.values()].map(({ message }) => message);
+    const allTold = [...messages, program.escaped?.()?.error].join('\n');
+    return { told: outcome.findings.get(rule ?? '')?.message ?? '', allTold, events };
   }
 
-  const { outcome, told, events } = yield* again();
+  const ending = yield* again();
+  const { crash, told, allTold, events } = ending;
   const missed = program.missed();
-  const cause = likeliest(missed, told);
-  if (cause)
-    return outcome.kind === 'crashed' ? explained({ error: told, line: outcome.crash.line }, missed) : siteOf(cause);
+  const cause = likeliest(missed, allTold);
+  if (cause && crash) return explained(crash, missed);
+  if (cause) return cause.effect === 'threw' && !quotes(allTold, cause) ? caught(cause) : siteOf(cause);
+
+  // A decoy changes nothing for an unguarded use, but sends a feature test down its other branch.
+  // The latest goes first, because the program got past the earlier ones.
+  const reads = missed.filter(({ effect }) => effect === 'undefined').toReversed();
+  for (const read of reads.slice(0, decoysMax)) {
+    program.setDecoy?.(read);
+    const other = yield* again();
+    program.setDecoy?.(null);
+    const isUsed = program.missed().some(({ error, effect }) => error === read.error && effect === 'threw');
+    if (!isUsed || !isAlike(ending, other)) continue;
+    if (crash) return followedBy(read, crash);
+    return tellsOfUndefined(allTold) ? siteOf(read) : caught(read);
+  }
 
   // The frozen `Date` is to blame only if another time changes the failure.
   const date = missed.find(({ effect }) => effect === 'frozen');

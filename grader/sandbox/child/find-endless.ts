@@ -51,7 +51,9 @@ function retriedInVain(entry: Entry, timeout: number): Crash | undefined {
       entry.applySync(undefined, [JSON.stringify(command)], { timeout }) as unknown as string,
     ) as RealmReply;
     const retried = reply.kind === 'missed' ? reply.missed.find(({ times }) => times >= retriesMin) : undefined;
-    return retried && { kind: 'crashed', error: retried.error, missed: [retried] };
+    if (!retried) return undefined;
+    const error = `${retried.error}\nYour code caught this error, or tested for what is missing, in a loop that never ended.`;
+    return { kind: 'crashed', error, missed: [retried] };
   } catch {
     return undefined;
   }

@@ -56,7 +56,9 @@ export function openRealm(
   /** Every execution begins with `reseed`, those that shrink a counterexample too. */
   const counting = (counted: Program): Program => ({
     ...counted,
+    instantiate: () => platform.loading(() => counted.instantiate()),
     missed,
+    setDecoy: platform.setDecoy,
     hasReadDate: platform.wasAskedForTime,
     moveDate: world.moveDate,
     escaped() {
@@ -151,7 +153,8 @@ export function openRealm(
   return (command, submission, counter) => {
     const goesOn = command === goOn || command.startsWith(rejected);
     if (goesOn && command !== goOn) {
-      if (!isWaiting || !suite.hearsRejections) return rejected;
+      // A rejection that a decoy caused is not the program's fault.
+      if (!isWaiting || !(suite.hearsRejections || platform.hasDecoy())) return rejected;
       escaped = JSON.parse(command.slice(rejected.length)) as CrashSite;
     }
     if (counter) pulse = new Float64Array(counter);

@@ -10,6 +10,11 @@ export interface Platform {
   wasAskedForTime(): boolean;
   /** Another execution begins. */
   restart(): void;
+  /** Loads the module. If that succeeds, it has done without whatever threw, so `missed` leaves that out. */
+  loading<Exports>(load: () => Exports): Exports;
+  /** See `Program.setDecoy`. */
+  setDecoy(missed: Missed | null): void;
+  hasDecoy(): boolean;
   /** What the program has tried to use in this execution. */
   missed(): Missed[];
   /** One remark per facility that the submission tried to use in any execution, even if it caught the error. */
@@ -28,15 +33,25 @@ export function installPlatform(errors: Errors, instead: Instead): Platform {
   const inSubmission = new Map<string, Use>();
   const inExecution = new Map<string, Use>();
   const note = (name: string, effect: Use['effect'], site: Error): Error => {
-    const use = inExecution.get(name) ?? { effect, message: site.message, site, times: 0 };
+    const key = effect === 'frozen' ? name : `${name} ${effect}`;
+    const use = inExecution.get(key) ?? { effect, message: site.message, site, times: 0 };
     use.times += 1;
-    inExecution.set(name, use);
+    inExecution.set(key, use);
     inSubmission.set(name, inSubmission.get(name) ?? use);
     return site;
   };
-  installStandIns((name, want, effect) =>
-    note(name, effect, new ReferenceError(`${name} does not exist here.${adviceFor(want, instead)}`)),
-  );
+  let decoyed: Missed | null = null;
+  const errorFor = (name: string, want: Want): Error =>
+    new ReferenceError(`${name} does not exist here.${adviceFor(want, instead)}`);
+  installStandIns({
+    refuse(name, want) {
+      throw note(name, 'threw', errorFor(name, want));
+    },
+    read(name, want) {
+      const site = note(name, 'undefined', errorFor(name, want));
+      return decoyed?.error === `ReferenceError: ${site.message}` ? decoy(() => note(name, 'threw', site)) : undefined;
+    },
+  });
   const frozen = `Date is frozen here: it always returns the same time.${adviceFor('the time', instead)}`;
 
   return {
@@ -45,6 +60,14 @@ export function installPlatform(errors: Errors, instead: Instead): Platform {
     },
     wasAskedForTime: () => inSubmission.has('Date'),
     restart: () => inExecution.clear(),
+    loading(load) {
+      const earlier = inExecution.size;
+      const exports = load();
+      for (const [key, { effect }] of [...inExecution].slice(earlier)) if (effect === 'threw') inExecution.delete(key);
+      return exports;
+    },
+    setDecoy: (missed) => void (decoyed = missed),
+    hasDecoy: () => decoyed !== null,
     missed: () =>
       [...inExecution.values()].map(({ effect, times, message, site }) => ({
         error: effect === 'frozen' ? message : `ReferenceError: ${message}`,
@@ -57,27 +80,46 @@ export function installPlatform(errors: Errors, instead: Instead): Platform {
   };
 }
 
-function installStandIns(miss: (name: string, want: Want, effect: Use['effect']) => Error): void {
+function decoy(used: () => void): unknown {
+  const fail = (message: string): never => {
+    used();
+    throw new TypeError(message);
+  };
+  // Only a proxy of a constructor can trap `new`.
+  return new Proxy(function () {}, {
+    get: (_, key) => fail(`Cannot read properties of undefined (reading '${String(key)}')`),
+    apply: () => fail('undefined is not a function'),
+    construct: () => fail('undefined is not a constructor'),
+  });
+}
+
+interface StandIns {
+  /** For a bare name. */
+  refuse(name: string, want: Want): never;
+  /** For a property. */
+  read(name: string, want: Want): unknown;
+}
+
+function installStandIns(standIns: StandIns): void {
   const holder = {};
   for (const [name, want] of Object.entries(absentGlobals)) {
-    const refuse = (): never => {
-      throw miss(name, want, 'threw');
-    };
+    const refuse = (): never => standIns.refuse(name, want);
     Object.defineProperty(holder, name, { get: refuse, set: refuse });
   }
   Object.defineProperty(globalThis, absentHolder, { value: holder });
 
   // Reading a property must not throw, because that is how a program tests for it.
   Object.defineProperty(AbortSignal, 'timeout', {
-    get: () => void miss('AbortSignal.timeout', 'to wait', 'undefined'),
+    get: () => standIns.read('AbortSignal.timeout', 'to wait'),
   });
   Object.defineProperty(AbortSignal.prototype, 'dispatchEvent', {
-    get: () => void miss('dispatchEvent', 'events', 'undefined'),
+    get: () => standIns.read('dispatchEvent', 'events'),
   });
   // Getters would make `'fetch' in globalThis` true.
   const watched = new Proxy(globalThis, {
     get(global, name): unknown {
-      if (typeof name === 'string' && Object.hasOwn(absentGlobals, name)) miss(name, absentGlobals[name]!, 'undefined');
+      if (typeof name === 'string' && Object.hasOwn(absentGlobals, name))
+        return standIns.read(name, absentGlobals[name]!);
       return Reflect.get(global, name);
     },
   });

@@ -37,6 +37,16 @@ def excuse(error: AttributeError) -> None:
             _notes[message] = (kind, line, times - 1)
 
 
+def count() -> int:
+    return len(_notes)
+
+
+def excuse_since(earlier: int) -> None:
+    """Takes back the notes made since `count` returned `earlier`."""
+    while len(_notes) > earlier:
+        _notes.popitem()
+
+
 def forget() -> None:
     _notes.clear()
     plain_enums.clear()
@@ -46,6 +56,6 @@ def frames() -> list[Frame]:
     raised = [("missed", f"{kind}: {message}", line, times) for message, (kind, line, times) in _notes.items()]
     advice = "Use StrEnum or IntEnum, with the contract’s values."
     return raised + [
-        ("missed", f"TypeError: The judge cannot read a member of the plain Enum {name}. {advice}", line, 1)
+        ("missed", f"TypeError: The judge cannot read a member of the plain Enum {name}. {advice}", line, 1, "unreadable")
         for name, line in plain_enums
     ]

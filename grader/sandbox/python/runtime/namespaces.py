@@ -17,6 +17,7 @@ from types import CellType, CodeType, MemberDescriptorType
 from typing import Any
 
 import guard
+import missing
 import restoring
 import wire
 from clockless_datetime import is_constant
@@ -94,8 +95,11 @@ def borrow(watched: bool, had_effects: Callable[[], bool]) -> Lent:
     lent = Lent(guard.new_namespace())
     # `logging` keeps its variables there, and the module may use it at once.
     wire.life.namespace = lent.namespace
+    noted = missing.count()
     # Each instance gets its own code, because the interpreter specialises code for the classes that it meets.
     exec(marshal.loads(_code), lent.namespace)
+    # A module that has loaded can do without whatever it found missing.
+    missing.excuse_since(noted)
     if _misses <= _MISSES_MAX + _hits and not had_effects() and _find_holders(lent):
         lent.state = lent.read()
         _prepare_undos(lent)

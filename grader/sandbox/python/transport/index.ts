@@ -82,9 +82,9 @@ const remarkOf = ([, message, line]: Frame): LocatedRemark => ({
   ...(isPosition(line) && { line, column: 1 }),
 });
 
-const missedOf = ([, error, line, times]: Frame): Missed => ({
+const missedOf = ([, error, line, times, effect]: Frame): Missed => ({
   error: typeof error === 'string' ? error.slice(0, 500) : '',
-  effect: 'threw',
+  effect: effect === 'unreadable' ? effect : 'threw',
   times: typeof times === 'number' ? times : 1,
   ...(isPosition(line) && { line, column: 1 }),
 });
