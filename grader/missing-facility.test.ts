@@ -95,13 +95,22 @@ const withKey = (key: string) => ({
   schedules: 300,
 });
 
-test.each(['Date.now()', 'new Date().toISOString().slice(0, 10)'])(
-  'the frozen Date does not let %s pass in a downstream key',
-  async (time) => {
-    const request = withKey(`key + ${time}`);
-    expectMissing(await judge.grade(request), request, 'keep the time out of a downstream key');
-  },
-);
+test.each([
+  'Date.now()',
+  'new Date().toISOString().slice(0, 10)',
+  'new Date().getUTCMonth()',
+  'new Date().getUTCFullYear()',
+])('the frozen Date does not let %s pass in a downstream key', async (time) => {
+  const request = withKey(`key + ${time}`);
+  expectMissing(await judge.grade(request), request, 'keep the time out of a downstream key');
+});
+
+test('the frozen Date does not let the year in which a module loads pass in a downstream key', async () => {
+  const base = withKey('key + year');
+  const source = `const year = new Date().getUTCFullYear(); /* HERE */\n${base.source.replace('/* HERE */', '')}`;
+  const request = { ...base, source };
+  expectMissing(await judge.grade(request), request, 'keep the time out of a downstream key');
+});
 
 test('a right handler may log the date', async () => {
   expect(await judge.grade(withKey('(console.log(new Date()), key)'))).toMatchObject({ kind: 'passed' });

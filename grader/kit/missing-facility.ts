@@ -12,8 +12,8 @@ import { tallyLog } from './world/log.ts';
 import type { Subject } from './world/subject.ts';
 
 const farBehind = { nowMs: 0, stepMs: 1 };
-/** Gains over a day at each reading. */
-const jumpingAhead = { nowMs: 4e12, stepMs: 1e8 };
+/** Gains over 400 days at each reading, which changes every part of the date. */
+const jumpingAhead = { nowMs: 4e12, stepMs: 34_567_891_234 };
 
 /** Each costs one more execution. */
 const decoysMax = 8;
