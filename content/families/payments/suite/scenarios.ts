@@ -8,6 +8,8 @@ import type { Store } from '../world/store.ts';
 import { toldOf, traceOf } from '../world/trace/trace.ts';
 import { withinTheDay } from './rules/next-day.ts';
 import type { PaymentRule } from './rules/order.ts';
+import { withItsDate } from './rules/start-date.ts';
+import { calendar } from './schedules/directed-calendar.ts';
 import { expiry } from './schedules/directed-expiry.ts';
 import { laterClaims } from './schedules/directed-later-claims.ts';
 import { neighbours } from './schedules/directed-neighbours.ts';
@@ -45,6 +47,7 @@ export const everyStore: readonly Listed[] = [
   ['unknown-writes', 'A write fails, and its handler tidies up', failedWrites],
   ['later-claims', 'Every ending, for a request that is not the first to claim', laterClaims],
   ['recoveries', 'One fault again and again, and then full service', recoveries],
+  ['calendar', 'A retry in the next week, month or year', calendar],
 ];
 
 /** How a store's schedules differ from every store's. */
@@ -60,7 +63,7 @@ export function scenariosOn(store: Store, rules: readonly PaymentRule[], own: Ow
   const plan: Omit<Plan<Schedule, History>, 'id' | 'title' | 'directed' | 'share'> = {
     seeded: (random) => seededOn(store, random, own.troubles),
     play: (schedule, subject, log) => playSchedule(store, schedule, subject, log),
-    rules: rules.map(withinTheDay),
+    rules: rules.map(withinTheDay).map(withItsDate),
     smaller: (schedule, { observed }) => smallerSchedules(schedule, observed),
     shorter: (schedule, { observed }) => withShorterWaits(schedule, observed),
     asData,

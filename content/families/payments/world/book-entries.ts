@@ -4,11 +4,12 @@ import type { Call, Run } from './runs.ts';
 import type { RequestPlan } from './schedule.ts';
 import type { Store } from './store.ts';
 
-export const newRun = (index: number, plan: RequestPlan, epoch: number, at: number): Run => ({
+export const newRun = (index: number, plan: RequestPlan, epoch: number, startMs: number, at: number): Run => ({
   index,
   plan,
   epoch,
   payment: plan.key ? `${epoch} ${plan.key}` : null,
+  startMs,
   arrivedAt: at,
   startedIn: -1,
   end: { kind: 'unanswered' },
@@ -17,6 +18,7 @@ export const newRun = (index: number, plan: RequestPlan, epoch: number, at: numb
   calls: [],
   creates: [],
   storeCalls: [],
+  hashed: [],
   mates: [],
   lastIn: -1,
   storeFailed: false,

@@ -5,6 +5,7 @@ import {
   bodies,
   callMsMax,
   dayMs,
+  epochMs,
   type OwnTrouble,
   type RequestPlan,
   type Schedule,
@@ -27,10 +28,12 @@ export function fromData(entries: readonly Entry[], store: Store): Schedule | nu
   const troubles: Trouble[] = [];
   let turns: number[] | undefined;
   let timed = false;
+  let startMs: number | undefined;
   for (const entry of entries) {
     if (entry.kind === 'request') requests.push(readRequest(entry));
     else if (entry.kind === 'turns' && turns === undefined) turns = entry.integers('of', index, [0, turnsMax]);
     else if (entry.kind === 'timed') timed = true;
+    else if (entry.kind === 'start') startMs = entry.integer('ms', [epochMs, 2 * epochMs]);
     else troubles.push(readTrouble(entry, store));
   }
   return {
@@ -38,6 +41,7 @@ export function fromData(entries: readonly Entry[], store: Store): Schedule | nu
     troubles: atMost(troublesMax, 'troubles', troubles),
     turns: turns ?? [],
     ...(timed && { timed }),
+    ...(startMs !== undefined && { startMs }),
   };
 }
 

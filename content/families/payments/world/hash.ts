@@ -15,7 +15,7 @@ function utf8(json: string): Uint8Array {
   return bytes;
 }
 
-function hashOfJson(json: string): string {
+export function hashOfJson(json: string): string {
   const bytes = utf8(canonicalText(JSON.parse(json)));
   // The one-shot `sha256(bytes)` branches on a module-level flag. Servers must share no state, so each hash gets its
   // own instance.
@@ -36,8 +36,17 @@ const known: ReadonlyMap<string, string> = new Map(
     .map((json) => [json, hashOfJson(json)]),
 );
 
-/** Returns 64 lower-case hex digits. A value that JSON omits hashes like null. */
-export function hashOf(value: unknown): string {
+const notedMax = 16;
+const notedLengthMax = 1_000;
+
+/**
+ * Returns 64 lower-case hex digits. A value that JSON omits hashes like null. Adds the JSON to `noted`, for
+ * clashing-keys.ts.
+ */
+export function hashOf(value: unknown, noted: string[] = []): string {
   const json = (JSON.stringify(value) as string | undefined) ?? 'null';
-  return known.get(json) ?? hashOfJson(json);
+  const ofBody = known.get(json);
+  if (ofBody) return ofBody;
+  if (noted.length < notedMax && json.length <= notedLengthMax && !noted.includes(json)) noted.push(json);
+  return hashOfJson(json);
 }

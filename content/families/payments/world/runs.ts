@@ -88,6 +88,8 @@ export interface Run {
   epoch: number;
   /** Identifies the payment across its requests. Null if there is no key. */
   payment: string | null;
+  /** What `now()` returned as the execution began. The books count their times from then. */
+  startMs: number;
   arrivedAt: number;
   startedIn: number;
   end: End;
@@ -98,6 +100,8 @@ export interface Run {
   calls: Call[];
   creates: Call[];
   storeCalls: Call[];
+  /** JSON of the first few short values that its handler passed to `hash`. */
+  hashed: string[];
   /** The other requests for the same payment that arrived before this one ended. Known once the books are closed. */
   mates: Run[];
   /** The last event of its handler or of any of its calls, except sleeps and reads that end after its response. */

@@ -1,7 +1,7 @@
 /** A schedule of payments, as data: which requests arrive when, which handler moves next, and what goes wrong. */
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 
-/** The start of virtual time. It differs from the time at which the realm's `Date` is frozen. */
+/** The usual start of virtual time. It differs from the time at which the realm's `Date` is frozen. */
 export const epochMs = 1_771_000_000_000;
 /** 24 hours: how long a key lives, in the store and at the processor. */
 export const dayMs = 86_400_000;
@@ -94,7 +94,12 @@ export interface Schedule {
   turns: readonly number[];
   /** Whether all long waits are played out and held to their ten minutes: see durations.ts. */
   timed?: true;
+  /** Replaces `epochMs`, so that the schedule plays on another date. */
+  startMs?: number;
 }
+
+/** What `now()` returns as the first request arrives. */
+export const startOf = ({ startMs }: Schedule): number => startMs ?? epochMs;
 
 /** The payloads that clients send. */
 export const bodies = [
@@ -149,5 +154,6 @@ export function asData(schedule: Schedule): ScheduleEntry[] {
     ...schedule.troubles.map((trouble): ScheduleEntry => ({ ...trouble })),
     ...(schedule.turns.length > 0 ? [{ kind: 'turns', of: [...schedule.turns] }] : []),
     ...(schedule.timed ? [{ kind: 'timed' }] : []),
+    ...(schedule.startMs === undefined ? [] : [{ kind: 'start', ms: schedule.startMs }]),
   ];
 }

@@ -125,4 +125,23 @@ export default mutants({
       ],
     ],
   },
+  'month-in-the-downstream-key': {
+    of: 'refuses-and-releases.ts',
+    killedBy: 'unknown-outcome-charged-once',
+    bug: 'Changes its downstream key every 30 days.',
+    edits: [['charge(request, key,', 'charge(request, `${key}/${Math.floor(now() / (30 * day))}`,']],
+  },
+  'hashed-answer-name-clashes': {
+    of: 'plain.js',
+    killedBy: 'different-keys-are-different-payments',
+    bug: 'Adds a suffix before it hashes the key, so its answer has the name of another payment’s record.',
+    edits: [
+      ['store.insert(key,', 'store.insert(hash(key),'],
+      ['await store.get(key);', '(await store.get(hash(`${key}/done`))) ?? (await store.get(hash(key)));'],
+      [
+        "store.update(key, { status: 'completed', response })",
+        "store.insert(hash(`${key}/done`), { ...fresh, status: 'completed', response }, { ttlMs: TTL })",
+      ],
+    ],
+  },
 });

@@ -148,7 +148,7 @@ describe('a finding', () => {
     ['second-claim-skips-the-hash', 'Compare the hash on every read'],
     ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
   ])('the first finding about %s names the cause @slow', async (name, words) => {
-    const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 700 });
+    const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 720 });
     expect(first).toContain(words);
   });
 
@@ -161,7 +161,7 @@ describe('a finding', () => {
 
   test('a finding explains that a response after more than 60 seconds counts as none @slow', async () => {
     const waits = readFileSync(join(folder, 'solutions/waits-with-sleep.ts'), 'utf8');
-    const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 700 });
+    const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 720 });
     expect(late).toMatch(/got 409 at .*, but that took more than 60 seconds, so the row must say null/);
   });
 

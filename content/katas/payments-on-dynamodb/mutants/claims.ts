@@ -46,4 +46,20 @@ export default mutants({
       ],
     ],
   },
+  'hashed-receipt-name-clashes': {
+    of: 'plain.js',
+    killedBy: 'different-keys-are-different-payments',
+    bug: 'It hashes its names, but a receipt still has the name of another payment’s entry.',
+    edits: [
+      ['pk: key', 'pk: hash(key)'],
+      ['deleteItem(key', 'deleteItem(claim.pk'],
+      [
+        'const response = await charge(charges, key, request.body);',
+        [
+          'const response = await charge(charges, key, request.body);',
+          'await table.putItem({ pk: hash(`RECEIPT#${key}`), expiresAt: claim.expiresAt }).catch(() => {});',
+        ],
+      ],
+    ],
+  },
 });

@@ -67,4 +67,10 @@ export default mutants({
     bug: 'Its items expire after an hour.',
     edits: [['86_400', '3_600']],
   },
+  'year-in-the-downstream-key': {
+    of: 'plain.js',
+    killedBy: 'unknown-outcome-charged-once',
+    bug: 'It puts the year in its downstream key.',
+    edits: [['await charge(charges, key,', 'await charge(charges, `${key}/${new Date(now()).getUTCFullYear()}`,']],
+  },
 });

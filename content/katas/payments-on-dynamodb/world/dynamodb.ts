@@ -1,5 +1,6 @@
 /** DynamoDB, as the payments' world and rules see it. */
 import { watchConduct } from '#content/families/payments/world/conduct-watch.ts';
+import { startOf } from '#content/families/payments/world/schedule.ts';
 import type { Store } from '#content/families/payments/world/store.ts';
 import { type DynamoCall, readCall } from './arguments.ts';
 import { type DynamoState, lateMsMax, service } from './service.ts';
@@ -15,11 +16,12 @@ export const dynamodb: Store<DynamoState, DynamoCall> = {
   member: 'table',
   readable: false,
   service,
-  initial: ({ troubles }) => ({
+  initial: (schedule) => ({
     entries: [],
     latest: null,
-    lateMs: troubles.some(({ kind }) => kind === 'prompt-deletion') ? 1 : lateMsMax,
-    behind: troubles.find((one) => one.kind === 'stale-reads')?.writes ?? 0,
+    startMs: startOf(schedule),
+    lateMs: schedule.troubles.some(({ kind }) => kind === 'prompt-deletion') ? 1 : lateMsMax,
+    behind: schedule.troubles.find((one) => one.kind === 'stale-reads')?.writes ?? 0,
   }),
   functions: {
     getItem: { verb: 'read', signature: 'getItem(pk, { consistentRead? })', parameters: ['key', 'options'] },

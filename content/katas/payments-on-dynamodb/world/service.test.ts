@@ -12,7 +12,8 @@ interface Step {
   answer: { error?: string } | null;
 }
 
-const open = (behind = 0) => bareStore(dynamodb, { entries: [], latest: null, lateMs: lateMsMax, behind });
+const open = (behind = 0) =>
+  bareStore(dynamodb, { entries: [], latest: null, startMs: epochMs, lateMs: lateMsMax, behind });
 const ifFree = { condition: { attributeNotExists: 'pk' } };
 const error = 'ConditionalCheckFailedException';
 

@@ -1,6 +1,6 @@
 /** One DynamoDB table as a service: conditional writes, reads that may be stale, and items that outlive their expiry. */
 import { entryOf, expiring, replicaOf, type Replicated, written } from '#content/families/payments/world/entries.ts';
-import { dayMs, epochMs } from '#content/families/payments/world/schedule.ts';
+import { dayMs } from '#content/families/payments/world/schedule.ts';
 import type { Entry, Outcome, StoreService } from '#content/families/payments/world/store-service.ts';
 import type { Item } from '../api.d.ts';
 import type { DynamoCall, Write } from './arguments.ts';
@@ -9,6 +9,8 @@ import { holds } from './conditions.ts';
 export type ItemEntry = Entry & { item: Item };
 
 export interface DynamoState extends Replicated<ItemEntry> {
+  /** The time since 1970 at which the execution began. */
+  startMs: number;
   /** How long after its expiry an item is deleted. At least 1. */
   lateMs: number;
   /** How many of the latest writes a read misses at most, unless it is consistent. */
@@ -33,7 +35,7 @@ export const service: StoreService<DynamoState, DynamoCall> = {
       return { state, answer: { outcome, refused: true } };
     }
     const item = itemAfter(call, entry?.item);
-    const after = item && entryFor(item, now, state.lateMs);
+    const after = item && entryFor(item, now, state);
     const json = call.name === 'updateItem' ? after!.text : undefined;
     return { state: written(state, entry, after, now), answer: { outcome: { kind: 'answered', json } } };
   },
@@ -46,7 +48,7 @@ function itemAfter(call: Write, before: Item = { pk: call.key }): Item | null {
   return item;
 }
 
-function entryFor(item: Item, now: number, lateMs: number): ItemEntry {
-  const expiresAt = typeof item.expiresAt === 'number' ? item.expiresAt * 1_000 - epochMs : Infinity;
+function entryFor(item: Item, now: number, { startMs, lateMs }: DynamoState): ItemEntry {
+  const expiresAt = typeof item.expiresAt === 'number' ? item.expiresAt * 1_000 - startMs : Infinity;
   return { key: item.pk, text: JSON.stringify(item), expiresAt, goneAt: Math.max(now, expiresAt) + lateMs, item };
 }

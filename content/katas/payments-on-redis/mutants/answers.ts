@@ -101,4 +101,21 @@ export default mutants({
     bug: 'Its lock has a prefix and its entry a suffix, so two keys can share a name.',
     edits: [['`entry:${key}`', '`${key}.json`']],
   },
+  'hashed-receipt-name-clashes': {
+    of: 'plain.js',
+    killedBy: 'different-keys-are-different-payments',
+    bug: 'It hashes its names, but a receipt still has the name of another payment’s entry.',
+    edits: [
+      ['redis.delex(key,', 'redis.delex(hash(key),'],
+      ['redis.set(key, claim', 'redis.set(hash(key), claim'],
+      ['redis.set(key, completed', 'redis.set(hash(key), completed'],
+      [
+        'const response = await charge(charges, key, request.body);',
+        [
+          'const response = await charge(charges, key, request.body);',
+          "await redis.set(hash(`${key}~receipt`), '{}', { PX: dayMs }).catch(() => {});",
+        ],
+      ],
+    ],
+  },
 });

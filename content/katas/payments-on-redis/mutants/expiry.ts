@@ -74,4 +74,13 @@ export default mutants({
       ],
     ],
   },
+  'week-in-the-downstream-key': {
+    of: 'plain.js',
+    killedBy: 'unknown-outcome-charged-once',
+    bug: 'Its downstream key changes every week.',
+    edits: [
+      ['hash, uuid }', 'hash, uuid, now }'],
+      ['await charge(charges, key,', 'await charge(charges, `${key}/${Math.floor(now() / (7 * dayMs))}`,'],
+    ],
+  },
 });

@@ -14,6 +14,7 @@ testVariant({
     'answer-removes-the-ttl': 'had left the record without a time to live',
     'leaves-an-uncertain-claim': 'set failed at 8 ms, although it had taken effect',
     'lock-name-is-a-valid-key': 'both used the store key "order-90:lock"',
+    'week-in-the-downstream-key': 'The first request arrived on 2028-08-23.',
   },
   changes: {
     'uses all ten minutes of tolerance': [null, ['86_400_000', '87_000_000']],

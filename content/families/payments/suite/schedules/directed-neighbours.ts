@@ -4,7 +4,7 @@ import { declined, duplicate, first, neverCharges, range, retry, schedule, soon 
 
 const affixes = ['lock', 'claim', 'lease', 'result', 'response', 'hash'];
 
-/** A handler that hashes its names shows nothing from which to derive a key, so these try the usual ones. */
+/** A handler that encodes its names itself shows nothing from which to derive a key, so these try the usual ones. */
 const guessed: readonly string[][] = [
   ...[':', '#'].flatMap((separator) => [
     affixes.map((word) => `order-81${separator}${word}`),

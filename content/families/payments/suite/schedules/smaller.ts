@@ -7,6 +7,8 @@ import { slowStore } from './building-blocks.ts';
 /** Candidates, boldest first; each is smaller by some measure. */
 export function* smallerSchedules(schedule: Schedule, history: History | undefined): Generator<Schedule> {
   const { requests, troubles, turns } = schedule;
+  const { startMs, ...onTheUsualDate } = schedule;
+  if (startMs !== undefined) yield onTheUsualDate;
   // Once the keys are written out, the requests from which they were derived can go.
   if (history && requests.some(({ clash }) => clash !== undefined))
     yield { ...schedule, requests: history.runs.map(({ plan }) => plan) };

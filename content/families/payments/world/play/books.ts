@@ -4,7 +4,7 @@ import { newCall, newRun, placeOf } from '../book-entries.ts';
 import { entryOf } from '../entries.ts';
 import type { Failover, Happening, History } from '../history.ts';
 import type { Call, End, Run } from '../runs.ts';
-import type { RequestPlan, Schedule } from '../schedule.ts';
+import { type RequestPlan, type Schedule, startOf } from '../schedule.ts';
 import type { Outcome } from '../store-service.ts';
 import type { Store, Watch } from '../store.ts';
 import type { BackEnd } from './back-end.ts';
@@ -39,7 +39,7 @@ export class Books {
     const { now, state } = this.#world;
     const isNewDay = plan.arrives.kind === 'forgotten' || plan.arrives.kind === 'overdue';
     const epoch = (this.#runs.at(-1)?.epoch ?? 0) + (isNewDay ? 1 : 0);
-    const run = newRun(this.#runs.length, plan, epoch, now);
+    const run = newRun(this.#runs.length, plan, epoch, startOf(this.history.schedule), now);
     for (const key of this.#storeKeys.get(plan.key ?? '') ?? []) {
       const entry = entryOf(state.store.entries, key);
       if (entry && now < entry.expiresAt) run.found ??= entry;

@@ -6,7 +6,7 @@
 import type { Process } from '#grader/sim/service/process.ts';
 import { draw } from '#grader/sim/world/draw.ts';
 import { hashOf } from '../hash.ts';
-import { epochMs } from '../schedule.ts';
+import type { Run } from '../runs.ts';
 import type { Store } from '../store.ts';
 import type { BackEnd } from './back-end.ts';
 
@@ -30,7 +30,12 @@ const { freeze } = Object;
 const nothing = (): undefined => undefined;
 
 /** Builds one handler's frozen `environment`. Its calls go to `issue`, and stay pending until they are settled. */
-export function environmentFor(process: Process<BackEnd>, store: Store, issue: (asked: Asked) => void): object {
+export function environmentFor(
+  process: Process<BackEnd>,
+  run: Run,
+  store: Store,
+  issue: (asked: Asked) => void,
+): object {
   let calls = 0;
   let ids = 0;
   const ask = (name: string, args: unknown[]): Promise<unknown> => {
@@ -66,9 +71,9 @@ export function environmentFor(process: Process<BackEnd>, store: Store, issue: (
   const environment: Record<string, unknown> = {};
   environment[store.member] = freeze(functions);
   environment.charges = freeze({ create: freeze((charge: unknown) => ask('create', [charge])) });
-  environment.hash = freeze((value: unknown) => hashOf(value));
+  environment.hash = freeze((value: unknown) => hashOf(value, run.hashed));
   // A real store takes only whole times to live, and handlers work those out from the clock.
-  environment.now = freeze(() => epochMs + (store.readable ? process.now : Math.floor(process.now)));
+  environment.now = freeze(() => run.startMs + (store.readable ? process.now : Math.floor(process.now)));
   environment.sleep = freeze((milliseconds: unknown) => ask('sleep', [milliseconds]));
   if (!store.readable) environment.uuid = freeze(() => uuidOf(process.life.client, ids++));
   return freeze(environment);

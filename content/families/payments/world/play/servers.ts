@@ -99,7 +99,7 @@ export class Servers {
     try {
       const handlePayment = subject.load().handlePayment as (request: unknown, environment: unknown) => unknown;
       subject.sights?.set(run, handlePayment);
-      const environment = environmentFor(process, this.#deeds.store, (asked) => this.#issue(run, asked));
+      const environment = environmentFor(process, run, this.#deeds.store, (asked) => this.#issue(run, asked));
       const returned = subject.touch(() => handlePayment(requestOf(run.plan), environment));
       listen(subject, returned, invocation);
     } catch (error) {

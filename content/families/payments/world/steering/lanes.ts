@@ -3,7 +3,7 @@ import type { Lane } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { History } from '../history.ts';
 import { clock, moneyText } from '../phrases.ts';
-import { epochMs, letter } from '../schedule.ts';
+import { letter, startOf } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
 import { amountOf, cut, entryText, statusText } from './call-words.ts';
 import { type Helm, isSleep, pendingOf } from './helm.ts';
@@ -44,7 +44,7 @@ export function storeStroke({ calls }: History, entries: readonly Entry[]): 'pla
   return calls.some(({ leaves, after }) => leaves === 'answer' && entries.includes(after!)) ? 'settled' : 'pending';
 }
 
-function storeLane({ deeds: { store, world, books } }: Helm): Lane {
+function storeLane({ deeds: { schedule, store, world, books } }: Helm): Lane {
   const { entries } = world.state.store;
   const status = { plain: 'Empty', pending: 'Key claimed', settled: 'Answer saved' }[
     storeStroke(books.history, entries)
@@ -52,7 +52,7 @@ function storeLane({ deeds: { store, world, books } }: Helm): Lane {
   const facts = entries.slice(0, listedMax).flatMap((entry, index) => {
     const { key, record, expiresAt } = entry;
     const nth = index === 0 ? '' : ` ${index + 1}`;
-    const ageMs = record && epochMs + world.now - record.createdAt;
+    const ageMs = record && startOf(schedule) + world.now - record.createdAt;
     const life = expiresAt <= world.now ? 'already' : `in ${clock(expiresAt - world.now)}`;
     return [
       fact(`key${nth}`, cut(key)),

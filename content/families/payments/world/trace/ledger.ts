@@ -4,7 +4,7 @@ import type { Failover } from '../history.ts';
 import { clip, moneyText } from '../phrases.ts';
 import type { StoredResponse } from '../responses.ts';
 import type { Call, Run } from '../runs.ts';
-import { epochMs, letter } from '../schedule.ts';
+import { letter } from '../schedule.ts';
 
 export type Ledger = NonNullable<TraceEvent['ledger']>;
 
@@ -19,16 +19,16 @@ export interface Bookkeeper {
 }
 
 /** For a store whose contract fixes the format. */
-export const recordLedger: Bookkeeper = {
-  effect: (call): Ledger => (call.wrote ? { record: recordLeftBy(call) } : {}),
+export const recordLedger = (startMs: number): Bookkeeper => ({
+  effect: (call): Ledger => (call.wrote ? { record: recordLeftBy(call, startMs) } : {}),
   result: ({ verb, seen }, json) => (verb === 'read' && seen?.record ? seen.record.status : clip(json)),
-};
+});
 
-function recordLeftBy({ storeKey: key, after, request }: Call): Ledger {
+function recordLeftBy({ storeKey: key, after, request }: Call, startMs: number): Ledger {
   if (!after?.record) return { key, gone: true };
   const [by, expires] = [letter(request), Number.isFinite(after.expiresAt) ? after.expiresAt : null];
   const { status, response, createdAt } = after.record;
-  return { key, status, by, created: createdAt - epochMs, response: response && inShort(response), expires };
+  return { key, status, by, created: createdAt - startMs, response: response && inShort(response), expires };
 }
 
 export function moneyMoved({ request }: Call, move: NonNullable<Call['moved']>, runs: readonly Run[]): Ledger {

@@ -4,7 +4,7 @@ import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { Happening, History } from '../history.ts';
 import type { Call } from '../runs.ts';
-import { letter } from '../schedule.ts';
+import { letter, startOf } from '../schedule.ts';
 import { type Ledger, moneyMoved, recordLedger } from './ledger.ts';
 import { messagesOf } from './messages.ts';
 import { OwnFormatLedger } from './own-format-ledger.ts';
@@ -17,7 +17,7 @@ export const toldOf = ({ causes }: Finding): number[] =>
 /** Draws the history with one event per happening, so that findings can cite events by the same indices. */
 export function traceOf(history: History): Trace {
   const { runs, happenings, printed } = history;
-  const keeper = history.store.readable ? recordLedger : new OwnFormatLedger(history);
+  const keeper = history.store.readable ? recordLedger(startOf(history.schedule)) : new OwnFormatLedger(history);
   const { asking, answering, isAnswered, resultOf } = messagesOf(history, keeper);
   const issuedIn = callsByEvent(history);
   const sent = (index: number, request: number) => {

@@ -2,7 +2,7 @@
 import { Unreadable } from '#content/families/payments/world/arguments.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
-import { epochMs, staleMs } from '#content/families/payments/world/schedule.ts';
+import { staleMs } from '#content/families/payments/world/schedule.ts';
 import type { TableCall } from '../../world/arguments.ts';
 
 /** The call's arguments, if it is a well-formed update. */
@@ -25,7 +25,7 @@ export function lastWriteBefore({ storeKey, effectIn }: Call, { calls }: History
 }
 
 /** The claim that a request found on its key when it arrived. */
-export function claimFound({ found, arrivedAt }: Run): 'none' | 'young' | 'abandoned' {
+export function claimFound({ found, arrivedAt, startMs }: Run): 'none' | 'young' | 'abandoned' {
   if (found?.record!.status !== 'in_progress') return 'none';
-  return arrivedAt - (found.record.createdAt - epochMs) > staleMs ? 'abandoned' : 'young';
+  return arrivedAt - (found.record.createdAt - startMs) > staleMs ? 'abandoned' : 'young';
 }

@@ -27,7 +27,7 @@ import {
 } from '#content/families/payments/world/phrases.ts';
 import { isFinal, isTransient } from '#content/families/payments/world/responses.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
-import { callMsMax, epochMs, staleMs } from '#content/families/payments/world/schedule.ts';
+import { callMsMax, staleMs } from '#content/families/payments/world/schedule.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
@@ -59,7 +59,7 @@ export const youngClaimLeftAlone = defineRule<History>({
     if (isTransient(taken.before!.record!.response) || runs[taken.request]!.found?.record!.response) return null;
     if (owner.end.kind === 'answered' && owner.endedAt <= taken.issuedAt) return null;
     const expected = updateIn(taken)!.expected;
-    const age = expected === null ? Infinity : taken.issuedAt - (expected - epochMs);
+    const age = expected === null ? Infinity : taken.issuedAt - (expected - owner.startMs);
     // The very millisecond is left open, because only luck would hit it.
     if (age >= staleMs) return null;
     // The clock would round this age up to two minutes.
@@ -77,7 +77,7 @@ export const staleClaimRecovered = defineRule<History>({
     const { mates } = run;
     if (!answer || found?.record!.status !== 'in_progress' || found.expiresAt <= run.endedAt || !untroubled(run))
       return null;
-    const age = run.arrivedAt - (found.record.createdAt - epochMs);
+    const age = run.arrivedAt - (found.record.createdAt - run.startMs);
     if (age <= staleMs || mates.some((mate) => overlap(mate, run) || !sameBody(mate, run))) return null;
     const left = mates.findLast((mate) => isBefore(mate, run) && leftBehind(mate));
     if (!left || isCharged(answer) || answer.status === 402) return null;
@@ -109,9 +109,9 @@ export function lookedAbandoned(run: Run, call: Call, { runs }: History): Findin
     const decidedIn = call.name === 'create' ? call.issuedIn : call.effectIn!;
     if (taken.effectIn! > decidedIn || owner.endedIn < taken.effectIn!) continue;
     const claim = owner.calls.findLast((one) => one.wrote && one.effectIn! < taken.effectIn!);
-    if (!claim || taken.issuedAt - (expected - epochMs) <= staleMs) continue;
+    if (!claim || taken.issuedAt - (expected - owner.startMs) <= staleMs) continue;
     const taker = name(runs[taken.request]!);
-    const ageMs = claim.issuedAt - (expected - epochMs);
+    const ageMs = claim.issuedAt - (expected - owner.startMs);
     const takeover = when(taken.effectIn!, taken.effectAt!, claim);
     if (createdAtOf(claim) === null || ageMs > callMsMax || taken.issuedAt - claim.issuedAt <= staleMs)
       return finding`${Name(owner)} had written its claim ${done(claim)} with a createdAt that was already ${clock(ageMs)} old, so ${taker} could take it over ${takeover}. Write a fresh now() when you claim.`;

@@ -6,7 +6,7 @@ import { expiredEarly, livesMs, toRepeat } from '#content/families/payments/suit
 import type { History } from '#content/families/payments/world/history.ts';
 import { arrived, clock, done, made, Name, name, when } from '#content/families/payments/world/phrases.ts';
 import type { Run } from '#content/families/payments/world/runs.ts';
-import { dayMs, epochMs } from '#content/families/payments/world/schedule.ts';
+import { dayMs } from '#content/families/payments/world/schedule.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { createdAtOf } from './records.ts';
@@ -63,13 +63,13 @@ export const callsAsAgreed = defineRule<History>({
       const createdAt = createdAtOf(call);
       if (createdAt === null) continue;
       // The clock may be between two milliseconds, and a handler may round it either way, as a database would.
-      const latest = Math.ceil(epochMs + call.issuedAt) + aheadMsMax;
-      if (createdAt >= Math.floor(epochMs + run.arrivedAt) && createdAt <= latest) continue;
+      const latest = Math.ceil(run.startMs + call.issuedAt) + aheadMsMax;
+      if (createdAt >= Math.floor(run.startMs + run.arrivedAt) && createdAt <= latest) continue;
       const kept = history.calls.some(
         (other) => other.id < call.id && other.storeKey === call.storeKey && createdAtOf(other) === createdAt,
       );
       if (kept) continue;
-      return finding`${Name(run)} arrived ${arrived(run)}, and its handler wrote a createdAt of ${createdAt} ${made(call)}, when now() was ${epochMs + call.issuedAt}: createdAt must be a value that now() returned during this request.`;
+      return finding`${Name(run)} arrived ${arrived(run)}, and its handler wrote a createdAt of ${createdAt} ${made(call)}, when now() was ${run.startMs + call.issuedAt}: createdAt must be a value that now() returned during this request.`;
     }
     return null;
   }),
