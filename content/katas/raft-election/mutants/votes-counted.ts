@@ -44,6 +44,16 @@ export default mutants({
     bug: 'Votes that arrive after the candidate has stepped down for the leader of its term still count.',
     edits: [["this.state === 'Candidate'", "this.state !== 'Leader'"]],
   },
+  'votes-kept-after-yielding': {
+    of: 'plain.js',
+    killedBy: 'leader-has-majority',
+    bug: 'A retry and a higher term clear the votes, but yielding to the leader of the same term does not.',
+    edits: [
+      ['#campaign() {', "#campaign() { if (this.state === 'Candidate') this.#votes = {};"],
+      ['this.#votes = { [this.id]: true };', 'this.#votes[this.id] = true;'],
+      ['this.currentTerm = term;', ['this.currentTerm = term;', 'this.#votes = {};']],
+    ],
+  },
   'votes-kept-across-candidacies': {
     of: 'epochs.ts',
     killedBy: 'leader-has-majority',

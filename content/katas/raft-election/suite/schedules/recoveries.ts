@@ -108,4 +108,28 @@ function recovery({ endAt: start, manners = generous, moves = [], faults = [] }:
   return withWorld(schedule, { ids: [7, 12, 3] });
 }
 
-export const recoveries: readonly RaftSchedule[] = troubles.map(recovery);
+/** Long enough for nearly any timeout, and too short for two. */
+const candidacyMs = 298;
+
+/** Of five nodes, peers 1 and 2 take turns to give the only vote. A tally that outlives a candidacy then wins. */
+function oneVoteShort(ending: (at: number) => Move): RaftSchedule {
+  const rounds = 4;
+  const endAt = rounds * candidacyMs;
+  const turns = range(rounds).flatMap((n) => unheard([1 + (n % 2)], n * candidacyMs, (n + 1) * candidacyMs));
+  return node({
+    seed: spreadSeed,
+    size: 5,
+    endAt,
+    disk: saved,
+    manners: generous,
+    moves: repeated(rounds - 1, candidacyMs, candidacyMs, (at) => [ending(at)]),
+    faults: [...turns, ...unheard([3, 4], 0, endAt)],
+  });
+}
+
+export const recoveries: readonly RaftSchedule[] = [
+  ...troubles.map(recovery),
+  oneVoteShort((at) => heartbeat(at, 3)),
+  oneVoteShort((at) => heartbeat(at, 3, 1)),
+  oneVoteShort((at) => request(at, 3, 1)),
+];
