@@ -10,7 +10,7 @@ export interface Platform {
   wasAskedForTime(): boolean;
   /** Another execution begins. */
   restart(): void;
-  /** Loads the module. If that succeeds, it has done without whatever threw, so `missed` leaves that out. */
+  /** Loads the module. If that succeeds, it has done without anything that threw, so `missed` leaves that out. */
   loading<Exports>(load: () => Exports): Exports;
   /** See `Program.setDecoy`. */
   setDecoy(missed: Missed | null): void;

@@ -98,7 +98,7 @@ def borrow(watched: bool, had_effects: Callable[[], bool]) -> Lent:
     noted = missing.count()
     # Each instance gets its own code, because the interpreter specialises code for the classes that it meets.
     exec(marshal.loads(_code), lent.namespace)
-    # A module that has loaded can do without whatever it found missing.
+    # A module that has loaded can do without what it found missing.
     missing.excuse_since(noted)
     if _misses <= _MISSES_MAX + _hits and not had_effects() and _find_holders(lent):
         lent.state = lent.read()
