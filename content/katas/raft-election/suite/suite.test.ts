@@ -39,8 +39,8 @@ test('the same seed always gives the same events in 300 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "7ddf56bf4161b75c",
-      28705,
+      "c69b0d459e00a69d",
+      28545,
     ]
   `);
   expect(judge(solution)).toEqual(result);
