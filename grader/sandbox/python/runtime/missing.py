@@ -56,6 +56,12 @@ def frames() -> list[Frame]:
     raised = [("missed", f"{kind}: {message}", line, times) for message, (kind, line, times) in _notes.items()]
     advice = "Use StrEnum or IntEnum, with the contract’s values."
     return raised + [
-        ("missed", f"TypeError: The judge cannot read a member of the plain Enum {name}. {advice}", line, 1, "unreadable")
+        (
+            "missed",
+            f"TypeError: The judge cannot read a member of the plain Enum {name}. {advice}",
+            line,
+            1,
+            "unreadable",
+        )
         for name, line in plain_enums
     ]
