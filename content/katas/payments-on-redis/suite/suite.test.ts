@@ -26,6 +26,7 @@ testVariant({
       ['await charge(charges, key,', 'await charge(charges, key + Math.floor(now() / dayMs),'],
     ],
   },
+  // Their tests are @slow. The slow run loads only files that name that mark.
   habits: {
     'opens a circuit breaker for a minute': [
       'plain.js',
