@@ -12,7 +12,7 @@ import {
   type Wording,
 } from '#contract/language/vocabulary.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
-import type { Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
+import type { Cause, Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
 
 export function inLanguage<Result extends Verdict | RunReport>(result: Result, wording: Wording | undefined): Result {
   if (!wording) return result;
@@ -48,20 +48,30 @@ const spelt = (counterexample: Counterexample, spelling: Vocabulary): Counterexa
 });
 
 function violationIn(violation: Violation, { sentences: vocabulary, spelling }: Wording): Violation {
-  const { message, within, counterexample } = violation;
+  const { message, cause, counterexample } = violation;
+  return {
+    ...breachIn(violation, vocabulary),
+    ...(cause && { cause: { ...breachIn(cause, vocabulary), ...citedIn(cause.message, cause, vocabulary) } }),
+    counterexample: { ...spelt(counterexample, spelling), ...citedIn(message, counterexample, vocabulary) },
+  };
+}
+
+function breachIn<Breach extends Violation | Cause>(breach: Breach, vocabulary: Vocabulary): Breach {
+  const { headline, message, within } = breach;
+  return {
+    ...breach,
+    ...(headline !== undefined && { headline: translate(headline, vocabulary) }),
+    message: reworded(message, rewordingsOf(message, vocabulary, quoted)),
+    ...(within !== undefined && { within: withinIn(within, vocabulary) }),
+  };
+}
+
+/** A citation is an index into the message, so it moves with the words before it. */
+function citedIn(message: string, { cited }: Pick<Cause, 'cited'>, vocabulary: Vocabulary): Pick<Cause, 'cited'> {
   const rewordings = rewordingsOf(message, vocabulary, quoted);
-  // A citation is an index into the message, so it moves with the words before it.
   const moved = (end: number) =>
     rewordings.reduce((sum, { at, length, text }) => (at < end ? sum + text.length - length : sum), end);
-  return {
-    ...violation,
-    message: reworded(message, rewordings),
-    ...(within !== undefined && { within: withinIn(within, vocabulary) }),
-    counterexample: {
-      ...spelt(counterexample, spelling),
-      ...(counterexample.cited && { cited: counterexample.cited.map(moved) }),
-    },
-  };
+  return cited ? { cited: cited.map(moved) } : {};
 }
 
 /** The name may be the learner's own, such as `array`, so only the contract's names in camelCase change. */

@@ -14,6 +14,8 @@ const ruleWords = z.object({
   id: z.string(),
   /** The rule in a few words. Here and below, backticks mark code. */
   title: z.string(),
+  /** What happened if it broke. */
+  headline: z.string().optional(),
   /** Why the rule matters. */
   explanation: z.string(),
   /** The paper and section, or the contract's sentence, that states the rule. */
@@ -36,7 +38,13 @@ export function ruleIn(language: Language, kata: string, rule: RuleWords): RuleW
   const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', kata);
   const vocabulary = readVocabulary(folder, language, 'verdicts');
   const say = (text: string) => translate(text, vocabulary);
-  return { ...rule, title: say(rule.title), explanation: say(rule.explanation), source: say(rule.source) };
+  return {
+    ...rule,
+    title: say(rule.title),
+    headline: rule.headline && say(rule.headline),
+    explanation: say(rule.explanation),
+    source: say(rule.source),
+  };
 }
 
 /** Undefined if the kata has no such rule. Without a `language`, the rule keeps the suite's own words. */

@@ -6,6 +6,7 @@
 import type { Replay } from '../verdict/replay.ts';
 import type { Trace } from '../verdict/trace.ts';
 import type {
+  Cause,
   Counterexample,
   Remark,
   RuleResult,
@@ -141,7 +142,7 @@ export interface Program extends ProgramRealm {
 }
 
 /** A violation whose line, column and `within` are those of the generated module: see `Program.locate`. */
-export type LocatedViolation = Violation & { column?: number };
+export type LocatedViolation = Violation & { column?: number; cause?: Cause & { column?: number } };
 /** A remark whose line and column are those of the generated module. */
 export type LocatedRemark = Remark & { column?: number };
 

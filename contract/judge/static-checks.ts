@@ -29,6 +29,8 @@ export interface StaticFinding {
 export interface StaticRule {
   id: string;
   title: string;
+  /** What is wrong if it breaks, in a few words. */
+  headline?: string;
   /** Set if `texts` are not enough, so that `grade --exec` cannot check it. */
   readsSource?: boolean;
 }

@@ -31,16 +31,20 @@ export const counterexampleSchema = z.object({
    * nothing.
    */
   cited: z.array(z.number().int().nonnegative()).optional().catch(undefined),
+  /** The lane of the node that is at fault or waiting, if the last cited event does not tell. */
+  atFault: z.number().int().nonnegative().optional(),
   /** How many events the execution had before shrinking. */
   shrunkFrom: z.number().int().nonnegative(),
   trace: traceSchema,
 });
 export type Counterexample = z.infer<typeof counterexampleSchema>;
 
-export const violationSchema = z.object({
+/** How a rule broke, and where. */
+const breach = {
   /** Its id, such as `single-leader-per-term`. */
   invariant: z.string(),
-  bonus: z.boolean(),
+  /** What happened, in a few words: "Two leaders in one term". Code is in backticks. Absent in older verdicts. */
+  headline: z.string().optional(),
   /** One or two sentences: what happened to whom, when, and which rule that breaks. */
   message: z.string(),
   /**
@@ -50,8 +54,22 @@ export const violationSchema = z.object({
   line: z.number().int().positive().optional(),
   /** The function that broke the rule, if the judge does not know the statement. A `line` is then the function's first. */
   within: z.string().optional(),
-  /** Set if the rule's breach is damage that a user would see, such as two leaders. Readers get it first. */
+};
+
+/** The first broken rule that led to a violation. It cites events of that violation's counterexample. */
+const causeSchema = z.object(breach).extend(counterexampleSchema.pick({ causes: true, cited: true }).shape);
+export type Cause = z.infer<typeof causeSchema>;
+
+export const violationSchema = z.object({
+  ...breach,
+  bonus: z.boolean(),
+  /** Set if the rule's breach is damage that a user would see, such as two leaders. */
   harm: z.literal(true).optional(),
+  /** The id of the first stage in which the rule broke. Absent for a bonus, in a replay and in older verdicts. */
+  stage: z.string().optional(),
+  /** Set on the one violation that a failed verdict opens with. Read it with `leadOf`. */
+  lead: z.literal(true).optional(),
+  cause: causeSchema.optional(),
   counterexample: counterexampleSchema,
 });
 export type Violation = z.infer<typeof violationSchema>;

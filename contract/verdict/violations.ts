@@ -5,7 +5,7 @@
 import type { TraceEvent } from './trace.ts';
 import type { Violation } from './verdict.ts';
 
-/** A verdict shows at most this many violations, worst first and bonuses last. Harm and static rules are extra. */
+/** A verdict shows at most this many violations, worst first and bonuses last. The lead, harm and static rules are extra. */
 export const violationsShown = 5;
 
 /** A violation that no schedule led to, such as a static rule's. Its trace is a single event, which holds `state`. */

@@ -15,6 +15,10 @@ export interface Finding {
    * omission.
    */
   by?: object | undefined;
+  /** Replaces its rule's headline, if that rule breaks in different ways. */
+  headline?: string | undefined;
+  /** The lane of the node that is at fault or waiting, unless the last cited event is its own. */
+  atFault?: number | undefined;
 }
 
 /** An event mentioned in a sentence. */

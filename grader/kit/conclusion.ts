@@ -1,5 +1,6 @@
 /** Turns what a session has found into its result: shrinks the counterexamples that it shows, and finds their lines. */
 import type { Program, LocatedViolation, SessionResult, SessionStage, Tally } from '#contract/judge/judge-session.ts';
+import { chooseLead } from '#contract/verdict/lead.ts';
 import type { Replay } from '#contract/verdict/replay.ts';
 import { notStartedId, notStartedSentence } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -11,12 +12,14 @@ import { crashOf, endOf, violationOf, located, type Shrinking, type Told } from 
 import { hiddenByDate, missingBehind } from './missing-facility.ts';
 import { playOnce } from './scenario/playing.ts';
 import type { Play, Scenario } from './scenario/scenario.ts';
+import { type Stage, stageOf } from './stages.ts';
 import { tallyLog } from './world/log.ts';
 import { Crash, type Subject } from './world/subject.ts';
 
 /** The options of a session that its conclusion needs. */
 export interface Concluding {
   scenarios: readonly Scenario[];
+  stages: readonly Stage[];
   /** The ids of the rules whose breach is harm. */
   harms: ReadonlySet<string>;
   unfinishedAs: 'crashed' | 'failed';
@@ -84,32 +87,44 @@ function* judged(options: Concluding, found: Found, failed: boolean) {
     .map(({ id }) => id);
   if (options.replay) return { kind: 'explored' as const, violations, sample: endOf(first), bonus };
   const typical = failed ? null : yield* typicalSample(options);
-  return { kind: 'explored' as const, violations, sample: fitting(typical ?? first), bonus };
+  // A shrunk execution may break a rule that no explored one did.
+  const rules = tally.rules.map((rule): RuleResult =>
+    failed && violations.some(({ cause }) => cause?.invariant === rule.id) ? { ...rule, outcome: 'broken' } : rule,
+  );
+  return { kind: 'explored' as const, violations, rules, sample: fitting(typical ?? first), bonus };
 }
 
-/** The worst broken rules, bonuses last, and every harm, even one that is far down the list. */
+/** The worst broken rules, bonuses last. The lead and every harm are among them, even from far down the list. */
 function* shownViolations(options: Concluding, { tally, failures }: Found): Steps<LocatedViolation[]> {
-  const { harms, replay, effort = 1 } = options;
-  const shrinking = shrinkingOf(options);
-  const broken = tally.rules.filter(({ id }) => failures.has(id)).toSorted((a, b) => Number(a.bonus) - Number(b.bonus));
-  const ids = broken.map(({ id }) => id);
+  const { harms, stages, replay, effort = 1 } = options;
+  const broken = tally.rules
+    .filter(({ id }) => failures.has(id))
+    .toSorted((a, b) => Number(a.bonus) - Number(b.bonus))
+    .map(({ id, bonus }) => {
+      const stage = bonus || replay ? undefined : stages[failures.get(id)!.stage]?.id;
+      return { invariant: id, bonus, ...(harms.has(id) && { harm: true as const }), ...(stage && { stage }) };
+    });
+  const lead = chooseLead(broken, stages);
+  const ids = broken.map(({ invariant }) => invariant);
   const worst = firstWith(replay?.invariant, ids, effort * violationsShown);
+  const shown = broken.filter((rule) => worst.includes(rule.invariant) || rule.harm || rule === lead);
+
+  const shrinking = shrinkingOf(options);
   const told: Told[] = [];
-  for (const { id, bonus } of broken)
-    if (worst.includes(id) || harms.has(id)) told.push(yield* violationOf(shrinking, id, failures.get(id)!, bonus));
+  for (const { invariant, bonus } of shown)
+    told.push(yield* violationOf(shrinking, invariant, failures.get(invariant)!, bonus));
   const violations: LocatedViolation[] = [];
-  for (const one of told) {
-    const violation = yield* located(shrinking, one);
-    violations.push(harms.has(violation.invariant) ? { ...violation, harm: true } : violation);
-  }
+  for (const [index, rule] of shown.entries())
+    violations.push({ ...(yield* located(shrinking, told[index]!)), ...rule, ...(rule === lead && { lead: true }) });
   return violations;
 }
 
-const shrinkingOf = ({ program, subject, replay, effort = 1 }: Concluding): Shrinking => ({
+const shrinkingOf = ({ program, subject, stages, replay, effort = 1 }: Concluding): Shrinking => ({
   program,
   subject,
   triesMax: replay ? 0 : shrinkTries * effort,
   eventsMax: shrinkEvents * effort,
+  stageOf: (play) => stageOf(stages, play),
 });
 
 /** The result if the only fault is a stage that is not started. Its kind keeps any reader from seeing a pass. */

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { harmFirst } from '#contract/verdict/verdict.ts';
 import { at, finding } from '../check/finding.ts';
 import { defineRule } from './scenario/rule.ts';
 import { scenario } from './scenario/scenario.ts';
@@ -42,7 +41,7 @@ test('a full verdict still finds and shrinks the violation that does harm, and r
   const { violations } = judge((number) => number >= 95);
   expect(violations.map(({ invariant }) => invariant)).toEqual(['a', 'b', 'c', 'd', 'e', 'harm']);
   expect(violations.filter(({ harm }) => harm)).toMatchObject([{ invariant: 'harm', message: '95 at tick 0.' }]);
-  expect(harmFirst(violations).map(({ invariant }) => invariant)).toEqual(['harm', 'a', 'b', 'c', 'd', 'e']);
+  expect(violations.filter(({ lead }) => lead)).toMatchObject([{ invariant: 'harm' }]);
 });
 
 test('the search for a harmful violation stops once it finds one, or after 100 further schedules', () => {

@@ -17,7 +17,7 @@ import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { playOnce } from './scenario/playing.ts';
 import { directedCountOf, type Scheduled, schedulesOf } from './scenario/schedules.ts';
-import { type Stage, type StageSheet, stageSheet } from './stages.ts';
+import { stageOf, type StageSheet, stageSheet } from './stages.ts';
 import { type CeilingReached, tooManyEvents } from './too-many-events.ts';
 import { Overrun, sessionLog } from './world/log.ts';
 import { unstartedOf } from './world/started.ts';
@@ -25,7 +25,6 @@ import { unstartedOf } from './world/started.ts';
 export interface SessionOptions extends Concluding, Exploration {
   /** Worst first. */
   rules: readonly ListedRule[];
-  stages: readonly Stage[];
   /** See `SuiteDefinition` for these two. */
   ceiling: number;
   eventsAfterFailure: number;
@@ -68,13 +67,23 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const full = (): boolean =>
     failures.size >= effort * violationsShown && (harms.size === 0 || [...harms].some((id) => failures.has(id)));
 
-  const finished = (): boolean => {
-    if (crashed || reached || next >= schedules) return true;
+  /** Whether the search for broken rules is over. */
+  const searched = (): boolean => {
+    if (crashed) return true;
     if (firstFailure === undefined) return budgeted && next >= compulsory && log.events >= eventBudget;
     if (log.events - eventsAtFailure >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
     if (next < directed) return false;
     return full() || next >= Math.max(firstFailure, directed) + effort * schedulesAfterFailure;
   };
+
+  /** The stages before the first broken one get all their directed schedules, so that they can hold. */
+  const finished = (staging: StageSheet): boolean => {
+    if (reached || next >= schedules) return true;
+    return searched() && (next >= directed || staging.firstBroken() === 0);
+  };
+
+  const isWanted = ({ play }: Scheduled, staging: StageSheet): boolean =>
+    !searched() || stageOf(stages, play) < staging.firstBroken();
 
   function* begun(): Steps<NonNullable<typeof course>> {
     if (course) return course;
@@ -96,17 +105,17 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     // Later schedules do not count, so that asking for more of them changes no verdict.
     if (next <= compulsory && log.events > ceiling) reached = { ceiling, per: 'verdict', busiest };
     sheet.note(outcome);
+    const brokenBefore = staging.firstBroken();
     staging.note(play, outcome);
-    if (outcome.kind === 'crashed') {
-      // A crash after a broken rule is probably its consequence, and says less. After only a broken bonus, the crash is
-      // the verdict.
-      if (firstFailure === undefined) crashed = { play, seed, crash: outcome.crash };
-      return;
-    }
+    // The verdict is about the first broken stage. Within one stage, a crash after a broken rule is probably its
+    // consequence, and says less.
+    if (staging.firstBroken() < brokenBefore)
+      crashed = outcome.kind === 'crashed' ? { play, seed, crash: outcome.crash } : undefined;
+    if (outcome.kind === 'crashed') return;
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
       const events = outcome.told(finding)?.length ?? played;
-      const breach = { play, seed, finding, observed: outcome.observed, events };
+      const breach = { play, seed, finding, observed: outcome.observed, events, stage: stageOf(stages, play, id) };
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;
       firstFailure = next;
@@ -117,12 +126,14 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const session = {
     *exploring(count: number): Steps<Explored> {
       const { staging, scheduleAt } = yield* begun();
-      for (const end = explored + count; explored < end && !finished();) {
-        const scheduled = scheduleAt(next++);
-        if (scheduled) yield* exploreOne(scheduled, staging);
+      for (const end = explored + count; explored < end && !finished(staging);) {
+        const scheduled = scheduleAt(next);
+        const isPlayed = scheduled !== null && isWanted(scheduled, staging);
+        next += 1;
+        if (isPlayed) yield* exploreOne(scheduled, staging);
       }
       const broken = [...failures.keys()].filter((id) => !bonus.has(id)).length;
-      return { schedules: explored, broken, finished: finished() };
+      return { schedules: explored, broken, finished: finished(staging) };
     },
     *concluding(): Steps<SessionResult> {
       const staged = (yield* begun()).staging.results();

@@ -141,5 +141,5 @@ test('static checks get the suite’s evidence despite an unstarted stage, unles
 });
 
 test('a suite does not load if a scenario has no stage', () => {
-  expect(() => suiteOf({ stages: [twice] })).toThrow('scenario thrice belongs to 0 stages, not to one');
+  expect(() => suiteOf({ stages: [twice] })).toThrow('scenario thrice belongs to no stage');
 });

@@ -1,27 +1,52 @@
-/** How each of a kata's stages fared. */
+/**
+ * A kata's stages, and how each fared.
+ *
+ * Stages that list the same scenarios form a ladder, in which each holds only if those before it do. A breach belongs to
+ * its schedule's stage or its rule's, whichever is later. Shrinking has no say, so its effort cannot change a grade.
+ */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
 import type { Outcome, Play, Scenario } from './scenario/scenario.ts';
 import type { WorldStage } from './world/started.ts';
 
-/** One of the world's stages, with what judges it. */
-export interface Stage extends WorldStage {
-  /** The scenarios that play it. Each scenario belongs to one stage, but a rule may serve several. */
+/** A stage, with what judges it. */
+export interface Stage<Schedule = unknown> extends WorldStage {
+  /** The scenarios that play it. A rule may serve several stages. */
   scenarios?: readonly Scenario[];
+  /**
+   * In a ladder: whether a schedule has something that this stage introduces. A schedule belongs to the last stage that
+   * says so, or else to the first. Shrunk schedules are asked too, and may not move to a later stage.
+   */
+  brings?(schedule: Schedule, scenario: string): boolean;
+  /** In a ladder: the ids of the rules that no earlier stage demands. */
+  rules?: readonly string[];
+  /** It stands for its whole ladder: it breaks with any earlier stage. Until it is started, those are not reached. */
+  whole?: true;
   /** The ids of its static rules. */
   staticRules?: readonly string[];
   /** The ids of stages without which its scenarios cannot be played. */
   needs?: readonly string[];
 }
 
-/** Throws unless each scenario has exactly one stage, and each needed stage exists. A suite may have no stages. */
+/** Throws unless each scenario has a stage, and each stage or rule that a stage names exists. A suite may have none. */
 export function checkStages(stages: readonly Stage[], scenarios: readonly Scenario[]): void {
   if (stages.length === 0) return;
-  for (const { id, plan } of scenarios) {
-    const count = stages.filter((stage) => plansOf(stage).includes(plan)).length;
-    if (count !== 1) throw new Error(`scenario ${id} belongs to ${count} stages, not to one`);
-  }
+  for (const { id, plan } of scenarios)
+    if (!stages.some((stage) => plays(stage, plan))) throw new Error(`scenario ${id} belongs to no stage`);
   for (const need of stages.flatMap(({ needs = [] }) => needs))
     if (!stages.some(({ id }) => id === need)) throw new Error(`stage ${need} is needed but not listed`);
+  for (const stage of stages)
+    for (const rule of stage.rules ?? [])
+      if (!stage.scenarios?.some(({ rules }) => rules.some(({ id }) => id === rule)))
+        throw new Error(`stage ${stage.id} names rule ${rule}, which its scenarios never check`);
+}
+
+/** The index of the stage that a schedule belongs to, or its breach of a rule. Without stages it is 0. */
+export function stageOf(stages: readonly Stage[], { plan, schedule }: Play, rule = ''): number {
+  const first = stages.findIndex((stage) => plays(stage, plan));
+  const last = stages.findLastIndex(
+    (stage) => plays(stage, plan) && (stage.rules?.includes(rule) || stage.brings?.(schedule, plan.id)),
+  );
+  return Math.max(0, first, last);
 }
 
 export interface StageSheet {
@@ -29,6 +54,8 @@ export interface StageSheet {
   unplayed: ReadonlySet<Play['plan']>;
   /** Records an explored schedule. */
   note(play: Play, outcome: Outcome): void;
+  /** The index of the first broken stage, or Infinity. */
+  firstBroken(): number;
   results(): SessionStage[];
 }
 
@@ -39,32 +66,49 @@ export function stageSheet(
   bonus: ReadonlySet<string>,
 ): StageSheet {
   const isPlayed = ({ id, needs = [] }: Stage): boolean => ![id, ...needs].some((one) => unstarted.has(one));
-  const played = new Map<Play['plan'], number>();
-  const broken = new Set<Play['plan']>();
-  const outcomeOf = (stage: Stage): SessionStage['outcome'] => {
+  const unplayed = new Set(stages.filter((stage) => !isPlayed(stage)).flatMap(plansOf));
+  const scenarios = new Set(stages.flatMap((stage) => stage.scenarios ?? []));
+  const waiting = new Set([...scenarios].flatMap(({ directed }) => directed));
+  const broken = new Set<number>();
+
+  function outcomeOf(stage: Stage, index: number, untried: ReadonlySet<number>): SessionStage['outcome'] {
     if (unstarted.has(stage.id)) return 'not-started';
-    if (plansOf(stage).some((plan) => broken.has(plan))) return 'broken';
-    const tried = (stage.scenarios ?? []).every(({ plan, directed }) => (played.get(plan) ?? 0) >= directed.length);
-    return isPlayed(stage) && tried ? 'held' : 'not-reached';
-  };
+    const ladder = ladderUpTo(stages, index);
+    if (ladder.some((step) => broken.has(step))) return broken.has(index) || stage.whole ? 'broken' : 'not-reached';
+    const isSkipped = !isPlayed(stage) || plansOf(stage).some((plan) => unplayed.has(plan));
+    return isSkipped || ladder.some((step) => untried.has(step)) ? 'not-reached' : 'held';
+  }
+
   return {
-    unplayed: new Set(stages.filter((stage) => !isPlayed(stage)).flatMap(plansOf)),
-    note({ plan }, outcome) {
-      played.set(plan, (played.get(plan) ?? 0) + 1);
-      if (outcome.kind === 'crashed') broken.add(plan);
-      else for (const id of outcome.findings.keys()) if (!bonus.has(id)) broken.add(plan);
+    unplayed,
+    note(play, outcome) {
+      waiting.delete(play);
+      if (outcome.kind === 'crashed') broken.add(stageOf(stages, play));
+      else for (const id of outcome.findings.keys()) if (!bonus.has(id)) broken.add(stageOf(stages, play, id));
     },
-    results: () =>
-      stages.map((stage) => {
+    firstBroken: () => Math.min(...broken),
+    results() {
+      const untried = new Set([...waiting].map((play) => stageOf(stages, play)));
+      return stages.map((stage, index) => {
         const { id, title, staticRules } = stage;
         return {
           id,
           title: unstarted.get(id) ?? title,
-          outcome: outcomeOf(stage),
+          outcome: outcomeOf(stage, index, untried),
           ...(staticRules && { staticRules }),
         };
-      }),
+      });
+    },
   };
 }
 
+/** The indices of this stage and of the earlier ones that share a scenario with it. */
+function ladderUpTo(stages: readonly Stage[], last: number): number[] {
+  const plans = plansOf(stages[last]!);
+  return stages.flatMap((stage, index) => (index <= last && plans.some((plan) => plays(stage, plan)) ? [index] : []));
+}
+
 const plansOf = ({ scenarios = [] }: Stage): Play['plan'][] => scenarios.map(({ plan }) => plan);
+
+const plays = ({ scenarios = [] }: Stage, wanted: Play['plan']): boolean =>
+  scenarios.some(({ plan }) => plan === wanted);

@@ -20,7 +20,7 @@ export interface SuiteDefinition extends WorldDefinition {
   eventsAfterFailure?: number;
   /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
   rules: readonly { id: string; bonus?: boolean }[];
-  /** The world's stages, each with what judges it. */
+  /** In the order in which a learner builds them: the world's, and any that only the judge can tell. */
   stages?: readonly Stage[];
   /** The kind of a verdict whose only fault is a stage that is not started. Default: `crashed`. */
   unfinishedAs?: 'crashed' | 'failed';
@@ -34,6 +34,7 @@ export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'r
   /** How many directed schedules it has. */
   directed: number;
   ceiling: number;
+  stages: readonly Stage[];
 }
 
 /**
@@ -61,6 +62,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
     rules: ids.filter((id) => !bonus.has(id)),
     directed: directedCountOf(definition.scenarios),
     ceiling,
+    stages,
     reset: definition.reset,
     open: (program, options) =>
       openSession({

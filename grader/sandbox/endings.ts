@@ -78,12 +78,23 @@ function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: Sou
   return { remarks: remarks.map((remark) => ({ message: remark.message, ...lineOf(remark, positions) })) };
 }
 
-/** Gives a violation the learner's line if its statement is known, or else what is known of its function. */
-function inOwnLines({ line, column = 1, within, ...located }: LocatedViolation, positions: SourcePositions): Violation {
-  const violation = { ...located, counterexample: inOwnWords(located.counterexample, positions) };
-  if (within === undefined || line === undefined) return { ...violation, ...lineOf({ line, column }, positions) };
-  const [name, start] = [positions.nameOf(within, line, column), positions.startOf?.(within, line)];
-  return { ...violation, ...(start !== undefined && { line: start }), ...(name !== undefined && { within: name }) };
+function inOwnLines({ cause, counterexample, ...violation }: LocatedViolation, positions: SourcePositions): Violation {
+  return {
+    ...inOwnPlace(violation, positions),
+    ...(cause && { cause: inOwnPlace(cause, positions) }),
+    counterexample: inOwnWords(counterexample, positions),
+  };
+}
+
+/** Gives a breach the learner's line if its statement is known, or else what is known of its function. */
+function inOwnPlace<Breach extends Pick<LocatedViolation, 'line' | 'column' | 'within'>>(
+  { line, column = 1, within, ...breach }: Breach,
+  positions: SourcePositions,
+) {
+  if (within === undefined || line === undefined) return { ...breach, ...lineOf({ line, column }, positions) };
+  const name = positions.nameOf(within, line, column);
+  const start = positions.startOf?.(within, line);
+  return { ...breach, ...(start !== undefined && { line: start }), ...(name !== undefined && { within: name }) };
 }
 
 /** The submission's console output may name lines too. */

@@ -15,7 +15,13 @@ const content = join(root, 'content');
 const suiteFile = (kata: string, file = ''): string => join(content, 'katas', kata, 'suite', file);
 const load = (path: string): Promise<object> => import(path) as Promise<object>;
 
-const described = z.object({ id: z.string(), title: z.string(), explanation: z.string(), source: z.string() });
+const described = z.object({
+  id: z.string(),
+  title: z.string(),
+  headline: z.string().optional(),
+  explanation: z.string(),
+  source: z.string(),
+});
 const describedIn = (exported: unknown[]) => exported.flatMap((value) => described.safeParse(value).data ?? []);
 /** A suite lists ids, and static checks list the rules themselves. */
 const ruleId = z.union([z.string(), z.object({ id: z.string() }).transform(({ id }) => id)]);

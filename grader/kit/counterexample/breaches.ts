@@ -2,9 +2,9 @@
  * The failing schedules that a session keeps for each broken rule. It keeps several, because the first may not shrink
  * best.
  */
-import type { Trace } from '#contract/verdict/trace.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { Outcome, Play } from '../scenario/scenario.ts';
+import type { Seen } from './picture.ts';
 
 /** An execution that broke a rule. */
 export interface Breach {
@@ -18,8 +18,10 @@ export interface Breach {
 }
 
 export interface Broken {
+  /** The index of the first stage in which the rule broke. All that is kept belongs to it. */
+  stage: number;
   /** The first breach as it was found. The verdict shows it if no later execution breaks the rule again. */
-  first: Omit<Breach, 'events' | 'observed'> & { trace: Trace; told: readonly number[] | null };
+  first: Pick<Breach, 'play' | 'seed'> & Seen;
   /** The shortest found, shortest first. */
   shortest: Breach[];
 }
@@ -28,19 +30,21 @@ export interface Broken {
 export function noteBreach(
   broken: Map<string, Broken>,
   rule: string,
-  breach: Breach,
+  { stage, ...breach }: Breach & Pick<Broken, 'stage'>,
   outcome: Extract<Outcome, { kind: 'played' }>,
   keptMax: number,
 ): void {
   const known = broken.get(rule);
-  if (known === undefined) {
+  if (known === undefined || stage < known.stage) {
     const { play, seed, finding } = breach;
     broken.set(rule, {
+      stage,
       first: { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) },
       shortest: [breach],
     });
     return;
   }
+  if (stage > known.stage) return;
   const { shortest } = known;
   const at = shortest.findIndex((other) => other.events > breach.events);
   if (at === -1) shortest.push(breach);

@@ -12,6 +12,7 @@ import type { Crash, Subject } from '../world/subject.ts';
 import { partOf } from '../world/with-events.ts';
 import type { Breach, Broken } from './breaches.ts';
 import { withDetails } from './details.ts';
+import { pictureOf, seenIn } from './picture.ts';
 import { withoutIdleTimers, withinBounds } from './within-bounds.ts';
 
 /** The failing program, and the budget for shrinking. The budget counts executions and events, never time. */
@@ -22,6 +23,8 @@ export interface Shrinking {
   triesMax: number;
   /** Events in those executions. */
   eventsMax: number;
+  /** The index of a schedule's stage. A counterexample may not gain a fault that the learner has yet to meet. */
+  stageOf(play: Play): number;
 }
 
 /** A counterexample this short is easy enough to follow, so no further breach is shrunk. */
@@ -44,6 +47,7 @@ export interface Told {
 export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken, bonus: boolean): Steps<Told> {
   const budget = budgetOf(shrinking);
   function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
+    if (shrinking.stageOf(play) > broken.stage) return undefined;
     const before = budget.log.events;
     const outcome = yield* playOnce(shrinking, play, seed, budget.log);
     const finding = outcome.kind === 'played' ? outcome.findings.get(rule) : undefined;
@@ -71,14 +75,16 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
   // The schedule and seed are the same, and instances share nothing, so it fails again unless the program has an
   // unknown source of randomness, such as the stack's depth. In that case, show the breach as it was found.
   const last = (best && (yield* again(shrinking, rule, best))) ?? null;
-  const { finding, trace, told, seed, play } = last ?? broken.first;
+  const { seed, play, ...seen } = last ?? broken.first;
+  const { picture, cause } = pictureOf(seen);
+  const { headline, message } = seen.finding;
   const counterexample = {
     seed,
     schedule: play.asData(),
-    ...only(told, finding, trace),
+    ...picture,
     shrunkFrom: broken.first.trace.events.length,
   };
-  return { violation: { invariant: rule, bonus, message: finding.message, counterexample }, last };
+  return { violation: { invariant: rule, bonus, headline, message, ...(cause && { cause }), counterexample }, last };
 }
 
 /**
@@ -91,17 +97,26 @@ export function* located(shrinking: Shrinking, { violation, last }: Told): Steps
   const { program } = shrinking;
   const { by } = last.finding;
   // A function's answer broke the rule, and no event took place.
-  if (typeof by === 'function') return { ...violation, ...program.locate(by) };
+  if (typeof by === 'function') return placed(violation, program.locate(by), program.locate(by));
   if (by === undefined && !mayBeObserved(last.trace)) return violation;
   const { outcome, sights } = yield* playedClosely(shrinking, last.play, last.seed);
-  const same = outcome.kind === 'played' ? outcome.findings.get(violation.invariant) : undefined;
-  if (outcome.kind !== 'played' || same?.message !== violation.message) return violation;
+  const same = seenIn(outcome, violation.invariant);
+  if (same?.finding.message !== violation.message) return violation;
+  if (same.cause?.finding.message !== violation.cause?.message) return violation;
   const { counterexample } = violation;
-  const closer = only(outcome.told(same), same, outcome.trace());
-  const trace = withDetails(counterexample.trace, closer.trace);
-  const at = by && same.by ? program.locate(sights.get(same.by)) : undefined;
-  return { ...violation, counterexample: { ...counterexample, trace }, ...at };
+  const trace = withDetails(counterexample.trace, pictureOf(same).picture.trace);
+  const placeOf = (finding: Finding | undefined): Place => finding?.by && program.locate(sights.get(finding.by));
+  const detailed = { ...violation, counterexample: { ...counterexample, trace } };
+  return placed(detailed, placeOf(same.finding), placeOf(same.cause?.finding));
 }
+
+type Place = ReturnType<Program['locate']>;
+
+const placed = (violation: Violation, own: Place, ofCause: Place): LocatedViolation => ({
+  ...violation,
+  ...own,
+  ...(violation.cause && { cause: { ...violation.cause, ...ofCause } }),
+});
 
 export interface CrashedAs {
   error: string;
@@ -113,7 +128,9 @@ export interface CrashedAs {
 /** Reports a crash, with a shrunk counterexample unless no event had happened yet. */
 export function* crashOf(shrinking: Shrinking, play: Play, seed: number, crash: Crash): Steps<CrashedAs> {
   const budget = budgetOf(shrinking);
+  const stage = shrinking.stageOf(play);
   function* attempt(candidate: Play): Steps<Smaller<Crash> | undefined> {
+    if (shrinking.stageOf(candidate) > stage) return undefined;
     const before = budget.log.events;
     const outcome = yield* playOnce(shrinking, candidate, seed, budget.log);
     if (outcome.kind !== 'crashed') return undefined;
@@ -147,18 +164,6 @@ export function endOf(trace: Trace): Trace {
   return partOf(trace, kept, missed);
 }
 
-/**
- * Keeps the wanted events of a trace (all, if null) and renumbers the finding's causes. If there are too many to show,
- * keeps only those that led to the violation.
- */
-export function only(wanted: readonly number[] | null, { causes, cited }: Finding, trace: Trace) {
-  const { kept, missed } = withinBounds(trace.events, wanted ?? trace.events.map((_, event) => event), causes);
-  const at = new Map(kept.map((event, index) => [event, index]));
-  const moved = causes.map((cause) => at.get(cause) ?? 0);
-  // A sentence may name them in another order; the rule is broken once all of them have happened.
-  return { violatedAt: Math.max(0, ...moved), causes: moved, cited, trace: partOf(trace, kept, missed) };
-}
-
 const lengthOf = (crash: Crash): number => crash.trace?.events.length ?? 0;
 
 function begin({ play, finding, ...breach }: Breach): Smaller<Finding> {
@@ -183,9 +188,8 @@ function simplerThan(one: Smaller<Finding>, other: Smaller<Finding>): boolean {
 function* again(shrinking: Shrinking, rule: string, best: Smaller<Finding>): Steps<Broken['first'] | undefined> {
   const { schedule: play, seed } = best;
   const outcome = yield* playOnce(shrinking, play, seed, tallyLog(shrinking.subject.meter));
-  if (outcome.kind !== 'played') return undefined;
-  const finding = outcome.findings.get(rule);
-  return finding && { play, seed, finding, trace: outcome.trace(), told: outcome.told(finding) };
+  const seen = seenIn(outcome, rule);
+  return seen && { play, seed, ...seen };
 }
 
 /** One counterexample's budget. Each start may spend half of what is left, so that the first cannot take it all. */

@@ -6,6 +6,8 @@ export interface Rule<Observed> {
   id: string;
   /** The rule in a few words. */
   title: string;
+  /** What happened if it broke: "Two leaders in one term". Without one, a verdict opens with the title. */
+  headline?: string;
   /** Why the rule matters. Learners who break it read this, and so do instructors. */
   explanation: string;
   /** Breaking it is damage that a user would see, such as two leaders. A verdict then always has its counterexample. */

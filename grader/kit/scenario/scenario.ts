@@ -13,6 +13,12 @@ export type Shown<Observed> =
   | { kind: 'broken'; ruleId: string; finding: Finding; observed: Observed }
   | { kind: 'crashed'; observed: Observed | undefined };
 
+/** A rule's id, and one of its breaches. */
+export interface BrokenRule {
+  rule: string;
+  finding: Finding;
+}
+
 /** What a replay knows besides the schedule's data. */
 export interface Hints<Schedule> {
   /** The rule that the counterexample broke. Undefined if it showed a crash. */
@@ -49,6 +55,11 @@ export interface Plan<Schedule, Observed> {
    * every broken rule.
    */
   asked?(observed: Observed): unknown;
+  /**
+   * The first broken rule of this execution that led to the breach of `ruleId`. Answer null when in doubt, because a
+   * learner mends the cause and expects the picture to change. Only a final counterexample is asked.
+   */
+  causeOf?(observed: Observed, ruleId: string, findings: ReadonlyMap<string, Finding>): BrokenRule | null;
   /** Smaller schedules that might fail in the same way, boldest first. */
   smaller(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
   /** Schedules that are no smaller, but might fail in the same way in fewer events. */
@@ -85,6 +96,7 @@ export type Outcome =
       observed: unknown;
       /** Those of the given rules that it put to the test. */
       reached(among: ReadonlySet<string>): string[];
+      causeOf(rule: string): BrokenRule | null;
       trace(): Trace;
       sample(): Trace | null;
       /** Null means all events. */
@@ -95,7 +107,7 @@ export type Outcome =
 /** A schedule bound to its scenario, so that a session can hold schedules of different shapes in one list. */
 export interface Play {
   /** Identifies its scenario. */
-  plan: { play: unknown };
+  plan: { id: string; play: unknown };
   schedule: unknown;
   programSeed?: number | undefined;
   attempt(subject: Subject, log: Log): Steps<Outcome>;
@@ -108,7 +120,7 @@ export interface Scenario {
   id: string;
   plan: Play['plan'];
   share: number;
-  rules: readonly { id: string; title: string; harm?: true; onAnyDate?: true }[];
+  rules: readonly { id: string; title: string; headline?: string; harm?: true; onAnyDate?: true }[];
   directed: readonly Play[];
   typical: readonly Play[];
   seeded(random: Random): Play;
@@ -166,10 +178,15 @@ function* attempt<Schedule, Observed>(
     if (error instanceof Crash) return { kind: 'crashed', crash: error };
     throw error;
   }
+  const completed = (found: Finding, rule: Rule<Observed> | undefined): Finding => ({
+    ...found,
+    headline: found.headline ?? rule?.headline,
+    ...(plan.asked && { by: plan.asked(observed) as object }),
+  });
   const findings = new Map<string, Finding>();
   for (const rule of plan.rules) {
     const found = rule.check(observed);
-    if (found) findings.set(rule.id, plan.asked ? { ...found, by: plan.asked(observed) as object } : found);
+    if (found) findings.set(rule.id, completed(found, rule));
   }
   return {
     kind: 'played',
@@ -177,6 +194,12 @@ function* attempt<Schedule, Observed>(
     observed,
     reached: (among) =>
       plan.rules.filter((rule) => among.has(rule.id) && (rule.reached?.(observed) ?? true)).map(({ id }) => id),
+    causeOf(ruleId) {
+      const cause = plan.causeOf?.(observed, ruleId, findings);
+      if (!cause) return null;
+      const rule = plan.rules.find(({ id }) => id === cause.rule);
+      return { rule: cause.rule, finding: completed(cause.finding, rule) };
+    },
     trace: () => plan.trace(observed),
     sample: () => (plan.sample ? plan.sample(observed) : plan.trace(observed)),
     told: (finding) => plan.told?.(observed, finding) ?? null,

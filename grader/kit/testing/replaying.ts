@@ -31,11 +31,14 @@ export async function expectToReplay(suite: KitSuite, wrong: Program, mended: Pr
   }
 }
 
-/** Everything that a replay must repeat. `shrunkFrom` is left out: a replay starts from the shrunk schedule. */
+/** Everything that a replay must repeat. It starts from the shrunk schedule, and knows no stages. */
 function failuresOf(result: SessionResult) {
   const gist = ({ shrunkFrom: _, ...counterexample }: Counterexample) => counterexample;
   if (result.kind === 'explored')
-    return result.violations.map(({ counterexample, ...violation }) => ({ ...violation, ...gist(counterexample) }));
+    return result.violations.map(({ counterexample, stage: _, lead: __, ...violation }) => ({
+      ...violation,
+      ...gist(counterexample),
+    }));
   const { error: message, counterexample } = result;
   return counterexample ? [{ invariant: undefined, bonus: false, message, ...gist(counterexample) }] : [];
 }

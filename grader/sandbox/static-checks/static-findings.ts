@@ -1,7 +1,8 @@
 /** Merges the findings of a kata's static checks into the ending that the sandbox reached. */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
 import type { StaticFinding, StaticRule } from '#contract/judge/static-checks.ts';
-import type { RuleResult } from '#contract/verdict/verdict.ts';
+import { chooseLead } from '#contract/verdict/lead.ts';
+import type { RuleResult, Violation } from '#contract/verdict/verdict.ts';
 import { violationWithoutExecution } from '#contract/verdict/violations.ts';
 import type { Ending } from '../endings.ts';
 import type { Broken } from '../outcome.ts';
@@ -50,7 +51,25 @@ export function withStaticRules(
   };
   const added = staticRules.map(({ id, title }) => ({ id, title, bonus: false, outcome: outcomeOf(id) }));
   const stages = ending.stages?.map(checked);
-  return { ...ending, rules: [...ending.rules, ...added], ...(stages && { stages }) };
+  const whole = { ...ending, rules: [...ending.rules, ...added], ...(stages && { stages }) };
+  if (whole.kind !== 'failed' || whole.unfinished) return whole;
+  return { ...whole, violations: staged(whole.violations, staticRules, ending.stages) };
+}
+
+/** Gives each static violation its headline and stage, and chooses the lead again. */
+function staged(
+  violations: readonly Violation[],
+  staticRules: readonly StaticRule[],
+  stages: readonly SessionStage[] = [],
+): Violation[] {
+  const all = violations.map(({ lead: _, ...violation }) => {
+    const rule = staticRules.find(({ id }) => id === violation.invariant);
+    if (!rule) return violation;
+    const stage = stages.find((one) => one.staticRules?.includes(rule.id));
+    return { ...violation, headline: rule.headline, stage: stage?.id };
+  });
+  const lead = chooseLead(all, stages);
+  return all.map((violation) => (violation === lead ? { ...violation, lead: true } : violation));
 }
 
 /**

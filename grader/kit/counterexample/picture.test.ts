@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { at, finding } from '#grader/check/finding.ts';
-import { only } from './counterexample.ts';
+import { pictureOf } from './picture.ts';
 
 const trace: Trace = {
   nodes: 1,
@@ -9,6 +9,7 @@ const trace: Trace = {
 };
 
 test('a rule is broken at the latest event that its message cites, in any order', () => {
-  const { violatedAt, causes } = only([1, 2, 3], finding`The event ${at(3)} denies the one ${at(1)}.`, trace);
+  const denial = finding`The event ${at(3)} denies the one ${at(1)}.`;
+  const { violatedAt, causes } = pictureOf({ finding: denial, trace, told: [1, 2, 3] }).picture;
   expect({ violatedAt, causes }).toEqual({ violatedAt: 2, causes: [2, 0] });
 });
