@@ -52,3 +52,23 @@ export const failedWith = (rules: RuleResult[], shown: string[]): Extract<Verdic
   kind: 'failed',
   violations: shown.map((id) => violationOf(id, false)),
 });
+
+/** The first `held` of three stages hold. The `broken` rules break the next, and the last of them leads. */
+export function failedAt(
+  held: number,
+  broken: string[],
+  others: RuleResult[] = [],
+): Extract<Verdict, { kind: 'failed' }> {
+  const titles = ['Calm', 'Crashes', 'Restarts'];
+  const verdict = failedWith([...broken.map((id) => ruleThat('broken', id)), ...others], broken);
+  return {
+    ...verdict,
+    stages: titles.map((title, index) => ({ id: title, title, outcome: index < held ? 'held' : 'broken' })),
+    violations: verdict.violations.map((violation) => ({
+      ...violation,
+      headline: `Headline of ${violation.invariant}`,
+      stage: titles[held],
+      ...(violation.invariant === broken.at(-1) && { lead: true }),
+    })),
+  };
+}

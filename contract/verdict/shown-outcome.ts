@@ -14,3 +14,35 @@ export function shownOutcome<Kind extends string>(result: {
   if (!isUnfinished(result)) return result.kind;
   return result.stages?.some(({ outcome }) => outcome === 'held') ? 'right-so-far' : 'not-started';
 }
+
+interface Staged {
+  kind: string | null;
+  unfinished?: true | null | undefined;
+  stages?: readonly StageResult[] | null | undefined;
+}
+
+export const stagesOf = ({ stages }: Staged): readonly StageResult[] => stages ?? [];
+
+/** "2 of 5 stages hold", which people read in place of "Failed". Null for any other result, or if none holds. */
+export function headwayOf(result: Staged): string | null {
+  const stages = stagesOf(result);
+  const held = stages.filter(({ outcome }) => outcome === 'held').length;
+  if (result.kind !== 'failed' || result.unfinished || held === 0 || held === stages.length) return null;
+  return `${held} of ${stages.length} stages ${held === 1 ? 'holds' : 'hold'}`;
+}
+
+/** Only the first broken stage shows as broken. The later ones are simply still to come. */
+export function shownStages(stages: readonly StageResult[]): StageResult[] {
+  const first = stages.find(({ outcome }) => outcome === 'broken');
+  return stages.map((stage) =>
+    stage.outcome === 'broken' && stage !== first ? { ...stage, outcome: 'not-reached' } : stage,
+  );
+}
+
+export const stageWords: Record<StageResult['outcome'], string> = {
+  held: 'held',
+  broken: 'broken',
+  started: 'started',
+  'not-reached': 'to come',
+  'not-started': 'not started',
+};

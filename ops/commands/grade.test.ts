@@ -73,7 +73,7 @@ describe('the grade command', () => {
     const source = (await readFile(correct, 'utf8')).replace('this.waiting.get(from)?.();', '{}');
     const path = await file('waits.ts', source);
     const verdict = await verdictFor('raft-election', path, '--seed', '1', '--schedules', '30');
-    expect(textOf(verdict)).toMatch(/^○ Failed.*\n\nYour code uses promises\./);
+    expect(textOf(verdict)).toMatch(/^○ Failed[^]*\n\nYour code uses promises\./);
   });
 
   test('grade names the broken rule and the function that broke it, and shows the events', async () => {
@@ -81,7 +81,7 @@ describe('the grade command', () => {
     const { code, stdout } = await grade('logical-clocks', await file(mutant.file, mutant.source), '--schedules', '30');
     expect(code).toBe(1);
     expect(stdout).toMatch(
-      /^○ Failed: \d rules? broken\.\n[^]*\(own-entry-counts-events\) in `receive`\n {2}\S.*\n\n {2} +at {2}node {2}event/,
+      /^○ Failed: no stage holds yet\.\n[^]*\(own-entry-counts-events\) in `receive`\n {2}\S.*\n\n {2} +at {2}node {2}event/,
     );
   });
 

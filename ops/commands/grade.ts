@@ -8,6 +8,7 @@ import { createJudge } from '#grader/judge.ts';
 import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { gradeExec } from './grade/exec.ts';
 import { exitCodeOf, exitCodes, UsageError } from './grade/exit-code.ts';
+import { noteEdit } from './grade/last-edit.ts';
 import { prepareLanguage } from './grade/prepare-language.ts';
 import { type Command, readCommand } from './grade/read-command.ts';
 import { verdictText } from './grade/verdict-text.ts';
@@ -21,16 +22,22 @@ async function main(args: string[]): Promise<number> {
   const { verdict, notes } = await graded.catch((error: unknown) => {
     throw error instanceof CannotReplay ? new UsageError(`${error.message}${adviceFor(command)}`) : error;
   });
-  const colours = process.stdout.isTTY && !process.env.NO_COLOR;
-  const text = json
-    ? JSON.stringify(verdict)
-    : verdictText(verdict, { colours, replayed: request.replay !== undefined });
-  console.log(text);
+  console.log(json ? JSON.stringify(verdict) : await textOf(verdict, command));
   // JSON stands alone on standard output.
   if (notes.length > 0) console[json ? 'error' : 'log'](['', ...notes].join('\n'));
   const remark = remarkOn(verdict, command);
   if (remark !== undefined) warn(`quorum-dojo: ${remark}`);
   return exitCodeOf(verdict.kind);
+}
+
+async function textOf(verdict: Verdict, { request, file, all }: Command): Promise<string> {
+  return verdictText(verdict, {
+    colours: process.stdout.isTTY && !process.env.NO_COLOR,
+    replay: request.replay,
+    changes: file !== undefined && 'source' in request ? await noteEdit(file, request, verdict) : [],
+    all,
+    more: 'Add --all for the other counterexamples.',
+  });
 }
 
 async function gradeSource(request: GradeRequest): Promise<{ verdict: Verdict; notes: string[] }> {

@@ -17,11 +17,15 @@ const ledgerUnitsMax = 300;
 /** An event's number, from 1, as on the site. An event that is cited twice has one number. 0 if it is not cited. */
 const numberOf = (causes: readonly number[], event: number): number => [...new Set(causes)].indexOf(event) + 1;
 
-/** The message, with each cited event's number after its words: "at 196.9 ms [1]". */
-export function markedSentence(message: string, { causes, cited = [] }: Counterexample): string {
+/** The message, with each cited event's number after its words: "at 196.9 ms [1]". `numbered`: all that the table marks. */
+export function markedSentence(
+  message: string,
+  { causes, cited = [] }: Pick<Counterexample, 'causes' | 'cited'>,
+  numbered: readonly number[] = causes,
+): string {
   if (cited.length !== causes.length) return shown(message);
   const parts = cited.map(
-    (end, index) => `${message.slice(cited[index - 1], end)} [${numberOf(causes, causes[index]!)}]`,
+    (end, index) => `${message.slice(cited[index - 1], end)} [${numberOf(numbered, causes[index]!)}]`,
   );
   return shown(parts.join('') + message.slice(cited.at(-1)));
 }

@@ -11,7 +11,7 @@ import { readSource, whyUnreadable } from './read-source.ts';
 /** Without --silent, npm prints lines of its own before the verdict. */
 export const gradeLine = (args: string): string => commandLine('grade', args).replace(/^npm run/, '$& --silent');
 
-const usage = `Usage: ${gradeLine('<kata> <file>')} [--json] [--part NAME] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]. In place of <file>, --exec 'COMMAND' judges a program in any language.`;
+const usage = `Usage: ${gradeLine('<kata> <file>')} [--json] [--all] [--part NAME] [--seed N] [--schedules N] [--replay verdict.json [--rule ID]]. In place of <file>, --exec 'COMMAND' judges a program in any language.`;
 
 /** What `--exec` asks for. It is no part of a `GradeRequest`, so that nobody can send one to a site. */
 export type ExecRequest = Omit<GradeRequest, 'language' | 'source'> & { command: string };
@@ -19,6 +19,10 @@ export type ExecRequest = Omit<GradeRequest, 'language' | 'source'> & { command:
 export interface Command {
   request: GradeRequest | ExecRequest;
   json: boolean;
+  /** Whether to print every counterexample. */
+  all: boolean;
+  /** The source's path. Absent with `--exec` and in a replay. */
+  file?: string;
   /** The suite that gave the verdict to be replayed. */
   replayedSuite?: string;
 }
@@ -39,7 +43,7 @@ export async function readCommand(args: string[]): Promise<Command> {
   const solution = await readSolution(kata, values, file);
   const seed = seedOf(values);
   const schedules = wholeNumber('--schedules', values.schedules, 1, 10_000_000);
-  return { json: values.json, request: { ...solution, seed, schedules } };
+  return { json: values.json, all: values.all, file: positionals[1], request: { ...solution, seed, schedules } };
 }
 
 /** The verdict names its kata, so the command need not. */
@@ -58,7 +62,7 @@ async function readReplayCommand(verdictFile: string, flags: Flags, positionals:
     ...(await readSolution(saved.kata, { part: saved.part, ...flags }, file)),
     replay: chooseReplay(saved, verdictFile, flags.rule),
   };
-  return { json: flags.json, request, replayedSuite: saved.suite };
+  return { json: flags.json, all: flags.all, request, replayedSuite: saved.suite };
 }
 
 async function readSolution(kata: string, { part, exec }: Flags, file: string): Promise<Command['request']> {
@@ -93,8 +97,17 @@ export const readFile = (file: string): Promise<string> =>
 
 function parseFlags(args: string[]) {
   const text = { type: 'string' } as const;
-  const json = { type: 'boolean', default: false } as const;
-  const options = { json, exec: text, part: text, seed: text, schedules: text, replay: text, rule: text };
+  const flag = { type: 'boolean', default: false } as const;
+  const options = {
+    json: flag,
+    all: flag,
+    exec: text,
+    part: text,
+    seed: text,
+    schedules: text,
+    replay: text,
+    rule: text,
+  };
   try {
     return parseArgs({ args, allowPositionals: true, options });
   } catch (error) {

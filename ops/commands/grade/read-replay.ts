@@ -12,13 +12,15 @@ export interface Saved {
   suite: string;
   /** The verdict's seed, which an exported execution lacks. */
   seed?: number;
-  /** Worst first. */
+  /** The one marked `lead`, then the worst first. */
   replays: Replay[];
 }
 
 const replaysOf = (verdict: Verdict): object[] => [
   ...(verdict.kind === 'crashed' && verdict.counterexample ? [verdict.counterexample] : []),
-  ...violationsOf(verdict).map(({ invariant, counterexample }) => ({ ...counterexample, invariant })),
+  ...violationsOf(verdict)
+    .toSorted((a, b) => Number(!a.lead) - Number(!b.lead))
+    .map(({ invariant, counterexample }) => ({ ...counterexample, invariant })),
 ];
 
 const savedOf = ({ kata, part, suite }: Pick<Saved, 'kata' | 'part' | 'suite'>, candidates: object[]): Saved => ({

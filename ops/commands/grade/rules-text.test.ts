@@ -5,13 +5,11 @@ import { verdictText } from './verdict-text.ts';
 
 const textOf = (verdict: Verdict): string => verdictText(verdict, { colours: false });
 
-test('a failure counts all broken rules, and names those not shown or not reached', () => {
+test('a failure names the other broken rules in one line, and counts none', () => {
   const rules = [ruleThat('broken', 'a'), ruleThat('broken', 'b'), ruleThat('not-reached', 'c'), ruleThat('held', 'd')];
   const text = textOf(failedWith(rules, ['a']));
-  expect(text).toContain('Failed: 2 rules broken.');
-  expect(text).toContain(
-    'Rules: 2 broken, 1 not reached, 1 held in the schedules played.\n  Also broken: b\n  Not reached: c\n',
-  );
+  expect(text).toMatch(/^○ Failed\.\n/);
+  expect(text).toContain('\n\nAlso broken, for later: b\n\n');
 });
 
 test('a pass says which bonuses held and which were missed', () => {
@@ -22,7 +20,7 @@ test('a pass says which bonuses held and which were missed', () => {
     ruleThat('broken', 'd', true),
   ];
   expect(textOf(passedWith(rules))).toContain(
-    'all 2 required rules held.\n  Bonus held: Title of c\n  Bonus missed: Title of d\n',
+    'all 2 required rules held.\n\nBonus held: Title of c\nBonus missed: Title of d\n',
   );
 });
 

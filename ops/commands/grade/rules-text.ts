@@ -1,5 +1,5 @@
-/** The rules' outcomes, for a terminal. Rules that held are only counted, and `--json` lists them. */
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+/** The rules' outcomes, for a terminal. `--json` lists them all. */
+import { type RuleResult, rulesOf, type Verdict, type Violation } from '#contract/verdict/verdict.ts';
 
 type Outcome = RuleResult['outcome'];
 
@@ -10,7 +10,7 @@ export const countOf = (verdict: Verdict, outcome: Outcome): number | undefined 
 const bonusWords: Record<Outcome, string> = { held: 'held', broken: 'missed', 'not-reached': 'not reached' };
 
 const bonusLine = ({ title, outcome }: Pick<RuleResult, 'title' | 'outcome'>): string =>
-  `  Bonus ${bonusWords[outcome]}: ${title}`;
+  `Bonus ${bonusWords[outcome]}: ${title}`;
 
 /** A line for each bonus of a pass. */
 export function bonusLines({ rules, bonus, bonusViolations }: Extract<Verdict, { kind: 'passed' }>): string[] {
@@ -21,24 +21,12 @@ export function bonusLines({ rules, bonus, bonusViolations }: Extract<Verdict, {
   ];
 }
 
-/**
- * The counts, then the rules that did not hold and that no counterexample has named. Empty if a pass has said it all.
- */
-export function ruleLines(verdict: Verdict): string[] {
-  const rules = rulesOf(verdict);
-  const unreached = countOf(verdict, 'not-reached');
-  if (!rules || (verdict.kind === 'passed' && unreached === 0)) return [];
-  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
-  const unnamed = rules.filter(({ id, bonus }) => !bonus && !shown.has(id));
-  const named = (outcome: Outcome, words: string): string[] => {
-    const ids = unnamed.filter((rule) => rule.outcome === outcome).map(({ id }) => id);
-    return ids.length === 0 ? [] : [`  ${words}: ${ids.join(', ')}`];
-  };
-  return [
-    '',
-    `Rules: ${countOf(verdict, 'broken')} broken, ${unreached} not reached, ${countOf(verdict, 'held')} held in the schedules played.`,
-    ...named('broken', shown.size > 0 ? 'Also broken' : 'Broken'),
-    ...named('not-reached', 'Not reached'),
-    ...(verdict.kind === 'passed' ? [] : rules.filter(({ bonus }) => bonus).map(bonusLine)),
-  ];
+/** Names the required rules that a pass did not reach, or else the broken ones that `printed` does not tell. */
+export function ruleLines(verdict: Verdict, printed: readonly Violation[]): string[] {
+  const told = new Set(printed.flatMap(({ invariant, cause }) => [invariant, cause?.invariant]));
+  const passed = verdict.kind === 'passed';
+  const ids = (rulesOf(verdict) ?? [])
+    .filter(({ id, bonus, outcome }) => !bonus && !told.has(id) && outcome === (passed ? 'not-reached' : 'broken'))
+    .map(({ id }) => id);
+  return ids.length === 0 ? [] : [`${passed ? 'Not reached' : 'Also broken, for later'}: ${ids.join(', ')}`];
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { verdictText } from './verdict-text.ts';
 
@@ -50,7 +50,7 @@ const failed: Verdict = {
 
 test('a failure shows its line, message and events, without terminal control codes', () => {
   expect(verdictText(failed, { colours: false })).toBe(
-    `○ Failed: 1 rule broken.
+    `○ Failed.
 
 clock-goes-up at line 12
   Process 1 received ␛[31mm0 and its clock went back.
@@ -65,22 +65,55 @@ clock-goes-up at line 12
 
 const linesOf = (verdict: Verdict): string[] => verdictText(verdict, { colours: false }).split('\n').filter(Boolean);
 
-test('a failure shows the harm first, then the rule at which the mistake starts', () => {
-  const ids = ['cause', 'other', 'harm'];
-  const verdict = failedWith(
-    ids.map((id) => ruleThat('broken', id)),
-    ids,
+const staged = failedAt(1, ['other', 'cause', 'harm']);
+staged.violations[2] = {
+  ...staged.violations[2]!,
+  message: 'Two led.',
+  cause: {
+    invariant: 'cause',
+    headline: 'A vote counted twice',
+    message: 'It came.',
+    causes: [0],
+    cited: [7],
+    line: 9,
+  },
+  counterexample: { ...failed.violations[0]!.counterexample, causes: [1], cited: [7] },
+};
+
+test('a failure shows its stages, the last edit, and one mistake whose cause cites the same table', () => {
+  const changes = [{ kind: 'gained', what: 'Calm' }] as const;
+  expect(verdictText(staged, { colours: false, changes, more: 'Ask for more.' })).toBe(
+    `◐ Not passed yet: 1 of 3 stages holds.
+
+  ● Calm      held
+  ○ Crashes   broken
+  ◌ Restarts  to come
+
+Now holds: Calm
+
+Headline of harm (harm)
+  Two led [1].
+
+Cause: A vote counted twice (cause) at line 9
+  It came [2].
+
+     at  node  event                state
+  2   1  0     send m0 to 1         lamport 1
+  1  12  1     receive Ping from 0  lamport 0, judge's lamport 2
+
+Also broken, for later: other
+Ask for more.
+
+1,000 schedules, 9,000 events, 400 ms · seed 7 · suite 0123456789ab`,
   );
-  Object.assign(verdict.violations[0]!, { within: 'receive' });
-  Object.assign(verdict.violations[2]!, { harm: true });
-  expect(linesOf(verdict).filter((line) => /^(Title|Where)/.test(line))).toEqual([
-    'Title of harm (harm)',
-    'Where the mistake starts:',
-    'Title of cause (cause) in `receive`',
-    'Title of other (other)',
-  ]);
-  verdict.violations.reverse();
-  expect(linesOf(verdict)).not.toContain('Where the mistake starts:');
+});
+
+test.each([
+  [{ all: true }, ['harm', 'other', 'cause']],
+  [{ replay: { invariant: 'other' } }, ['other']],
+  [{ replay: { invariant: 'mended' } }, ['harm']],
+])('with %o, a failure prints the counterexamples of %o', (options, ids) => {
+  expect(verdictText(staged, { colours: false, ...options }).match(/(?<=^Headline of )\w+/gm)).toEqual(ids);
 });
 
 const stages = (first: StageResult['outcome']): StageResult[] => [
@@ -104,7 +137,7 @@ test.each([
 test('a real failure stays the headline while a stage is not started', () => {
   const verdict = { ...failedWith([ruleThat('broken', 'a')], ['a']), stages: stages('broken') };
   expect(linesOf(verdict).slice(0, 4)).toEqual([
-    '○ Failed: 1 rule broken.',
+    '○ Failed: no stage holds yet.',
     '  ○ Handler  broken',
     '  ◌ Table    not started',
     'Title of a (a)',

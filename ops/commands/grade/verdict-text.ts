@@ -1,84 +1,110 @@
 /** A verdict as a person reads it in a terminal. */
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { counted } from '#contract/text/counted.ts';
+import { type Change, changeWords } from '#contract/verdict/change.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
+import type { Replay } from '#contract/verdict/replay.ts';
+import { headwayOf, shownStages, stagesOf, stageWords } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished, notStartedSentence } from '#contract/verdict/stages.ts';
-import {
-  harmFirst,
-  rulesOf,
-  type StageResult,
-  type Verdict,
-  type Violation,
-  violationsOf,
-} from '#contract/verdict/verdict.ts';
 import { explainTooManyEvents } from '#contract/verdict/too-many-events.ts';
+import { type StageResult, type Verdict, type Violation, violationsOf } from '#contract/verdict/verdict.ts';
 import { defaultLimits } from '#grader/sandbox/limits.ts';
-import { markedSentence, tableOf } from './counterexample-text.ts';
+import { tableOf } from './counterexample-text.ts';
 import { type Paint, painter, shown } from './paint.ts';
 import { bonusLines, countOf, ruleLines } from './rules-text.ts';
+import { violationLines } from './violation-text.ts';
 
 interface TextOptions {
   colours: boolean;
-  /** The judge played one given schedule, so a pass says little. */
-  replayed?: boolean;
+  /** The judge played only this schedule, so a pass says little. */
+  replay?: Pick<Replay, 'invariant'>;
+  /** What the last edit fixed or broke. */
+  changes?: readonly Change[];
+  /** Whether to print every counterexample. */
+  all?: boolean;
+  /** Says how to see the counterexamples that are left out. */
+  more?: string;
 }
 
 /** The whole verdict, without a newline at its end. */
-export function verdictText(verdict: Verdict, { colours, replayed = false }: TextOptions): string {
+export function verdictText(verdict: Verdict, options: TextOptions): string {
+  const { colours, replay, changes = [], more } = options;
   const paint = painter(colours);
-  const lines = replayed ? replayBody(verdict, paint) : wholeBody(verdict, paint);
-  return [...lines, '', paint('dim', provenance(verdict))].join('\n');
+  const [heading, ...rest] = body(verdict, options, paint);
+  const printed = printedViolations(verdict, options);
+  return [
+    heading,
+    // A pass needs no list to say that every stage held, and one schedule says nothing about a stage.
+    ...(verdict.kind === 'passed' || replay ? [] : paragraph(stageLines(stagesOf(verdict), paint))),
+    ...paragraph(changes.map((change) => changeLine(change, paint))),
+    ...rest,
+    ...printed.flatMap((violation) => violationLines(verdict, violation, paint)),
+    ...paragraph([
+      ...(isUnfinished(verdict) || (replay && verdict.kind === 'passed') ? [] : ruleLines(verdict, printed)),
+      ...(more && printed.length < violationsOf(verdict).length ? [more] : []),
+    ]),
+    '',
+    paint('dim', provenance(verdict)),
+  ].join('\n');
 }
 
-function wholeBody(verdict: Verdict, paint: Paint): string[] {
-  const stages = ('stages' in verdict && verdict.stages) || [];
-  if (isUnfinished(verdict)) return [`◌ Unfinished: ${notStartedSentence(stages)}`, ...stageLines(stages, paint)];
-  const [headline, ...rest] = body(verdict, paint);
-  // A pass needs no list to say that every stage held.
-  const staged = verdict.kind === 'passed' ? [] : stageLines(stages, paint);
-  return [headline!, ...staged, ...rest, ...ruleLines(verdict)];
+const paragraph = (lines: readonly string[]): string[] => (lines.length > 0 ? ['', ...lines] : []);
+
+/** A failure shows one mistake, which in a replay is the replayed one if it remains. A pass shows its missed bonuses. */
+function printedViolations(verdict: Verdict, { replay, all }: TextOptions): readonly Violation[] {
+  const listed = violationsOf(verdict);
+  const lead = listed.find(({ invariant, bonus }) => !bonus && invariant === replay?.invariant) ?? leadOf(verdict);
+  if (!lead) return listed;
+  return all ? [lead, ...listed.filter((violation) => violation !== lead)] : [lead];
+}
+
+function changeLine({ kind, what }: Change, paint: Paint): string {
+  const { label, isGood } = changeWords[kind];
+  return `${paint(isGood ? 'green' : 'red', label)}: ${shown(what)}`;
 }
 
 const stageSigns = { held: '●', broken: '○', 'not-reached': '◌', started: '◌', 'not-started': '◌' };
 
 function stageLines(stages: readonly StageResult[], paint: Paint): string[] {
   const width = Math.max(...stages.map(({ title }) => title.length));
-  const lines = stages.map(({ title, outcome }) => {
+  return shownStages(stages).map(({ title, outcome }) => {
     const style = outcome === 'held' ? 'green' : outcome === 'broken' ? 'red' : 'dim';
-    return `  ${paint(style, stageSigns[outcome])} ${title.padEnd(width)}  ${outcome.replace('-', ' ')}`;
+    return `  ${paint(style, stageSigns[outcome])} ${title.padEnd(width)}  ${stageWords[outcome]}`;
   });
-  return lines.length > 0 ? ['', ...lines] : [];
 }
 
-function replayBody(verdict: Verdict, paint: Paint): string[] {
-  if (isUnfinished(verdict)) return wholeBody(verdict, paint);
-  if (verdict.kind !== 'passed') return body(verdict, paint);
-  return [
-    `${paint('green', '● Replayed')}: this schedule breaks no required rule. Leave out --replay for a full verdict.`,
-    ...violationsLines(verdict, paint),
-  ];
+function failedHeading(verdict: Verdict, { replay }: TextOptions, paint: Paint): string {
+  if (replay) return `${paint('red', '○ Failed')}: this schedule breaks a rule.`;
+  const headway = headwayOf(verdict);
+  if (headway) return `${paint('yellow', '◐ Not passed yet')}: ${headway}.`;
+  return `${paint('red', '○ Failed')}${stagesOf(verdict).length > 1 ? ': no stage holds yet' : ''}.`;
 }
 
-function body(verdict: Verdict, paint: Paint): string[] {
+/** The heading, then what explains it, apart from violations. */
+function body(verdict: Verdict, options: TextOptions, paint: Paint): string[] {
+  if (isUnfinished(verdict)) return [`◌ Unfinished: ${notStartedSentence(stagesOf(verdict))}`];
   switch (verdict.kind) {
     case 'passed': {
+      if (options.replay)
+        return [
+          `${paint('green', '● Replayed')}: this schedule breaks no required rule. Leave out --replay for a full verdict.`,
+        ];
       const held = countOf(verdict, 'held') ?? verdict.invariants;
       const bonuses = bonusLines(verdict);
       const all = held > 1 && held === verdict.invariants ? 'all ' : '';
       const covers = verdict.part === undefined ? '' : ` This pass covers ${partOnly(verdict.part)}.`;
       return [
         `${paint('green', '● Passed')}: ${all}${counted(held, bonuses.length > 0 ? 'required rule' : 'rule')} held.${covers}`,
-        ...bonuses,
-        ...violationsLines(verdict, paint),
+        ...paragraph(bonuses),
       ];
     }
     case 'failed':
       return [
-        `${paint('red', '○ Failed')}: ${counted(countOf(verdict, 'broken') ?? verdict.violations.filter(({ bonus }) => !bonus).length, 'rule')} broken.`,
+        failedHeading(verdict, options, paint),
         ...(verdict.remarks ?? []).flatMap(({ message, line }) => [
           '',
           `${shown(message)}${line ? ` See line ${line}.` : ''}`,
         ]),
-        ...violationsLines(verdict, paint),
       ];
     case 'crashed':
       return [
@@ -116,26 +142,6 @@ function timeAdvice({ limit, endless }: Extract<Verdict, { kind: 'exhausted' }>)
   if (!endless) return ' Check for an infinite loop.';
   const { name, line, schedule } = endless;
   return ` ${name ? `${shown(name)}()` : 'A function'}, which starts at line ${line}, never returned in schedule ${schedule}.`;
-}
-
-/** Opens with the harm. A verdict lists causes first, so the mistake starts at its first rule. */
-function violationsLines(verdict: Verdict, paint: Paint): string[] {
-  const listed = violationsOf(verdict);
-  return harmFirst(listed).flatMap((violation, index) => [
-    '',
-    ...(index > 0 && violation === listed[0] ? ['Where the mistake starts:'] : []),
-    ...violationLines(violation, rulesOf(verdict)?.find(({ id }) => id === violation.invariant)?.title, paint),
-  ]);
-}
-
-function violationLines(violation: Violation, title: string | undefined, paint: Paint): string[] {
-  const { invariant, bonus, message, line, within, counterexample } = violation;
-  const id = `${invariant}${bonus ? ', bonus' : ''}`;
-  const name = title === undefined ? paint('bold', id) : `${paint('bold', title)} (${id})`;
-  const place = (within ? ` in \`${shown(within)}\`` : '') + (line ? ` at line ${line}` : '');
-  // A static rule has no schedule, and so no events to show.
-  const table = counterexample.schedule.length === 0 ? [] : ['', ...tableOf(counterexample, paint)];
-  return [name + place, `  ${markedSentence(message, counterexample)}`, ...table];
 }
 
 function provenance(verdict: Verdict): string {

@@ -21,6 +21,7 @@ const forLearners = {
     does: 'judges a file, or with --exec any program',
     options: {
       "--exec 'COMMAND'": 'takes the place of FILE, and judges a program in any language, without a sandbox',
+      '--all': 'prints every counterexample, not just the one to fix first',
       '--part NAME': 'judges only this part of the kata, as an attempt from memory does',
       '--seed N': 'uses this seed',
       '--schedules N': 'explores this many schedules',

@@ -46,7 +46,8 @@ async function awaitVerdict(site: Site, id: string): Promise<Verdict> {
 
 /** `verdictText` distrusts only the learner's words, but here a rule's title is foreign too. */
 function harmlessText(verdict: Verdict, colours: boolean): string {
-  const text = printable(verdictText(verdict, { colours }), Infinity);
+  const more = 'The submission’s page has the other counterexamples.';
+  const text = printable(verdictText(verdict, { colours, more }), Infinity);
   // Only the codes of our own few styles come back.
   return colours ? text.replaceAll(/␛(?=\[(1|2|22|3[1239])m)/g, '\u001b') : text;
 }
