@@ -7,36 +7,18 @@
  * `--count` is per kata. Another seed chooses other mutants and other schedules. `--json` lists every mutant's fate.
  */
 import { availableParallelism } from 'node:os';
-import { parseArgs } from 'node:util';
-import { z } from 'zod';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
-import { seedSchema } from '#contract/judge/request.ts';
 import { createJudge, type Judge } from '#grader/judge.ts';
 import { grade } from './judge/grade.ts';
-import { type MeasuredKata, measuredKatas } from './judge/katas.ts';
+import type { MeasuredKata } from './judge/katas.ts';
+import { readSweep, type Sweep } from './judge/sweep.ts';
 import { fateOf, fatesText, type KataFates, type Tried } from './mutate/fates.ts';
 import { choose, mutate } from './mutate/mechanical-mutants.ts';
 
 const usage = 'usage: npm run bench:mutate -- [--kata SLUG] [--count N] [--seed N] [--json]';
-const optionsSchema = z.strictObject({
-  kata: z.string().optional(),
-  count: z.string().transform(Number).pipe(z.int().positive()).default(400),
-  seed: z.string().transform(Number).pipe(seedSchema).default(1),
-  json: z.boolean().default(false),
-});
-type Options = z.infer<typeof optionsSchema>;
 
-function readOptions(): Options {
-  const text = { type: 'string' } as const;
-  const options = { kata: text, count: text, seed: text, json: { type: 'boolean' } } as const;
-  const { values, positionals } = parseArgs({ options, strict: false });
-  const { data } = optionsSchema.safeParse({ ...values });
-  if (data === undefined || positionals.length > 0) throw new OperatorError(usage);
-  return data;
-}
-
-async function fatesOf(judge: Judge, kata: MeasuredKata, { count, seed }: Options): Promise<KataFates> {
+async function fatesOf(judge: Judge, kata: MeasuredKata, { count, seed }: Sweep): Promise<KataFates> {
   const all = (await Promise.all(kata.solutions.map(mutate))).flat();
   const chosen = choose(all, count, seed);
   const tried: Tried[] = [];
@@ -56,14 +38,12 @@ async function fatesOf(judge: Judge, kata: MeasuredKata, { count, seed }: Option
 }
 
 await runCommand(async () => {
-  const options = readOptions();
-  const katas = (await measuredKatas()).filter(({ slug }) => (options.kata ?? slug) === slug);
-  if (katas.length === 0) throw new OperatorError(`no open kata is named "${options.kata}".`);
+  const sweep = await readSweep({ usage, count: 400 });
   const judge = createJudge({ katas: suiteFiles(), children: availableParallelism(), log: console.error });
   try {
     const found: KataFates[] = [];
-    for (const kata of katas) found.push(await fatesOf(judge, kata, options));
-    console.log(options.json ? JSON.stringify(found) : found.map(fatesText).join('\n\n'));
+    for (const kata of sweep.katas) found.push(await fatesOf(judge, kata, sweep));
+    console.log(sweep.json ? JSON.stringify(found) : found.map(fatesText).join('\n\n'));
   } finally {
     await judge.close();
   }

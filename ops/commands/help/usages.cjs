@@ -184,6 +184,16 @@ const forContributors = {
       ...json,
     },
   },
+  'bench:verdicts': {
+    does: 'measures how well verdicts guide a learner who has several mistakes',
+    options: {
+      ...oneKata,
+      '--count N': 'mends this many programs per kata, instead of 30',
+      '--seed N': 'chooses other programs',
+      '--against COMMIT': 'compares the CPU time of failing verdicts with that commit’s',
+      ...json,
+    },
+  },
 };
 
 module.exports = { usages: { ...forLearners, ...forOperators, ...forContributors } };

@@ -1,0 +1,35 @@
+/** The command line of a benchmark that judges a seeded choice of wrong programs. */
+import { parseArgs } from 'node:util';
+import { z } from 'zod';
+import { OperatorError } from '#contract/command/failure.ts';
+import { seedSchema } from '#contract/judge/request.ts';
+import { type MeasuredKata, measuredKatas } from './katas.ts';
+
+export interface Sweep {
+  katas: MeasuredKata[];
+  /** Programs per kata. */
+  count: number;
+  seed: number;
+  against?: string | undefined;
+  json: boolean;
+}
+
+/** `count` is the default. Only a benchmark that `compares` takes `--against`. */
+export async function readSweep(benchmark: { usage: string; count: number; compares?: true }): Promise<Sweep> {
+  const schema = z.strictObject({
+    kata: z.string().optional(),
+    count: z.string().transform(Number).pipe(z.int().positive()).default(benchmark.count),
+    seed: z.string().transform(Number).pipe(seedSchema).default(1),
+    against: (benchmark.compares ? z.string() : z.never()).optional(),
+    json: z.boolean().default(false),
+  });
+  const text = { type: 'string' } as const;
+  const options = { kata: text, count: text, seed: text, against: text, json: { type: 'boolean' } } as const;
+  const { values, positionals } = parseArgs({ options, strict: false });
+  const { data } = schema.safeParse({ ...values });
+  if (data === undefined || positionals.length > 0) throw new OperatorError(benchmark.usage);
+  const { kata, ...sweep } = data;
+  const katas = (await measuredKatas()).filter(({ slug }) => (kata ?? slug) === slug);
+  if (katas.length === 0) throw new OperatorError(`no open kata is named "${kata}".`);
+  return { ...sweep, katas };
+}
