@@ -27,11 +27,13 @@ async function reportOf(kata: MeasuredKata, sweep: Sweep, judge: Judge, earlier?
 
   /** The judges take turns, so that a busy machine slows both alike. */
   async function timed(request: Parameters<Judge['grade']>[0]): Promise<Verdict> {
-    const { result, processorMs = NaN } = await withProcessorTime(() => judge.grade(request));
-    if (!earlier || result.kind === 'passed') return result;
+    if (!earlier) return judge.grade(request);
+    const { result, processorMs } = await withProcessorTime(() => judge.grade(request));
+    if (result.kind === 'passed') return result;
     const before = await withProcessorTime(() => earlier.grade({ ...request, seed: result.seed }));
+    if (processorMs === undefined || before.processorMs === undefined) return result;
     cpuMs.now += processorMs;
-    cpuMs.earlier += before.processorMs ?? NaN;
+    cpuMs.earlier += before.processorMs;
     return result;
   }
 
@@ -62,7 +64,7 @@ await runCommand(async () => {
   const judge = createJudge({ katas: suiteFiles(), children: 1, log: console.error });
   const earlier = commit?.createJudge({ children: 1, log: console.error });
   try {
-    await Promise.all([judge.warm(), earlier?.warm()]);
+    if (earlier) await Promise.all([judge.warm(), earlier.warm()]);
     const reports: KataReport[] = [];
     for (const kata of sweep.katas)
       reports.push(await reportOf(kata, sweep, judge, commit?.judges(kata.slug) ? earlier : undefined));
