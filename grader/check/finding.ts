@@ -19,6 +19,8 @@ export interface Finding {
   headline?: string | undefined;
   /** The lane of the node that is at fault or waiting, unless the last cited event is its own. */
   atFault?: number | undefined;
+  /** In a ladder: the id of the first stage that this breach may break, if its schedule has a part for a later stage. */
+  stage?: string | undefined;
 }
 
 /** An event mentioned in a sentence. */

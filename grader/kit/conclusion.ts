@@ -124,7 +124,7 @@ const shrinkingOf = ({ program, subject, stages, replay, effort = 1 }: Concludin
   subject,
   triesMax: replay ? 0 : shrinkTries * effort,
   eventsMax: shrinkEvents * effort,
-  stageOf: (play) => stageOf(stages, play),
+  stageOf: (play, rule, finding) => stageOf(stages, play, rule, finding),
 });
 
 /** The result if the only fault is a stage that is not started. Its kind keeps any reader from seeing a pass. */

@@ -104,6 +104,19 @@ test('shrinking never moves a counterexample to a later stage', () => {
   expect(judge(`n > 10 ? 'a' : ''`, { plan }).lead?.counterexample.schedule).toMatchObject([{ number: 11 }]);
 });
 
+test('a finding can name a later stage than its schedule’s, and shrinking never moves to such a finding', () => {
+  const staged = rules.map((rule) => ({
+    ...rule,
+    check(broken: string) {
+      const found = rule.check(broken);
+      return found && broken.endsWith('!') ? { ...found, stage: 'tens' } : found;
+    },
+  }));
+  const plan = { rules: staged, smaller: (number: number) => (number === 2 ? [1] : []) };
+  expect(judge(`n === 1 ? 'a!' : ''`, { plan }).outcomes).toEqual(['held', 'broken', 'not-reached']);
+  expect(judge(`n === 2 ? 'a' : 'a!'`, { plan }).lead?.counterexample.schedule).toMatchObject([{ number: 2 }]);
+});
+
 const causeOf: Plan<number, string>['causeOf'] = (_, rule, findings) =>
   rule === 'h' && findings.has('b') ? { rule: 'b', finding: findings.get('b')! } : null;
 

@@ -115,7 +115,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
       const events = outcome.told(finding)?.length ?? played;
-      const breach = { play, seed, finding, observed: outcome.observed, events, stage: stageOf(stages, play, id) };
+      const stage = stageOf(stages, play, id, finding);
+      const breach = { play, seed, finding, observed: outcome.observed, events, stage };
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;
       firstFailure = next;

@@ -2,9 +2,10 @@
  * A kata's stages, and how each fared.
  *
  * Stages that list the same scenarios form a ladder, in which each holds only if those before it do. A breach belongs to
- * its schedule's stage or its rule's, whichever is later. Shrinking has no say, so its effort cannot change a grade.
+ * the latest of its schedule's, its rule's and its finding's stage. Shrinking has no say, so it cannot change a grade.
  */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
+import type { Finding } from '../check/finding.ts';
 import type { Outcome, Play, Scenario } from './scenario/scenario.ts';
 import type { WorldStage } from './world/started.ts';
 
@@ -41,12 +42,13 @@ export function checkStages(stages: readonly Stage[], scenarios: readonly Scenar
 }
 
 /** The index of the stage that a schedule belongs to, or its breach of a rule. Without stages it is 0. */
-export function stageOf(stages: readonly Stage[], { plan, schedule }: Play, rule = ''): number {
+export function stageOf(stages: readonly Stage[], { plan, schedule }: Play, rule = '', finding?: Finding): number {
   const first = stages.findIndex((stage) => plays(stage, plan));
   const last = stages.findLastIndex(
     (stage) => plays(stage, plan) && (stage.rules?.includes(rule) || stage.brings?.(schedule, plan.id)),
   );
-  return Math.max(0, first, last);
+  const named = stages.findIndex(({ id }) => id === finding?.stage);
+  return Math.max(0, first, last, named);
 }
 
 export interface StageSheet {
@@ -84,7 +86,9 @@ export function stageSheet(
     note(play, outcome) {
       waiting.delete(play);
       if (outcome.kind === 'crashed') broken.add(stageOf(stages, play));
-      else for (const id of outcome.findings.keys()) if (!bonus.has(id)) broken.add(stageOf(stages, play, id));
+      else
+        for (const [id, finding] of outcome.findings)
+          if (!bonus.has(id)) broken.add(stageOf(stages, play, id, finding));
     },
     firstBroken: () => Math.min(...broken),
     results() {

@@ -24,7 +24,7 @@ export interface Shrinking {
   /** Events in those executions. */
   eventsMax: number;
   /** The index of a schedule's stage. A counterexample may not gain a fault that the learner has yet to meet. */
-  stageOf(play: Play): number;
+  stageOf(play: Play, rule?: string, finding?: Finding): number;
 }
 
 /** A counterexample this short is easy enough to follow, so no further breach is shrunk. */
@@ -52,6 +52,7 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
     const outcome = yield* playOnce(shrinking, play, seed, budget.log);
     const finding = outcome.kind === 'played' ? outcome.findings.get(rule) : undefined;
     if (outcome.kind !== 'played' || finding === undefined) return undefined;
+    if (shrinking.stageOf(play, rule, finding) > broken.stage) return undefined;
     const events = outcome.told(finding)?.length ?? budget.log.events - before;
     return { schedule: play, seed, shows: finding, observed: outcome.observed, events };
   }
