@@ -10,6 +10,7 @@ const firstWrongCounts = ({ events }: Observed) =>
 export const countsTrackIncrements = defineRule<Observed>({
   id: 'counts-track-increments',
   title: 'Between merges, only increments change the counts',
+  headline: 'The counts do not match the increments',
   explanation: 'Each entry has a single writer, so concurrent increments never overwrite each other.',
   source: 'The prompt, rule 1',
   check(observed) {
@@ -22,6 +23,7 @@ export const countsTrackIncrements = defineRule<Observed>({
 export const mergeTakesMaximum = defineRule<Observed>({
   id: 'merge-takes-maximum',
   title: 'A merge keeps the larger value of each entry',
+  headline: 'A merge gave the wrong counts',
   explanation: 'The maximum is the same however often, and in whatever order, messages arrive.',
   source: 'The prompt, rule 2',
   // Without this, a verdict would call the rule held even if no merge was ever checked.
@@ -36,6 +38,7 @@ export const mergeTakesMaximum = defineRule<Observed>({
 export const valueIsSum = defineRule<Observed>({
   id: 'value-is-sum',
   title: 'The value is the sum of the counts',
+  headline: 'The value is not the sum',
   explanation: 'Every increment belongs to exactly one entry, so the sum counts it exactly once.',
   source: 'The prompt, rule 3',
   check({ events }) {
