@@ -48,7 +48,7 @@ async function addArgument(workbench: Workbench): Promise<void> {
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Without it, a pass doesn’t count');
   await takeScreenshots(page, 'end-without-argument');
-  await expect(page.locator('.btn-primary:visible')).toHaveText([/^Submit /, 'Write the argument']);
+  await expect(page.locator('.btn-primary:visible')).toHaveText(['Finish', 'Write the argument']);
   await dialog.getByRole('button', { name: 'Write the argument' }).click();
   await expect(workbench.editor.getByRole('textbox', { name: /Argument/ })).toBeFocused();
   await page.keyboard.insertText(argument);

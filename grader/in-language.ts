@@ -11,7 +11,7 @@ import {
   type Vocabulary,
   type Wording,
 } from '#contract/language/vocabulary.ts';
-import type { RunReport } from '#contract/verdict/run-report.ts';
+import type { RunReport, RunSummary } from '#contract/verdict/run-report.ts';
 import type { Cause, Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
 
 export function inLanguage<Result extends Verdict | RunReport>(result: Result, wording: Wording | undefined): Result {
@@ -30,6 +30,7 @@ export function inLanguage<Result extends Verdict | RunReport>(result: Result, w
     ...('stages' in given && given.stages && { stages: titled(given.stages) }),
     ...('remarks' in given &&
       given.remarks && { remarks: given.remarks.map((remark) => ({ ...remark, message: say(remark.message) })) }),
+    ...('summary' in given && given.summary && { summary: citingIn(given.summary, vocabulary) }),
     ...('complaints' in given && { complaints: given.complaints.map(say) }),
     ...('error' in given && { error: say(given.error) }),
     ...('tooManyEvents' in given &&
@@ -51,12 +52,19 @@ function violationIn(violation: Violation, { sentences: vocabulary, spelling }: 
   const { message, cause, counterexample } = violation;
   return {
     ...breachIn(violation, vocabulary),
-    ...(cause && { cause: { ...breachIn(cause, vocabulary), ...citedIn(cause.message, cause, vocabulary) } }),
+    ...(cause && { cause: citingIn(cause, vocabulary) }),
     counterexample: { ...spelt(counterexample, spelling), ...citedIn(message, counterexample, vocabulary) },
   };
 }
 
-function breachIn<Breach extends Violation | Cause>(breach: Breach, vocabulary: Vocabulary): Breach {
+function citingIn<Citing extends Cause | RunSummary>(citing: Citing, vocabulary: Vocabulary): Citing {
+  return { ...breachIn(citing, vocabulary), ...citedIn(citing.message, citing, vocabulary) };
+}
+
+function breachIn<Breach extends Pick<Cause, 'headline' | 'message' | 'within'>>(
+  breach: Breach,
+  vocabulary: Vocabulary,
+): Breach {
   const { headline, message, within } = breach;
   return {
     ...breach,

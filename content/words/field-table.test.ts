@@ -42,6 +42,5 @@ it('the table names who a message went to or came from', () => {
   expect(deedInShort({ ...event({}), kind: 'send', message })).toBe('send to 2');
   expect(deedInShort({ ...event({}), kind: 'receive', message })).toBe('receive from 0');
   expect(deedInShort(event({}))).toBe('local');
-  expect(deedInShort({ ...event({}), kind: 'receive', message }, true)).toBe('receive #3 from 0');
-  expect(deedInShort({ ...event({ message: 4 }), kind: 'send' }, true)).toBe('send #4, in flight');
+  expect(deedInShort({ ...event({ message: 4 }), kind: 'send' })).toBe('send, in flight');
 });

@@ -8,25 +8,24 @@ import type { TableCell, TableColumn, TraceTable } from './tables.ts';
 import { visibleText } from './visible-text.ts';
 
 /** `laneHead` heads the column of lanes. */
-export function fieldTable({ trace, names }: Scene, relates: boolean, laneHead = names.noun): TraceTable {
+export function fieldTable({ trace, names }: Scene, laneHead = names.noun): TraceTable {
   const fields = fieldsOf(trace);
   const countsTicks = trace.events.every(({ at }, index) => at === index);
   return {
     layout: 'plain',
     columns: [
       { head: countsTicks ? 'Tick' : 'Time', kind: 'number', cites: true },
-      { head: laneHead, headHidden: relates, kind: 'number' },
+      { head: laneHead, kind: 'number' },
       { head: 'Event', kind: 'phrase' },
-      // Relations take the place of the message numbers, which then join the events.
-      relates ? { head: 'Relation', kind: 'relation' } : { head: 'Message', kind: 'number' },
+      { head: 'Message', kind: 'number' },
       ...fields.map((field): TableColumn => ({ head: headOf(field), kind: 'value' })),
     ],
     rows: trace.events.map((event, index) => ({
       event: index,
       cells: [
         { text: String(event.at) },
-        { text: relates ? names.abbreviated(event.node) : String(event.node) },
-        { text: deedInShort(event, relates) },
+        { text: String(event.node) },
+        { text: deedInShort(event) },
         { text: messageOf(event) },
         ...fields.map((field) => fieldCell(event, field)),
       ],
@@ -84,15 +83,13 @@ export function cellOf({ state, ledger }: TraceEvent, field: string): Cell {
 export const isContradicted = (trace: Trace): boolean =>
   trace.events.some((event) => fieldsOf({ nodes: 1, events: [event] }).some((field) => cellOf(event, field).judge));
 
-/** "send to 1", "receive from 0", "local"; `numbered`: "send #4 to 1" */
-export function deedInShort(event: TraceEvent, numbered = false): string {
+/** "send to 1", "receive from 0", "local" */
+export function deedInShort(event: TraceEvent): string {
   const { kind, message } = event;
-  const id = numbered ? messageOf(event) : '';
-  const deed = id === '' ? kind : `${kind} #${id}`;
   // A trace names a message's receiver only once the message arrives.
-  if (!message) return kind === 'send' && messageField in event.state ? `${deed}, in flight` : deed;
-  if (kind === 'send') return `${deed} to ${message.to}`;
-  return kind === 'receive' ? `${deed} from ${message.from}` : deed;
+  if (!message) return kind === 'send' && messageField in event.state ? `${kind}, in flight` : kind;
+  if (kind === 'send') return `${kind} to ${message.to}`;
+  return kind === 'receive' ? `${kind} from ${message.from}` : kind;
 }
 
 function plain(value: unknown): string {

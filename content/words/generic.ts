@@ -21,7 +21,6 @@ export const genericWords: Words = {
   table: fieldTable,
   tableNote: ({ trace }) =>
     isContradicted(trace) ? 'Your code’s value is underlined, next to the expected value.' : '',
-  summary: () => '',
   coverage: {},
   folding: { isIdle: () => false, leastFolded: Infinity, inWords: () => '' },
   calls: null,

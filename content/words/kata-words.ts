@@ -31,15 +31,10 @@ export interface KataWords {
   tell?: (scene: Scene) => Partial<KataTelling>;
   /** The viewer's state tables. Default: one row per state field and one column per lane. */
   state?: (scene: Scene) => PartsReader;
-  /**
-   * The table of events below a diagram. `relates` is true if the reader can point at an event to see how the others
-   * relate to it. Default: one row per event and one column per state field.
-   */
-  table?: (scene: Scene, relates: boolean) => TraceTable;
+  /** The table of events below a diagram. Default: one row per event and one column per state field. */
+  table?: (scene: Scene) => TraceTable;
   /** A sentence that explains this counterexample's diagram and table, or an empty string. */
   tableNote?: (scene: Scene) => string;
-  /** One sentence on what a run achieved, or an empty string. */
-  summary?: (scene: Scene) => string;
   /** Labels for keys of a verdict's `coverage`. Stored verdicts fix the keys, so a label is how to reword one. */
   coverage?: Readonly<Record<string, string>>;
 

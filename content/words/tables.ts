@@ -60,13 +60,11 @@ export interface TraceTable {
 export interface TableColumn {
   /** May contain a line break. */
   head: string;
-  /** Whether only screen readers get the head. */
-  headHidden?: boolean;
   /**
    * Default: `text`. `value` and `code` are monospaced and never translated; `number` and `value` align right. `phrase`
-   * never wraps, and `fill` takes the spare width. The verdict fills in a `relation` column itself.
+   * never wraps, and `fill` takes the spare width.
    */
-  kind?: 'text' | 'number' | 'value' | 'code' | 'phrase' | 'fill' | 'relation';
+  kind?: 'text' | 'number' | 'value' | 'code' | 'phrase' | 'fill';
   /** Whether the column shows an event's number in the violation's sentence. */
   cites?: boolean;
 }

@@ -4,6 +4,7 @@
  * only through `Program`.
  */
 import type { Replay } from '../verdict/replay.ts';
+import type { RunSummary } from '../verdict/run-report.ts';
 import type { Trace } from '../verdict/trace.ts';
 import type {
   Cause,
@@ -157,7 +158,7 @@ export type SessionResult = Tally &
   );
 
 export type RunResult = Staged &
-  ({ kind: 'ran'; trace: Trace; pairs?: [number, number][]; complaints: string[] } | Crash);
+  ({ kind: 'ran'; trace: Trace; summary?: RunSummary; pairs?: [number, number][]; complaints: string[] } | Crash);
 
 /** What a session plays. */
 export interface Exploration {

@@ -1,4 +1,5 @@
 /** The executions in a verdict, and their names in the viewer's address. */
+import type { RunSummary } from './run-report.ts';
 import type { Trace } from './trace.ts';
 import { type Counterexample, type Verdict, type Violation, violationsOf } from './verdict.ts';
 
@@ -8,7 +9,9 @@ export type Execution =
   /** The events up to the moment the submission threw. */
   | { kind: 'crash'; error: string; line?: number; counterexample: Counterexample }
   /** A typical schedule of a submission that passed. */
-  | { kind: 'sample'; trace: Trace };
+  | { kind: 'sample'; trace: Trace }
+  /** The visible scenario, or a replay that broke nothing. No verdict has one, so it has no address. */
+  | { kind: 'run'; trace: Trace; summary: RunSummary };
 
 /** A violation is named after its rule. These two have no rule. */
 export const crashName = 'crash';
@@ -24,6 +27,6 @@ export function executionOf(verdict: Verdict, name: string): Execution | null {
 }
 
 export function traceOf(execution: Execution): Trace {
-  if (execution.kind === 'sample') return execution.trace;
+  if ('trace' in execution) return execution.trace;
   return (execution.kind === 'crash' ? execution : execution.violation).counterexample.trace;
 }

@@ -25,12 +25,24 @@ const common = {
   console: z.string(),
 };
 
+/** What happened in the visible scenario, by the world's public checks. It cites events as a violation does. */
+const runSummarySchema = counterexampleSchema.pick({ causes: true, cited: true }).extend({
+  /** `harm`: a check failed, at the latest cited event. `short`: none did, but the program left its job undone. */
+  outcome: z.enum(['fine', 'short', 'harm']),
+  /** "Charged twice". */
+  headline: z.string(),
+  message: z.string(),
+});
+export type RunSummary = z.infer<typeof runSummarySchema>;
+
 export const runReportSchema = z.discriminatedUnion('kind', [
   z.object({
     ...common,
     kind: z.literal('ran'),
     /** The submission's own trace, if its shape was readable. */
     trace: traceSchema,
+    /** Absent in older reports, and if the world has no checks. */
+    summary: runSummarySchema.optional(),
     /**
      * The submission's answer to "which events are concurrent", as pairs of indices into `trace.events`. Absent if the
      * kata does not ask that.
@@ -72,7 +84,6 @@ const replayReportSchema = z.discriminatedUnion('kind', [
   /** Today's suite cannot read the stored schedule. */
   z.object({ kind: z.literal('unplayable'), kata }),
 ]);
-export type ReplayReport = z.infer<typeof replayReportSchema>;
 
 /** What a run's row holds in the end. A replay that is rejected or exceeds a limit ends like any other run. */
 export const runOutcomeSchema = z.discriminatedUnion('kind', [runReportSchema, replayReportSchema]);

@@ -1,8 +1,9 @@
 /** Plays a stored counterexample on new code. The judge answers with a verdict, which must never leave here as one. */
 import type { RunRequest } from '#contract/judge/request.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import { CannotReplay, type Replay, type ReplayOrder } from '#contract/verdict/replay.ts';
 import type { ReplayFinding, RunOutcome } from '#contract/verdict/run-report.ts';
-import { harmFirst, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 
 /** The order's part replaces the request's, because the schedule belongs to the suite that found it. */
@@ -37,8 +38,7 @@ function findingOf(verdict: Played, { invariant, schedule }: Replay): ReplayFind
     const { kind, error, line, counterexample } = verdict;
     return { kind, error, line, counterexample };
   }
-  const violations = harmFirst(violationsOf(verdict));
-  const violation = violations.find((one) => one.invariant === invariant) ?? violations.find(({ bonus }) => !bonus);
+  const violation = violationsOf(verdict).find((one) => one.invariant === invariant) ?? leadOf(verdict);
   if (violation === undefined)
     return { kind: 'nothing', trace: verdict.kind === 'passed' && schedule.length > 0 ? verdict.sample : undefined };
   const title = verdict.rules?.find(({ id }) => id === violation.invariant)?.title ?? violation.invariant;

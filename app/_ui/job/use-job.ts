@@ -1,6 +1,6 @@
 'use client';
 /** Connects a job to the network: a route accepts it, and an event stream reports its progress. */
-import { useCallback, useEffect, useReducer, useRef } from 'react';
+import { useCallback, useEffect, useReducer, useRef, useState } from 'react';
 import type { ZodType } from 'zod';
 import { type SubmissionState, submissionStateSchema } from '#contract/job/progress.ts';
 import { followStream } from '../browser/event-stream.ts';
@@ -20,6 +20,7 @@ export interface JobWiring<State extends JobState> {
 export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   const [job, dispatch] = useReducer(follow<State>, { followed: wiring.initial, sending: { kind: 'idle' } });
   const sending = useRef<Promise<unknown> | null>(null);
+  const [sent, setSent] = useState<JobRequest | null>(null);
   const wires = useRef(wiring);
   const state = useRef(job);
   useEffect(() => {
@@ -42,6 +43,7 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   const send = useCallback(async (request: JobRequest): Promise<void> => {
     if (sending.current !== null || isUnderWay(state.current)) return;
     dispatch({ kind: 'sent' });
+    setSent(request);
     const answer = await (sending.current = carryOut(wires.current, request));
     sending.current = null;
     if (answer.kind === 'unreachable') return dispatch(answer);
@@ -56,7 +58,7 @@ export function useJob<State extends JobState>(wiring: JobWiring<State>) {
   );
   /** Resolves once no request is on its way. */
   const settled = async (): Promise<void> => void (await sending.current);
-  return { job: job as Job<State>, send, show, settled };
+  return { job: job as Job<State>, send, sent, show, settled };
 }
 
 async function carryOut<State extends JobState>({ here, address, queued }: JobWiring<State>, request: JobRequest) {

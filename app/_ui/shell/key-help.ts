@@ -14,8 +14,8 @@ export const everywhere: readonly KeyHelp[] = [
 
 export const workbench: readonly KeyHelp[] = [
   { keys: ['Ctrl', '↵'], does: 'Submit' },
-  { keys: ['Ctrl', "'"], does: 'Run the visible scenario' },
-  { keys: ['Alt', 'P'], does: 'Play the counterexample on your edited code' },
+  { keys: ['Ctrl', "'"], does: 'Run your code, and replay the last failure' },
+  { keys: ['Alt', 'V'], does: 'Step through the failure or the run' },
   { keys: ['Shift', 'Alt', 'F'], does: 'Format your code' },
   { keys: ['Alt', 'Z'], does: 'Toggle word wrap' },
   { keys: ['Ctrl', 'M'], does: 'Toggle whether Tab indents or moves focus' },

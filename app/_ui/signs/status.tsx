@@ -1,6 +1,7 @@
 /** A status is a glyph and a word; colour only repeats what both say. */
-import { Check, CircleCheck, CircleDashed, Hourglass, Info, Server, X, type LucideIcon } from 'lucide-react';
+import { Check, CircleCheck, CircleDashed, Hourglass, Info, Play, Server, X, type LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
+import type { RunSummary } from '#contract/verdict/run-report.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { DiamondX } from './diamond-x.ts';
 import { icon, smallIcon } from './icon.ts';
@@ -55,6 +56,13 @@ export const outcomes: Record<Outcome, { tone: Tone; glyph: LucideIcon; word: st
   'internal-error': { tone: 'caution', glyph: Server, word: 'Internal error' },
   queued: { tone: 'caution', glyph: CircleDashed, word: 'Queued' },
   running: { tone: 'caution', glyph: CircleDashed, word: 'Judging' },
+};
+
+/** No run gets the signs of a pass. */
+export const runSigns: Record<RunSummary['outcome'], { tone: Tone; glyph: LucideIcon }> = {
+  fine: { tone: 'met', glyph: Play },
+  short: { tone: 'caution', glyph: Info },
+  harm: { tone: 'broken', glyph: DiamondX },
 };
 
 export function OutcomeStatus({ outcome, ...rest }: { outcome: Outcome } & Pick<StatusProps, 'wordHidden' | 'small'>) {

@@ -12,24 +12,25 @@ const answer = (outcome: RuleResult['outcome'] | 'crash', found: ReplayFinding) 
     rule: outcome === 'crash' ? undefined : ruleThat(outcome, 'asked'),
     found,
   });
-const breaks = (id: string): ReplayFinding => ({
+const breaks = (id: string, harm?: true): ReplayFinding => ({
   kind: 'broken',
   title: id,
-  violation: failedWith([], [id]).violations[0]!,
+  violation: { ...failedWith([], [id]).violations[0]!, harm },
 });
 const throws: ReplayFinding = { kind: 'crashed', error: 'Error: no' };
 const nothing: ReplayFinding = { kind: 'nothing', trace: { nodes: 1, events: [] } };
 
 it.each([
   ['It still breaks', 'broken', 'broken', breaks('asked')],
-  ['Another rule breaks', 'broken', 'held', breaks('other')],
+  ['That rule no longer breaks, but another does', 'caution', 'held', breaks('other')],
+  ['That rule no longer breaks, but another does', 'broken', 'held', breaks('other', true)],
   ['Runtime error', 'broken', 'held', throws],
   ['It no longer breaks here', 'held', 'held', nothing],
   ['It no longer breaks here', 'held', 'not-reached', nothing],
   ['It no longer breaks here', 'held', 'held', { kind: 'nothing' }],
   ['Nothing to check', 'caution', 'not-reached', { kind: 'nothing' }],
   ['It still hits an error', 'broken', 'crash', throws],
-  ['A rule breaks', 'broken', 'crash', breaks('other')],
+  ['The error is gone, but a rule breaks', 'caution', 'crash', breaks('other')],
   ['It no longer hits an error here', 'held', 'crash', nothing],
 ] as const)('a replay answers “%s” in the tone %s', (heading, tone, outcome, found) => {
   expect(answer(outcome, found)).toMatchObject({ heading, tone });

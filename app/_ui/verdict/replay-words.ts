@@ -1,36 +1,39 @@
-/** Answers "Did my fix help?" from a replay's report. No answer may sound like a pass. */
-import type { ReplayReport } from '#contract/verdict/run-report.ts';
+/** Says whether a replayed counterexample still breaks. No answer may sound like a pass. */
+import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Tone } from '../signs/status.tsx';
+import { headingOf } from './words.ts';
 
 export interface ReplayAnswer {
   tone: Extract<Tone, 'broken' | 'held' | 'caution'>;
   heading: string;
-  /** Code is in backticks. */
+  /** Code is in backticks. Empty if the heading says it all. */
   sentence: string;
 }
 
-type Replayed = Extract<ReplayReport, { kind: 'replayed' }>;
+type Replayed = Extract<RunOutcome, { kind: 'replayed' }>;
 
 const noPass = 'One schedule isn’t a pass: submit to try them all.';
 
-export function answerOf(report: ReplayReport): ReplayAnswer {
+export function answerOf(report: RunOutcome): ReplayAnswer {
   if (report.kind === 'unplayable')
     return {
       tone: 'caution',
       heading: 'Can’t play this counterexample',
       sentence: 'The kata has changed since that verdict. Submit your code to get a new one.',
     };
+  if (report.kind !== 'replayed')
+    return { tone: report.kind === 'internal-error' ? 'caution' : 'broken', heading: headingOf(report), sentence: '' };
   const { rule, found } = report;
   switch (found.kind) {
     case 'crashed':
-      return { tone: 'broken', heading: rule ? 'Runtime error' : 'It still hits an error', sentence: sameSchedule };
+      return { tone: 'broken', heading: rule ? 'Runtime error' : 'It still hits an error', sentence: '' };
     case 'broken':
-      if (found.violation.invariant === rule?.id)
-        return { tone: 'broken', heading: 'It still breaks', sentence: sameSchedule };
+      if (found.violation.invariant === rule?.id) return { tone: 'broken', heading: 'It still breaks', sentence: '' };
+      // The other rule may belong to a stage that is still to come, and progress must not look like a setback.
       return {
-        tone: 'broken',
-        heading: rule ? 'Another rule breaks' : 'A rule breaks',
-        sentence: `${whatChanged(rule)} But your code breaks the rule below.`,
+        tone: found.violation.harm ? 'broken' : 'caution',
+        heading: rule ? 'That rule no longer breaks, but another does' : 'The error is gone, but a rule breaks',
+        sentence: `${whatChanged(rule)} Submit to see what to fix next.`,
       };
     case 'nothing':
       // A rule about the source's text has no execution that could have taken another course.
@@ -48,8 +51,6 @@ export function answerOf(report: ReplayReport): ReplayAnswer {
       };
   }
 }
-
-const sameSchedule = 'The judge tried the same counterexample on the code in your editor.';
 
 function whatChanged(rule: Replayed['rule']): string {
   if (rule === undefined) return 'Your code got through this schedule without an error.';

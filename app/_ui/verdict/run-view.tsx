@@ -1,49 +1,56 @@
 'use client';
-/** A run's report: the trace that the learner's code produced, drawn and listed, but not checked against any rule. */
-import { Play } from 'lucide-react';
-import { useMemo } from 'react';
-import { ofKata, wordsOf } from '#content/find-words.ts';
+/** A run's report: what happened in the visible scenario, and its picture. */
+import { type ReactNode, useMemo, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
-import { RunTrace } from '../execution/inline/run-trace.tsx';
-import { sceneOf } from '../execution/story/scene.ts';
-import { withoutIdleTimers } from '../execution/story/trim.ts';
-import { outcomes, Status } from '../signs/status.tsx';
+import { ConcurrentPairs, type Pair } from '../execution/inline/concurrent-pairs.tsx';
+import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
+import { CitedSentence } from '../execution/story/cited-sentence.tsx';
+import { shownOf } from '../execution/story/execution.ts';
+import { outcomes, runSigns, Status } from '../signs/status.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
 import { Remarks } from './remarks.tsx';
+import { summaryOf } from './run-execution.ts';
 import { StageRow } from './stage-row.tsx';
-import { headingOf, seconds, stagesOf, summariseUnfinished } from './words.ts';
+import { headingOf, stagesOf, summariseUnfinished } from './words.ts';
 
 export interface RunViewProps extends LineLinks {
   report: RunReport;
   createdAt: number;
   edited: number;
+  /** The button that opens the viewer. */
+  stepThrough: ReactNode;
 }
 
-export function RunView({ report, createdAt, edited, ...links }: RunViewProps) {
-  const shown = shownOutcome(report);
-  const { tone, glyph } = shown === 'ran' ? ({ tone: 'met', glyph: Play } as const) : outcomes[shown];
+function headOf(report: RunReport) {
+  if (report.kind !== 'ran') return { ...outcomes[shownOutcome(report)], word: headingOf(report) };
+  const { outcome, headline } = summaryOf(report);
+  return { ...runSigns[outcome], word: headline };
+}
+
+export function RunView({ report, createdAt, edited, stepThrough, ...links }: RunViewProps) {
+  const { tone, glyph, word } = headOf(report);
   return (
     <div data-run={report.kind}>
       <div className="verdict-head">
         <h2>
           <Status tone={tone} glyph={glyph}>
-            {headingOf(report)}
+            {word}
           </Status>
         </h2>
         <p className="text-12 text-ink-3">
-          in {seconds(report.elapsedMs)} at <LocalTime ms={createdAt} />
+          a run, not a verdict, at <LocalTime ms={createdAt} />
           {edited > 0 && `; ${counted(edited, 'line')} edited since`}
         </p>
       </div>
       <StageRow stages={stagesOf(report)} />
       {report.kind === 'ran' ? (
-        <Ran report={report} {...links} />
+        <Ran report={report} stepThrough={stepThrough} {...links} />
       ) : isUnfinished(report) ? (
         <p className="explain mt-3">
           There is nothing to run yet. <WithCode>{summariseUnfinished(report)}</WithCode>
@@ -56,16 +63,18 @@ export function RunView({ report, createdAt, edited, ...links }: RunViewProps) {
   );
 }
 
-function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }> } & LineLinks) {
-  const { pairs, complaints } = report;
-  const { trace, idle } = useMemo(() => withoutIdleTimers(ofKata(report.kata, report).trace), [report]);
-  const { laneNoun, summary } = wordsOf(trace);
-  const achieved = useMemo(() => summary(sceneOf(trace)), [summary, trace]);
+type RanProps = LineLinks & Pick<RunViewProps, 'stepThrough'> & { report: Extract<RunReport, { kind: 'ran' }> };
+
+function Ran({ report, stepThrough, ...links }: RanProps) {
+  const { kata, pairs, complaints } = report;
+  const shown = useMemo(() => shownOf({ kind: 'run', trace: report.trace, summary: summaryOf(report) }), [report]);
+  const trimming = useTrimming(kata, shown);
+  const [active, setActive] = useState<number | null>(null);
+  const [pair, setPair] = useState<Pair | null>(null);
   return (
     <>
       <p className="explain mt-2">
-        {counted(report.trace.events.length, 'event')} on {counted(trace.nodes, laneNoun.toLowerCase())}.{' '}
-        {achieved && `${achieved} `}A run isn’t judged or recorded.
+        <CitedSentence message={summaryOf(report).message} told={trimming.told} onActive={setActive} />
       </p>
       {complaints.length > 0 && (
         <ul className="note note-shu mt-3 flex-col gap-1" aria-label="Contract mismatches">
@@ -75,13 +84,19 @@ function Ran({ report, ...links }: { report: Extract<RunReport, { kind: 'ran' }>
         </ul>
       )}
       <Remarks remarks={report.remarks} {...links} />
-      {trace.events.length > 0 && (
-        <RunTrace
-          trace={trace}
-          pairs={pairs}
-          heading={`Events${idle > 0 ? `, excluding ${counted(idle, 'timer')} that changed nothing` : ''}`}
-        />
-      )}
+      <InlineExecution
+        name="Your run"
+        counterexample={shown}
+        trimming={trimming}
+        held={pair?.[0]}
+        active={pair?.[1] ?? active}
+        setActive={setActive}
+        fits
+        legend
+      >
+        {stepThrough}
+      </InlineExecution>
+      {pairs && <ConcurrentPairs trace={trimming.told.trace} pairs={pairs} onPoint={setPair} />}
     </>
   );
 }

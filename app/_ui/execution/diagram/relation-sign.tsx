@@ -1,14 +1,7 @@
 /** The diagram's mark and the word for an event's relation to the one under the pointer. */
 import type { Relation } from '../story/happened-before.ts';
 
-export const relationWords: Record<Relation, string> = {
-  past: 'before',
-  future: 'after',
-  concurrent: 'concurrent',
-  self: 'this event',
-};
-
-export function RelationSign({ relation }: { relation: Relation }) {
+function RelationSign({ relation }: { relation: Relation }) {
   return (
     <svg className="st inline-block flex-none" width="12" height="12" viewBox="0 0 12 12" aria-hidden="true">
       <circle className={`event event-${relation}`} cx="6" cy="6" r="4" />

@@ -10,6 +10,7 @@ import { causality, relationsTo } from '../story/happened-before.ts';
 import { EventList } from './event-list.tsx';
 import { layoutSpaceTime } from './layout/layout.ts';
 import { within } from './layout/window.ts';
+import { PictureLegend } from './picture-parts.tsx';
 import { PointedAt } from './pointed-at.tsx';
 import { Drawing } from './svg/drawing.tsx';
 import { PinnedHeads } from './svg/pinned-heads.tsx';
@@ -26,11 +27,10 @@ export interface SpaceTimeProps {
   arrivesLater?: ReadonlySet<number>;
   /** An event that the page highlights, for example while the reader points at its number in the sentence. */
   active?: number | null;
-  /**
-   * A pinned event, which relations refer to instead of the one under the pointer. Pass it, even as `null`, if the page
-   * explains the relations itself.
-   */
-  held?: number | null;
+  /** An event that relations refer to, instead of the one under the pointer. The page then explains them itself. */
+  held?: number;
+  /** Whether to explain the signs below the diagram. */
+  legend?: boolean;
   /** Called with the event under the pointer, or `null` when the pointer leaves. */
   onActive?: (index: number | null) => void;
   /** `false` if the page tells the story in its own way, such as a table. */
@@ -135,6 +135,7 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
           {fits && <PinnedHeads layout={layout} />}
         </div>
       </div>
+      {props.legend && <PictureLegend layout={layout} width={width} id={id} />}
       {held === undefined && pointed !== null && relations && <PointedAt {...{ trace, pointed, relations }} />}
       {list && (
         <details className="mt-1 text-13">

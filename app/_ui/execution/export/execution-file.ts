@@ -77,6 +77,7 @@ export function exportOf(
     case 'crash':
       return { ...of, ...execution.counterexample, message: execution.error, line: execution.line };
     case 'sample':
+    case 'run':
       return null;
   }
 }

@@ -1,16 +1,20 @@
 'use client';
 /**
  * The concurrent pairs that the submission returned, folded because there are hundreds. Pointing at one marks both of
- * its rows.
+ * its events, and says how they really relate.
  */
 import { ChevronRight } from 'lucide-react';
-import { useId, useState, type KeyboardEvent } from 'react';
+import { useId, useMemo, useState, type KeyboardEvent } from 'react';
 import { counted } from '#contract/text/counted.ts';
+import type { Trace } from '#contract/verdict/trace.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
+import { causality } from '../story/happened-before.ts';
+import { pairInWords } from './pair-in-words.ts';
 
-type Pair = readonly [number, number];
+export type Pair = readonly [number, number];
 
 interface ConcurrentPairsProps {
+  trace: Trace;
   pairs: readonly Pair[];
   onPoint(pair: Pair | null): void;
 }
@@ -18,10 +22,12 @@ interface ConcurrentPairsProps {
 /** Nobody reads a longer list. */
 const shownMax = 1300;
 
-export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
+export function ConcurrentPairs({ trace, pairs, onPoint }: ConcurrentPairsProps) {
   const id = useId();
   const [at, setAt] = useState<number | null>(null);
   const shown = pairs.slice(0, shownMax);
+  const direct = useMemo(() => causality(trace), [trace]);
+  const pointed = shown[at ?? -1];
   const point = (index: number | null) => {
     setAt(index);
     onPoint(index === null ? null : (shown[index] ?? null));
@@ -34,7 +40,7 @@ export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
     point(goal);
   };
   return (
-    <details className="verdict-fold mt-4 border-t border-t-line">
+    <details className="verdict-fold">
       <summary className="verdict-fold-head" id={`${id}-head`}>
         <ChevronRight {...smallIcon} />
         {counted(pairs.length, 'concurrent pair')} returned by your code
@@ -69,6 +75,9 @@ export function ConcurrentPairs({ pairs, onPoint }: ConcurrentPairsProps) {
       {pairs.length > shownMax && (
         <p className="text-12 text-ink-3">and {counted(pairs.length - shownMax, 'more pair')}</p>
       )}
+      <p className="my-2 min-h-15 text-13 text-ink-2" role="status">
+        {pointed ? pairInWords(trace, direct, ...pointed) : 'Point at a pair to see whether it really is concurrent.'}
+      </p>
     </details>
   );
 }

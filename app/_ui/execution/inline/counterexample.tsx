@@ -1,11 +1,11 @@
 'use client';
-/** A counterexample as a diagram and a folded table. Pointing at an event in one marks it in the other. */
-import { type ReactNode, useMemo, useState } from 'react';
+/** An execution as a diagram and a folded table. Pointing at an event in one marks it in the other. */
+import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { ofKata, wordsOf } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { SpaceTime } from '../diagram/space-time.tsx';
+import type { Shown } from '../story/execution.ts';
 import { sceneOf } from '../story/scene.ts';
 import { upToTheBreak, leftOut, type Told } from '../story/trim.ts';
 import { EventTable } from './event-table.tsx';
@@ -14,12 +14,15 @@ interface InlineExecutionProps {
   name: string;
   /** The broken rule's id; absent if the code threw. */
   rule?: string;
-  counterexample: Counterexample;
+  counterexample: Shown & { shrunkFrom?: number };
   trimming: Trimming;
   active: number | null;
   setActive: (index: number | null) => void;
   /** Whether a tall diagram scrolls by itself, so that the violation is on the first screen. */
   fits?: boolean;
+  /** See `SpaceTime`. */
+  held?: number;
+  legend?: boolean;
   /** Goes between the diagram and the table. */
   children?: ReactNode;
 }
@@ -35,7 +38,7 @@ interface Trimming {
 }
 
 /** Trims a counterexample to its violation, until the reader asks for every event. `kata` is the slug. */
-export function useTrimming(kata: string, stored: Counterexample): Trimming {
+export function useTrimming(kata: string, stored: Shown): Trimming {
   const counterexample = useMemo(() => ofKata(kata, stored), [kata, stored]);
   const [whole, setWhole] = useState(false);
   const short = useMemo(() => upToTheBreak(counterexample), [counterexample]);
@@ -48,10 +51,14 @@ export function useTrimming(kata: string, stored: Counterexample): Trimming {
 
 /** A table of more events scrolls by itself, or it would bury the rules below it. */
 const unscrolledMax = 60;
+/** Pixels of a diagram that a laptop shows at once. */
+const firstScreen = 720;
 
-export function InlineExecution({ fits, children, ...props }: InlineExecutionProps) {
+export function InlineExecution({ fits, held, legend, children, ...props }: InlineExecutionProps) {
   const { name, rule, trimming, active, setActive } = props;
   const { trace, causes, violatedAt, arrivesLater } = trimming.told;
+  // A diagram without a violation opens at its start, so the rest can follow a moment later.
+  const isWhole = useDeferredValue(true, violatedAt !== undefined);
   if (trace.events.length === 0) return children;
   return (
     <>
@@ -61,12 +68,15 @@ export function InlineExecution({ fits, children, ...props }: InlineExecutionPro
           {...{ trace, causes, violatedAt, rule, arrivesLater, active, fits }}
           onActive={setActive}
           list={false}
+          held={held}
+          legend={legend}
+          sketched={isWhole ? undefined : firstScreen}
         />
       </figure>
       {children}
       <div className="verdict-folds">
         <Fold title="Events as a table" aside={counted(trace.events.length, 'event')}>
-          <Events {...props} />
+          {isWhole && <Events {...props} />}
         </Fold>
       </div>
     </>
@@ -76,7 +86,7 @@ export function InlineExecution({ fits, children, ...props }: InlineExecutionPro
 function Events({ name, rule, counterexample, trimming, active, setActive }: InlineExecutionProps) {
   const { told, whole, setWhole, after, idle } = trimming;
   const { trace, causes, violatedAt } = told;
-  const { shrunkFrom } = counterexample;
+  const { shrunkFrom = 0 } = counterexample;
   const missing = trace.omitted?.reduce((sum, { events }) => sum + events, 0) ?? 0;
   const note = useMemo(() => wordsOf(trace).tableNote(sceneOf(trace, { rule })), [trace, rule]);
   return (
@@ -89,7 +99,7 @@ function Events({ name, rule, counterexample, trimming, active, setActive }: Inl
           <>
             {', '}
             <button type="button" className="line-link" aria-pressed={whole} onClick={() => setWhole(!whole)}>
-              {whole ? 'show only what led to the violation' : `and ${leftOut(idle, after)}`}
+              {whole ? 'show fewer' : `and ${leftOut(idle, after)}`}
             </button>
           </>
         )}

@@ -3,10 +3,8 @@ import { Fragment, useMemo, type ReactNode } from 'react';
 import { wordsOf } from '#content/find-words.ts';
 import type { TableCell, TableColumn, TraceTable } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { RelationSign, relationWords } from '../diagram/relation-sign.tsx';
 import { CauseNumber } from '../story/cause-number.tsx';
 import { causeNumber } from '../story/citations.ts';
-import type { Relation } from '../story/happened-before.ts';
 import { sceneOf } from '../story/scene.ts';
 import './event-table.css';
 
@@ -21,8 +19,6 @@ interface EventTableProps {
   /** The rows to highlight, by event index. */
   marked?: ReadonlySet<number>;
   onPoint?: (index: number | null) => void;
-  /** How each event relates to the one under the pointer. */
-  relations?: readonly (Relation | null)[];
 }
 
 const layoutClasses: Record<TraceTable['layout'], string> = {
@@ -38,14 +34,12 @@ const cellClasses: Record<NonNullable<TableColumn['kind']>, string | undefined> 
   code: 'font-mono',
   phrase: 'whitespace-nowrap',
   fill: 'event-cell',
-  relation: 'relation',
 };
 
-export function EventTable({ trace, caption, causes, violatedAt, rule, marked, onPoint, relations }: EventTableProps) {
-  const relates = relations !== undefined;
+export function EventTable({ trace, caption, causes, violatedAt, rule, marked, onPoint }: EventTableProps) {
   const { layout, columns, rows } = useMemo(
-    () => wordsOf(trace).table(sceneOf(trace, { causes, rule }), relates),
-    [trace, causes, rule, relates],
+    () => wordsOf(trace).table(sceneOf(trace, { causes, rule })),
+    [trace, causes, rule],
   );
   return (
     <table className={layoutClasses[layout]} onPointerLeave={() => onPoint?.(null)}>
@@ -71,7 +65,6 @@ export function EventTable({ trace, caption, causes, violatedAt, rule, marked, o
                 column={column}
                 cell={cells[place]!}
                 headsRow={place === 0}
-                relation={relations?.[event]}
                 cause={
                   column.cites && (
                     <CauseNumber number={causeNumber(causes ?? [], event)} broken={event === violatedAt} />
@@ -86,7 +79,7 @@ export function EventTable({ trace, caption, causes, violatedAt, rule, marked, o
   );
 }
 
-function Head({ head, headHidden, kind }: TableColumn) {
+function Head({ head, kind }: TableColumn) {
   const lines = head.split('\n').map((line, place) => (
     <Fragment key={place}>
       {place > 0 && <br />}
@@ -95,7 +88,7 @@ function Head({ head, headHidden, kind }: TableColumn) {
   ));
   return (
     <th scope="col" className={kind === 'number' || kind === 'value' ? 'num' : undefined}>
-      {headHidden ? <span className="sr-only">{lines}</span> : lines}
+      {lines}
     </th>
   );
 }
@@ -104,23 +97,12 @@ interface CellProps {
   column: TableColumn;
   cell: TableCell;
   headsRow: boolean;
-  relation?: Relation | null;
   /** The event's number in the sentence, if this column shows it. */
   cause: ReactNode;
 }
 
-function Cell({ column: { kind = 'text' }, cell, headsRow, relation, cause }: CellProps) {
+function Cell({ column: { kind = 'text' }, cell, headsRow, cause }: CellProps) {
   const className = [cellClasses[kind], cell.strong && 'text-ai'].filter(Boolean).join(' ') || undefined;
-  if (kind === 'relation')
-    return (
-      <td className={className}>
-        {relation && (
-          <>
-            <RelationSign relation={relation} /> {relationWords[relation]}
-          </>
-        )}
-      </td>
-    );
   if (headsRow)
     return (
       <th scope="row" className={className}>

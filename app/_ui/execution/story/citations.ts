@@ -2,7 +2,7 @@
  * Inserts the numbers of a violation's causes into its sentence. Each event gets one, in the sentence's order. The
  * judge records the positions; for older verdicts, this searches the text.
  */
-import type { Counterexample } from '#contract/verdict/verdict.ts';
+import type { Shown } from './execution.ts';
 import { mentionsOf } from './mentions.ts';
 
 interface CitedCause {
@@ -15,7 +15,7 @@ interface CitedCause {
 }
 export type CitedPart = { kind: 'text'; text: string } | CitedCause;
 
-export type Citing = Pick<Counterexample, 'causes' | 'cited' | 'trace' | 'violatedAt'>;
+export type Citing = Pick<Shown, 'causes' | 'cited' | 'trace' | 'violatedAt'>;
 
 /** An event's number in the sentence, the list and the diagram, from 1; 0 if the sentence does not cite it. */
 export function causeNumber(causes: readonly number[], event: number): number {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { executionOf } from '#contract/verdict/execution.ts';
 import type { Counterexample, Verdict, Violation } from '#contract/verdict/verdict.ts';
 import { violationWithoutExecution } from '#contract/verdict/violations.ts';
-import { executionFound, executionPath, firstExecution, shownOf, steerableIn } from './execution.ts';
+import { executionPath, firstExecution, shownOf, steerableIn } from './execution.ts';
 
 const provenance = {
   kata: 'raft-election',
@@ -62,7 +62,7 @@ const unplayed = violationWithoutExecution({ invariant: 'short', message: 'Too l
 const played = { ...unplayed.counterexample, schedule: [{ kind: 'request' }] };
 
 it('a learner can take over a replay’s crash if a browser can steer its kata and language', () => {
-  const crash = executionFound({ kind: 'crashed', error: 'Error', counterexample: played })!;
+  const crash = { kind: 'crash', error: 'Error', counterexample: played } as const;
   expect(steerableIn(crash, 'payments-on-redis', 'javascript')).toBe(played);
   expect(steerableIn(crash, 'raft-election', 'go')).toBeNull();
   expect(steerableIn(crash, 'election-on-etcd', 'typescript')).toBeNull();
@@ -71,5 +71,4 @@ it('a learner can take over a replay’s crash if a browser can steer its kata a
 it('a learner cannot take over a typical schedule, or a violation without an execution', () => {
   expect(steerableIn({ kind: 'violation', violation: unplayed }, 'idempotent-payments', 'typescript')).toBeNull();
   expect(steerableIn({ kind: 'sample', trace: played.trace }, 'raft-election', 'typescript')).toBeNull();
-  expect(executionFound({ kind: 'broken', title: 'Short', violation: unplayed })).toBeNull();
 });

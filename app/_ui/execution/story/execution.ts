@@ -3,7 +3,6 @@ import { findKata } from '#content/catalogue.ts';
 import { wordsOf } from '#content/find-words.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { crashName, type Execution } from '#contract/verdict/execution.ts';
-import type { ReplayFinding } from '#contract/verdict/run-report.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type Counterexample, harmFirst, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 
@@ -14,13 +13,14 @@ export function firstExecution(verdict: Verdict): string | null {
 }
 
 /**
- * What the viewer shows of an execution. `causes` lists the cited events in the sentence's order; it is empty if
- * nothing broke.
+ * What the viewer shows of an execution. `causes` lists the cited events in the sentence's order.
  */
 export interface Shown {
   trace: Trace;
   violatedAt?: number;
   causes: readonly number[];
+  /** Where the sentence cites each cause. */
+  cited?: readonly number[];
   /** The broken rule's id. With it, the violation's label says what is wrong. */
   rule?: string;
 }
@@ -33,6 +33,10 @@ export function shownOf(execution: Execution): Shown {
       return execution.counterexample;
     case 'sample':
       return { trace: execution.trace, causes: [] };
+    case 'run': {
+      const { outcome, causes, cited } = execution.summary;
+      return { trace: execution.trace, causes, cited, ...(outcome === 'harm' && { violatedAt: Math.max(...causes) }) };
+    }
   }
 }
 
@@ -46,27 +50,11 @@ export function withoutLaterEvents(shown: Shown): Shown {
 
 /** The counterexample, if a browser can play on from it. A static rule's has no schedule. */
 export function steerableIn(execution: Execution, kata: string, language: Language): Counterexample | null {
-  if (execution.kind === 'sample' || !findKata(kata)?.steerable) return null;
+  if ('trace' in execution || !findKata(kata)?.steerable) return null;
   const { counterexample } = execution.kind === 'violation' ? execution.violation : execution;
   return languageTraits[language].engine.kind === 'javascript' && counterexample.schedule.length > 0
     ? counterexample
     : null;
-}
-
-/** A replay's own counterexample. Null if nothing broke, or no schedule led to it. */
-export function executionFound(found: ReplayFinding): Execution | null {
-  switch (found.kind) {
-    case 'broken':
-      return found.violation.counterexample.schedule.length > 0
-        ? { kind: 'violation', violation: found.violation }
-        : null;
-    case 'crashed': {
-      const { error, line, counterexample } = found;
-      return counterexample ? { kind: 'crash', error, line, counterexample } : null;
-    }
-    case 'nothing':
-      return null;
-  }
 }
 
 /** The viewer's address. `submission` is an id; `name` is a rule's id, `crashName` or `sampleName`. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { traceOf } from '#content/words/testing/traces.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { leftOut, upToTheBreak, withoutIdleTimers } from './trim.ts';
+import { leftOut, upToTheBreak } from './trim.ts';
 
 const timer = { node: 0, kind: 'timer', state: { currentTerm: 1 } } as const;
 const event = (at: number, rest?: Partial<TraceEvent>): TraceEvent => ({ ...timer, at, ...rest });
@@ -51,13 +51,12 @@ test('a story omits timers that changed nothing, and renumbers its causes', () =
   const told = upToTheBreak(counterexample(5, ticking, [1, 4, 5]));
   expect(told.trace.events.map(({ at }) => at)).toEqual([0, 10, 20, 40, 50]);
   expect(told).toMatchObject({ causes: [1, 3, 4], violatedAt: 4, idle: 1, after: 1 });
-  expect(withoutIdleTimers(ticking).trace.events.map(({ at }) => at)).toEqual([0, 20, 40]);
-  expect(withoutIdleTimers(ticking).idle).toBe(4);
+  expect(upToTheBreak({ trace: ticking, causes: [] })).toMatchObject({ violatedAt: undefined, idle: 3, after: 0 });
 });
 
 test('a timer that sent something or changed the disk is not idle', () => {
   const busy = { nodes: 1, events: [event(0), event(1, { sent: [arriving] }), event(2, { ledger: { disk: null } })] };
-  expect(withoutIdleTimers(busy)).toEqual({ trace: busy, idle: 0 });
+  expect(upToTheBreak({ trace: busy, causes: [] })).toMatchObject({ trace: busy, idle: 0 });
 });
 
 test('a trimmed counterexample counts the events that it omits', () => {

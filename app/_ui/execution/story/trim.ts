@@ -6,9 +6,9 @@ import { wordsOf } from '#content/find-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import { omittedAmong } from '#contract/verdict/omitted.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Counterexample } from '#contract/verdict/verdict.ts';
+import type { Shown } from './execution.ts';
 
-export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
+export interface Told extends Pick<Shown, 'trace' | 'causes' | 'cited' | 'violatedAt'> {
   /** Messages that arrive only after its last event. */
   arrivesLater: ReadonlySet<number>;
   /** Counts of the dropped events: those `after` the violation, and the `idle` timers before it. */
@@ -17,9 +17,9 @@ export interface Told extends Pick<Counterexample, 'trace' | 'causes' | 'cited' 
 }
 
 /** Returns the trimmed trace, with `causes` and `violatedAt` renumbered to match. */
-export function upToTheBreak({ trace, causes, cited, violatedAt }: Told | Counterexample): Told {
+export function upToTheBreak({ trace, causes, cited, violatedAt }: Shown): Told {
   const { events } = trace;
-  const last = wordsOf(trace).endsAtViolation ? Math.min(violatedAt, events.length - 1) : events.length - 1;
+  const last = wordsOf(trace).endsAtViolation ? Math.min(violatedAt ?? Infinity, events.length - 1) : events.length - 1;
   const matters = new Set([...causes, violatedAt, last]);
   const idle = idleTimers(trace);
   const kept = events.flatMap((_, index) => (index <= last && (matters.has(index) || !idle.has(index)) ? [index] : []));
@@ -29,18 +29,11 @@ export function upToTheBreak({ trace, causes, cited, violatedAt }: Told | Counte
     trace: only(trace, kept),
     cited,
     causes: causes.map((index) => places.get(index) ?? -1),
-    violatedAt: places.get(violatedAt) ?? violatedAt,
+    violatedAt: places.get(violatedAt ?? -1) ?? violatedAt,
     arrivesLater: new Set(rest.flatMap(({ kind, message }) => (kind === 'receive' && message ? [message.id] : []))),
     after: rest.length,
     idle: last + 1 - kept.length,
   };
-}
-
-/** The trace without its idle timers, and their count. */
-export function withoutIdleTimers(trace: Trace): { trace: Trace; idle: number } {
-  const idle = idleTimers(trace);
-  const kept = trace.events.flatMap((_, index) => (idle.has(index) ? [] : [index]));
-  return { trace: only(trace, kept), idle: idle.size };
 }
 
 function only({ omitted, ...trace }: Trace, kept: readonly number[]): Trace {

@@ -6,9 +6,10 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { icon } from '#ui/signs/icon.ts';
-import { outcomes, Status } from '#ui/signs/status.tsx';
+import { outcomes, runSigns, Status } from '#ui/signs/status.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { CitedSentence } from '../story/cited-sentence.tsx';
+import { shownOf } from '../story/execution.ts';
 
 /** The parts of a rule that the viewer shows. */
 export type RuleShown = Pick<RuleWords, 'title'> & Partial<Pick<RuleWords, 'source'>>;
@@ -64,6 +65,8 @@ function headOf(execution: Execution, rule: RuleShown | null) {
       );
     case 'sample':
       return 'A typical schedule';
+    case 'run':
+      return <Status {...runSigns[execution.summary.outcome]}>{execution.summary.headline}</Status>;
   }
 }
 
@@ -85,5 +88,7 @@ function sentenceOf(execution: Execution, onPick: (event: number) => void) {
       );
     case 'sample':
       return 'One of the schedules that this submission passed.';
+    case 'run':
+      return <CitedSentence message={execution.summary.message} told={shownOf(execution)} onPick={onPick} />;
   }
 }

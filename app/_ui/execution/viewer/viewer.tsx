@@ -37,7 +37,7 @@ export interface ViewerProps {
   kata: string;
   /** Set if only this part of the kata was judged. */
   part?: string;
-  /** Content hash of the hidden suite. A replay has none, and so cannot be exported. */
+  /** Content hash of the hidden suite. A run has none, and so cannot be exported. */
   suite: string | null;
   rule: RuleShown | null;
   crumbs: readonly Crumb[];
@@ -188,6 +188,7 @@ const titles: Record<Execution['kind'], string> = {
   violation: 'Counterexample',
   crash: 'Execution up to the error',
   sample: 'Typical schedule',
+  run: 'Your run',
 };
 
 /** Memoised, so that a step changes only its cursor. */

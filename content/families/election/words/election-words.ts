@@ -31,7 +31,6 @@ export function electionWords(variant: Variant): KataWords {
     table: (scene) => tableOf(scene, variant),
     tableNote: () =>
       `Routine renewals and repeated calls are left out. A bar beside a node is its ${hold}: solid while the node can count on it, with a notch for each renewal.`,
-    summary: summaryOf,
     coverage: { Expiries: `${capitalised(hold)}s expired` },
     outline: outlineOf,
     diagram: { ...diagram, legend: { thick: 'leader', rival: 'the other leader', span: hold } },
@@ -97,18 +96,6 @@ function tableOf(scene: Scene, variant: Variant): TraceTable {
       return { event, cells: [String(at), scene.names.short(node), deed, result].map((text) => ({ text })) };
     }),
   };
-}
-
-function summaryOf({ trace: { events }, names }: Scene): string {
-  const reigns = events.flatMap((event) =>
-    deedsOf(event).flatMap(({ kind, what }) =>
-      kind === 'lead' ? [`${names.inText(event.node)} led with token ${what}`] : [],
-    ),
-  );
-  if (reigns.length === 0) return '';
-  const stale = events.find((event) => causeOf(event) === 'write' && event.message && refuses(event.message))?.message;
-  const fenced = stale ? ` The resource refused a stale write from ${names.inText(stale.from)}.` : '';
-  return `${capitalised(reigns.slice(0, 4).join(', then '))}${reigns.length > 4 ? ', and so on' : ''}.${fenced}`;
 }
 
 /** Who led, the faults, the expiries and the writes, without the calls. */

@@ -17,10 +17,10 @@ export const tableNote = (scene: Scene): string =>
     ? 'The judge corrupted the underlined values on purpose. The true ones are below them.'
     : genericWords.tableNote(scene);
 
-export function table(scene: Scene, relates: boolean): TraceTable {
-  if (!isCorrupted(scene)) return fieldTable(scene, relates);
+export function table(scene: Scene): TraceTable {
+  if (!isCorrupted(scene)) return fieldTable(scene);
   const events = scene.trace.events.map(({ state: { corrupted: _, ...state }, ...event }) => ({ ...event, state }));
-  const drawn = fieldTable({ ...scene, trace: { ...scene.trace, events } }, relates);
+  const drawn = fieldTable({ ...scene, trace: { ...scene.trace, events } });
   return { ...drawn, rows: drawn.rows.map((row) => ({ ...row, cells: row.cells.map(withoutBlame) })) };
 }
 

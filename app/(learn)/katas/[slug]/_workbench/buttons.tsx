@@ -22,7 +22,7 @@ export function BarButtons({ workbench, commands, ending }: ButtonsProps) {
         Run <kbd translate="no">Ctrl &#39;</kbd>
       </Button>
       <Button
-        look={workbench.finished ? 'plain' : 'primary'}
+        look={workbench.passed ? 'plain' : 'primary'}
         disabled={!commands.canSubmit}
         onClick={commands.submit}
         aria-keyshortcuts="Control+Enter"
@@ -46,7 +46,7 @@ export function ActionBar({ workbench, commands, ending }: ButtonsProps) {
         <Play {...smallIcon} />
         Run
       </Button>
-      <Button look={workbench.finished ? 'plain' : 'primary'} disabled={!commands.canSubmit} onClick={commands.submit}>
+      <Button look={workbench.passed ? 'plain' : 'primary'} disabled={!commands.canSubmit} onClick={commands.submit}>
         Submit
       </Button>
       <EndButtons workbench={workbench} ending={ending} endLabel="End" />
@@ -57,11 +57,7 @@ export function ActionBar({ workbench, commands, ending }: ButtonsProps) {
 function EndButtons({ workbench, ending, endLabel }: Omit<ButtonsProps, 'commands'> & { endLabel: string }) {
   if (workbench.passed)
     return (
-      <Button
-        look={workbench.finished ? 'primary' : 'plain'}
-        aria-disabled={ending.busy}
-        onClick={() => void ending.finish()}
-      >
+      <Button look="primary" aria-disabled={ending.busy} onClick={() => void ending.finish()}>
         {ending.busy ? endings.finish.underWay : endings.finish.act}
       </Button>
     );

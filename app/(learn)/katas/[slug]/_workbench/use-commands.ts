@@ -1,17 +1,17 @@
 'use client';
-/** Run, submit, replay, step through, show the argument and jump to a line. Each brings its pane to the front. */
+/** Run, submit, step through, show the argument and jump to a line. Each brings its pane to the front. */
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { crashName } from '#contract/verdict/execution.ts';
-import type { ReplayChoice } from '#contract/verdict/replay.ts';
 import type { Front } from '#ui/desk/desk.tsx';
 import { unsavedFor } from '#ui/draft/draft-sync.ts';
 import { firstExecution } from '#ui/execution/story/execution.ts';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { useCaughtKeys, useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
 import type { ExecutionCommands } from '#ui/verdict/step-through.tsx';
 import type { EditorTabs } from './editor/editor-pane.tsx';
 import type { LinksOf } from './jobs/job-view.tsx';
+import type { RunOpeners } from './jobs/run-panel.tsx';
 import type { VerdictTab } from './jobs/verdict-pane.tsx';
 import type { PaneName } from './layout/panes.tsx';
 import { useViewing } from './use-viewing.ts';
@@ -25,8 +25,6 @@ export function useCommands(kata: string, workbench: WorkbenchState, front: Fron
   const argumentField = useRef<HTMLTextAreaElement>(null);
   const promptBody = useRef<HTMLDivElement>(null);
   const verdictBody = useRef<HTMLDivElement>(null);
-  /** What the last run played, if that was a counterexample. */
-  const replayed = useRef<ReplayChoice | undefined>(undefined);
   const viewing = useViewing(() => {
     // After Take over, code that eats memory can end the tab, so the draft must be kept somewhere else.
     if (!draft.current().inBrowser) void draft.flush();
@@ -57,25 +55,22 @@ export function useCommands(kata: string, workbench: WorkbenchState, front: Fron
     jobs.submit(work());
     showResult('verdict');
   };
-  const play = (replay?: ReplayChoice) => {
+  const run = () => {
     if (!canRun) return;
-    replayed.current = replay;
-    jobs.run({ ...work(), replay });
+    jobs.run(work());
     showResult('run');
   };
-  const run = () => play();
   const judged = judgedIn(jobs);
-  const executions: ExecutionCommands | null = active &&
-    judged && {
-      view: (name, step) => viewing.open({ kind: 'verdict', ...judged, name, step }),
-      replay: (name) => play({ submission: judged.submission, rule: name === crashName ? undefined : name }),
-      canReplay: canRun,
-      viewReplay: () => viewing.openReplay(jobs.runJob.followed),
-      isViewing: viewed !== null,
-    };
-  const replayFirst = () => {
+  const executions: ExecutionCommands | null = active && {
+    view: (name, step) => judged && viewing.open({ kind: 'verdict', ...judged, name, step }),
+  };
+  const runOpeners: RunOpeners = active
+    ? { run: viewing.openerOf(jobs.runJob), replay: viewing.openerOf(jobs.replayJob) }
+    : {};
+  const stepThrough = () => {
+    if (tab === 'run') return (runOpeners.replay ?? runOpeners.run)?.();
     const first = judged && firstExecution(judged.verdict);
-    if (first) executions?.replay(first);
+    if (first) executions?.view(first);
   };
   const focusPane = (index: number) => {
     viewing.close();
@@ -93,11 +88,14 @@ export function useCommands(kata: string, workbench: WorkbenchState, front: Fron
   };
   const editorTabs: EditorTabs = { shown: editorTab, onShow: setEditorTab, argumentField };
   useShortcuts({ submit, run, focusPane });
-  useCaughtKeys({ 'Alt+p': replayFirst });
+  // On a Mac, Option V arrives as the sign that it types.
+  useCaughtKeys({ 'Alt+v': stepThrough, '√': stepThrough });
+  // While the viewer covers the workbench, V is the viewer's key.
+  useKeys({ v: active && !viewed ? stepThrough : undefined });
   return {
     canRun,
     run,
-    runAgain: () => play(replayed.current),
+    runOpeners,
     executions,
     viewed,
     backToCode,

@@ -6,18 +6,22 @@
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { RunState } from '#contract/job/progress.ts';
-import type { ReplayFinding } from '#contract/verdict/run-report.ts';
+import type { Execution } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { OwnCode } from '#ui/execution/viewer/take-over.tsx';
-import type { Followed } from '#ui/job/job.ts';
+import type { Job } from '#ui/job/job.ts';
+import { executionIn } from '#ui/verdict/run-execution.ts';
+import { reportOf } from './jobs/replay-turn.ts';
 
 /** A workbench shows only the learner's own jobs (select-shown.ts), so `code` is theirs to take over. */
-export type Viewed = { code: OwnCode } & (OfVerdict | OfReplay);
+export type Viewed = { code: OwnCode } & (OfVerdict | OfRun);
 
-interface OfReplay {
-  kind: 'replay';
+interface OfRun {
+  kind: 'run';
   kata: string;
-  found: ReplayFinding;
+  execution: Execution;
+  /** The rule that a replay broke. */
+  rule: { title: string } | null;
 }
 
 interface OfVerdict {
@@ -54,10 +58,14 @@ export function useViewing(onOpen: () => void) {
   return {
     viewed,
     open,
-    openReplay: (run: Followed<RunState> | null) => {
-      if (run?.state.kind !== 'done' || run.state.report.kind !== 'replayed') return;
-      const { kata, found } = run.state.report;
-      open({ kind: 'replay', kata, found, code: run.subject });
+    /** Undefined if the run or replay has nothing to step through. */
+    openerOf: (job: Job<RunState> | null) => {
+      const report = job && reportOf(job);
+      const execution = report && executionIn(report);
+      const code = job?.followed?.subject;
+      if (!execution || !code) return undefined;
+      const rule = report.kind === 'replayed' && report.found.kind === 'broken' ? report.found : null;
+      return () => open({ kind: 'run', kata: report.kata, execution, rule, code });
     },
     /** Renders before it returns, so that the caller can move the focus. */
     close: () => {

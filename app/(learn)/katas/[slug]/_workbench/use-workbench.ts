@@ -29,7 +29,7 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
   });
   const controls = useAttempt(kata.slug, given, draft, actions);
   const { attempt, phase, clock } = controls;
-  const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution));
+  const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution), phase === 'over');
   useRemarks(solution, jobs.submission.followed);
 
   const cameLate = useCameLate(given, draft);

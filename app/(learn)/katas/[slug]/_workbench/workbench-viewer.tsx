@@ -8,7 +8,7 @@ import { rulesOf } from '#contract/verdict/verdict.ts';
 import { Timer } from '#ui/attempt/timer.tsx';
 import { focusMain } from '#ui/browser/use-arrival-focus.ts';
 import type { ActiveAttempt } from '#ui/desk/attempt-bar.tsx';
-import { executionFound, executionPath } from '#ui/execution/story/execution.ts';
+import { executionPath } from '#ui/execution/story/execution.ts';
 import { Viewer, type ViewerProps } from '#ui/execution/viewer/viewer.tsx';
 import type { Viewed } from './use-viewing.ts';
 
@@ -32,7 +32,7 @@ export function WorkbenchViewer({ viewed, active, asks, foot, onBack }: Workbenc
       {viewed.kind === 'verdict' ? (
         <VerdictViewer viewed={viewed} asks={asks} {...frame} />
       ) : (
-        <ReplayViewer viewed={viewed} {...frame} />
+        <RunViewer viewed={viewed} {...frame} />
       )}
       {foot}
     </div>
@@ -62,8 +62,6 @@ function VerdictViewer({ viewed, asks, ...frame }: Framed<'verdict'> & { asks: b
   );
 }
 
-function ReplayViewer({ viewed: { kata, found }, ...frame }: Framed<'replay'>) {
-  const execution = useMemo(() => executionFound(found), [found]);
-  const rule = found.kind === 'broken' ? { title: found.title } : null;
-  return execution && <Viewer {...{ execution, kata, rule }} suite={null} at={null} path={null} {...frame} />;
+function RunViewer({ viewed: { kata, execution, rule }, ...frame }: Framed<'run'>) {
+  return <Viewer execution={execution} kata={kata} rule={rule} suite={null} at={null} path={null} {...frame} />;
 }

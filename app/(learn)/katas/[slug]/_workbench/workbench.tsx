@@ -20,6 +20,7 @@ import { ActionBar, BarButtons } from './buttons.tsx';
 import { EditorPane } from './editor/editor-pane.tsx';
 import { argumentOf } from './editor/use-solution.ts';
 import { ResultLine } from './jobs/result-line.tsx';
+import { RunPanel } from './jobs/run-panel.tsx';
 import { VerdictPane } from './jobs/verdict-pane.tsx';
 import { Panes, useSidePane, type PaneName } from './layout/panes.tsx';
 import type { WorkbenchProps } from './props/workbench-props.ts';
@@ -171,7 +172,15 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
       tab={commands.tab}
       onTab={commands.setTab}
       submission={jobs.submission}
-      run={jobs.runJob}
+      run={
+        <RunPanel
+          run={jobs.runJob}
+          replay={jobs.replayJob}
+          openers={commands.runOpeners}
+          linksOf={commands.linksOf}
+          onAgain={commands.run}
+        />
+      }
       result={
         <ResultLine {...{ row, kata, attempts, onward }} prose={solution.prose} below={jobs.submission.followed} />
       }
@@ -180,7 +189,6 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
       schedules={kata.schedules}
       linksOf={commands.linksOf}
       onSubmitAgain={commands.submit}
-      onRunAgain={commands.runAgain}
       dock={dock}
       onDock={setDock}
       bodyRef={commands.verdictBody}

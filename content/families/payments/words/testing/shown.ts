@@ -24,7 +24,7 @@ export async function shown(store: Store, lines: string, ...troubles: Trouble[])
   const last = trace.events.length - 1;
   const layout = layoutSpaceTime(trace, { size: 'full', width: 800 });
   const { parts, notes } = stateReaderOf(trace, {})(last);
-  const { rows } = wordsOf(trace).table(sceneOf(trace), false);
+  const { rows } = wordsOf(trace).table(sceneOf(trace));
   return {
     calls: rows.map(({ cells }) =>
       cells

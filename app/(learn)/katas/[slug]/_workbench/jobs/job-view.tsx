@@ -14,7 +14,7 @@ export type LinksOf = (subject: Subject) => SubjectLinks;
 interface JobViewProps<State extends SubmissionState | RunState> {
   job: Job<State>;
   linksOf: LinksOf;
-  empty: string;
+  empty?: string;
   /** What to show until the server has the job. A run may never go there. */
   first: 'sending' | 'playing';
   onAgain(): void;

@@ -36,7 +36,7 @@ export function useRunHere(
 
   return async (request) => {
     // A worker has no memory limit, so a program could crash the tab. The browser's copy of the draft survives that.
-    if (!isWanted || request.replay || !draft.current().inBrowser) return null;
+    if (!isWanted || !draft.current().inBrowser) return null;
     const report = await (runs.current ??= openRuns(kata, part)).play(request);
     return report && { kind: 'done', report };
   };

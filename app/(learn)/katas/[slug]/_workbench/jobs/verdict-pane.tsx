@@ -2,19 +2,16 @@
 /** The judge's results: the verdict, the last run and all earlier submissions. */
 import { PanelBottom, PanelRight } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
-import type { RunState, SubmissionState } from '#contract/job/progress.ts';
-import type { RunOutcome } from '#contract/verdict/run-report.ts';
+import type { SubmissionState } from '#contract/job/progress.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Tabs } from '#ui/controls/tabs.tsx';
 import type { Job } from '#ui/job/job.ts';
 import { icon } from '#ui/signs/icon.ts';
-import { ReplayView } from '#ui/verdict/replay-view.tsx';
-import { RunView } from '#ui/verdict/run-view.tsx';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
 import { VerdictView } from '#ui/verdict/verdict-view.tsx';
 import type { Dock } from '../layout/pane-layout.ts';
-import { JobView, type LinksOf, type SubjectLinks } from './job-view.tsx';
+import { JobView, type LinksOf } from './job-view.tsx';
 import { SubmissionsList } from './submissions-list.tsx';
 
 export type VerdictTab = 'verdict' | 'run' | 'submissions';
@@ -23,7 +20,8 @@ interface VerdictPaneProps {
   tab: VerdictTab;
   onTab(tab: VerdictTab): void;
   submission: Job<SubmissionState>;
-  run: Job<RunState>;
+  /** The Run tab's panel. */
+  run: ReactNode;
   /** The attempt's result so far. */
   result: ReactNode;
   /** The button that asks for help with a verdict that is no pass, if the learner can. */
@@ -33,7 +31,6 @@ interface VerdictPaneProps {
   schedules: number;
   linksOf: LinksOf;
   onSubmitAgain(): void;
-  onRunAgain(): void;
   dock: Dock;
   onDock(dock: Dock): void;
   bodyRef: Ref<HTMLDivElement>;
@@ -65,18 +62,6 @@ export function VerdictPane(props: VerdictPaneProps) {
       }
     />
   );
-  const report = (
-    <JobView
-      job={run}
-      first="playing"
-      linksOf={linksOf}
-      onAgain={rest.onRunAgain}
-      empty="Run executes the visible scenario once and prints its events. A run isn’t judged or recorded."
-      render={({ state, subject }, links) =>
-        state.kind === 'done' && <RunOutcomeView report={state.report} createdAt={subject.createdAt} {...links} />
-      }
-    />
-  );
   const list = (
     <SubmissionsList
       submissions={submissions}
@@ -102,18 +87,13 @@ export function VerdictPane(props: VerdictPaneProps) {
               </>
             ),
           },
-          { name: 'run', label: 'Run', panel: report },
+          { name: 'run', label: 'Run', panel: run },
           { name: 'submissions', label: 'Submissions', count: submissions.length, panel: list },
         ]}
         tool={<DockButton dock={rest.dock} onDock={rest.onDock} />}
       />
     </section>
   );
-}
-
-function RunOutcomeView({ report, ...rest }: { report: RunOutcome; createdAt: number } & SubjectLinks) {
-  if (report.kind === 'replayed' || report.kind === 'unplayable') return <ReplayView report={report} {...rest} />;
-  return <RunView report={report} {...rest} />;
 }
 
 function DockButton({ dock, onDock }: { dock: Dock; onDock(dock: Dock): void }) {
