@@ -22,16 +22,28 @@ self.addEventListener('unhandledrejection', (event) => {
  * A browser reports unhandled rejections in order, once no microtask is left. So a rejection of our own is the signal
  * that we need. A timer would take 4 ms, and a message may overtake the reports.
  */
+const rejectMarker = (): void => void Promise.reject(marker);
+
+/** Firefox logs a worker's rejections despite `preventDefault`. But there, messages queue behind the reports. */
+function markerByMessage(): () => void {
+  const { port1, port2 } = new MessageChannel();
+  port1.onmessage = () => onMarker();
+  return () => port2.postMessage(null);
+}
+
+const isFirefox = 'InternalError' in globalThis;
+const sendMarker = isFirefox ? markerByMessage() : rejectMarker;
+
 const untilReported = (): Promise<void> =>
   new Promise((resolve) => {
     onMarker = resolve;
-    void Promise.reject(marker);
+    sendMarker();
   });
 
 /** Waits for all microtasks, and returns the first rejection that they left unhandled. */
 async function settle(): Promise<Escaped | undefined> {
   await untilReported();
-  // The microtasks ran after the first marker was rejected, so their reports follow it.
+  // The microtasks ran after the first marker was sent, so their reports follow it.
   await untilReported();
   const first = escaped;
   escaped = undefined;
