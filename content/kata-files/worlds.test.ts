@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { KataWorld } from '#contract/judge/judge-session.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { inTime } from '#grader/kit/testing/in-time.ts';
+import { absentGlobals, adviceFor } from '#grader/sandbox/absent-globals.ts';
 import { catalogue } from '../catalogue.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -51,3 +52,15 @@ test('a kata is marked as steerable exactly if its world can be steered', () => 
   );
   expect(said.sort()).toEqual(entries('steering/index'));
 });
+
+test.each(worlds.filter((entry) => /election|payments/.test(entry)))(
+  '%s gives its own advice for setting, repeating and cancelling a timer',
+  async (entry) => {
+    const { default: world } = (await import(join(root, entry))) as { default: Required<KataWorld> };
+    const adviceOn = (name: string): string => adviceFor(absentGlobals[name]!, world.instead);
+    expect(adviceOn('setTimeout')).toMatch(/use environment\.(?:setTimer|sleep)/);
+    expect(adviceOn('setInterval')).toMatch(/again|a loop/);
+    for (const name of ['clearTimeout', 'clearInterval', 'clearImmediate', 'cancelAnimationFrame'])
+      expect(adviceOn(name)).toMatch(entry.includes('payments') ? /use a flag/ : /use environment\.clearTimer/);
+  },
+);

@@ -8,8 +8,10 @@
 
 /** Their names, by what a learner would want of them. It has all of Node's, and leaves out most of the DOM. */
 const namesByWant = {
-  'to wait': `setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate requestAnimationFrame
-    cancelAnimationFrame requestIdleCallback cancelIdleCallback scheduler TaskController TaskSignal`,
+  'to wait': `setTimeout setImmediate requestAnimationFrame requestIdleCallback scheduler`,
+  'to repeat': `setInterval`,
+  'to cancel': `clearTimeout clearInterval clearImmediate cancelAnimationFrame cancelIdleCallback TaskController
+    TaskSignal`,
   'the time': `performance Temporal Performance PerformanceEntry PerformanceMark PerformanceMeasure
     PerformanceObserver PerformanceObserverEntryList PerformanceResourceTiming`,
   chance: `crypto Crypto CryptoKey SubtleCrypto`,

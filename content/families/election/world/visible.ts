@@ -24,7 +24,9 @@ export const electionWorld = (on: Coordination<ElectionTypes>): KitWorld =>
   defineWorld({
     exports: { Candidate: 'class' },
     instead: {
-      'to wait': 'environment.sleep, or environment.setTimer and clearTimer',
+      'to wait': 'environment.sleep, or environment.setTimer(milliseconds, callback)',
+      'to repeat': 'a loop that awaits environment.sleep',
+      'to cancel': 'environment.clearTimer(timer), or a flag that your code checks after a sleep',
       'the time': 'environment.now()',
       chance: 'environment.random()',
     },

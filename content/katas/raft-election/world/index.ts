@@ -5,7 +5,9 @@ import { visible } from './visible.ts';
 export default defineWorld({
   exports: { Node: 'class' },
   instead: {
-    'to wait': 'environment.setTimer and clearTimer',
+    'to wait': 'environment.setTimer(milliseconds, callback)',
+    'to repeat': 'environment.setTimer(milliseconds, callback), and set it again in the callback',
+    'to cancel': 'environment.clearTimer(timer)',
     'the time': 'environment.now()',
     chance: 'environment.random()',
     'a network': 'environment.send',

@@ -19,6 +19,8 @@ export const paymentsWorld = (store: Store): KitWorld =>
     exports: { handlePayment: 'function' },
     instead: {
       'to wait': 'environment.sleep',
+      'to repeat': 'a loop that awaits environment.sleep',
+      'to cancel': 'a flag that your code checks after environment.sleep, because a sleep cannot be cancelled',
       'the time': 'environment.now(), but keep the time out of a downstream key',
       chance: store.readable ? sameKey : `${sameKey}. For a token that marks one attempt, use environment.uuid()`,
     },
