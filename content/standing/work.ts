@@ -35,7 +35,9 @@ export interface SubmissionItem {
   part: string | null;
   /** Set if nothing is wrong but stages that are not started. Pages show it in place of `outcome`. */
   unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
-  /** The title of the rule that the verdict opens with, the stages not started, or the error. Code is in backticks. */
+  /** "2 of 5 stages hold", which pages show in place of "Failed". */
+  headway?: string;
+  /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */
   headline: string | null;
   /** Schedules explored. */
   schedules: number;

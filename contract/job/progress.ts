@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
 import { instructorNoteSchema } from '../teaching/announcements.ts';
+import { changeSchema } from '../verdict/change.ts';
 import { runOutcomeSchema } from '../verdict/run-report.ts';
 import { ruleOutcomes, verdictSchema } from '../verdict/verdict.ts';
 
@@ -22,17 +23,18 @@ const running = z.object({
   of: z.number().int().nonnegative(),
 });
 
-/** Notes that the site adds to a verdict's rules for this reader. The judge knows nothing of them. */
-const ruleNotesSchema = z.discriminatedUnion('kind', [
-  /** Ids of the rules that a pass keeps, and that the learner had broken since their previous pass. */
-  z.object({ kind: z.literal('mended'), ids: z.array(z.string()) }),
-  /** A from-memory attempt is open, so this many required rules were removed from the list. */
-  z.object({ kind: z.literal('withheld'), counts: z.record(z.enum(ruleOutcomes), z.number().int().nonnegative()) }),
-]);
+/** The reader has a from-memory attempt open, so this many required rules were removed from the verdict's list. */
+const ruleNotesSchema = z.object({
+  kind: z.literal('withheld'),
+  counts: z.record(z.enum(ruleOutcomes), z.number().int().nonnegative()),
+});
 export type RuleNotes = z.infer<typeof ruleNotesSchema>;
 
 /** Today's words for the rules that a verdict shows as broken, by id. `why` says why the rule matters. */
-const explainedSchema = z.record(z.string(), z.object({ title: z.string(), why: z.string() }));
+const explainedSchema = z.record(
+  z.string(),
+  z.object({ title: z.string(), headline: z.string().optional(), why: z.string() }),
+);
 export type Explained = z.infer<typeof explainedSchema>;
 
 export const submissionStateSchema = z.discriminatedUnion('kind', [
@@ -43,6 +45,8 @@ export const submissionStateSchema = z.discriminatedUnion('kind', [
     verdict: verdictSchema,
     ruleNotes: ruleNotesSchema.optional(),
     explained: explainedSchema.optional(),
+    /** Since the attempt's previous verdict. */
+    changes: z.array(changeSchema).optional(),
     /** Only for the submission's own learner. */
     instructorNotes: z.array(instructorNoteSchema).optional(),
   }),

@@ -233,9 +233,3 @@ export function violationsOf(verdict: Verdict): readonly Violation[] {
   if (verdict.kind === 'failed') return verdict.violations.filter(({ invariant }) => invariant !== notStartedId);
   return verdict.kind === 'passed' ? verdict.bonusViolations : [];
 }
-
-/** The order for readers: the first harm, then the others as the verdict lists them, causes first. */
-export function harmFirst(violations: readonly Violation[]): readonly Violation[] {
-  const harm = violations.find((violation) => violation.harm);
-  return harm ? [harm, ...violations.filter((violation) => violation !== harm)] : violations;
-}

@@ -18,7 +18,7 @@ export function submissionTitle(name: SubmissionName | null): string {
   if (name === null) return 'Submission';
   if (name.outcome === null) return titled(`Submission ${name.number} of attempt ${name.attempt}`, name);
   const covers = name.outcome === 'passed' && name.part !== null ? ` ${partOnly(name.part)}` : '';
-  return titled(`${outcomes[name.outcome].word}${covers}: ${place(name)}`, name);
+  return titled(`${name.headway ?? outcomes[name.outcome].word}${covers}: ${place(name)}`, name);
 }
 
 export function comparisonTitle(left: SubmissionName | null, right: SubmissionName | null): string {

@@ -1,5 +1,5 @@
 /** A learner's attempts, without those that a from-memory attempt hides. */
-import { progressIn } from '#content/trouble/progress.ts';
+import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -26,6 +26,8 @@ export type AttemptRow = AttemptSummary & {
   argument: 'complete' | 'unfinished' | null;
   /** The best submission's outcome: a pass, or else the last one judged. Null if there is none. */
   outcome: ShownOutcome | null;
+  /** "2 of 5", if none passed and some of the last one's stages hold. */
+  stagesHeld?: string;
   /** The first pass, if any. `usedMs` counts from the attempt's start. */
   passed: {
     submission: string;
@@ -92,6 +94,7 @@ export async function listAttempts(
       draftSubmitted: byDeadline ?? false,
       argument: argumentComplete === null ? null : argumentComplete ? 'complete' : 'unfinished',
       outcome: passed ? 'passed' : lastOutcome(outcome),
+      stagesHeld: passed ? undefined : (stagesHeld(progressIn(outcome.progress)) ?? undefined),
       passed: passed && { ...passed, usedMs: usedMs(row, passed.at), inTime: inTime(row, passed.at) },
     };
   });

@@ -1,6 +1,6 @@
 /** Just enough about an attempt or a submission for a page's title, under the same rules as the page. */
 import type { Language } from '#contract/language/languages.ts';
-import { shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { headwayOf, shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { selectWorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
@@ -30,6 +30,8 @@ export interface SubmissionName {
   attempt: number;
   number: number;
   outcome: ShownOutcome | null;
+  /** See `headwayOf`. */
+  headway?: string;
   /** Set if only this part of the kata was judged. */
   part: string | null;
   /** The learner's name; null for the reader's own work. */
@@ -53,5 +55,6 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
   if (!row) return null;
   const { outcome: kind, unfinished, stages, ...place } = row;
   const outcome = kind && shownOutcome({ kind, unfinished: unfinished ?? undefined, stages: stages ?? undefined });
-  return { ...place, outcome, learner: learner?.name ?? null };
+  const headway = headwayOf({ kind, unfinished, stages }) ?? undefined;
+  return { ...place, outcome, headway, learner: learner?.name ?? null };
 }

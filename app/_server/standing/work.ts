@@ -12,7 +12,7 @@ import type { Writing } from '#prisma/generated/client.ts';
 import { attemptFields } from '../attempt/detail.ts';
 import { isOfCohort } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
+import { leadColumn, summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
 import type { Hiding } from '../visibility/policy.ts';
 import { selfAcceptance, writingState, type ReviewSummary } from '../writing/state.ts';
 
@@ -68,21 +68,18 @@ const readSubmissions = (accountId: string): Promise<SubmissionRow[]> =>
   database().$queryRaw<SubmissionRow[]>`
     select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
       coalesce(v.kind, s.state::text) as outcome, v.part,
-      coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, opening.rule,
-      jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', opening.rule))#>>'{}' as title,
+      coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, ${leadColumn},
       coalesce(v.schedules, s."schedulesExplored") as schedules,
       coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
     from "Submission" s
     left join lateral jsonb_to_record(s.verdict) as v(
       kind text, part text, violations jsonb, rules jsonb, stages jsonb, unfinished boolean, error text, message text, resource text,
       schedules int, suite text, "traceHash" text, bonus text[]) on true
-    cross join lateral (
-      select coalesce(jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true).invariant'), v.violations#>'{0,invariant}')#>>'{}' as rule) as opening
     where s."accountId" = ${accountId}::uuid
     order by s."createdAt", s.id`;
 
 function submissionItem(
-  { attemptId: _attemptId, unfinished, stages, rule, title, ...row }: SubmissionRow,
+  { attemptId: _attemptId, unfinished, stages, lead, ...row }: SubmissionRow,
   attempt: AttemptItem,
   hiding: ReadonlyMap<string, string>,
   rules: readonly RuleWords[] | undefined,
@@ -90,11 +87,12 @@ function submissionItem(
   const hidden = hiding.has(row.kata) && hiding.get(row.kata) !== attempt.id;
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
-  const { shown, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, rule, title }, rules);
+  const { shown, headway, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, lead }, rules);
   return {
     kind: 'submission',
     ...row,
     ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
+    ...(headway && { headway }),
     headline: hidden ? null : (summary ?? row.headline),
     attempt,
     usedMs: usedMs(attempt, row.at),

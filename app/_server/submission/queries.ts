@@ -16,7 +16,7 @@ import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { shownState } from './state.ts';
-import { summaryOf, rulesForUntitled, type Gist } from './summary.ts';
+import { leadColumn, summaryOf, rulesForUntitled, type Gist } from './summary.ts';
 
 export type SubmissionDetail = {
   id: string;
@@ -94,8 +94,7 @@ export async function listSubmissions(
       coalesce(v.schedules, "schedulesExplored") as schedules,
       "attemptId" as attempt, by::text as by, "pastedPercent",
       exists (select from "Regrade" where "submissionId" = listed.id and "addedAt" is not null) as regraded,
-      v.part, v.unfinished, v.stages, opening.rule,
-      jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', opening.rule))#>>'{}' as title
+      v.part, v.unfinished, v.stages, ${leadColumn}
     from (
       select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent"
       from "Submission"
@@ -111,13 +110,11 @@ export async function listSubmissions(
     left join lateral jsonb_to_record(verdict) as v(
       violations jsonb, rules jsonb, stages jsonb, unfinished boolean, part text,
       error text, message text, resource text, schedules int) on true
-    cross join lateral (
-      select coalesce(jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true).invariant'), v.violations#>'{0,invariant}')#>>'{}' as rule) as opening
     order by "createdAt" desc, id desc`;
   const today = await rulesForUntitled(rows);
-  return rows.map(({ part, unfinished, stages, rule, title, ...row }) => ({
+  return rows.map(({ part, unfinished, stages, lead, ...row }) => ({
     ...row,
-    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, rule, title }, today[row.kata]),
+    ...summaryOf({ outcome: row.outcome, part, unfinished, stages, lead }, today[row.kata]),
   }));
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -29,17 +29,22 @@ async function judged({ id: attemptId, accountId, kata }: Attempt, verdict: Verd
 const stateOf = async (actor: Actor, id: string) => (await selectOptionalSubmission(actor, id))?.state;
 const allHeld = passedWith(['a', 'b', 'c', 'd'].map((id) => ruleThat('held', id)));
 
-it('a pass shows the rules that its learner broke since their last pass, even in older verdicts', async () => {
-  const [actor, other] = [await someActor(), await someActor()];
-  const attempt = await someAttempt(database(), actor.id);
-  await judged(await someAttempt(database(), other.id), failedWith([], ['d']));
-  await judged(attempt, { ...failedWith([], ['a', 'since-removed']), rules: undefined });
-  await judged(attempt, failedWith([ruleThat('broken', 'a'), ruleThat('broken', 'b'), ruleThat('held', 'd')], ['a']));
-  const first = await judged(attempt, allHeld);
-  await judged(attempt, failedWith([ruleThat('broken', 'c')], ['c']));
-  const second = await judged(attempt, allHeld);
-  expect(await stateOf(actor, first)).toMatchObject({ ruleNotes: { kind: 'mended', ids: ['a', 'b'] } });
-  expect(await stateOf(actor, second)).toMatchObject({ ruleNotes: { kind: 'mended', ids: ['c'] } });
+it('a verdict is compared with the last one of its attempt that ran the rules, even from memory', async () => {
+  const actor = await someActor();
+  const hourAgo = new Date(Date.now() - 3_600_000);
+  const old = await someAttempt(database(), actor.id, { startedAt: hourAgo, endedAt: hourAgo, end: 'handed_in' });
+  await judged(old, failedAt(0, ['secret']));
+  const deadlineAt = new Date(Date.now() + 1_200_000);
+  const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', limitSeconds: 1200, deadlineAt });
+  const first = await judged(memory, failedAt(1, ['a'], [ruleThat('held', 'secret')]));
+  await judged(memory, { ...allHeld, kind: 'rejected', reason: 'syntax', message: 'No.' });
+  const second = await judged(memory, failedAt(2, ['b'], [ruleThat('held', 'a')]));
+  await judged(memory, failedAt(0, ['c']));
+  expect(await stateOf(actor, first)).not.toHaveProperty('changes');
+  expect(await stateOf(actor, second)).toHaveProperty('changes', [
+    { kind: 'fixed', what: 'Headline of a' },
+    { kind: 'gained', what: 'Crashes' },
+  ]);
 });
 
 it('pages and streams get no unshown rules or earlier work during a from-memory attempt', async () => {
@@ -77,8 +82,8 @@ it('a verdict explains only the rules that it shows broken, and none from memory
   expect(await stateOf(actor, id)).not.toHaveProperty('explained');
 
   await database().attempt.update({ where: { id: memory.id }, data: { endedAt: new Date(), end: 'handed_in' } });
-  const { title, explanation } = (await findRule(memory.kata, shown))!;
-  expect(await stateOf(actor, id)).toHaveProperty('explained', { [shown]: { title, why: explanation } });
+  const { title, headline, explanation } = (await findRule(memory.kata, shown))!;
+  expect(await stateOf(actor, id)).toHaveProperty('explained', { [shown]: { title, headline, why: explanation } });
 });
 
 it('lists and titles describe a submission in the words that its verdict opens with', async () => {
@@ -87,18 +92,23 @@ it('lists and titles describe a submission in the words that its verdict opens w
   const harmed = failedWith([ruleThat('broken', 'cause'), ruleThat('broken', 'harm')], ['cause', 'harm']);
   harmed.violations[1]!.harm = true;
   const stages = (['held', 'not-started'] as const).map((outcome) => ({ id: outcome, title: '`verify`', outcome }));
+  const staged = failedAt(2, ['later-harm', 'lead']);
+  staged.violations[0]!.harm = true;
+  const partWay = await judged(attempt, staged);
   await judged(attempt, harmed);
   await judged(attempt, { ...failedWith([], ['clocks-start-at-zero']), rules: undefined });
   await judged(attempt, { ...failedWith([], ['since-removed']), rules: undefined });
   await judged(attempt, { ...allHeld, part: 'process' });
   const unfinished = await judged(attempt, { ...failedWith([], ['not-started']), unfinished: true, stages });
   expect((await listSubmissions(actor, { limit: 9 })).toReversed()).toMatchObject([
-    { shown: 'failed', summary: 'Title of harm', headline: 'cause' },
-    { shown: 'failed', summary: 'Both clocks start at zero' },
-    { shown: 'failed', summary: 'Since removed' },
+    { shown: 'failed', headway: '2 of 3 stages hold', summary: 'Headline of lead' },
+    { shown: 'failed', headway: null, summary: 'Broke “Title of harm”', headline: 'cause' },
+    { shown: 'failed', summary: (await findRule(attempt.kata, 'clocks-start-at-zero'))!.headline },
+    { shown: 'failed', summary: 'Broke “Since removed”' },
     { shown: 'passed', summary: 'Covers the clock rules only' },
     { shown: 'right-so-far', summary: '`verify` is not started.', outcome: 'failed' },
   ]);
+  expect(await selectOptionalSubmissionName(actor, partWay)).toMatchObject({ headway: '2 of 3 stages hold' });
   expect(await selectOptionalSubmissionName(actor, unfinished)).toMatchObject({ outcome: 'right-so-far' });
 });
 

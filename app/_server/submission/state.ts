@@ -12,7 +12,9 @@ import {
   type Explained,
 } from '#contract/job/progress.ts';
 import { languageSchema } from '#contract/language/languages.ts';
+import { baselineSchema, type Change, changesSince } from '#contract/verdict/change.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
@@ -20,9 +22,6 @@ import type { Hiding } from '../visibility/policy.ts';
 import { placeOf } from './line.ts';
 
 export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'createdAt' | 'language'>;
-
-/** A learner remembers no further back, and each verdict has to be unpacked. */
-const earlierMax = 50;
 
 /** The state without the rules that this reader may not see. `hidings` are their open from-memory attempts. */
 export async function shownState(
@@ -34,13 +33,11 @@ export async function shownState(
   if (state.kind !== 'done') return state;
   const { verdict } = state;
   const rules = rulesOf(verdict);
+  const changes = await selectChanges(row, verdict);
+  const told = changes.length > 0 ? { ...state, changes } : state;
   // A rule's explanation restates the prompt, so an attempt from memory gets none.
-  if (hidings.some(({ kata }) => kata === row.kata)) return rules ? withheld(verdict, rules) : state;
-  const told = { ...state, explained: await explain(row, verdict) };
-  if (!rules || verdict.kind !== 'passed') return told;
-  const broken = await selectBrokenSinceLastPass(row);
-  const ids = rules.filter(({ id, outcome }) => outcome === 'held' && broken.has(id)).map(({ id }) => id);
-  return { ...told, ruleNotes: { kind: 'mended', ids } };
+  if (hidings.some(({ kata }) => kata === row.kata)) return rules ? { ...told, ...withheld(verdict, rules) } : told;
+  return { ...told, explained: await explain(row, verdict) };
 }
 
 /** Covers only the rules that the verdict shows with a counterexample. Undefined if there are none. */
@@ -49,7 +46,9 @@ async function explain({ kata, language }: ShownRow, verdict: Verdict): Promise<
   if (shown.size === 0) return undefined;
   const rules = (await readRules())[kata]?.filter(({ id }) => shown.has(id)) ?? [];
   const worded = rules.map((rule) => ruleIn(languageSchema.parse(language), kata, rule));
-  return Object.fromEntries(worded.map(({ id, title, explanation }) => [id, { title, why: explanation }]));
+  return Object.fromEntries(
+    worded.map(({ id, title, headline, explanation }) => [id, { title, headline, why: explanation }]),
+  );
 }
 
 /**
@@ -65,20 +64,24 @@ function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionSta
   return { kind: 'done', verdict: named, ruleNotes: { kind: 'withheld', counts } };
 }
 
-/** Older verdicts have no list of rules, so their violations count too. */
-async function selectBrokenSinceLastPass({ id, accountId, kata, createdAt }: ShownRow): Promise<Set<string>> {
-  const earlier = await database().$queryRaw<{ broken: string[] }[]>`
-    select jsonb_path_query_array(verdict, '$.violations[*].invariant')
-        || jsonb_path_query_array(verdict, '$.rules[*] ? (@.outcome == "broken").id') as broken
+/**
+ * Compares a verdict with the last one that ran the rules, in the same attempt and language. Other code is no edit of
+ * this, and a reader who may see one submission of an attempt may see them all.
+ */
+async function selectChanges({ id, createdAt, language }: ShownRow, verdict: Verdict): Promise<Change[]> {
+  if (stagesOf(verdict).length === 0) return [];
+  const [before] = await database().$queryRaw<unknown[]>`
+    select v.suite, v.schedules, v.stages,
+      jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' as lead
     from (
-      select verdict, bool_or(outcome = 'passed') over (order by "createdAt" desc, id desc) as "passedSince"
-      from "Submission"
-      where "accountId" = ${accountId}::uuid and kata = ${kata} and verdict is not null
+      select verdict from "Submission"
+      where "attemptId" = (select "attemptId" from "Submission" where id = ${id}::uuid)
+        and language = ${language} and outcome in ('passed', 'failed', 'crashed')
         and ("createdAt", id) < (${createdAt}, ${id}::uuid)
       order by "createdAt" desc, id desc
-      limit ${earlierMax}) as recent
-    where "passedSince" is not true`;
-  return new Set(earlier.flatMap(({ broken }) => broken));
+      limit 1) as previous,
+    jsonb_to_record(verdict) as v(suite text, schedules int, stages jsonb, violations jsonb)`;
+  return changesSince(baselineSchema.safeParse(before).data, verdict);
 }
 
 export type StateRow = Pick<Submission, 'id' | 'kata' | 'state' | 'schedulesExplored' | 'schedulesPlanned' | 'verdict'>;

@@ -1,10 +1,11 @@
 /** Sums up a verdict for a list, in the words that the verdict itself opens with. */
 import { readRules, type RuleWords } from '#content/kata-files/read-rules.ts';
-import { partOnly, titleFromId } from '#content/words/verdict-titles.ts';
+import { headlineFromTitle, partOnly, titleFromId } from '#content/words/verdict-titles.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
-import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 
 /** The few fields of a verdict that a list reads. */
 export interface Gist {
@@ -12,21 +13,39 @@ export interface Gist {
   part: string | null;
   unfinished: true | null;
   stages: StageResult[] | null;
-  /** The id of the harm, or else of the first violation, and the title that the verdict stores for it. */
-  rule: string | null;
-  title: string | null;
+  /** The violation that it opens with, and the title that it stores for that rule. */
+  lead: { rule: string; headline: string | null; title: string | null } | null;
 }
 
-/** `rules`: the kata's rules today, for a verdict that stores no titles. */
-export function summaryOf(gist: Gist, rules: readonly RuleWords[] = []): Pick<SubmissionRow, 'shown' | 'summary'> {
-  const { outcome, part, unfinished, stages, rule, title } = gist;
+/** `leadOf` in SQL, for a gist's `lead`. The query unpacks a verdict's `violations` and `rules` as `v`. */
+export const leadColumn = Prisma.sql`(
+  select jsonb_build_object('rule', invariant, 'headline', headline, 'title',
+    jsonb_path_query_first(v.rules, '$[*] ? (@.id == $rule).title', jsonb_build_object('rule', invariant)))
+  from jsonb_to_record(coalesce(
+    jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)'),
+    jsonb_path_query_first(v.violations, '$[*] ? (@.harm == true)'),
+    v.violations->0)) as opening(invariant text, headline text)
+  where invariant is not null) as lead`;
+
+/** `rules`: the kata's rules today, for a verdict that stores no headlines. */
+export function summaryOf(
+  gist: Gist,
+  rules: readonly RuleWords[] = [],
+): Pick<SubmissionRow, 'shown' | 'headway' | 'summary'> {
+  const { outcome, part, unfinished, stages, lead } = gist;
   if (outcome !== null && unfinished && stages)
     return { shown: shownOutcome({ kind: outcome, unfinished, stages }), summary: notStartedSentence(stages) };
   if (outcome === 'passed' && part !== null) return { shown: outcome, summary: `Covers ${partOnly(part)}` };
-  if (rule === null) return { shown: outcome, summary: null };
-  return { shown: outcome, summary: title ?? rules.find(({ id }) => id === rule)?.title ?? titleFromId(rule) };
+  if (lead === null) return { shown: outcome, summary: null };
+  const today = rules.find(({ id }) => id === lead.rule);
+  return {
+    shown: outcome,
+    headway: headwayOf({ kind: outcome, stages }),
+    summary:
+      lead.headline ?? today?.headline ?? headlineFromTitle(lead.title ?? today?.title ?? titleFromId(lead.rule)),
+  };
 }
 
-/** Older verdicts store no titles. Reads today's rules, by kata, only if one of `gists` needs them. */
+/** Older verdicts store no headlines. Reads today's rules, by kata, only if one of `gists` needs them. */
 export const rulesForUntitled = async (gists: readonly Omit<Gist, 'outcome'>[]): ReturnType<typeof readRules> =>
-  gists.some(({ rule, title, unfinished }) => rule && !title && !unfinished) ? readRules() : {};
+  gists.some(({ lead, unfinished }) => lead && !lead.headline && !unfinished) ? readRules() : {};

@@ -6,13 +6,17 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { InstructorNote } from '#contract/teaching/announcements.ts';
 import { icon } from '../signs/icon.ts';
 import { PlainText } from '../text/plain-text.tsx';
+import { WithCode } from '../text/with-code.tsx';
 import './announcement.css';
 
 /** The notes for the verdict below it. */
 export const InstructorNotes = createContext<readonly InstructorNote[]>([]);
 
-/** One note per cohort. The region is live, because a note may arrive while the learner reads. */
-export function NotesOn({ rule }: { rule: string }) {
+/**
+ * One note per cohort. The region is live, because a note may arrive while the learner reads. `about` names the mistake,
+ * if the notes do not stand beside it.
+ */
+export function NotesOn({ rule, about }: { rule: string; about?: string }) {
   const notes = use(InstructorNotes).filter((note) => note.rule === rule);
   return (
     <div aria-live="polite">
@@ -23,6 +27,11 @@ export function NotesOn({ rule }: { rule: string }) {
             <p className="text-12 wrap-anywhere text-ink-2">
               From your instructors in <bdi>{visibleText(cohort)}</bdi>
             </p>
+            {about && (
+              <p className="font-medium">
+                <WithCode>{about}</WithCode>
+              </p>
+            )}
             <PlainText text={text} />
           </div>
         </div>

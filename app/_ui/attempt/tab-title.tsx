@@ -3,7 +3,7 @@
 import { useSelectedLayoutSegments } from 'next/navigation';
 import { memo, useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Followed } from '../job/job.ts';
 import { outcomes } from '../signs/status.tsx';
 import { minutesLeft, type Countdown } from './countdown.ts';
@@ -67,5 +67,6 @@ export const tabClock = (countdown: Countdown): string =>
  */
 export function tabVerdict(followed: Followed<SubmissionState> | null, startedAt: number): string | null {
   if (followed?.state.kind !== 'done' || followed.subject.createdAt < startedAt) return null;
-  return outcomes[shownOutcome(followed.state.verdict)].word;
+  const { verdict } = followed.state;
+  return headwayOf(verdict) ?? outcomes[shownOutcome(verdict)].word;
 }

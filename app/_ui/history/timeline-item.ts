@@ -3,7 +3,7 @@ import type { Outcome } from '../signs/status.tsx';
 
 export type TimelineGlyph =
   | { kind: 'started' | 'draft' | 'hint' | 'granted' | 'writing' | 'deadline' | 'ended' }
-  | { kind: 'submission'; outcome: Outcome };
+  | { kind: 'submission'; outcome: Outcome; headway?: string | null };
 
 export interface TimelineItem {
   id: string;

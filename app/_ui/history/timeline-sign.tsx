@@ -1,7 +1,7 @@
 /** An event's sign on the axis: a plain stop, or for a submission the glyph of its outcome. */
 import { Clock, Flag, Lightbulb, Pencil, Play, Plus, type LucideIcon } from 'lucide-react';
 import { smallIcon } from '../signs/icon.ts';
-import { outcomes, toneClass } from '../signs/status.tsx';
+import { signOf, toneClass } from '../signs/status.tsx';
 import type { TimelineGlyph } from './timeline-item.ts';
 
 const glyphs: Record<Exclude<TimelineGlyph['kind'], 'draft' | 'submission'>, LucideIcon> = {
@@ -19,7 +19,7 @@ export function TimelineSign({ glyph }: { glyph: TimelineGlyph }) {
     case 'draft':
       return <i className="timeline-stop" aria-hidden="true" />;
     case 'submission': {
-      const { glyph: Glyph, tone } = outcomes[glyph.outcome];
+      const { glyph: Glyph, tone } = signOf(glyph.outcome, glyph.headway);
       return (
         <span className={`timeline-sign ${toneClass[tone]}`}>
           <Glyph {...smallIcon} />

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Link } from '../controls/link.tsx';
 import { isWriting, shortcutOf } from '../keyboard/shortcut.ts';
-import { outcomes, toneClass } from '../signs/status.tsx';
+import { signOf, toneClass } from '../signs/status.tsx';
 import { CompareForm } from './compare-form.tsx';
 import { suggestedPair, inTimeOrder, mark } from './compared-pair.ts';
 import { spanText, pauseText } from './time-words.ts';
@@ -151,13 +151,12 @@ function Row({ item, gap, since, marked, onMark }: RowProps) {
 }
 
 function Detail({ item: { glyph, detail } }: { item: TimelineItem }) {
-  const word = glyph.kind === 'submission' ? outcomes[glyph.outcome].word : null;
-  const tone = glyph.kind === 'submission' ? toneClass[outcomes[glyph.outcome].tone] : '';
-  if (word === null && detail === '') return null;
+  const sign = glyph.kind === 'submission' ? signOf(glyph.outcome, glyph.headway) : null;
+  if (sign === null && detail === '') return null;
   return (
     <span className="timeline-detail">
-      {word && <span className={`font-medium ${tone}`}>{word}</span>}
-      {word && detail && ': '}
+      {sign && <span className={`font-medium ${toneClass[sign.tone]}`}>{sign.word}</span>}
+      {sign && detail && ': '}
       {visibleText(detail)}
     </span>
   );

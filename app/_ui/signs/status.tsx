@@ -1,5 +1,16 @@
 /** A status is a glyph and a word; colour only repeats what both say. */
-import { Check, CircleCheck, CircleDashed, Hourglass, Info, Play, Server, X, type LucideIcon } from 'lucide-react';
+import {
+  ChartNoAxesColumnIncreasing,
+  Check,
+  CircleCheck,
+  CircleDashed,
+  Hourglass,
+  Info,
+  Play,
+  Server,
+  X,
+  type LucideIcon,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { RunSummary } from '#contract/verdict/run-report.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
@@ -65,8 +76,17 @@ export const runSigns: Record<RunSummary['outcome'], { tone: Tone; glyph: Lucide
   harm: { tone: 'broken', glyph: DiamondX },
 };
 
-export function OutcomeStatus({ outcome, ...rest }: { outcome: Outcome } & Pick<StatusProps, 'wordHidden' | 'small'>) {
-  const { tone, glyph, word } = outcomes[outcome];
+/** A failure in which some stages hold shows as progress. `headway` comes from `headwayOf`. */
+export const signOf = (outcome: Outcome, headway: string | null | undefined): (typeof outcomes)[Outcome] =>
+  headway ? { tone: 'met', glyph: ChartNoAxesColumnIncreasing, word: headway } : outcomes[outcome];
+
+interface OutcomeStatusProps extends Pick<StatusProps, 'wordHidden' | 'small'> {
+  outcome: Outcome;
+  headway?: string | null;
+}
+
+export function OutcomeStatus({ outcome, headway, ...rest }: OutcomeStatusProps) {
+  const { tone, glyph, word } = signOf(outcome, headway);
   return (
     <Status tone={tone} glyph={glyph} {...rest}>
       {word}

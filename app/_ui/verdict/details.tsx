@@ -1,24 +1,39 @@
-/** What few readers need, under one fold: the counts, the inputs that reproduce a verdict, and what it covered. */
+/** A verdict's one fold: other counterexamples, the events, the rules, and the inputs that reproduce it. */
 import type { ReactNode } from 'react';
 import type { RuleNotes } from '#contract/job/progress.ts';
+import { counted } from '#contract/text/counted.ts';
+import { isUnfinished } from '#contract/verdict/stages.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 import { violationsShown } from '#contract/verdict/violations.ts';
 import { Fold } from '../controls/fold.tsx';
 import { countRules } from './rule-groups.ts';
+import { RuleList } from './rule-list.tsx';
 import { count, coverageLabel } from './words.ts';
 
 interface DetailsProps {
   verdict: Verdict;
   notes?: RuleNotes;
+  /** The events of the counterexample above the fold, if there is one. */
+  table: ReactNode;
+  /** How many counterexamples `children` lists. */
+  further: number;
+  children: ReactNode;
 }
 
-export function Details({ verdict, notes }: DetailsProps) {
+export function Details({ verdict, notes, table, further, children }: DetailsProps) {
   const { schedules, events, seed, suite, traceHash } = verdict;
   if (schedules === 0 && suite === '') return null;
   const ids = { Seed: String(seed), Suite: suite, Trace: traceHash };
   return (
     <div className="verdict-folds">
-      <Fold title="Details">
+      <Fold
+        title="Details"
+        aside={further > 0 ? counted(further, table ? 'more counterexample' : 'counterexample') : undefined}
+      >
+        {children}
+        {table && <h3 className="quiet-h">Events as a table</h3>}
+        {table}
+        {!isUnfinished(verdict) && <RuleList verdict={verdict} notes={notes} />}
         <dl className="verdict-figures">
           {schedules > 0 && (
             <>
@@ -42,7 +57,7 @@ export function Details({ verdict, notes }: DetailsProps) {
   );
 }
 
-function Rules({ verdict, notes }: DetailsProps) {
+function Rules({ verdict, notes }: Pick<DetailsProps, 'verdict' | 'notes'>) {
   if (verdict.kind !== 'failed' && verdict.kind !== 'passed') return null;
   const rules =
     verdict.kind === 'failed'

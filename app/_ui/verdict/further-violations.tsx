@@ -2,35 +2,36 @@
 /** The other violations, folded. Each execution is drawn only when the reader opens it. */
 import { ChevronRight } from 'lucide-react';
 import { useState } from 'react';
-import { NotesOn } from '../announcement/notes-on.tsx';
+import { withCode } from '../execution/story/cited-sentence.tsx';
 import { smallIcon } from '../signs/icon.ts';
-import { WithCode } from '../text/with-code.tsx';
+import type { LineLinks } from './ending-view.tsx';
 import type { Finding } from './findings.ts';
-import { ViolationView, type ViolationLinks } from './violation-view.tsx';
+import { StepThrough } from './step-through.tsx';
+import { ViolationView } from './violation-view.tsx';
 
-interface FurtherViolationsProps extends ViolationLinks {
-  findings: readonly Finding[];
-  /** One of `findings`. The verdict has shown the instructors' notes on it already. */
-  cause: Finding | undefined;
+interface Links extends LineLinks {
+  /** The submission's id. */
+  submission: string;
+  /** The kata's slug. */
+  kata: string;
 }
 
-export function FurtherViolations({ findings, cause, ...links }: FurtherViolationsProps) {
+export function FurtherViolations({ findings, ...links }: { findings: readonly Finding[] } & Links) {
   if (findings.length === 0) return null;
   return (
     <>
       <h3 className="quiet-h">Other counterexamples</h3>
       <ul className="border-t border-line">
         {findings.map((finding) => (
-          <Folded key={finding.violation.invariant} finding={finding} isCause={finding === cause} {...links} />
+          <Folded key={finding.violation.invariant} finding={finding} {...links} />
         ))}
       </ul>
     </>
   );
 }
 
-type FoldedProps = { finding: Finding; isCause: boolean } & ViolationLinks;
-
-function Folded({ finding: { violation, title, why }, isCause, ...links }: FoldedProps) {
+function Folded({ finding, submission, ...links }: { finding: Finding } & Links) {
+  const { violation, headline } = finding;
   const [open, setOpen] = useState(false);
   return (
     <li className="verdict-further border-b border-line text-13">
@@ -41,13 +42,16 @@ function Folded({ finding: { violation, title, why }, isCause, ...links }: Folde
         onClick={() => setOpen(!open)}
       >
         <ChevronRight {...smallIcon} className={`flex-none transition-transform ${open ? 'rotate-90' : ''}`} />
-        <span className="grow">
-          <WithCode>{title}</WithCode>
-        </span>
+        <span className="grow">{withCode(headline)}</span>
         {violation.bonus && <span className="tag">missed bonus</span>}
       </button>
-      {!isCause && <NotesOn rule={violation.invariant} />}
-      {open && <ViolationView {...{ violation, title, why }} {...links} />}
+      {open && (
+        <ViolationView
+          {...finding}
+          stepThrough={<StepThrough submission={submission} name={violation.invariant} first={false} />}
+          {...links}
+        />
+      )}
     </li>
   );
 }

@@ -1,4 +1,4 @@
-/** Groups a verdict's rules for reading. Rules that need attention, or have changed, come first. */
+/** Groups a verdict's rules for reading. Rules that need attention come first. */
 import type { RuleNotes } from '#contract/job/progress.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
 
@@ -11,12 +11,9 @@ export interface RuleGroup {
   rules: readonly RuleResult[];
   /** Includes the withheld rules. */
   count: number;
-  /** Whether the group starts unfolded. */
-  open: boolean;
 }
 
-const withheldOf = (notes: RuleNotes | undefined, outcome: Outcome): number =>
-  notes?.kind === 'withheld' ? notes.counts[outcome] : 0;
+const withheldOf = (notes: RuleNotes | undefined, outcome: Outcome): number => notes?.counts[outcome] ?? 0;
 
 /** The ids of the rules that have a counterexample. */
 export const rulesShown = (verdict: Verdict): Set<string> =>
@@ -34,24 +31,14 @@ export function countRules(verdict: Verdict, notes: RuleNotes | undefined, outco
  */
 export function ruleGroups(verdict: Verdict, notes: RuleNotes | undefined): RuleGroup[] {
   const required = rulesOf(verdict)?.filter(({ bonus }) => !bonus) ?? [];
-  const isMended = ({ id }: RuleResult): boolean => notes?.kind === 'mended' && notes.ids.includes(id);
-  const mended = required.filter(isMended);
-  const group = (outcome: Outcome, heading: string, open: boolean): RuleGroup => {
-    const rules = required.filter((rule) => rule.outcome === outcome && !isMended(rule));
-    return { heading, outcome, rules, count: rules.length + withheldOf(notes, outcome), open };
+  const group = (outcome: Outcome, heading: string): RuleGroup => {
+    const rules = required.filter((rule) => rule.outcome === outcome);
+    return { heading, outcome, rules, count: rules.length + withheldOf(notes, outcome) };
   };
-  const shown = rulesShown(verdict);
-  const passed = verdict.kind === 'passed';
-  const groups: RuleGroup[] = [
-    { heading: 'Broken before, held now', outcome: 'held', rules: mended, count: mended.length, open: true },
-    // The verdict has named every rule with a counterexample already.
-    group(
-      'broken',
-      'Broken',
-      required.some(({ id, outcome }) => outcome === 'broken' && !shown.has(id)),
-    ),
-    group('not-reached', 'Not reached', passed),
-    group('held', !passed ? 'Held so far' : mended.length > 0 ? 'Also held' : 'Held', false),
+  const groups = [
+    group('broken', 'Broken'),
+    group('not-reached', 'Not reached'),
+    group('held', verdict.kind === 'passed' ? 'Held' : 'Held so far'),
   ];
   return groups.filter(({ count }) => count > 0);
 }

@@ -6,25 +6,15 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { VerdictView } from './verdict-view.tsx';
 
 const links = { submission: 's', createdAt: 0, edited: 0, lineNow: () => null, onReveal: () => undefined };
-/** Its words, with ▸ before a folded group and ▾ before an open one. */
 const textOf = (verdict: Verdict, ruleNotes?: RuleNotes): string =>
-  renderToStaticMarkup(<VerdictView {...{ verdict, ruleNotes, ...links }} />)
-    .replace(/<details[^>]*>/g, (tag) => (tag.includes(' open') ? '▾' : '▸'))
-    .replace(/(<[^>]+>|\s)+/g, ' ');
+  renderToStaticMarkup(<VerdictView {...{ verdict, ruleNotes, ...links }} />).replace(/(<[^>]+>|\s)+/g, ' ');
 
 it('a failure lists every rule by title, and counts broken ones without a counterexample', () => {
   const rules = [ruleThat('held', 'a'), ruleThat('broken', 'b'), ruleThat('broken', 'c'), ruleThat('not-reached', 'd')];
   const text = textOf(failedWith(rules, ['b']));
   expect(text).toContain('Rules broken 2 of 4');
-  expect(text).toContain('▾ Broken 2 rules Title of b b Title of c c , no counterexample shown');
-  expect(text).toContain('▸ Not reached 1 rule Title of d ▸ Held so far 1 rule Title of a');
-});
-
-it('a pass lists the mended rules first, and folds the others', () => {
-  const verdict = passedWith([ruleThat('held', 'a'), ruleThat('held', 'b')]);
-  expect(textOf(verdict, { kind: 'mended', ids: ['b'] })).toContain(
-    '▾ Broken before, held now 1 rule Title of b ▸ Also held 1 rule Title of a',
-  );
+  expect(text).toContain('Broken: 2 rules Title of b b Title of c c , no counterexample shown');
+  expect(text).toContain('Not reached: 1 rule Title of d Held so far: 1 rule Title of a');
 });
 
 it('a pass does not count an unreached rule as held', () => {
@@ -45,7 +35,7 @@ it('a verdict counts the rules that a from-memory attempt hides', () => {
   const text = textOf(verdict, { kind: 'withheld', counts: { broken: 1, 'not-reached': 3, held: 4 } });
   expect(text).toContain('Rules broken 2 of 9');
   expect(text).toMatch(
-    /Broken 2 rules Title of a a Not reached 3 rules Held so far 4 rules .*from-memory attempt ends/,
+    /Broken: 2 rules Title of a a Not reached: 3 rules Held so far: 4 rules .*from-memory attempt ends/,
   );
 });
 

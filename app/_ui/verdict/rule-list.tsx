@@ -3,8 +3,6 @@ import { Check, CircleDashed, type LucideIcon } from 'lucide-react';
 import type { RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
 import { rulesOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
-import { NotesOn } from '../announcement/notes-on.tsx';
-import { Fold } from '../controls/fold.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
 import { smallIcon } from '../signs/icon.ts';
 import { toneClass, type Tone } from '../signs/status.tsx';
@@ -34,7 +32,6 @@ export function RuleList({ verdict, notes }: { verdict: Verdict; notes: RuleNote
   const groups = ruleGroups(verdict, notes);
   return (
     <div data-rules>
-      <h3 className="quiet-h">Rules</h3>
       {groups.map((group) => (
         <Group key={group.heading} group={group} shown={shown} />
       ))}
@@ -46,18 +43,12 @@ export function RuleList({ verdict, notes }: { verdict: Verdict; notes: RuleNote
 
 /** `shown`: ids of the rules that have a counterexample. */
 function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> }) {
-  const { heading, outcome, rules, count, open } = group;
-  const aside = counted(count, 'rule');
-  if (rules.length === 0)
-    return (
-      <p className="verdict-fold verdict-fold-head">
-        <Sign outcome={outcome} />
-        <span className="grow">{heading}</span>
-        <span className="num font-normal text-ink-3">{aside}</span>
-      </p>
-    );
+  const { heading, outcome, rules, count } = group;
   return (
-    <Fold title={heading} {...{ aside, open }}>
+    <>
+      <h3 className="quiet-h">
+        {heading}: {counted(count, 'rule')}
+      </h3>
       <ul aria-label={heading}>
         {rules.map(({ id, title }) => (
           <li key={id} className="rule-line">
@@ -72,12 +63,11 @@ function Group({ group, shown }: { group: RuleGroup; shown: ReadonlySet<string> 
                   {!shown.has(id) && ', no counterexample shown'}
                 </span>
               )}
-              {outcome === 'broken' && !shown.has(id) && <NotesOn rule={id} />}
             </div>
           </li>
         ))}
       </ul>
-    </Fold>
+    </>
   );
 }
 
@@ -97,7 +87,6 @@ const bonusWords: Record<Outcome, string> = { held: 'held', broken: 'missed', 'n
 
 /** A missed bonus fails nothing, so it isn't vermilion. */
 export function Bonuses({ verdict }: { verdict: Verdict }) {
-  const shown = rulesShown(verdict);
   return bonusesOf(verdict).map(({ id, title, outcome }) => (
     <div key={id} className="rule-line mt-1">
       <Sign outcome={outcome} tone={outcome === 'broken' ? 'caution' : undefined} />
@@ -107,7 +96,6 @@ export function Bonuses({ verdict }: { verdict: Verdict }) {
           {outcome === 'held' && verdict.kind !== 'passed' && ' so far'}:
         </b>{' '}
         {title === undefined ? <code translate="no">{id}</code> : <WithCode>{title}</WithCode>}
-        {outcome === 'broken' && !shown.has(id) && <NotesOn rule={id} />}
       </div>
     </div>
   ));

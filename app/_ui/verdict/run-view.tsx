@@ -4,7 +4,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
-import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { shownOutcome, stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import { ConcurrentPairs, type Pair } from '../execution/inline/concurrent-pairs.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
@@ -17,7 +17,7 @@ import { EndingView, type LineLinks } from './ending-view.tsx';
 import { Remarks } from './remarks.tsx';
 import { summaryOf } from './run-execution.ts';
 import { StageRow } from './stage-row.tsx';
-import { headingOf, stagesOf, summariseUnfinished } from './words.ts';
+import { headingOf, summariseUnfinished } from './words.ts';
 
 export interface RunViewProps extends LineLinks {
   report: RunReport;

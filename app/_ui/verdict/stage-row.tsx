@@ -1,28 +1,51 @@
-/** A kata's stages as a row of steps, each with what became of it. */
+/** How far a program has come: its kata's stages as a row of steps, and what the last edit changed. */
+import { Check, CircleDashed, CircleDot, type LucideIcon } from 'lucide-react';
+import { type Change, changeWords } from '#contract/verdict/change.ts';
+import { shownStages, stageWords } from '#contract/verdict/shown-outcome.ts';
 import type { StageResult } from '#contract/verdict/verdict.ts';
-import { WithCode } from '../text/with-code.tsx';
+import { withCode } from '../execution/story/cited-sentence.tsx';
+import { DiamondX } from '../signs/diamond-x.ts';
+import { smallIcon } from '../signs/icon.ts';
+import { toneClass } from '../signs/status.tsx';
 
-const words: Record<StageResult['outcome'], string> = {
-  held: 'held',
-  broken: 'broken',
-  started: 'started',
-  'not-reached': 'not reached',
-  'not-started': 'not started',
+const glyphs: Record<StageResult['outcome'], LucideIcon> = {
+  held: Check,
+  broken: DiamondX,
+  started: CircleDot,
+  'not-reached': CircleDashed,
+  'not-started': CircleDashed,
 };
 
-export function StageRow({ stages }: { stages: readonly StageResult[] | undefined }) {
+export function StageRow({ stages }: { stages: readonly StageResult[] }) {
   // A single stage would only repeat the heading.
-  if (!stages || stages.length < 2) return null;
+  if (stages.length < 2) return null;
   return (
     <ol className="stage-row" aria-label="Stages">
-      {stages.map(({ id, title, outcome }) => (
-        <li key={id} data-stage={outcome}>
-          <span>
-            <WithCode>{title}</WithCode>
-          </span>{' '}
-          <span>{words[outcome]}</span>
-        </li>
-      ))}
+      {shownStages(stages).map(({ id, title, outcome }) => {
+        const Glyph = glyphs[outcome];
+        return (
+          <li key={id} data-stage={outcome}>
+            <Glyph {...smallIcon} />
+            <span>{withCode(title)}</span> <span className="sr-only">{stageWords[outcome]}</span>
+          </li>
+        );
+      })}
     </ol>
+  );
+}
+
+export function Changes({ changes = [] }: { changes: readonly Change[] | undefined }) {
+  if (changes.length === 0) return null;
+  return (
+    <ul className="mt-2 text-13 text-ink-2" aria-label="Since the last verdict">
+      {changes.map(({ kind, what }) => {
+        const { label, isGood } = changeWords[kind];
+        return (
+          <li key={kind}>
+            <b className={`font-medium ${toneClass[isGood ? 'held' : 'broken']}`}>{label}:</b> {withCode(what)}
+          </li>
+        );
+      })}
+    </ul>
   );
 }

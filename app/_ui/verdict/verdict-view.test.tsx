@@ -2,11 +2,13 @@ import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import type { Explained } from '#contract/job/progress.ts';
-import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAt, failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import type { StageResult, Verdict, Violation } from '#contract/verdict/verdict.ts';
+import { InstructorNotes } from '../announcement/notes-on.tsx';
 import { RuleGuideProvider } from '../prompt/rule-links.tsx';
 import { RunView } from './run-view.tsx';
 import { VerdictView } from './verdict-view.tsx';
+import { markerOf } from './words.ts';
 
 const links = { createdAt: 0, edited: 0, lineNow: (line: number) => line, onReveal: () => undefined };
 const viewOf = (verdict: Verdict, explained?: Explained) => (
@@ -29,27 +31,61 @@ function failed(...violations: (Partial<Violation> & { invariant: string })[]): 
   return { ...verdict, violations: verdict.violations.map((one, place) => ({ ...one, ...violations[place] })) };
 }
 
-it('a verdict opens with the harm and its diagram, then says where the mistake starts', () => {
-  const verdict = failed(
-    { invariant: 'cause', message: 'A vote counted twice.', line: 23 },
-    { invariant: 'other' },
-    { invariant: 'harm', message: 'Two led.', harm: true, line: 99 },
-  );
-  const text = textOf(viewOf(verdict, { harm: { title: 'Today’s title', why: 'Writes get lost.' } }));
-  expect(text).toMatch(/^ Failed [^T]* Title of harm Two led\. 1 ▣ .*Why it matters\. Writes get lost\./);
+/** In Raft's pictures, the second timer is idle and left out. So would the third be, if the cause did not cite it. */
+const caused = { ...failedAt(1, ['other', 'cause', 'harm'], [ruleThat('broken', 'unshown')]), kata: 'raft-election' };
+const events = [0, 1, 2, 3].map((at) => ({ at, node: 0, kind: 'timer' as const, state: {} }));
+caused.violations[2] = {
+  ...caused.violations[2]!,
+  message: 'Two led.',
+  line: 99,
+  cause: {
+    invariant: 'cause',
+    headline: 'A vote counted twice',
+    message: 'It came, and won.',
+    causes: [2, 3],
+    cited: [7, 16],
+    line: 23,
+  },
+  counterexample: {
+    ...caused.violations[2]!.counterexample,
+    causes: [3],
+    cited: [7],
+    violatedAt: 3,
+    trace: { nodes: 1, events },
+  },
+};
+
+it('a verdict shows its stages, the last edit and one mistake, and has one fold for the rest', () => {
+  const view = <VerdictView submission="s" verdict={caused} changes={[{ kind: 'gained', what: 'Calm' }]} {...links} />;
+  const text = textOf(view);
   expect(text).toMatch(
-    /▣ .*Where the mistake starts Title of cause From another counterexample: A vote counted twice\. On line 23\./,
+    /^ 1 of 3 stages holds .* Calm held Crashes broken Restarts to come Now holds: Calm Headline of harm /,
   );
-  expect(text).not.toContain('line 99');
-  expect(text).toContain('Other counterexamples Title of cause Title of other Rules');
+  expect(text).toMatch(/Step through V Details 2 more counterexamples $/);
+  expect(text).not.toMatch(/Failed|other|unshown/);
+  expect(renderToStaticMarkup(view).match(/<details/g)).toHaveLength(1);
 });
 
-it('a verdict names a cause only if the judge lists it before a harm', () => {
-  for (const harm of [true, undefined] as const) {
-    const text = textOf(viewOf(failed({ invariant: 'a', harm }, { invariant: 'b' })));
-    expect(text).toMatch(/Title of a .*▣/);
-    expect(text).not.toContain('Where the mistake starts');
-  }
+it('a cause numbers its events in the picture of its harm, and names the only line', () => {
+  expect(textOf(viewOf(caused))).toContain(
+    'Two led 1 . Cause: A vote counted twice It came 2 , and won 1 . On line 23. ▣',
+  );
+  expect(renderToStaticMarkup(viewOf(caused)).match(/(?<=Cause \d, event )\d/g)).toEqual(['2', '1', '2']);
+  expect(markerOf(caused)).toEqual({ line: 23, message: 'A vote counted twice. It came, and won.' });
+});
+
+it('an older verdict opens with its harm, and guesses no cause', () => {
+  const text = textOf(viewOf(failed({ invariant: 'a' }, { invariant: 'b', harm: true })));
+  expect(text).toMatch(/^ Failed .*Broke “Title of b” .*▣/);
+  expect(text).not.toMatch(/Cause|Title of a/);
+});
+
+it('a verdict shows each of its instructors’ notes once, and folds none', () => {
+  const rules = ['cause', 'harm', 'other', 'unshown'];
+  const notes = rules.map((rule) => ({ rule, cohort: 'Autumn', text: `Note on ${rule}` }));
+  const text = textOf(<InstructorNotes value={notes}>{viewOf(caused)}</InstructorNotes>);
+  expect(text.match(/(?<=Note on )\w+/g)).toEqual(rules);
+  expect(text).toContain('Headline of other Note on other');
 });
 
 it('a verdict names no line if the judge knows only the function', () => {
@@ -63,10 +99,11 @@ it('a verdict says that a function’s line is only where it starts', () => {
   expect(text).toContain('In Receive, which starts on line 7.');
 });
 
-it('an older verdict gets its rule’s current title, or one made from a removed rule’s id', () => {
+it('an older verdict gets its rule’s current headline, or one made from a removed rule’s id', () => {
   const verdict = { ...failed({ invariant: 'kept' }, { invariant: 'since-removed' }), rules: undefined };
-  const text = textOf(viewOf(verdict, { kept: { title: 'Today’s title', why: 'Because.' } }));
-  expect(text).toMatch(/Today’s title It went wrong.*Other counterexamples Since removed/);
+  const view = viewOf(verdict, { kept: { title: 'Today’s title', headline: 'Today’s headline', why: 'Because.' } });
+  expect(textOf(view)).toMatch(/Today’s headline It went wrong.*Why it matters\. Because\./);
+  expect(renderToStaticMarkup(view)).toContain('Broke “Since removed”');
 });
 
 it('a verdict folds its seed, hashes, counts and coverage under Details', () => {
@@ -81,15 +118,13 @@ it('a verdict folds its seed, hashes, counts and coverage under Details', () => 
   expect(textOf(viewOf(verdict))).not.toMatch(/Schedules|4711|0123456|feedface|Crashes/);
 });
 
-it('a verdict links both the harm and its cause to the prompt and to their hints', () => {
+it('a verdict offers only the hint of the cause', () => {
   const rules = [
     { rule: 'cause', hint: 2 },
     { rule: 'harm', hint: 4 },
   ];
-  const view = viewOf(failed({ invariant: 'cause' }, { invariant: 'harm', harm: true }));
-  expect(textOf(<RuleGuideProvider guide={{ kata: 'k', rules }}>{view}</RuleGuideProvider>)).toMatch(
-    /Read the rule Show hint 4 .*Where the mistake starts .*Read the rule Show hint 2/,
-  );
+  const text = textOf(<RuleGuideProvider guide={{ kata: 'k', rules }}>{viewOf(caused)}</RuleGuideProvider>);
+  expect(text.match(/Show hint \d/g)).toEqual(['Show hint 2']);
 });
 
 const stages = (first: StageResult['outcome']): StageResult[] => [

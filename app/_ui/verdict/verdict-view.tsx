@@ -1,31 +1,32 @@
 'use client';
-/** Shows a verdict of any kind: its heading, its findings and their evidence. */
+/** Shows a verdict of any kind: how far the program has come, one mistake, and the rest in one fold. */
 import { useMemo, useState, type ReactNode } from 'react';
 import { wordsOf, type KataTrace } from '#content/find-words.ts';
 import type { Explained, RuleNotes } from '#contract/job/progress.ts';
 import { counted } from '#contract/text/counted.ts';
+import type { Change } from '#contract/verdict/change.ts';
 import { crashName, sampleName } from '#contract/verdict/execution.ts';
-import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { headwayOf, shownOutcome, stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
 import { withCode } from '../execution/story/cited-sentence.tsx';
-import { outcomes, Status } from '../signs/status.tsx';
+import { signOf, Status } from '../signs/status.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import { Details } from './details.tsx';
 import { EndingView, type LineLinks } from './ending-view.tsx';
-import { findingsOf, type Finding } from './findings.ts';
+import { findingsOf, foldedRules, type Finding } from './findings.ts';
 import { FurtherViolations } from './further-violations.tsx';
 import { Remarks } from './remarks.tsx';
 import { countRules } from './rule-groups.ts';
-import { Bonuses, RuleList } from './rule-list.tsx';
-import { StageRow } from './stage-row.tsx';
+import { Bonuses } from './rule-list.tsx';
+import { Changes, StageRow } from './stage-row.tsx';
 import { StepThrough } from './step-through.tsx';
-import { ViolationView, Pointers } from './violation-view.tsx';
-import { headingOf, seconds, stagesOf, summarisePassed, summariseUnfinished } from './words.ts';
+import { ViolationView } from './violation-view.tsx';
+import { headingOf, seconds, summarisePassed, summariseUnfinished } from './words.ts';
 import './verdict.css';
 
 export interface VerdictViewProps extends LineLinks {
@@ -34,6 +35,7 @@ export interface VerdictViewProps extends LineLinks {
   verdict: Verdict;
   ruleNotes?: RuleNotes;
   explained?: Explained;
+  changes?: readonly Change[];
   /** When it was submitted, in milliseconds since the epoch. */
   createdAt: number;
   /** Lines of the source edited since. */
@@ -42,9 +44,20 @@ export interface VerdictViewProps extends LineLinks {
   tool?: ReactNode;
 }
 
-export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, tool, ...links }: VerdictViewProps) {
-  const { tone, glyph } = outcomes[shownOutcome(verdict)];
-  const { further, cause } = findingsOf(verdict, explained);
+export function VerdictView(props: VerdictViewProps) {
+  const { verdict, ruleNotes, explained, changes, createdAt, edited, tool, ...links } = props;
+  const { tone, glyph } = signOf(shownOutcome(verdict), headwayOf(verdict));
+  const findings = findingsOf(verdict, explained);
+  const fold = (table: ReactNode) => (
+    <>
+      {[...foldedRules(verdict, findings)].map(([rule, headline]) => (
+        <NotesOn key={rule} rule={rule} about={headline} />
+      ))}
+      <Details verdict={verdict} notes={ruleNotes} further={findings.further.length} table={table}>
+        <FurtherViolations findings={findings.further} kata={verdict.kata} {...links} />
+      </Details>
+    </>
+  );
   return (
     <div key={links.submission} data-verdict={verdict.kind}>
       <div className="verdict-head">
@@ -60,18 +73,29 @@ export function VerdictView({ verdict, ruleNotes, explained, createdAt, edited, 
         {tool}
       </div>
       <StageRow stages={stagesOf(verdict)} />
-      <Body {...{ verdict, ruleNotes, explained }} {...links} />
-      <FurtherViolations findings={further} cause={cause} kata={verdict.kata} {...links} />
-      {!isUnfinished(verdict) && <RuleList verdict={verdict} notes={ruleNotes} />}
-      <Details verdict={verdict} notes={ruleNotes} />
+      <Changes changes={changes} />
+      <Summary verdict={verdict} ruleNotes={ruleNotes} {...links} />
+      {findings.lead ? (
+        <Lead finding={findings.lead} verdict={verdict} fold={fold} {...links} />
+      ) : verdict.kind === 'crashed' && verdict.counterexample ? (
+        <UpToTheThrow
+          kata={verdict.kata}
+          counterexample={verdict.counterexample}
+          submission={links.submission}
+          fold={fold}
+        />
+      ) : (
+        fold(null)
+      )}
     </div>
   );
 }
 
-type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission' | 'ruleNotes' | 'explained'> &
+type BodyProps<Kind extends Verdict['kind']> = Pick<VerdictViewProps, 'submission' | 'ruleNotes'> &
   LineLinks & { verdict: Extract<Verdict, { kind: Kind }> };
 
-function Body({ verdict, ruleNotes, explained, ...links }: BodyProps<Verdict['kind']>) {
+/** What a verdict says before its counterexample. */
+function Summary({ verdict, ruleNotes, ...links }: BodyProps<Verdict['kind']>) {
   if (isUnfinished(verdict))
     return (
       <p className="explain mt-3">
@@ -82,16 +106,8 @@ function Body({ verdict, ruleNotes, explained, ...links }: BodyProps<Verdict['ki
     case 'passed':
       return <Passed verdict={verdict} ruleNotes={ruleNotes} {...links} />;
     case 'failed':
-      return <Failed verdict={verdict} explained={explained} {...links} />;
+      return <Remarks remarks={verdict.remarks} {...links} />;
     case 'crashed':
-      return (
-        <>
-          <EndingView ending={verdict} {...links} />
-          {verdict.counterexample && (
-            <UpToTheThrow kata={verdict.kata} counterexample={verdict.counterexample} submission={links.submission} />
-          )}
-        </>
-      );
     case 'exhausted':
     case 'rejected':
     case 'internal-error':
@@ -99,26 +115,30 @@ function Body({ verdict, ruleNotes, explained, ...links }: BodyProps<Verdict['ki
   }
 }
 
-function Failed({ verdict, explained, submission, lineNow, onReveal }: BodyProps<'failed'>) {
-  const { lead, cause } = findingsOf(verdict, explained);
-  const links = { lineNow, onReveal };
+interface Folding {
+  /** The rest of the verdict, around its counterexample's table. */
+  fold(table: ReactNode): ReactNode;
+}
+
+function Lead({ finding, verdict, submission, ...rest }: BodyProps<Verdict['kind']> & Folding & { finding: Finding }) {
+  const { invariant: rule, cause } = finding.violation;
   return (
-    <>
-      <Remarks remarks={verdict.remarks} {...links} />
-      {lead && (
-        <article>
-          <h3 className="verdict-headline">
-            <WithCode>{lead.title}</WithCode>
-          </h3>
-          <ViolationView
-            {...lead}
-            cause={cause && <CauseView finding={cause} {...links} />}
-            first
-            {...{ submission, kata: verdict.kata, ...links }}
-          />
-        </article>
-      )}
-    </>
+    <article>
+      <h3 className="verdict-headline">{withCode(finding.headline)}</h3>
+      <ViolationView
+        {...finding}
+        kata={verdict.kata}
+        first
+        stepThrough={<StepThrough submission={submission} name={rule} first />}
+        notes={
+          <>
+            {cause && <NotesOn rule={cause.invariant} />}
+            <NotesOn rule={rule} />
+          </>
+        }
+        {...rest}
+      />
+    </article>
   );
 }
 
@@ -151,36 +171,23 @@ function Sample({ verdict: { kata, sample, rules }, submission }: Pick<BodyProps
   );
 }
 
-interface UpToTheThrowProps {
+interface UpToTheThrowProps extends Folding {
   kata: string;
   counterexample: Counterexample;
   submission: string;
 }
 
-function UpToTheThrow({ kata, counterexample, submission }: UpToTheThrowProps) {
+function UpToTheThrow({ kata, counterexample, submission, fold }: UpToTheThrowProps) {
   const [active, setActive] = useState<number | null>(null);
   const trimming = useTrimming(kata, counterexample);
   return (
-    <InlineExecution name="Execution up to the error" fits {...{ counterexample, trimming, active, setActive }}>
+    <InlineExecution
+      name="Execution up to the error"
+      fits
+      fold={fold}
+      {...{ counterexample, trimming, active, setActive }}
+    >
       <StepThrough submission={submission} name={crashName} first />
     </InlineExecution>
-  );
-}
-
-/** Where the mistake starts: the rule that broke before the harm. Its own picture is among the further violations. */
-function CauseView({ finding: { violation, title }, ...links }: { finding: Finding } & LineLinks) {
-  return (
-    <div className="verdict-cause">
-      <h3>
-        <span className="mb-1 block text-12 font-normal text-ink-2">Where the mistake starts</span>{' '}
-        <WithCode>{title}</WithCode>
-      </h3>
-      {/* The judge shrinks each counterexample by itself, so these nodes and times need not be in the picture above. */}
-      <p className="explain mt-1">
-        <span className="text-ink-2">From another counterexample:</span> {withCode(violation.message)}
-      </p>
-      <Pointers violation={violation} {...links} />
-      <NotesOn rule={violation.invariant} />
-    </div>
   );
 }

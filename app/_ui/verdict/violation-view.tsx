@@ -1,83 +1,80 @@
 'use client';
-/** One violation: its sentence with numbered causes, where to look, a short execution, and why the rule matters. */
-import { useState, type ReactNode } from 'react';
-import type { Violation } from '#contract/verdict/verdict.ts';
-import { NotesOn } from '../announcement/notes-on.tsx';
+/** One violation: its sentence, its cause, where to look, the execution that both cite, and why the rule matters. */
+import { useMemo, useState, type ReactNode } from 'react';
+import type { Cause, Violation } from '#contract/verdict/verdict.ts';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
-import { CitedSentence } from '../execution/story/cited-sentence.tsx';
+import { CitedSentence, withCode } from '../execution/story/cited-sentence.tsx';
+import { withCause } from '../execution/story/with-cause.ts';
 import { RuleLinks } from '../prompt/rule-links.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { Place, type LineLinks } from './ending-view.tsx';
-import { StepThrough } from './step-through.tsx';
+import type { Finding } from './findings.ts';
 
-export interface ViolationLinks extends LineLinks {
-  /** The submission's id. */
-  submission: string;
+interface ViolationViewProps extends Finding, LineLinks {
   /** The kata's slug. */
   kata: string;
-}
-
-interface ViolationViewProps extends ViolationLinks {
-  violation: Violation;
-  /** The rule's title. Here and in `why`, code is in backticks. */
-  title: string;
-  /** Why the rule matters. */
-  why?: string;
-  /** Whether the verdict opens with it. */
+  /** Whether the page opens with it. */
   first?: boolean;
-  /** Where the mistake starts, if that is in another rule. It follows the picture. */
-  cause?: ReactNode;
+  /** The button that opens the viewer. */
+  stepThrough: ReactNode;
+  /** The instructors' notes. */
+  notes?: ReactNode;
+  /** See `InlineExecution`. */
+  fold?: (table: ReactNode) => ReactNode;
 }
 
-export function ViolationView({
-  violation,
-  title,
-  why,
-  first = false,
-  cause,
-  submission,
-  kata,
-  ...links
-}: ViolationViewProps) {
-  const { invariant: rule, message, counterexample } = violation;
+/** The caller shows the headline above it. */
+export function ViolationView(props: ViolationViewProps) {
+  const { violation, headline, why, kata, first, stepThrough, notes, fold, ...links } = props;
+  const { invariant: rule, message, cause } = violation;
   const [active, setActive] = useState<number | null>(null);
+  const counterexample = useMemo(() => withCause(violation.counterexample, violation.cause), [violation]);
   const trimming = useTrimming(kata, counterexample);
   return (
     <>
       <p className="explain mt-1">
         <CitedSentence message={message} told={trimming.told} onActive={setActive} />
       </p>
-      {!cause && <Pointers violation={violation} {...links} />}
-      {first && <NotesOn rule={rule} />}
+      {/* A harm's line is only where it came to light, so its cause alone leads to the code and the hint. */}
+      {cause ? (
+        <div className="verdict-cause">
+          <h4>Cause: {withCode(cause.headline ?? '')}</h4>
+          <p className="explain">
+            <CitedSentence message={cause} told={trimming.told} onActive={setActive} />
+          </p>
+          <Pointers violation={cause} {...links} />
+        </div>
+      ) : (
+        <Pointers violation={violation} {...links} />
+      )}
+      {notes}
       <InlineExecution
-        name={`Counterexample for “${title.replaceAll('`', '')}”`}
+        name={`Counterexample: ${headline.replaceAll('`', '')}`}
         rule={rule}
         fits={first}
-        {...{ counterexample, trimming, active, setActive }}
+        fold={fold}
+        counterexample={counterexample}
+        trimming={trimming}
+        active={active}
+        setActive={setActive}
       >
-        <StepThrough submission={submission} name={rule} first={first} />
+        {stepThrough}
         {why && (
           <p className="mt-3 text-13 text-ink-2">
             <b className="font-medium text-ink">Why it matters.</b> <WithCode>{why}</WithCode>
           </p>
         )}
-        {/* The harm's line is only where it came to light, so the cause alone names a place in the code. */}
-        {cause && <RuleLinks rule={rule} />}
-        {cause}
       </InlineExecution>
     </>
   );
 }
 
 /** Leads to the code, the prompt and the hint. */
-export function Pointers({
-  violation: { invariant: rule, line, within },
-  ...links
-}: { violation: Violation } & LineLinks) {
+export function Pointers({ violation, ...links }: { violation: Violation | Cause } & LineLinks) {
   return (
     <div className="flex flex-wrap items-baseline gap-x-4">
-      <Place {...{ line, within }} {...links} />
-      <RuleLinks rule={rule} className="mt-1.5" />
+      <Place line={violation.line} within={violation.within} {...links} />
+      <RuleLinks rule={violation.invariant} className="mt-1.5" />
     </div>
   );
 }

@@ -6,12 +6,13 @@ import { textIn } from '#content/words/reading.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
-import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { headwayOf, shownOutcome, stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { notStartedSentence } from '#contract/verdict/stages.ts';
 import { explainTooManyEvents } from '#contract/verdict/too-many-events.ts';
-import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
-import { outcomes } from '../signs/status.tsx';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { signOf } from '../signs/status.tsx';
 
 const number = new Intl.NumberFormat('en-GB');
 /** "1,204" */
@@ -34,7 +35,7 @@ export function headingOf(outcome: Verdict | RunReport): string {
   if (outcome.kind === 'exhausted')
     return outcome.tooManyEvents ? 'Too many events' : exhaustedHeadings[outcome.resource];
   const shown = shownOutcome(outcome);
-  return shown === 'ran' ? 'Ran' : outcomes[shown].word;
+  return shown === 'ran' ? 'Ran' : signOf(shown, headwayOf(outcome)).word;
 }
 
 /** One or two sentences that explain why an execution ended early. */
@@ -90,6 +91,19 @@ export function lineOf(outcome: Verdict | RunReport): { line: number; column?: n
   return outcome.kind === 'rejected' ? { line: outcome.line, column: outcome.column } : { line: outcome.line };
 }
 
+/** What the editor marks: an error, or the statement that the verdict blames. A function's first line is no mistake. */
+export function markerOf(verdict: Verdict): { line: number; column?: number; message: string } | null {
+  if (verdict.kind === 'crashed' || verdict.kind === 'rejected') {
+    const place = lineOf(verdict);
+    return place && { ...place, message: `${headingOf(verdict)}: ${explainEnding(verdict)}` };
+  }
+  const lead = leadOf(verdict);
+  const blamed = lead?.cause ?? lead;
+  if (blamed?.line === undefined || blamed.within !== undefined) return null;
+  const { line, headline, message } = blamed;
+  return { line, message: visibleText(headline ? `${headline}. ${message}` : message) };
+}
+
 /**
  * The sentence under “Passed”: how many rules held, in how many schedules. `held` leaves out rules that were not
  * reached.
@@ -100,9 +114,6 @@ export function summarisePassed(verdict: Extract<Verdict, { kind: 'passed' }>, h
   const covers = part === undefined ? '' : `This pass covers ${partOnly(part)}. `;
   return `${covers}${counted(held, rule)} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
 }
-
-export const stagesOf = (outcome: Verdict | RunReport): readonly StageResult[] =>
-  ('stages' in outcome && outcome.stages) || [];
 
 /** The sentences under the heading of an unfinished verdict or run. Code is in backticks. */
 export function summariseUnfinished(outcome: Verdict | RunReport): string {

@@ -6,6 +6,7 @@ import { secondWayFor, type SecondWay } from '#content/standing/distinctions.ts'
 import { nextBestStep, stepForKata, type RequirementStep } from '#content/standing/next-best-step.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import type { WorkItem } from '#content/standing/work.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { now } from '#domain/clock.ts';
 import type { CourseProgress } from '#server/assignment/course-progress.ts';
@@ -33,7 +34,7 @@ export interface Home {
   repetition: { kata: Kata; dueAt: number; second: SecondWay | null } | null;
   /** The token of the learner's record of completion. */
   record: string | null;
-  /** The worst violation in the submission that needs fixing, if it broke a rule. */
+  /** The violation that opens the submission that needs fixing, if it broke a rule. */
   violation: Violation | null;
   /** Newest first. */
   recent: readonly WorkItem[];
@@ -68,8 +69,8 @@ export async function loadHome(actor: Actor): Promise<Home> {
 
 async function firstViolation(actor: Actor, id: string): Promise<Violation | null> {
   const submission = await selectOptionalSubmission(actor, id);
-  if (submission?.state.kind !== 'done' || submission.state.verdict.kind !== 'failed') return null;
-  const { kata, violations } = submission.state.verdict;
-  const first = violations.find(({ harm }) => harm) ?? violations[0];
-  return first ? { ...first, counterexample: ofKata(kata, first.counterexample) } : null;
+  if (submission?.state.kind !== 'done') return null;
+  const { verdict } = submission.state;
+  const first = leadOf(verdict);
+  return first ? { ...first, counterexample: ofKata(verdict.kata, first.counterexample) } : null;
 }

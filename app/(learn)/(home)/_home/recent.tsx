@@ -51,13 +51,14 @@ function AttemptLine({ latest: item, submissions, passedEarlier }: RecentAttempt
   return (
     <Line
       at={item.at}
-      status={<OutcomeStatus outcome={outcome} wordHidden small />}
+      status={<OutcomeStatus outcome={outcome} headway={item.headway} wordHidden small />}
       href={`/submissions/${item.id}`}
       title={titleOf(item.kata)}
     >
       {outcome === 'failed' && headline ? (
         <span className="block text-12 text-ink-2">
-          Broke “<WithCode>{visibleText(headline)}</WithCode>”
+          {item.headway && <span aria-hidden="true">{item.headway}. </span>}
+          <WithCode>{visibleText(headline)}</WithCode>
         </span>
       ) : (
         <span className="block truncate text-12 text-ink-3">

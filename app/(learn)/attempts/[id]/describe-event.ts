@@ -72,13 +72,13 @@ const severalLanguages = (slug: string): boolean => (findKata(slug)?.languages.l
 function submissionLines({
   number,
   inTime,
-  submission: { id, shown: outcome, state, headline, summary, schedules, by, pastedPercent, regraded },
+  submission: { id, shown: outcome, headway, state, headline, summary, schedules, by, pastedPercent, regraded },
 }: Extract<TimelineEvent, { kind: 'submission' }>): Omit<TimelineItem, 'at' | 'overtime' | 'ahead'> {
   const said = headline !== null && outcome !== 'exhausted';
   const way = by === 'deadline' ? 'auto-submitted at the deadline' : !inTime && 'in overtime';
   return {
     id,
-    glyph: { kind: 'submission', outcome: outcome ?? (state === 'running' ? 'running' : 'queued') },
+    glyph: { kind: 'submission', outcome: outcome ?? (state === 'running' ? 'running' : 'queued'), headway },
     title: `Submission ${number}`,
     aside: [way, outcome === 'passed' && arrivalWord(pastedPercent), regraded && 'rejudged'].filter(Boolean).join(', '),
     detail: summary?.replaceAll('`', '') ?? (said ? headline : ''),

@@ -39,6 +39,7 @@ function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: I
     modeNames[mode],
     language && languageTraits[language].name,
     state.kind === 'open' && passed && 'passed',
+    attempt.stagesHeld && `${attempt.stagesHeld} stages`,
     passed?.part && partOnly(passed.part),
   ];
   return (

@@ -56,7 +56,12 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
             Passed, not counted
           </Status>
         ) : (
-          <OutcomeStatus outcome={submission.unfinished ?? submission.outcome} small wordHidden />
+          <OutcomeStatus
+            outcome={submission.unfinished ?? submission.outcome}
+            headway={submission.headway}
+            small
+            wordHidden
+          />
         )}
       </td>
       <td>
@@ -73,7 +78,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
         )}
         {failed && (
           <>
-            , broke “<WithCode>{visibleText(failed)}</WithCode>”
+            . <WithCode>{visibleText(failed)}</WithCode>
           </>
         )}
       </td>

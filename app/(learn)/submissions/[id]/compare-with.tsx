@@ -35,7 +35,7 @@ export function CompareWith({ id, others }: { id: string; others: readonly Other
             {others.map((other) => (
               <option key={other.id} value={other.id}>
                 {awake ? momentLabel(new Date(other.createdAt), new Date()) : other.id.slice(-4)}
-                {other.shown && `, ${outcomes[other.shown].word}`}
+                {other.shown && `, ${other.headway ?? outcomes[other.shown].word}`}
                 {other.shown === 'passed' && other.summary && `. ${other.summary}`}
               </option>
             ))}

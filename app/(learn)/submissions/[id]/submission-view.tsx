@@ -51,6 +51,7 @@ export function SubmissionView({ subject, state, leftOut, discussion }: Submissi
               verdict={followed.state.verdict}
               ruleNotes={followed.state.ruleNotes}
               explained={followed.state.explained}
+              changes={followed.state.changes}
               createdAt={createdAt}
               edited={0}
               lineNow={(line) => line}

@@ -1,7 +1,7 @@
 /** A submission's source as lines to show, and the line that its verdict blames. Pure. */
 import { visibleText } from '#content/words/visible-text.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { findingsOf } from '#ui/verdict/findings.ts';
 import { lineOf } from '#ui/verdict/words.ts';
 
 /** Each line is several elements, and a source may consist of line breaks. */
@@ -25,11 +25,11 @@ export function sourceLines(source: string): SourceLines {
 export const isWorthColouring = (lines: readonly string[]): boolean =>
   lines.every(({ length }) => length <= 400) && lines.reduce((sum, { length }) => sum + length, 0) <= 24_000;
 
-/** Where the mistake starts, or else where its function is first named, or else 1. `verdict` is null while it is judged. */
+/** The mistake's line, or else where its function is first named, or else 1. `verdict` is null while it is judged. */
 export function blamedLine(verdict: Verdict | null, lines: readonly string[]): number {
   if (verdict === null) return 1;
-  const { lead, cause } = findingsOf(verdict);
-  const violation = (cause ?? lead)?.violation;
+  const lead = leadOf(verdict);
+  const violation = lead?.cause ?? lead;
   const name = violation?.within?.match(/[\w$]+/g)?.at(-1);
   const named = name === undefined ? 0 : lines.findIndex((line) => line.includes(`${name}(`)) + 1;
   const line = violation?.line ?? lineOf(verdict)?.line ?? named;

@@ -4,7 +4,7 @@
  */
 import type { Execution } from '#contract/verdict/execution.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Counterexample } from '#contract/verdict/verdict.ts';
+import type { Cause, Counterexample } from '#contract/verdict/verdict.ts';
 
 const format = 'quorum-dojo-execution';
 const version = 1;
@@ -21,6 +21,9 @@ export interface ExportedExecution extends Partial<Omit<Counterexample, 'causes'
   suite: string;
   /** The broken rule. */
   invariant?: string;
+  /** What happened, in a few words. */
+  headline?: string;
+  cause?: Cause;
   /** What happened, in a sentence. */
   message?: string;
   /** The line of the learner's source, from 1. */
@@ -31,11 +34,13 @@ export interface ExportedExecution extends Partial<Omit<Counterexample, 'causes'
 
 /** The file's text. Events and decisions have a line each, so that people can read it and tools can compare two. */
 export function writeExecution(execution: ExportedExecution): string {
-  const { kata, part, invariant, message, line, suite, seed, schedule, shrunkFrom, causes, cited, violatedAt, trace } =
-    execution;
+  const { kata, part, invariant, headline, message, line, cause, suite } = execution;
+  const { seed, schedule, shrunkFrom, causes, cited, violatedAt, trace } = execution;
   return `${object(
     [
-      ...Object.entries({ format, version, kata, part, invariant, message, line, suite, seed }).map(inOneLine),
+      ...Object.entries({ format, version, kata, part, invariant, headline, message, line, cause, suite, seed }).map(
+        inOneLine,
+      ),
       ['schedule', schedule && list(schedule, '  ')],
       ...Object.entries({ shrunkFrom, causes, cited, violatedAt }).map(inOneLine),
       ['trace', writeTrace(trace)],
@@ -71,8 +76,8 @@ export function exportOf(
 ): ExportedExecution | null {
   switch (execution.kind) {
     case 'violation': {
-      const { counterexample, invariant, message, line } = execution.violation;
-      return { ...of, ...counterexample, invariant, message, line };
+      const { counterexample, invariant, headline, message, line, cause } = execution.violation;
+      return { ...of, ...counterexample, invariant, headline, message, line, cause };
     }
     case 'crash':
       return { ...of, ...execution.counterexample, message: execution.error, line: execution.line };

@@ -25,7 +25,7 @@ export function pictureOf(execution: ExportedExecution, look: Look, length = len
   return withWholeDrawing(execution, look, length, (svg, { box, cut }) => {
     const { width, height, ...shape } = framedDrawing(copyDrawing(svg).map(unclipped), {
       box,
-      title: execution.invariant ?? execution.kata,
+      title: execution.headline?.replaceAll('`', '') ?? execution.invariant ?? execution.kata,
       sentence: [citedSentence(execution), cut ? '(Only the end of the execution is shown.)' : ''].join(' ').trim(),
       description: storyText(execution),
       colours: coloursAround(svg),

@@ -4,21 +4,23 @@
  */
 import { ofKata } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
-import { causeNumber, citedParts } from '../story/citations.ts';
+import { causeNumber, citedParts, type Sentence } from '../story/citations.ts';
 import { type Shown, withoutLaterEvents } from '../story/execution.ts';
 import { linesOf, type Line } from '../story/fold.ts';
 import { gapBefore } from '../story/gaps.ts';
 import { momentOf, namesOf } from '../story/names.ts';
 import { tellingOf } from '../story/telling.ts';
+import { withCause } from '../story/with-cause.ts';
 import type { ExportedExecution } from './execution-file.ts';
 import { inOneLine } from './in-one-line.ts';
 
 export function storyText(execution: ExportedExecution): string {
-  const { kata, invariant: rule, message, suite, seed, violatedAt } = execution;
+  const { kata, invariant: rule, headline, message, suite, seed, violatedAt } = execution;
   const title = inOneLine(rule ? `${kata}: ${rule}` : kata);
   const source = seed === undefined ? `Suite ${suite}` : `Suite ${suite}, seed ${seed}`;
   return [
     title,
+    ...(headline === undefined ? [] : [inOneLine(headline)]),
     ...(message === undefined ? [] : ['', citedSentence(execution)]),
     '',
     ...story(execution),
@@ -32,12 +34,21 @@ export function storyText(execution: ExportedExecution): string {
  * Uses round brackets, because square ones look like vectors: "Node 1 voted for node 0 at 168 ms (1) and for node 2 at
  * 186 ms (2)."
  */
-export const citedSentence = ({ message = '', causes, cited, trace, violatedAt = -1 }: ExportedExecution): string =>
-  inOneLine(
-    citedParts(message, { causes: [...causes], cited, trace, violatedAt })
+export function citedSentence({
+  message = '',
+  cause,
+  causes,
+  cited,
+  trace,
+  violatedAt = -1,
+}: ExportedExecution): string {
+  const told = withCause({ causes: [...causes], cited, trace, violatedAt }, cause);
+  const numbered = (sentence: Sentence): string =>
+    citedParts(sentence, told)
       .map((part) => (part.kind === 'text' ? part.text : `${part.word} (${part.number})`))
-      .join(''),
-  );
+      .join('');
+  return inOneLine(cause ? `${numbered(message)} Cause: ${numbered(cause)}` : numbered(message));
+}
 
 interface Row {
   at: string;
@@ -48,7 +59,7 @@ interface Row {
 
 /** Stops at the violation if the kata hides later events. */
 function story(execution: ExportedExecution): string[] {
-  const shown = withoutLaterEvents(ofKata(execution.kata, execution));
+  const shown = withoutLaterEvents(ofKata(execution.kata, withCause(execution, execution.cause)));
   const left = execution.trace.events.length - shown.trace.events.length;
   const later = left > 0 ? ['', `${counted(left, 'event')} after the violation omitted.`] : [];
   return [...aligned(rowsOf(shown, execution.invariant)), ...later];

@@ -14,6 +14,7 @@ import { LegendMarks } from '../diagram/svg/legend-marks.tsx';
 import { penOf } from '../diagram/svg/pen.ts';
 import { type Shown, withoutLaterEvents } from '../story/execution.ts';
 import { linesOf } from '../story/fold.ts';
+import { withCause } from '../story/with-cause.ts';
 import type { ExportedExecution } from './execution-file.ts';
 
 /** How the viewer shows the execution. */
@@ -46,7 +47,7 @@ export function withWholeDrawing<T>(
   lengthMax: number,
   take: (svg: SVGSVGElement, sheet: Sheet) => T,
 ): T {
-  const shown = withoutLaterEvents(ofKata(execution.kata, execution));
+  const shown = withoutLaterEvents(ofKata(execution.kata, withCause(execution, execution.cause)));
   const layout = layoutOf(shown, direction, execution.invariant);
   const to = endOf(layout, shown, lengthMax);
   const from = Math.max(0, to - lengthMax);

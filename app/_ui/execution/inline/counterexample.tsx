@@ -25,6 +25,8 @@ interface InlineExecutionProps {
   legend?: boolean;
   /** Goes between the diagram and the table. */
   children?: ReactNode;
+  /** Puts the table into the caller's fold, instead of one of its own. */
+  fold?: (table: ReactNode) => ReactNode;
 }
 
 interface Trimming {
@@ -54,12 +56,18 @@ const unscrolledMax = 60;
 /** Pixels of a diagram that a laptop shows at once. */
 const firstScreen = 720;
 
-export function InlineExecution({ fits, held, legend, children, ...props }: InlineExecutionProps) {
+export function InlineExecution({ fits, held, legend, children, fold, ...props }: InlineExecutionProps) {
   const { name, rule, trimming, active, setActive } = props;
   const { trace, causes, violatedAt, arrivesLater } = trimming.told;
   // A diagram without a violation opens at its start, so the rest can follow a moment later.
   const isWhole = useDeferredValue(true, violatedAt !== undefined);
-  if (trace.events.length === 0) return children;
+  if (trace.events.length === 0)
+    return (
+      <>
+        {children}
+        {fold?.(null)}
+      </>
+    );
   return (
     <>
       <figure className="mt-3">
@@ -74,11 +82,15 @@ export function InlineExecution({ fits, held, legend, children, ...props }: Inli
         />
       </figure>
       {children}
-      <div className="verdict-folds">
-        <Fold title="Events as a table" aside={counted(trace.events.length, 'event')}>
-          {isWhole && <Events {...props} />}
-        </Fold>
-      </div>
+      {fold ? (
+        fold(<Events {...props} />)
+      ) : (
+        <div className="verdict-folds">
+          <Fold title="Events as a table" aside={counted(trace.events.length, 'event')}>
+            {isWhole && <Events {...props} />}
+          </Fold>
+        </div>
+      )}
     </>
   );
 }

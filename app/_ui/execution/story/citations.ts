@@ -4,6 +4,7 @@
  */
 import type { Shown } from './execution.ts';
 import { mentionsOf } from './mentions.ts';
+import { ownCauses } from './with-cause.ts';
 
 interface CitedCause {
   kind: 'cause';
@@ -23,15 +24,29 @@ export function causeNumber(causes: readonly number[], event: number): number {
   return place < 0 ? 0 : new Set(causes.slice(0, place + 1)).size;
 }
 
-/** Splits `message` at its citations. Causes that it does not mention follow at the end. */
-export function citedParts(message: string, { causes, cited, trace, violatedAt }: Citing): CitedPart[] {
+/** A violation's message, or its cause, whose events `withCause` has added to those that are told. */
+export type Sentence = string | { message: string; cited?: readonly number[] | undefined };
+
+/** Splits a sentence at its citations. Causes that it does not mention follow at the end. */
+export function citedParts(sentence: Sentence, told: Citing): CitedPart[] {
+  const { trace, violatedAt } = told;
+  const own = ownCauses(told);
+  const { message, causes, cited } =
+    typeof sentence === 'string'
+      ? { message: sentence, causes: own, cited: told.cited }
+      : { ...sentence, causes: told.causes.slice(own.length) };
   const ends = fitting(message, causes, cited) ?? mentionsOf(message, causes, trace);
   const parts: CitedPart[] = [];
   const unnamed: CitedPart[] = [];
   let from = 0;
   const inOrder = causes.map((event, index) => ({ event, end: ends[index] ?? null }));
   for (const { event, end } of inOrder.sort((a, b) => (a.end ?? 0) - (b.end ?? 0))) {
-    const cause = { kind: 'cause' as const, number: causeNumber(causes, event), event, broken: event === violatedAt };
+    const cause = {
+      kind: 'cause' as const,
+      number: causeNumber(told.causes, event),
+      event,
+      broken: event === violatedAt,
+    };
     if (end === null) {
       unnamed.push({ ...cause, word: '' });
       continue;

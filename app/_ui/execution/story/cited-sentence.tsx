@@ -1,10 +1,10 @@
 'use client';
 /** A violation's sentence with the numbers of its causes. Each number leads to its event. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { citedParts, type Citing } from './citations.ts';
+import { citedParts, type Citing, type Sentence } from './citations.ts';
 
 interface CitedSentenceProps {
-  message: string;
+  message: Sentence;
   told: Citing;
   /** Called with the event under the pointer, or `null` when the pointer leaves. */
   onActive?: (event: number | null) => void;

@@ -3,12 +3,14 @@ import { findKata } from '#content/catalogue.ts';
 import { wordsOf } from '#content/find-words.ts';
 import { type Language, languageTraits } from '#contract/language/languages.ts';
 import { crashName, type Execution } from '#contract/verdict/execution.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { type Counterexample, harmFirst, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
+import { withCause } from './with-cause.ts';
 
 /** The name of the execution to open first: the one that its verdict opens with. Null if nothing failed. */
 export function firstExecution(verdict: Verdict): string | null {
-  if (verdict.kind === 'failed') return harmFirst(violationsOf(verdict))[0]?.invariant ?? null;
+  if (verdict.kind === 'failed') return leadOf(verdict)?.invariant ?? null;
   return verdict.kind === 'crashed' && verdict.counterexample ? crashName : null;
 }
 
@@ -27,8 +29,10 @@ export interface Shown {
 
 export function shownOf(execution: Execution): Shown {
   switch (execution.kind) {
-    case 'violation':
-      return { ...execution.violation.counterexample, rule: execution.violation.invariant };
+    case 'violation': {
+      const { counterexample, cause, invariant } = execution.violation;
+      return { ...withCause(counterexample, cause), rule: invariant };
+    }
     case 'crash':
       return execution.counterexample;
     case 'sample':

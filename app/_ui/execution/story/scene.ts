@@ -3,6 +3,7 @@ import { previousOnLane } from '#content/words/lanes.ts';
 import type { Scene } from '#content/words/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from './names.ts';
+import { ownCauses } from './with-cause.ts';
 
 /** What the verdict says about the trace: where the rule broke, and which events its sentence cites. */
 export interface Cited {
@@ -16,7 +17,7 @@ export const sceneOf = (trace: Trace, { violatedAt, causes = [], rule }: Cited =
   trace,
   names: namesOf(trace),
   previous: previousOnLane(trace),
-  causes,
+  causes: ownCauses({ trace, causes }),
   cited: new Set(violatedAt === undefined ? causes : [...causes, violatedAt]),
   rule,
 });

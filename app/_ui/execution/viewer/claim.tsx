@@ -1,18 +1,19 @@
 'use client';
-/** The execution's claim: the rule, its source, and the sentence with the numbers of its causes. */
+/** The execution's claim: what happened, the rule's source, and the sentences that cite its events. */
 import { memo } from 'react';
 import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import { headlineFromTitle, titleFromId } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { DiamondX } from '#ui/signs/diamond-x.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { outcomes, runSigns, Status } from '#ui/signs/status.tsx';
-import { WithCode } from '#ui/text/with-code.tsx';
-import { CitedSentence } from '../story/cited-sentence.tsx';
+import { CitedSentence, withCode } from '../story/cited-sentence.tsx';
 import { shownOf } from '../story/execution.ts';
+import { withCause } from '../story/with-cause.ts';
 
 /** The parts of a rule that the viewer shows. */
-export type RuleShown = Pick<RuleWords, 'title'> & Partial<Pick<RuleWords, 'source'>>;
+export type RuleShown = Pick<RuleWords, 'title'> & Partial<Pick<RuleWords, 'headline' | 'source'>>;
 
 interface ClaimProps {
   execution: Execution;
@@ -38,20 +39,12 @@ export const Claim = memo(function Claim({ execution, rule, onPick }: ClaimProps
 function headOf(execution: Execution, rule: RuleShown | null) {
   switch (execution.kind) {
     case 'violation': {
-      const { invariant, bonus } = execution.violation;
+      const { invariant, bonus, headline = rule?.headline } = execution.violation;
       return (
         <>
           <span className="status text-shu">
             <DiamondX {...icon} />
-            {rule ? (
-              <span>
-                <WithCode>{rule.title}</WithCode>
-              </span>
-            ) : (
-              <span className="rule-id" translate="no">
-                {invariant}
-              </span>
-            )}
+            <span>{withCode(headline ?? headlineFromTitle(rule?.title ?? titleFromId(invariant)))}</span>
           </span>
           {bonus && <span className="tag">bonus</span>}
         </>
@@ -72,14 +65,21 @@ function headOf(execution: Execution, rule: RuleShown | null) {
 
 function sentenceOf(execution: Execution, onPick: (event: number) => void) {
   switch (execution.kind) {
-    case 'violation':
+    case 'violation': {
+      const { message, counterexample, cause } = execution.violation;
+      const told = withCause(counterexample, cause);
       return (
-        <CitedSentence
-          message={execution.violation.message}
-          told={execution.violation.counterexample}
-          onPick={onPick}
-        />
+        <>
+          <CitedSentence message={message} told={told} onPick={onPick} />
+          {cause && (
+            <span className="mt-1 block">
+              <b className="font-medium">Cause{cause.line && !cause.within && `, on line ${cause.line}`}:</b>{' '}
+              <CitedSentence message={cause} told={told} onPick={onPick} />
+            </span>
+          )}
+        </>
       );
+    }
     case 'crash':
       return (
         <span className="font-mono text-13" translate="no">

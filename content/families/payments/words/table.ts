@@ -31,12 +31,12 @@ export function callTable(scene: PaymentsScene<StoreTelling>): TraceTable {
 
 /** Every call and failover, plus any other event that the sentence cites, so that each of its numbers has a row. */
 function rowsOf(scene: PaymentsScene<StoreTelling>): CallRow[] {
-  const { trace, causes, names } = scene;
+  const { trace, names } = scene;
   const calls = callRowsOf(scene);
   const listed = new Set(calls.map(({ event }) => event));
   const telling = paymentsTelling(scene);
   const failovers = trace.events.flatMap((event, index) => (isFailover(event) ? [index] : []));
-  const others = [...new Set([...causes, ...failovers])].flatMap((event) => {
+  const others = [...new Set([...scene.cited, ...failovers])].flatMap((event) => {
     const cited = trace.events[event];
     if (!cited || listed.has(event)) return [];
     const { deed, outcome } = telling.event(event);

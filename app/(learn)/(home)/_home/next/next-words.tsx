@@ -97,7 +97,7 @@ function titleOf({ step, first }: Pick<NextStep & { kind: 'advance' }, 'step' | 
   return step.kata === null ? step.title : `Next: ${step.title}`;
 }
 
-function mendText({ outcome, unfinished, headline }: SubmissionItem, violation: Violation | null): ReactNode {
+function mendText({ outcome, unfinished, headway, headline }: SubmissionItem, violation: Violation | null): ReactNode {
   if (unfinished)
     return (
       <>
@@ -108,7 +108,7 @@ function mendText({ outcome, unfinished, headline }: SubmissionItem, violation: 
   if (violation && headline)
     return (
       <>
-        Your last submission broke the rule “<WithCode>{headline}</WithCode>”.
+        {headway ?? 'Your last submission failed'}. To fix next: <WithCode>{headline}</WithCode>.
       </>
     );
   switch (outcome) {

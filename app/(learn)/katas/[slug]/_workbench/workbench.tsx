@@ -3,7 +3,7 @@
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
-import { shownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
 import { useInstructorNotes } from '#ui/announcement/use-instructor-notes.ts';
@@ -117,10 +117,15 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
 function tabsOf({ jobs }: WorkbenchState): PaneTab<PaneName>[] {
   const state = jobs.submission.followed?.state;
   const outcome = state?.kind === 'done' ? shownOutcome(state.verdict) : state?.kind;
+  const headway = state?.kind === 'done' ? headwayOf(state.verdict) : null;
   return [
     { name: 'prompt', label: 'Prompt' },
     { name: 'code', label: 'Code' },
-    { name: 'verdict', label: 'Verdict', badge: outcome && <OutcomeStatus outcome={outcome} small wordHidden /> },
+    {
+      name: 'verdict',
+      label: 'Verdict',
+      badge: outcome && <OutcomeStatus outcome={outcome} headway={headway} small wordHidden />,
+    },
   ];
 }
 

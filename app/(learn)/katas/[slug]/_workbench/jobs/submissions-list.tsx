@@ -6,7 +6,7 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { resources } from '#contract/verdict/verdict.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { outcomes, Status } from '#ui/signs/status.tsx';
+import { signOf, Status } from '#ui/signs/status.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { LocalTime } from '#ui/time/local-time.tsx';
 import { exhaustedHeadings } from '#ui/verdict/words.ts';
@@ -28,7 +28,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
     );
   return (
     <ol className="lines">
-      {submissions.map(({ id, kata, language, createdAt, state, shown: outcome, headline, summary }) => (
+      {submissions.map(({ id, kata, language, createdAt, state, shown: outcome, headway, headline, summary }) => (
         <li key={id}>
           <div className="min-w-0 grow">
             <Link
@@ -38,7 +38,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
               scroll={false}
               onClick={onOpen}
             >
-              <Outcome shown={outcome} {...{ state, headline }} />
+              <Outcome shown={outcome} headway={headway} state={state} headline={headline} />
               <span className="text-12 text-ink-3">
                 <LocalTime ms={createdAt.getTime()} />
               </span>
@@ -63,8 +63,13 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
 }
 
 /** Uses the verdict's own heading, which names the limit that was exceeded. */
-function Outcome({ shown: outcome, state, headline }: Pick<SubmissionRow, 'shown' | 'state' | 'headline'>) {
-  const { tone, glyph, word } = outcomes[outcome ?? (state === 'running' ? 'running' : 'queued')];
+function Outcome({
+  shown: outcome,
+  headway,
+  state,
+  headline,
+}: Pick<SubmissionRow, 'shown' | 'headway' | 'state' | 'headline'>) {
+  const { tone, glyph, word } = signOf(outcome ?? (state === 'running' ? 'running' : 'queued'), headway);
   const resource = resourceSchema.safeParse(outcome === 'exhausted' ? headline : null);
   return (
     <Status tone={tone} glyph={glyph} small>

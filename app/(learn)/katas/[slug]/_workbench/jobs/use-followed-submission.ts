@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import type { Followed } from '#ui/job/job.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
-import { explainEnding, headingOf, lineOf } from '#ui/verdict/words.ts';
+import { markerOf } from '#ui/verdict/words.ts';
 import type { Solution } from '../editor/use-solution.ts';
 import type { ShownSubmission } from '../props/select-shown.ts';
 
@@ -26,11 +26,9 @@ export function useRemarks({ editor, ready, language }: Solution, followed: Foll
     editor.clearRemarks();
     if (done?.state.kind !== 'done' || done.subject.language !== language) return;
     const { subject, state } = done;
-    const { verdict } = state;
-    const place = lineOf(verdict);
-    if (!place || (verdict.kind !== 'crashed' && verdict.kind !== 'rejected')) return;
-    const line = compareLines(subject.source, editor.source(language) ?? '').lineNow(place.line);
-    const message = `${headingOf(verdict)}: ${explainEnding(verdict)}`;
-    if (line !== null) editor.remark([{ line, column: place.column, message }]);
+    const marker = markerOf(state.verdict);
+    if (!marker) return;
+    const line = compareLines(subject.source, editor.source(language) ?? '').lineNow(marker.line);
+    if (line !== null) editor.remark([{ ...marker, line }]);
   }, [editor, ready, language, done]);
 }

@@ -54,6 +54,7 @@ export function VerdictPane(props: VerdictPaneProps) {
             verdict={state.verdict}
             ruleNotes={state.ruleNotes}
             explained={state.explained}
+            changes={state.changes}
             tool={state.verdict.kind !== 'passed' && rest.ask}
             createdAt={subject.createdAt}
             {...links}

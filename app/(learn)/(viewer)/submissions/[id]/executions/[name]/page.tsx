@@ -36,7 +36,8 @@ export async function generateMetadata({ params }: { params: Params }): Promise<
   const [{ id, name }, actor] = await Promise.all([params, requireActor()]);
   const submission = await selectOptionalSubmissionName(actor, id);
   const rule = submission && (await findRule(submission.kata, decodeURIComponent(name), submission.language));
-  const execution = executionWords.get(name) ?? rule?.title.replaceAll('`', '') ?? decodeURIComponent(name);
+  const execution =
+    executionWords.get(name) ?? (rule?.headline ?? rule?.title)?.replaceAll('`', '') ?? decodeURIComponent(name);
   return { title: executionTitle(execution, submission) };
 }
 
@@ -76,7 +77,7 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
       kata={submission.kata}
       part={verdict.part}
       suite={verdict.suite}
-      rule={rule ? { title: rule.title, source: rule.source } : null}
+      rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
       crumbs={crumbsOf(submission, learner)}
       ownCode={mayTakeOver(actor, submission).kind === 'allowed' ? { language, source } : undefined}
       running={running}
