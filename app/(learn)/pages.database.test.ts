@@ -35,7 +35,7 @@ it('the standing page says which attempts count, and why the others don’t', as
     'Given up Attempt 6 , from memory, TypeScript, given up, not counted 14:00min Verdict',
     'Passed, not counted Attempt 5 , TypeScript, in overtime, not counted 25:00min Verdict',
     'Passed, not counted Attempt 4 , TypeScript, practice, not counted Verdict',
-    'Failed Attempt 3 , broke “Title of order” 11:00min Verdict',
+    'Failed Attempt 3 . Broke “Title of order” 11:00min Verdict',
   ]);
   expect(page.targetsOf('1 more in your history')).toEqual(['/attempts']);
   expect(page.targetsOf('Attempt 1')).toEqual([`/attempts/${counted.id}`]);

@@ -35,7 +35,7 @@ it('the home page leads from a failure to its counterexample', async () => {
   const attempt = await pastAttempt(learner);
   const id = await judged(attempt, 5, failure);
   const home = await readHome(learner);
-  expect(home.text).toContain('Your last submission broke the rule “Title of order”.');
+  expect(home.text).toContain('Your last verdict: Broke “Title of order”.');
   expect(home.targetsOf('Step through the counterexample')).toEqual([`/submissions/${id}`]);
   expect(home.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
   expect(home.rowOf(clocks)).toContain('Attempts 1 Not passed yet');

@@ -10,7 +10,7 @@ import { outcomes } from '#ui/signs/status.tsx';
 import { momentLabel } from '#ui/time/moment-label.ts';
 import '#ui/history/compare.css';
 
-type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown' | 'summary'>;
+type Other = Pick<SubmissionRow, 'id' | 'createdAt' | 'shown' | 'headway' | 'summary'>;
 
 /** `others`: newest first. */
 export function CompareWith({ id, others }: { id: string; others: readonly Other[] }) {

@@ -108,7 +108,7 @@ function mendText({ outcome, unfinished, headway, headline }: SubmissionItem, vi
   if (violation && headline)
     return (
       <>
-        {headway ?? 'Your last submission failed'}. To fix next: <WithCode>{headline}</WithCode>.
+        {headway && `${headway}. `}Your last verdict: <WithCode>{headline}</WithCode>.
       </>
     );
   switch (outcome) {

@@ -90,7 +90,7 @@ it('each submission shows its number, minute and outcome', () => {
     ],
   });
   expect(marks.map(({ name }) => name)).toEqual([
-    'Submission 1, after 9:00: broke “Title of one-vote-per-term”',
+    'Submission 1, after 9:00: Title of one-vote-per-term',
     'Submission 2, after 12:00: runtime error',
     'Submission 3, after 20:00: passed, pasted',
   ]);

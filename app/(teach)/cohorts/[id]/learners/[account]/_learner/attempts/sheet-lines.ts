@@ -20,7 +20,7 @@ export interface LineMark {
   afterMs: number;
   href: string;
   kind: 'passed' | 'failed' | 'undecided';
-  /** "Submission 3, after 28:10: broke “A node’s term never decreases”" */
+  /** "Submission 3, after 28:10: Two leaders in one term" */
   name: string;
 }
 
@@ -120,7 +120,7 @@ function resultWords({ outcome, unfinished, headline, progress, part, pastedPerc
   }
   if (outcome === 'passed')
     return [word, part && partOnly(part), arrivalWord(pastedPercent)].filter(Boolean).join(', ');
-  if (outcome === 'failed' && headline) return `broke “${headline.replaceAll('`', '')}”`;
+  if (outcome === 'failed' && headline) return headline.replaceAll('`', '');
   return word;
 }
 
