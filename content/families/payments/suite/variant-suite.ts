@@ -1,7 +1,6 @@
 /** Builds the suite for payments on a real store, where a write that fails may have taken effect. */
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
 import type { KitWorld } from '#grader/kit/world/world.ts';
-import { handlerStage } from '../world/play/payments-world.ts';
 import type { Store } from '../world/store.ts';
 import { oneFailureDoesNotLock } from './rules/claims.ts';
 import { keysExpire } from './rules/expiry.ts';
@@ -9,11 +8,14 @@ import { unavailableIs503 } from './rules/failures.ts';
 import { rulesWith, type OwnRules, type PaymentRule } from './rules/order.ts';
 import { staleClaimRecovered } from './rules/takeovers.ts';
 import { type OwnSchedules, scenariosOn, settings } from './scenarios.ts';
+import { handlerStages } from './stages.ts';
 
 export interface Variant extends OwnSchedules {
   world: KitWorld;
   store: Store;
   rules: OwnRules;
+  /** The ids of rules that any schedule can break, but that only the last stage demands. */
+  lastRules?: readonly string[];
   /** Adapts a shared rule to what the store promises. */
   adapt?(rule: PaymentRule): PaymentRule;
 }
@@ -31,7 +33,7 @@ export function variantSuite(variant: Variant): KitSuite {
     ...world,
     ...settings,
     scenarios,
-    stages: [{ ...handlerStage(store), scenarios }],
+    stages: handlerStages(store, scenarios, { rules: variant.lastRules ?? [] }),
     rules: [...rules, { id: staleClaimRecovered.id, bonus: true }],
   });
 }

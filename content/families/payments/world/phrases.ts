@@ -51,7 +51,11 @@ export const because = (found: Finding, cause: Finding | null): Finding =>
         causes: [...found.causes, ...cause.causes],
         cited: [...found.cited, ...cause.cited.map((end) => found.message.length + 1 + end)],
         by: cause.by ?? found.by,
+        headline: found.headline ?? cause.headline,
       };
+
+/** A finding with a headline of its own, because its rule's would not be true of it. */
+export const headed = (headline: string, found: Finding): Finding => ({ ...found, headline });
 
 /** Cites an event by its time. `by` is what the submission did in that event: a call, or the response to a request. */
 export const when = (event: number, at: number, by?: Call | Run): Citation =>

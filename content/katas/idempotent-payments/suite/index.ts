@@ -1,7 +1,8 @@
 /** Payments on an ideal table: all that payments share, with rules that read its records, and two more exports. */
 import { rulesWith } from '#content/families/payments/suite/rules/order.ts';
 import { scenariosOn, settings } from '#content/families/payments/suite/scenarios.ts';
-import { handlerStage, onePayment } from '#content/families/payments/world/play/payments-world.ts';
+import { handlerStages } from '#content/families/payments/suite/stages.ts';
+import { onePayment } from '#content/families/payments/world/play/payments-world.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
@@ -40,7 +41,7 @@ export default defineSuite({
   ...settings,
   scenarios: [...handling, claims],
   stages: [
-    { ...handlerStage(table), scenarios: handling, staticRules: [handlerUnder30Lines.id] },
+    ...handlerStages(table, handling, { staticRules: [handlerUnder30Lines.id] }),
     { ...tableStage, staticRules: [schemaIsAValidTable.id] },
     { ...failureModesStage, scenarios: [claims], needs: ['handler'] },
   ],

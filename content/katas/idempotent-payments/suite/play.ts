@@ -2,11 +2,12 @@
 import { answerOf } from '#content/families/payments/suite/rules/facts.ts';
 import { catalogue, type FaultName, faultNames } from '#content/families/payments/suite/schedules/failure-modes.ts';
 import type { History } from '#content/families/payments/world/history.ts';
-import { Name, when } from '#content/families/payments/world/phrases.ts';
+import { headed, Name, when } from '#content/families/payments/world/phrases.ts';
 import { mayBeHeldUp, playAt } from '#content/families/payments/world/play/play.ts';
 import type { Run } from '#content/families/payments/world/runs.ts';
 import { asData, retryMsMax } from '#content/families/payments/world/schedule.ts';
 import { toldOf, traceOf } from '#content/families/payments/world/trace/trace.ts';
+import { counted } from '#contract/text/counted.ts';
 import { Citation, finding, type Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
@@ -128,6 +129,7 @@ function whyNone(run: Run, status: number | null): string {
 export const failureModesHold = defineRule<Tested>({
   id: 'failure-modes-hold',
   title: 'Every row of the failure-mode table is true',
+  headline: 'A failure-mode row does not match the handler',
   explanation:
     'In an outage, people act on this table instead of reading the code. A false row makes them refund or repeat the wrong payments.',
   source: 'the prompt: “Every row must be true of your own handler”',
@@ -157,14 +159,19 @@ const times = (count: number): string => (count === 1 ? 'once' : `${count} times
 export const fourFailureModes = defineRule<Tested>({
   id: 'four-failure-modes',
   title: 'The failure-mode table covers four different faults',
+  headline: 'The failure-mode table covers too few faults',
   explanation: 'The people who run this service need to know what it does when things go wrong, and why that is safe.',
   source: 'the prompt: “covers at least four different faults”',
   check({ table, history }) {
     const shown = new Citation(Math.max(0, history.happenings.length - 1), 'one of the contract’s faults is shown');
-    if (table.malformed !== null) return finding`The table cannot be read: ${table.malformed} (${shown}).`;
+    if (table.malformed !== null)
+      return headed(
+        'The failure-mode table cannot be read',
+        finding`The table cannot be read: ${table.malformed} (${shown}).`,
+      );
     const faults = new Set(table.claims.map(({ fault }) => fault));
     if (faults.size >= faultsMin) return null;
-    return finding`The table has rows for ${faults.size} different faults, but needs at least ${faultsMin} (${shown}).`;
+    return finding`The table has rows for ${counted(faults.size, 'different fault')}, but needs at least ${faultsMin} (${shown}).`;
   },
 });
 

@@ -9,8 +9,9 @@ const [handler, table, modes] = plain.split(/(?=export const (?:schema|failureMo
 const [noTable, noModes] = ["export const schema = '\\n';\n", 'export const failureModes = [];\n'];
 const noHandler = 'export const handlePayment = async () => ({ status: 503, body: null });\n';
 
+/** Those of the whole handler, the table and the failure modes. */
 const outcomesOf = async (source: string) =>
-  (await judge(source, { schedules: 720 })).stages?.map(({ outcome }) => outcome);
+  (await judge(source, { schedules: 720 })).stages?.slice(-3).map(({ outcome }) => outcome);
 
 test.each(['starter.js', 'starter.ts', 'memory.js', 'memory.ts'])('%s has started no stage', async (file) => {
   expect(await outcomesOf(read(file))).toEqual(['not-started', 'not-started', 'not-started']);

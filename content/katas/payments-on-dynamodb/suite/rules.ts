@@ -31,6 +31,7 @@ import type { ItemEntry } from '../world/service.ts';
 export const ownWriteRecognised = defineRule<History>({
   id: 'own-write-recognised',
   title: 'A handler recognises its own write',
+  headline: 'A handler took its own write for a rival’s',
   explanation:
     'The SDK repeats a write whose answer was lost, and the repeat fails on the first attempt’s item. A handler that takes this for a rival turns away its own customer.',
   source: 'the prompt: “Don’t take your own write for another request’s”',
@@ -61,6 +62,7 @@ const answerRules = [
 export const noAnswerFromStaleRead = defineRule<History>({
   id: 'no-answer-from-stale-read',
   title: 'No answer rests on a stale read',
+  headline: 'A wrong answer followed a stale read',
   explanation:
     'By default, a read may miss what was just written. A quick retry then hears that its finished payment is still in flight.',
   source: 'the prompt: “Don’t answer from a stale read”',
@@ -82,6 +84,7 @@ export const noAnswerFromStaleRead = defineRule<History>({
 export const everyItemExpires = defineRule<History>({
   id: 'every-item-expires',
   title: 'Every item expires',
+  headline: 'An item was written without a proper expiry',
   explanation:
     'DynamoDB deletes an item only by a number of seconds in `expiresAt`. Any other item stays, and is paid for, for ever.',
   source: 'the prompt: “Leave nothing behind”',

@@ -29,6 +29,7 @@ import { defineRule } from '#grader/kit/scenario/rule.ts';
 export const failoverChargedOnce = defineRule<History>({
   id: 'failover-charged-once',
   title: 'After a failover, money does not move again',
+  headline: 'Charged twice after a failover',
   explanation:
     'Redis acknowledges a write before its replica has it. Once the claim is lost, only the same downstream key keeps the customer from paying twice.',
   harm: true,
@@ -45,6 +46,7 @@ export const failoverChargedOnce = defineRule<History>({
 export const answerSurvivesFailover = defineRule<History>({
   id: 'answer-survives-failover',
   title: 'After a failover, final answers still agree',
+  headline: 'Answers disagreed after a failover',
   explanation:
     'Two handlers may now both think that they hold the claim. The client must not hear two different things about one payment.',
   source: 'the prompt: “Final answers still agree”',

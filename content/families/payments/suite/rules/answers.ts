@@ -23,6 +23,7 @@ import { answered } from './situations.ts';
 export const neverRejects = defineRule<History>({
   id: 'never-rejects',
   title: 'A handler responds instead of rejecting',
+  headline: 'The handler failed instead of responding',
   explanation: 'A client needs a status to decide whether to retry. A handler that rejects gives it none.',
   source: 'the prompt: “Never reject”',
   check: ofAnyRun((run) => {
@@ -39,6 +40,7 @@ export const neverRejects = defineRule<History>({
 export const everyRequestAnswered = defineRule<History>({
   id: 'every-request-answered',
   title: 'Every request gets a response',
+  headline: 'A request never got a response',
   explanation:
     'The request that you wait for may have been killed. A handler that waits without end ties up its server and its client.',
   source: 'the prompt: “Don’t wait for ever”',
@@ -65,6 +67,7 @@ const statuses = [200, 201, 400, 402, 409, 422, 502, 503, 504];
 export const answersWellFormed = defineRule<History>({
   id: 'answers-well-formed',
   title: 'A response has a valid status and a body',
+  headline: 'A response did not fit the contract',
   explanation:
     'Clients know only 200, 201, 400, 402, 409, 422, 502, 503 and 504. Any other answer leaves them guessing whether the customer has paid.',
   source: 'the prompt: “Statuses”',
@@ -83,6 +86,7 @@ export const answersWellFormed = defineRule<History>({
 export const answersFitWhatHappened = defineRule<History>({
   id: 'answers-fit-what-happened',
   title: 'The status matches what happened',
+  headline: 'A status reported something that had not happened',
   explanation:
     'A client gives up on 402, waits on 409, mends its request on 422, and retries on 5xx. The wrong status makes it drop a good payment, or pursue a hopeless one.',
   source: 'the prompt: “Statuses”',

@@ -2,7 +2,7 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import { arrived, because, differenceText, ended, made, Name, name, when } from '../../world/phrases.ts';
+import { arrived, because, differenceText, ended, headed, made, Name, name, when } from '../../world/phrases.ts';
 import type { Run } from '../../world/runs.ts';
 import {
   answerOf,
@@ -27,6 +27,7 @@ import { gaveUpOnRead } from './slow-reads.ts';
 export const otherBodyRefused = defineRule<History>({
   id: 'other-body-refused',
   title: 'A different body under a used key gets 422',
+  headline: 'A different body under a used key was not refused with 422',
   explanation:
     'The client has reused a key by mistake. Charging would move money twice, and repeating the first answer would confirm a payment that was never made.',
   source: 'IETF draft Idempotency-Key, section 2.7',
@@ -40,14 +41,20 @@ export const otherBodyRefused = defineRule<History>({
       if (isBefore(first, run) && isSettled(first)) {
         const [call] = run.creates;
         if (call && (call.claimed || !run.storeFailed))
-          return finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} called create ${made(call)}.`;
+          return headed(
+            'A different body under a used key went to the processor',
+            finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} called create ${made(call)}.`,
+          );
         if (answer && answer.status !== 422 && !run.storeFailed && !run.mates.some((mate) => overlap(mate, run)))
           return because(
             finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`,
             gaveUpOnRead(run),
           );
       } else if (run.creates.some(({ rival }) => rival?.request === first.index)) {
-        return finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${other} called create ${made(run.creates.find(({ rival }) => rival?.request === first.index)!)}.`;
+        return headed(
+          'A different body under a used key went to the processor',
+          finding`${Name(first)} arrived ${arrived(first)} and was still in flight when ${other} called create ${made(run.creates.find(({ rival }) => rival?.request === first.index)!)}.`,
+        );
       } else if (
         metBeforeAnswer(first, run) &&
         run.creates.length === 0 &&
@@ -94,6 +101,7 @@ function takenForAnother(run: Run, of: (mate: Run) => boolean): Run | undefined 
 export const sameBodyIsTheSameRequest = defineRule<History>({
   id: 'same-body-is-the-same-request',
   title: 'The same body is the same request',
+  headline: 'An identical request got 422',
   explanation:
     'If the hash includes the time or a random value, every retry looks like a different payment and never gets its answer.',
   source: 'the prompt: “The same key and body are the same request”',
@@ -112,6 +120,7 @@ export const sameBodyIsTheSameRequest = defineRule<History>({
 export const headersDoNotMatter = defineRule<History>({
   id: 'headers-do-not-matter',
   title: 'Other headers do not matter',
+  headline: 'The same body with other headers got 422',
   explanation:
     'Proxies and tracing add headers that differ from one attempt to the next. A hash that includes them refuses honest retries.',
   source: 'IETF draft Idempotency-Key, section 2.4',
@@ -127,6 +136,7 @@ export const headersDoNotMatter = defineRule<History>({
 export const memberOrderDoesNotMatter = defineRule<History>({
   id: 'member-order-does-not-matter',
   title: 'The order of a body’s fields does not matter',
+  headline: 'The same body in another order got 422',
   explanation:
     'A client may write the same JSON in another order when it retries. A hash that depends on the order refuses that retry.',
   source: 'RFC 8785',

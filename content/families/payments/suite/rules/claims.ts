@@ -11,6 +11,7 @@ import { repeated, retried } from './situations.ts';
 export const oneFailureDoesNotLock = defineRule<History>({
   id: 'one-failure-does-not-lock',
   title: 'One failed call does not lock the key',
+  headline: 'One failed call locked the key',
   explanation:
     'A claim whose answer was lost may still have been written. Unless its handler uses or removes it, the customer is turned away although nobody is working on the payment.',
   source: 'the prompt: “One failed call must not lock the key”',
@@ -32,6 +33,7 @@ export const oneFailureDoesNotLock = defineRule<History>({
 export const firstBodyNotLockedOut = defineRule<History>({
   id: 'first-body-not-locked-out',
   title: 'A refused body does not take the key from the first',
+  headline: 'A refused body locked out the customer who had paid',
   explanation:
     '`KEY_REUSED` means that an earlier request was charged under this key. If you keep the key for the refused body, the client who paid never finds out.',
   source: 'the prompt: “Don’t lock out the first body”',

@@ -14,6 +14,7 @@ export const hourMs = 3_600_000;
 export const keysLiveForADay = defineRule<History>({
   id: 'keys-live-24-hours',
   title: 'A key lives for 24 hours',
+  headline: 'A record was given less than 24 hours',
   explanation: 'Clients may retry for a whole day. Once the record is gone, a retry looks like a new payment.',
   source: 'the prompt: “Keys live for 24 hours”',
   reached: repeated((run, first) => run.found !== null && run.arrivedAt - first.arrivedAt > dayMs - hourMs),
@@ -55,6 +56,7 @@ function whyStillThere(run: Run, { calls, runs }: History): Finding | null {
 export const keysExpire = defineRule<History>({
   id: 'keys-expire',
   title: 'After 24 hours the key is free',
+  headline: 'An old key could not pay again after 24 hours',
   explanation:
     'Clients may use a key again after a day. If the old record is still there, their new payment is refused or never made.',
   source: 'the prompt: “then are free for any new payment”',

@@ -2,7 +2,7 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import { answerText, done, ended, made, Name, name } from '../../world/phrases.ts';
+import { answerText, done, ended, headed, made, Name, name } from '../../world/phrases.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Call } from '../../world/runs.ts';
 import {
@@ -25,6 +25,7 @@ const isServerError = (status: number): boolean => status === 502 || status === 
 export const unavailableIs503 = defineRule<History>({
   id: 'unavailable-is-503',
   title: 'An unavailable store means 503, and no charge without a claim',
+  headline: 'A store failure got the wrong status',
   explanation:
     'Without the store, a handler cannot tell a new payment from a retry. A 503 tells the client to try again later.',
   source: 'the prompt: “If the store is unavailable”',
@@ -37,7 +38,10 @@ export const unavailableIs503 = defineRule<History>({
       (call) => !call.claimed && failed.settledIn >= 0 && failed.settledIn <= call.issuedIn,
     );
     if (open)
-      return finding`The store failed for ${name(run)} ${done(failed)}, and its handler called create ${made(open)} without having claimed the key.`;
+      return headed(
+        'A handler charged although the store had failed',
+        finding`The store failed for ${name(run)} ${done(failed)}, and its handler called create ${made(open)} without having claimed the key.`,
+      );
     const last = run.storeCalls.filter(({ settledIn }) => settledIn >= 0 && settledIn <= run.endedIn).at(-1);
     if (!answer || !last?.faulted) return null;
     const state = chargeState(run);
@@ -59,6 +63,7 @@ export const unavailableIs503 = defineRule<History>({
 export const processorFailureIsTold = defineRule<History>({
   id: 'processor-failure-is-5xx',
   title: 'A processor failure or timeout gets 502, 503 or 504',
+  headline: 'A failed charge got the wrong status',
   explanation: 'The client needs to know that it can retry. A 402 would be final, and a 200 would be untrue.',
   source: 'the prompt: “If the processor is unavailable or times out”',
   reached: answered((run) => chargeState(run) === 'failed'),
@@ -75,6 +80,7 @@ export const processorFailureIsTold = defineRule<History>({
 export const transientFailureStoredOrReleased = defineRule<History>({
   id: 'transient-failure-stored-or-released',
   title: 'A transient failure is stored, or its key is released',
+  headline: 'The retry of a failed charge got the wrong response',
   explanation:
     'A 5xx invites the client to retry. If the key stays claimed, each retry hears that a payment is in flight, although no handler is working on it.',
   source: 'the prompt: “After a transient failure”',
@@ -102,6 +108,7 @@ export function misuseOf(call: Call, { runs, store }: History): Finding | null {
 export const callsAsAgreed = defineRule<History>({
   id: 'calls-as-agreed',
   title: 'Store and processor calls follow the contract',
+  headline: 'A call did not fit the contract',
   explanation: 'A real store or processor refuses a malformed call, and the payment fails.',
   source: 'the prompt: “Follow the contract’s types”',
   reached: ({ calls }) => calls.length > 0,

@@ -3,7 +3,7 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
-import { arrived, because, done, ended, keyText, made, Name, name, when } from '../../world/phrases.ts';
+import { arrived, because, done, ended, headed, keyText, made, Name, name, when } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import {
   answerOf,
@@ -24,6 +24,7 @@ import { answered, movedMoney, wasCharged } from './situations.ts';
 export const missingKeyRefused = defineRule<History>({
   id: 'missing-key-refused',
   title: 'A request gets 400 if, and only if, it has no key',
+  headline: 'A request without a key was not refused at once',
   explanation:
     'Without a key, a retry looks like a new payment, so nothing may be stored or charged. An empty key counts as missing.',
   source: 'IETF draft Idempotency-Key, section 2.7',
@@ -45,11 +46,15 @@ export const missingKeyRefused = defineRule<History>({
 
 /** Any text is a valid key, so a handler that refuses one has most likely read the wrong header name. */
 const refusedWithAKey = (run: Run): Finding =>
-  finding`${Name(run)} arrived with the Idempotency-Key ${keyText(run)} ${arrived(run)}, but got 400 ${ended(run)} as if it had none. Header names are lower case, as in headers['idempotency-key'], and any non-empty string is a valid key.`;
+  headed(
+    'A request with a key got 400',
+    finding`${Name(run)} arrived with the Idempotency-Key ${keyText(run)} ${arrived(run)}, but got 400 ${ended(run)} as if it had none. Header names are lower case, as in headers['idempotency-key'], and any non-empty string is a valid key.`,
+  );
 
 export const differentKeysAreDifferentPayments = defineRule<History>({
   id: 'different-keys-are-different-payments',
   title: 'Different keys are different payments',
+  headline: 'Two keys were treated as one payment',
   explanation: 'Two orders may have the same price and card. If they share a charge, one of them is never paid.',
   source: 'IETF draft Idempotency-Key, section 2: the key identifies the request',
   reached: answered(
@@ -103,6 +108,7 @@ function refusedByAnotherKey(run: Run, history: History): Finding | null {
 export const firstRequestIsCharged = defineRule<History>({
   id: 'first-request-is-charged',
   title: 'A request with a free key is charged, and gets 200 or 201',
+  headline: 'A good payment did not get 200 or 201',
   explanation: 'Refusing every payment would never charge twice, but nobody could pay.',
   source: 'the prompt: “Statuses”',
   reached: answered((run) => run.found === null && wasCharged(run)),

@@ -2,7 +2,7 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import { done, ended, made, Name, name } from '../../world/phrases.ts';
+import { done, ended, headed, made, Name, name } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { answerOf, isSettled, namedId, ofAnyRun, sameBody, settledBy, untroubled } from './facts.ts';
 import { answered } from './situations.ts';
@@ -10,6 +10,7 @@ import { answered } from './situations.ts';
 export const savedBeforeAnswered = defineRule<History>({
   id: 'saved-before-answered',
   title: 'The record is written before the response is sent',
+  headline: 'The response went out before the last write',
   explanation:
     'A client may retry as soon as it has an answer. If the write comes later, that retry finds the key still claimed, and nobody notices if the write fails.',
   source: 'the prompt: “Answer last”',
@@ -66,5 +67,8 @@ export function slippedIn(first: Run, run: Run): Finding | null {
   const unlock = writes.find(({ effectIn }) => effectIn! < charge.issuedIn);
   const save = writes.find(({ after, effectIn }) => after && effectIn! > charge.issuedIn);
   if (!unlock || !save || first.endedIn < run.startedIn) return null;
-  return finding`${Name(first)}’s ${unlock.name} freed the key ${done(unlock)}, but its ${save.name} only saved the response ${done(save)}. In between, ${name(run)} claimed the key and called create ${made(charge, unlock)}. Free the key only once the response is stored.`;
+  return headed(
+    'The key was freed before the response was stored',
+    finding`${Name(first)}’s ${unlock.name} freed the key ${done(unlock)}, but its ${save.name} only saved the response ${done(save)}. In between, ${name(run)} claimed the key and called create ${made(charge, unlock)}. Free the key only once the response is stored.`,
+  );
 }

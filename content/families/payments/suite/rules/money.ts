@@ -55,6 +55,7 @@ export function keyUsed({ first, second }: DoubleMove): string {
 export const moneyMovesOncePerKey = defineRule<History>({
   id: 'money-moves-once-per-key',
   title: 'Money moves once per key',
+  headline: 'The customer was charged twice',
   explanation:
     'A client that hears nothing can only send its request again. If that moves money again, the customer pays twice for one order.',
   harm: true,
@@ -71,6 +72,7 @@ export const moneyMovesOncePerKey = defineRule<History>({
 export const unknownOutcomeChargedOnce = defineRule<History>({
   id: 'unknown-outcome-charged-once',
   title: 'After a timeout, money does not move again',
+  headline: 'Charged twice after a timeout',
   explanation:
     'A charge that timed out may have gone through. Unless the retry carries the same downstream key, the customer pays twice.',
   harm: true,
@@ -88,6 +90,7 @@ export const unknownOutcomeChargedOnce = defineRule<History>({
 export const crashChargedOnce = defineRule<History>({
   id: 'crash-charged-once',
   title: 'After a crash, money does not move again',
+  headline: 'Charged twice after a crash',
   explanation:
     'A server can die after it charges and before it stores the answer. Unless the next charge carries the same downstream key, the customer pays twice.',
   harm: true,
@@ -105,6 +108,7 @@ export const crashChargedOnce = defineRule<History>({
 export const chargeIsWhatWasAsked = defineRule<History>({
   id: 'charge-is-what-was-asked',
   title: 'The charge matches the request',
+  headline: 'The charge did not match the request',
   explanation:
     'The customer agreed to one amount, currency and card. Any other charge takes money without their consent.',
   source: 'the prompt: “Charge the request’s amount, currency and card”',
@@ -126,6 +130,7 @@ export const chargeIsWhatWasAsked = defineRule<History>({
 export const answerNamesACharge = defineRule<History>({
   id: 'answer-names-a-charge',
   title: 'A 200 or 201 names the request’s own charge',
+  headline: 'A success did not name the request’s own charge',
   explanation:
     'The client takes a success as proof of payment. If the charge is missing or another’s, the shop delivers an order that nobody paid for.',
   source: 'the prompt: “A 200 or 201 names a charge”',

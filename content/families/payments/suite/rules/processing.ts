@@ -16,6 +16,7 @@ const withoutClaim = ({ claimed }: Call, run: Run): boolean => run.storeFailed &
 export const chargedWithAClaim = defineRule<History>({
   id: 'charged-with-a-claim',
   title: 'Only the handler that holds the claim charges',
+  headline: 'A handler charged without holding the claim',
   explanation: 'Only a write that wins the key keeps other requests out. Without one, two servers can charge at once.',
   source: 'the prompt: “Only the claim holder charges”',
   reached: charging,
@@ -62,6 +63,7 @@ export const secondCreate = (overtaken: Overtaken): Rule<History>['check'] =>
 export const oneCreateAtATime = defineRule<History>({
   id: 'one-create-at-a-time',
   title: 'Only one charge call per key is in flight',
+  headline: 'Two charge calls at once for one key',
   explanation:
     'Two calls at once mean that the claim kept nobody out. Only the processor then stands between the customer and a double charge.',
   source: 'the prompt: “Never have two `create` calls in flight”',
@@ -99,6 +101,7 @@ const createAfterGivenAnswer = ofAnyRun((run, history) => {
 export const noReprocessing = defineRule<History>({
   id: 'no-reprocessing',
   title: 'No charge call follows a final response',
+  headline: 'A finished payment went to the processor again',
   explanation:
     'The payment is already decided. Another call relies on the processor to remember it, and charges twice if it does not.',
   source: 'the prompt: “Never call `create` after a final answer is stored”',

@@ -2,7 +2,7 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import { answerText, arrived, because, done, ended, made, Name, name } from '../../world/phrases.ts';
+import { answerText, arrived, because, done, ended, headed, made, Name, name } from '../../world/phrases.ts';
 import { sameResponse } from '../../world/responses.ts';
 import type { Run } from '../../world/runs.ts';
 import {
@@ -27,6 +27,7 @@ import { gaveUpOnRead } from './slow-reads.ts';
 export const inFlightDuplicate = defineRule<History>({
   id: 'in-flight-duplicate-refused-or-waits',
   title: 'A duplicate in flight gets 409 or the first response',
+  headline: 'A duplicate got neither 409 nor the first response',
   explanation: 'The first request may yet succeed, so any other answer could mislead the client about its payment.',
   source: 'the prompt: “A duplicate in flight gets 409, or waits”',
   reached: duplicateInFlight,
@@ -75,6 +76,7 @@ function unlike(first: Run, run: Run): Finding {
 export const replayRepeatsTheAnswer = defineRule<History>({
   id: 'replay-repeats-the-answer',
   title: 'A retry gets the same response',
+  headline: 'A retry got a different response',
   explanation: 'The first response may have been lost. The retry is then the client’s only way to learn what happened.',
   source: 'Stripe API, Idempotent requests; IETF draft, section 2.6',
   reached: retried((first) => isSettled(first) && wasCharged(first)),
@@ -101,6 +103,7 @@ export const replayRepeatsTheAnswer = defineRule<History>({
 export const declinedIsFinal = defineRule<History>({
   id: 'declined-is-final',
   title: 'A decline gets 402, and so does its retry',
+  headline: 'The retry of a decline got a different response',
   explanation: 'A client that was told “declined” may have paid another way. A retry must not change the outcome.',
   source: 'the prompt: “A decline is final”',
   reached: retried(wasDeclined),
@@ -109,14 +112,20 @@ export const declinedIsFinal = defineRule<History>({
     const declined = run.creates.find(isDecline);
     if (answer && declined && !run.storeFailed && !run.creates.some(({ outcome }) => outcome?.kind === 'answered'))
       if (answer.status !== 402)
-        return finding`${Name(run)} called create ${made(declined)} and the card was declined, but the request got ${answer.status} ${ended(run)}; expected 402.`;
+        return headed(
+          'A declined card did not get 402',
+          finding`${Name(run)} called create ${made(declined)} and the card was declined, but the request got ${answer.status} ${ended(run)}; expected 402.`,
+        );
     const { mates } = run;
     const first = mates.find(
       (mate) => isBefore(mate, run) && isSettled(mate) && answerOf(mate)!.status === 402 && sameBody(mate, run),
     );
     const [again] = run.creates;
     if (first && again && !expiredEarly(first, run))
-      return finding`${Name(first)} got 402 ${ended(first)}, but its retry, ${name(run)}, called create again ${made(again)}.`;
+      return headed(
+        'A declined payment was tried again',
+        finding`${Name(first)} got 402 ${ended(first)}, but its retry, ${name(run)}, called create again ${made(again)}.`,
+      );
     // Like a success, a decline counts even if the handler could not store it.
     const isDeclined = (one: Run): boolean => answerOf(one)?.status === 402 && sameBody(one, run);
     const unsaved = isDeclined(run) ? mates.find((mate) => isBefore(mate, run) && isDeclined(mate)) : undefined;

@@ -56,6 +56,7 @@ const roundingMs = 1_000;
 export const leftClaimKeepsItsBody = defineRule<History>({
   id: 'left-claim-keeps-its-body',
   title: 'An abandoned claim is taken over only for the same body',
+  headline: 'A different body took over a claim',
   explanation:
     'The dead server may already have moved the money for the first body, and that client will come back for its answer.',
   source: 'the prompt: “Take over a claim only for the same body”',
@@ -74,6 +75,7 @@ export const leftClaimKeepsItsBody = defineRule<History>({
 export const youngClaimLeftAlone = defineRule<History>({
   id: 'young-claim-left-alone',
   title: 'Only a claim that is more than two minutes old is taken over',
+  headline: 'A claim was taken over too soon',
   explanation:
     'A younger claim may belong to a slow request that is still running. Taking it over lets two handlers charge.',
   source: 'the prompt: “Leave younger claims alone”',
@@ -92,6 +94,7 @@ export const youngClaimLeftAlone = defineRule<History>({
 export const staleClaimRecovered = defineRule<History>({
   id: 'stale-claim-recovered',
   title: 'An abandoned claim is taken over',
+  headline: 'An abandoned claim still blocked the payment',
   explanation:
     'A dead server never releases its claim. Unless a retry takes it over, one crash keeps the customer from paying for a day.',
   source: 'the prompt: “Bonus”',

@@ -46,7 +46,7 @@ export function* onePayment(store: Store, subject: Subject): Steps<Run> {
 /** The bodies that the starter and the signatures for an attempt from memory answer with. */
 const unwrittenBodies = ['{"error":"not written yet"}', 'null'];
 
-function* handlerIsStarted(store: Store, subject: Subject): Steps<boolean> {
+export function* handlerIsStarted(store: Store, subject: Subject): Steps<boolean> {
   const { calls, end } = yield* onePayment(store, subject);
   const answer = end.kind === 'answered' ? end.response : null;
   return calls.length > 0 || answer?.status !== 503 || !unwrittenBodies.includes(answer.body);

@@ -11,6 +11,7 @@ import { lastWriteBefore, updateIn } from './records.ts';
 export const noClaimLeftBehind = defineRule<History>({
   id: 'no-claim-left-behind',
   title: 'A request that answers leaves no claim behind',
+  headline: 'A request answered and left its claim behind',
   explanation: 'A claim that no handler is working on turns the client’s retries away, so the customer cannot pay.',
   source: 'the prompt: “Leave no claim behind”',
   reached: answered(({ calls }) => calls.some(hasClaimed)),

@@ -2,7 +2,7 @@
 import { settledBy } from '#content/families/payments/suite/rules/facts.ts';
 import { answered } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
-import { because, done, made, name, Name, when } from '#content/families/payments/world/phrases.ts';
+import { because, done, headed, made, name, Name, when } from '#content/families/payments/world/phrases.ts';
 import { isTransient, sameResponse } from '#content/families/payments/world/responses.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
 import { dayMs } from '#content/families/payments/world/schedule.ts';
@@ -19,6 +19,7 @@ function hasNoOutcomeYet(run: Run, { effectIn }: Call): boolean {
 export const completedIsTerminal = defineRule<History>({
   id: 'completed-is-terminal',
   title: 'A completed record is final',
+  headline: 'A completed record was changed',
   explanation:
     'Retries are answered from this record. If it changes, or is completed before the charge has an outcome, clients hear different things about one payment.',
   source: 'rocket-rides-atomic: a finished key only replays; the prompt: “A completed record stays”',
@@ -29,7 +30,10 @@ export const completedIsTerminal = defineRule<History>({
     if (early) {
       const run = runs[early.request]!;
       const [charge] = run.creates;
-      return finding`${Name(run)} marked its record 'completed' ${done(early)}, before its call to create ${made(charge!, early)} had an outcome. Until then, the status must be 'in_progress'.`;
+      return headed(
+        'A record was completed before its charge',
+        finding`${Name(run)} marked its record 'completed' ${done(early)}, before its call to create ${made(charge!, early)} had an outcome. Until then, the status must be 'in_progress'.`,
+      );
     }
     const first = firstOverwrite(history);
     if (!first) return null;

@@ -6,6 +6,7 @@
 export const schemaIsAValidTable = {
   id: 'schema-is-a-valid-table',
   title: '`schema` defines the table that the store needs',
+  headline: '`schema` is not a table that the store can use',
   explanation:
     'In production this table is the store. Its unique key lets only one request claim a payment, and a row that it refuses is a payment that fails.',
   source: 'the prompt: “The table”',
@@ -14,6 +15,7 @@ export const schemaIsAValidTable = {
 export const handlerUnder30Lines = {
   id: 'handler-under-30-lines',
   title: '`handlePayment` is under 30 lines long',
+  headline: '`handlePayment` is not within its line limit',
   explanation:
     'A reviewer must see at a glance that money moves once. In a long handler, a path that skips the claim is easy to miss.',
   source: 'the prompt: “Limits”',

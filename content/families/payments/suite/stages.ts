@@ -1,0 +1,74 @@
+/** The steps in which one builds a handler, on every store. */
+import type { Scenario } from '#grader/kit/scenario/scenario.ts';
+import type { Stage } from '#grader/kit/stages.ts';
+import { handlerIsStarted, handlerStage } from '../world/play/payments-world.ts';
+import { answerMsMax, type RequestPlan, type Schedule, type Trouble } from '../world/schedule.ts';
+import type { Store } from '../world/store.ts';
+
+/** A call that is merely slow asks for nothing new: a handler awaits it like any other. */
+const stageOfTrouble: Record<Trouble['kind'], 'failures' | 'handler' | null> = {
+  slow: null,
+  'store-fails': 'failures',
+  'store-down': 'failures',
+  'charge-fails': 'failures',
+  'charges-down': 'failures',
+  'charges-unheard': 'failures',
+  killed: 'handler',
+  failover: 'handler',
+  'sent-twice': 'handler',
+  'stale-reads': 'handler',
+  'prompt-deletion': 'handler',
+};
+
+const hasTroubleOf = (stage: 'failures' | 'handler', { troubles }: Schedule): boolean =>
+  troubles.some(({ kind }) => stageOfTrouble[kind] === stage);
+
+const mayOverlap = ({ arrives }: RequestPlan): boolean =>
+  arrives.kind === 'later' ? arrives.ms < answerMsMax : arrives.kind === 'together' || arrives.kind === 'during-charge';
+
+const followsExpiry = ({ arrives }: RequestPlan): boolean => arrives.kind === 'forgotten' || arrives.kind === 'overdue';
+
+/** The ladder that ends in `handler`. `last` holds the kata's own rules that only the whole handler must keep. */
+export function handlerStages(
+  store: Store,
+  scenarios: readonly Scenario[],
+  last: Pick<Stage, 'rules' | 'staticRules'>,
+): Stage<Schedule>[] {
+  const handler = handlerStage(store);
+  return [
+    { id: 'one-payment', title: 'One payment', scenarios },
+    {
+      id: 'retries',
+      title: 'Keys and retries',
+      scenarios,
+      brings: ({ requests }) => requests.length > 1 || requests.some(({ key }) => !key),
+      // One request can break these, but only its retry would suffer.
+      rules: ['saved-before-answered', ...(store.readable ? ['no-claim-left-behind', 'completed-is-terminal'] : [])],
+    },
+    {
+      id: 'duplicates',
+      title: 'Duplicates in flight',
+      scenarios,
+      brings: ({ requests }) => requests.slice(1).some(mayOverlap),
+      // Until requests overlap, it is enough to look, charge and store.
+      rules: ['charged-with-a-claim'],
+    },
+    {
+      id: 'failures',
+      title: 'Declines and failures',
+      scenarios,
+      brings: (schedule) => hasTroubleOf('failures', schedule),
+    },
+    {
+      ...last,
+      id: handler.id,
+      title: 'The whole handler',
+      scenarios,
+      whole: true,
+      brings: (schedule) => hasTroubleOf('handler', schedule) || schedule.requests.some(followsExpiry),
+      *started(subject) {
+        return (yield* handlerIsStarted(store, subject)) || { missing: handler.title };
+      },
+    },
+  ];
+}
