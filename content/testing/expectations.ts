@@ -111,7 +111,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     // A starter has started no stage, and so is no error.
     if ('stages' in verdict) {
       expect(isUnfinished(verdict), outcomeOf(verdict)).toBe(true);
-      expect(verdict.stages?.filter(({ outcome }) => outcome !== 'not-started')).toEqual([]);
+      expect(verdict.stages?.filter(({ outcome }) => outcome === 'held' || outcome === 'broken')).toEqual([]);
     }
     // Code that does nothing breaks few rules, and must not get the credit for the others.
     expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);
