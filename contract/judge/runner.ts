@@ -7,7 +7,7 @@ export type WorldFile = `world_${string}.js`;
 /** The script with the public world of a kata, or of one of its parts. */
 export const worldFile = (kata: string, part?: string): WorldFile => `world_${kata}${part ? `_${part}` : ''}.js`;
 
-/** The same world with its games. Their checks hint at the rules, so a workbench does not fetch them for a run. */
+/** The same world with its games. A workbench fetches it only for Take over. */
 export const steeringFile = (kata: string): WorldFile => worldFile(kata, 'steering');
 
 export type Purpose = 'run' | 'steer';

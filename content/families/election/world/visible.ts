@@ -9,6 +9,7 @@ import type { Coordination, ElectionTypes } from './coordination.ts';
 import { playElection } from './play.ts';
 import { letterOf, type Schedule } from './schedule.ts';
 import { storyTraceOf } from './story.ts';
+import { summaryOf } from './summary.ts';
 
 export const shown: Schedule = {
   ...{ seed: 1, starts: [0, 400], ttlMs: 3_000, latencyMs: [20, 20], fresh: false },
@@ -42,7 +43,6 @@ function* visible(on: Coordination<ElectionTypes>, subject: Subject): Steps<RunR
       .filter((deed) => deed.kind === 'escaped')
       .map(({ error }) => `An error ended node ${letterOf(life.client)} at ${duration(at)}. ${error}`),
   );
-  const led = turns.some(({ deeds }) => deeds.some(({ kind }) => kind === 'lead'));
-  if (!led && complaints.length === 0) complaints.push('No node ever called lead().');
-  return { kind: 'ran', trace: storyTraceOf(election), complaints };
+  const trace = storyTraceOf(election);
+  return { kind: 'ran', trace, summary: summaryOf(trace), complaints };
 }

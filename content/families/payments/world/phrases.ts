@@ -1,7 +1,7 @@
 /** How findings and traces refer to requests, calls and times. */
 import { Citation, type Finding } from '#grader/check/finding.ts';
 import type { Call, Run } from './runs.ts';
-import { bodies, dayMs, letter } from './schedule.ts';
+import { bodies, dayMs, letter, type RequestPlan } from './schedule.ts';
 
 /** Formats a duration: "8 ms", "10.1 s", "2 min 5 s", "24 h 1 min". */
 export function clock(ms: number): string {
@@ -19,6 +19,8 @@ export function moneyText(cents: number, currency: string): string {
   const text = Number.isInteger(cents) ? units.toFixed(2) : String(Number(units.toPrecision(12)));
   return `${text} ${currency.slice(0, 12)}`;
 }
+
+export const amountOf = ({ body }: RequestPlan): string => moneyText(bodies[body]!.amount, bodies[body]!.currency);
 
 /** "19.99 EUR with tok_4242". */
 export const bodyText = ({ plan }: Run): string => {

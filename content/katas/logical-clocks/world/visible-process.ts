@@ -4,9 +4,12 @@ import { silent } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { startedWrongly, unreadable } from './early-end.ts';
+import { linesOf } from './pairs.ts';
 import { record } from './record.ts';
-import { drawRecording, type Recording } from './recording.ts';
+import { drawRecording } from './recording.ts';
 import type { Move, Schedule } from './schedule.ts';
+import type { Line } from './simulated.ts';
+import { summaryOf } from './summary.ts';
 
 /** The size of every Run. */
 export const processes = 3;
@@ -24,18 +27,26 @@ function scheduleOf(seed: number): Schedule {
   return { processes, moves, network, events: ticks, claims: [] };
 }
 
-/** A `Crash` in the submission propagates. */
-export const driveVisibly = (subject: Subject, seed: number): Recording => record(scheduleOf(seed), subject, silent);
+/** An execution to draw, and its events: null if some could not be read. */
+export interface Shown {
+  ran: Extract<RunResult, { kind: 'ran' }>;
+  lines: readonly Line[] | null;
+}
 
-/** Draws the submission's own clocks. If they ended the execution early, a complaint says why. */
-export function showDriven(execution: Recording): Extract<RunResult, { kind: 'ran' }> {
+/** Draws the submission's own clocks. If they ended the execution early, a complaint says why. A `Crash` propagates. */
+export function driven(subject: Subject, seed: number): Shown {
+  const execution = record(scheduleOf(seed), subject, silent);
   const { nodes, events } = drawRecording(execution);
+  const trace = { nodes, events: events.map(({ ledger: _, ...event }) => event) };
   const stop = startedWrongly(execution) ?? unreadable(execution);
+  const stamps = execution.events.map(({ stamp }) => stamp);
   return {
-    kind: 'ran',
-    trace: { nodes, events: events.map(({ ledger: _, ...event }) => event) },
-    complaints: stop ? [stop.message] : [],
+    ran: { kind: 'ran', trace, complaints: stop ? [stop.message] : [] },
+    lines: stop ? null : linesOf({ history: execution.events, stamps }),
   };
 }
 
-export const visibleProcess = (subject: Subject, seed: number): RunResult => showDriven(driveVisibly(subject, seed));
+export function visibleProcess(subject: Subject, seed: number): RunResult {
+  const { ran, lines } = driven(subject, seed);
+  return { ...ran, summary: summaryOf(lines, ran.complaints) };
+}

@@ -1,32 +1,18 @@
 /** The visible scenario that Run shows: three processes, fifty ticks, and the concurrent events. Nothing is judged. */
 import type { RunResult } from '#contract/judge/judge-session.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
-import { linesOf, readPairs } from './pairs.ts';
+import { readPairs } from './pairs.ts';
 import { callSimulate, drawLines, type Line, loadFunction, uniform } from './simulated.ts';
 import { concurrentPairsStage, processStage, simulateStage } from './stages.ts';
-import { driveVisibly, processes, showDriven, ticks } from './visible-process.ts';
-
-type Ran = Extract<RunResult, { kind: 'ran' }>;
-
-/** An execution to draw, and its events for `concurrentPairs`: null if some could not be read. */
-interface Shown {
-  ran: Ran;
-  lines: readonly Line[] | null;
-}
+import { summaryOf } from './summary.ts';
+import { driven, processes, type Shown, ticks } from './visible-process.ts';
 
 /** Shows as much as the learner has written. A `Crash` in `simulate` or `Process` propagates. */
 export function visible(subject: Subject, seed: number, started: (stage: string) => boolean): RunResult | null {
   if (!started(processStage.id)) return null;
   const { ran, lines } = started(simulateStage.id) ? simulated(subject, seed) : driven(subject, seed);
-  if (lines === null || !started(concurrentPairsStage.id)) return ran;
-  return { ...ran, ...pairsOf(subject, lines, ran.complaints) };
-}
-
-function driven(subject: Subject, seed: number): Shown {
-  const execution = driveVisibly(subject, seed);
-  const ran = showDriven(execution);
-  const stamps = execution.events.map(({ stamp }) => stamp);
-  return { ran, lines: ran.complaints.length > 0 ? null : linesOf({ history: execution.events, stamps }) };
+  const answered = lines !== null && started(concurrentPairsStage.id) && pairsOf(subject, lines, ran.complaints);
+  return { ...ran, ...answered, summary: summaryOf(lines, ran.complaints) };
 }
 
 /** An unreadable entry becomes a complaint, and the trace is cut off there. */

@@ -8,6 +8,7 @@ import { World } from '#grader/sim/world/world.ts';
 import { downMs, Saves } from './between-saves.ts';
 import { createNode } from './create-node.ts';
 import { raft, type RaftDisk, type RaftMessage } from './protocol.ts';
+import { summaryOf } from './summary.ts';
 import { traceOf } from './trace.ts';
 import type { KnownNode, TurnOf } from './turn.ts';
 import { readTurn, unchangedTurn } from './turns.ts';
@@ -29,7 +30,7 @@ export const shownWorld = (seed: number): WorldSchedule<RaftDisk> => ({
   network: { delayMinMs: 4, delayMaxMs: 12, loss: 0, duplication: 0, spike: 0, spikeMs: 0 },
 });
 
-/** Plays 1,200 virtual ms without any rules. Throws a `Crash` if the submission ends the execution. */
+/** Plays 1,200 virtual ms. Throws a `Crash` if the submission ends the execution. */
 export const visible = (subject: Subject, seed: number): Steps<RunResult> =>
   new Showing(subject).play(shownWorld(seed));
 
@@ -62,7 +63,7 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
       throw thrown instanceof Crash && misuse ? subject.misuse(misuse.message, misuse.by) : thrown;
     }
     const trace = traceOf({ world: { ...schedule, fates: world.fates() } }, this.#happened);
-    return { kind: 'ran', trace, complaints: [] };
+    return { kind: 'ran', trace, summary: summaryOf(schedule, this.#happened), complaints: [] };
   }
 
   create(node: number, environment: object): Instance<RaftMessage> {

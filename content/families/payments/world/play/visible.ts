@@ -5,6 +5,7 @@ import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { silent } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
+import { summaryOf } from '../checks/summary.ts';
 import { clock, errorText, Name } from '../phrases.ts';
 import { at0, request, after, duringCharge, type Schedule } from '../schedule.ts';
 import type { Store } from '../store.ts';
@@ -32,5 +33,5 @@ export function* visible(store: Store, subject: Subject): Steps<RunResult> {
       return [`${Name(run)} got no response within ${clock(run.endedAt - run.arrivedAt)}.`];
     return [];
   });
-  return { kind: 'ran', trace: traceOf(history), complaints };
+  return { kind: 'ran', trace: traceOf(history), summary: summaryOf(history), complaints };
 }

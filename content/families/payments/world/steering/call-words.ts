@@ -2,13 +2,11 @@
 import { chargeIdIn } from '../conduct-watch.ts';
 import { clock, moneyText } from '../phrases.ts';
 import type { Call, End } from '../runs.ts';
-import { bodies, letter, type RequestPlan } from '../schedule.ts';
+import { letter } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
 
 export const cut = (text: string, length = 22): string =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
-
-export const amountOf = ({ body }: RequestPlan): string => moneyText(bodies[body]!.amount, bodies[body]!.currency);
 
 /** `create` alone would not say what it creates. */
 export const functionName = ({ verb, name }: Call): string => (verb === 'charge' ? 'charge' : name);

@@ -2,10 +2,10 @@
 import type { Line, Mark } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Happening, History } from '../history.ts';
-import { clock } from '../phrases.ts';
+import { amountOf, clock } from '../phrases.ts';
 import { callsTold } from '../play/chronicle.ts';
 import type { Call } from '../runs.ts';
-import { amountOf, doingText, effectWords, endText, heardText } from './call-words.ts';
+import { doingText, effectWords, endText, heardText } from './call-words.ts';
 import type { Helm } from './helm.ts';
 import { storeLaneOf, storeStroke } from './lanes.ts';
 

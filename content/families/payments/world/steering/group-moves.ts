@@ -1,11 +1,11 @@
 /** The moves of the client, the servers, the store and the clock. */
 import { placeOf } from '../book-entries.ts';
-import { clock } from '../phrases.ts';
+import { amountOf, clock } from '../phrases.ts';
 import type { Pending } from '../play/agenda.ts';
 import { failOver } from '../play/deeds.ts';
 import type { Run } from '../runs.ts';
 import { dayMs, forgotten, letter, type RequestPlan, together, toleranceMs } from '../schedule.ts';
-import { amountOf, functionName } from './call-words.ts';
+import { functionName } from './call-words.ts';
 import { type Helm, isSleep, type Move, pendingOf, stepWith, storeWouldAnswer } from './helm.ts';
 import { horizonOf, nextMoment } from './time.ts';
 

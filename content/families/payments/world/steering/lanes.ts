@@ -2,10 +2,10 @@
 import type { Lane } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { History } from '../history.ts';
-import { clock, moneyText } from '../phrases.ts';
+import { amountOf, clock, moneyText } from '../phrases.ts';
 import { letter, startOf } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
-import { amountOf, cut, entryText, statusText } from './call-words.ts';
+import { cut, entryText, statusText } from './call-words.ts';
 import { type Helm, isSleep, pendingOf } from './helm.ts';
 
 /** How many entries and charges a lane lists. */

@@ -3,9 +3,9 @@ import type { Breach, Lane, Mark, Offer, Position } from '#contract/game/steerin
 import { letter } from '../schedule.ts';
 import { callMoves } from './call-moves.ts';
 import { purposeOf } from './call-words.ts';
-import { checks } from './checks.ts';
+import { failedChecks } from '../checks/checks.ts';
 import { Drawing } from './drawing.ts';
-import { evidenceOf } from './evidence.ts';
+import { evidenceOf } from '../checks/evidence.ts';
 import { groupMoves } from './group-moves.ts';
 import type { Helm, Move } from './helm.ts';
 import { lanesOf } from './lanes.ts';
@@ -47,13 +47,13 @@ function consequences(marks: readonly Mark[], lanes: readonly Lane[]): string {
   return clauses.length === 0 ? '' : `: ${clauses.join(', ')}`;
 }
 
-function breachesOf(helm: Helm, { markOf }: Drawing): Breach[] {
-  const evidence = evidenceOf(helm);
-  const breaches = checks.flatMap(({ find, ...check }) => {
-    const [first] = find(evidence);
-    if (!first) return [];
-    const [sentence, ...events] = first;
-    return { ...check, sentence, marks: [...new Set(events.map((event) => markOf[event]!))] };
-  });
+function breachesOf({ deeds, servers }: Helm, { markOf }: Drawing): Breach[] {
+  // A run forgets its answer if its server is killed afterwards, but its invocation does not.
+  const evidence = evidenceOf(deeds.books.history, ({ index }) => servers.invocations[index]!.said);
+  const breaches = failedChecks(evidence).map(({ found: { message, causes }, ...check }) => ({
+    ...check,
+    sentence: message,
+    marks: [...new Set(causes.toSorted((a, b) => a - b).map((event) => markOf[event]!))],
+  }));
   return breaches.sort((a, b) => a.marks.at(-1)! - b.marks.at(-1)!);
 }

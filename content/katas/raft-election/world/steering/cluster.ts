@@ -12,7 +12,7 @@ import {
 import { SteeredWorld } from '#grader/sim/world/steered-world.ts';
 import { createNode } from '../create-node.ts';
 import { count, raft, type RaftDisk, type RaftMessage, readRole, readVote } from '../protocol.ts';
-import { type History, isVote, type Memory, type NodeEvent } from './history.ts';
+import { type History, type Memory, type NodeEvent, votersAfter } from '../history.ts';
 
 /** Leads the cluster through its opening. */
 export interface Guide {
@@ -96,10 +96,8 @@ export class Cluster implements Observer<RaftMessage, RaftDisk> {
     const { instance, disk, id } = this.world.slots[node]!;
     const before = this.history.nodes[node]!;
     const memory = cut ? before.memory : instance && memoryOf(instance, this.#subject);
-    const voters = new Set(memory?.term === before.memory?.term ? before.voters : []);
-    if (memory?.vote === id) voters.add(node);
-    if (received && isVote(received) && received.message.term === memory?.term) voters.add(received.from);
-    const after = (this.history.nodes[node] = { memory, disk, voters: [...voters] });
+    const voters = votersAfter(before, memory, { node, id, received });
+    const after = (this.history.nodes[node] = { memory, disk, voters });
     const event: NodeEvent = { kind, move: this.move, node, received, sent, before, after, ...(cut && { cut }) };
     this.#events.push(event);
     return this.move > 0 || this.#guide.goesOn(event, at);

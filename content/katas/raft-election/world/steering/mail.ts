@@ -1,6 +1,6 @@
 /** Enters events and their messages into a history. */
 import { letterFor } from '#grader/kit/world/steering.ts';
-import { type Copy, type Happening, type History, isIdle, type NodeEvent, type Sent } from './history.ts';
+import { type Copy, type Happening, type History, isIdle, type NodeEvent, type Sent } from '../history.ts';
 
 export const inFlight = ({ copies }: History): Copy[] => copies.filter(({ endedIn }) => endedIn === null);
 

@@ -2,7 +2,7 @@
 import type { Steps } from '#grader/check/steps.ts';
 import type { MessageType } from '../protocol.ts';
 import type { Cluster } from './cluster.ts';
-import { type Copy, isIdle, type NodeEvent } from './history.ts';
+import { type Copy, isIdle, type NodeEvent } from '../history.ts';
 import { inFlight, post } from './mail.ts';
 
 export type Move = { name: string } & (

@@ -8,7 +8,7 @@ import type { WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from '../protocol.ts';
 import { readWorld } from '../read-world.ts';
 import { Cluster, type Guide } from './cluster.ts';
-import { isIdle, type NodeEvent } from './history.ts';
+import { isIdle, type NodeEvent } from '../history.ts';
 import { enterOpening } from './mail.ts';
 
 /** A level's cluster: for each node, the terms of its log's entries. All start in the highest of those terms. */

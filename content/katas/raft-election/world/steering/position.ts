@@ -1,8 +1,8 @@
 /** A cluster as the page draws it. */
 import type { Flight, Group, Lane, Line, Position } from '#contract/game/steering.ts';
-import { breachesOf } from './checks.ts';
+import { breachesOf } from '../checks.ts';
 import type { Cluster } from './cluster.ts';
-import type { History } from './history.ts';
+import type { History } from '../history.ts';
 import { type Move, movesOf } from './moves.ts';
 import { linkOf, markOf, nameOf, toldOf } from './words.ts';
 

@@ -1,6 +1,6 @@
 /** A happening in words: beside its mark, and in the list of moves. */
 import type { Mark, Stroke } from '#contract/game/steering.ts';
-import { type Happening, isIdle, isVote, type Memory, type NodeEvent, type Sent, wins } from './history.ts';
+import { type Happening, isIdle, isVote, type Memory, type NodeEvent, type Sent, wins } from '../history.ts';
 
 type Ids = readonly number[];
 type Words = Pick<Mark, 'title' | 'detail'>;

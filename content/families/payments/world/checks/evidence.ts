@@ -1,14 +1,16 @@
 /** What the public checks read from the books. An event is a happening's index. */
 import { dayMs } from '../schedule.ts';
-import type { Helm } from './helm.ts';
+import type { History } from '../history.ts';
+import type { End, Run } from '../runs.ts';
 
 export type Evidence = ReturnType<typeof evidenceOf>;
 
 /** A handler may count a key's day from the request's arrival, rounded down to a second. */
 const keptMs = dayMs - 1_000;
 
-export function evidenceOf({ deeds, servers }: Helm) {
-  const { runs, calls, ledger, happenings, loss } = deeds.books.history;
+/** `saidBy` tells how a request's handler ended. */
+export function evidenceOf(history: History, saidBy: (run: Run) => End | null) {
+  const { runs, calls, ledger, happenings, loss } = history;
 
   /** Whether two requests share a key that cannot have expired by that event. */
   function isOnePayment(request: number, other: number, event: number): boolean {
@@ -18,9 +20,8 @@ export function evidenceOf({ deeds, servers }: Helm) {
   }
 
   const charges = ledger.toSorted((a, b) => a.effectIn! - b.effectIn!);
-  // A run forgets its answer if its server is killed afterwards, but its invocation does not.
   const ends = happenings.flatMap((one, event) =>
-    one.kind === 'end' ? [{ ...servers.invocations[one.run.index]!, event }] : [],
+    one.kind === 'end' ? [{ run: one.run, said: saidBy(one.run), event }] : [],
   );
   const answers = ends.flatMap(({ run, said, event }) => {
     if (said?.kind !== 'answered') return [];

@@ -3,16 +3,17 @@
  * wherever the contract gives a handler a choice.
  */
 import type { Breach } from '#contract/game/steering.ts';
-import { bodyText, clip, errorText, moneyText, Name, name } from '../phrases.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import { mark } from '#grader/kit/world/summary.ts';
+import { amountOf, bodyText, clip, errorText, moneyText, Name, name } from '../phrases.ts';
 import { isFinal, sameResponse } from '../responses.ts';
 import type { Call, Run } from '../runs.ts';
 import { bodies, letter } from '../schedule.ts';
-import { amountOf } from './call-words.ts';
 import type { Evidence } from './evidence.ts';
 
 interface Check extends Pick<Breach, 'check' | 'rule' | 'harm'> {
-  /** Yields its breaches, earliest first, each with the indices of the happenings that show it. */
-  find(evidence: Evidence): Generator<[sentence: string, ...events: number[]], void>;
+  /** Yields its breaches, earliest first. They cite happenings. */
+  find(evidence: Evidence): Generator<Finding, void>;
 }
 
 const sumOf = ({ moved }: Call): string => moneyText(moved!.amount, moved!.currency);
@@ -22,7 +23,14 @@ function pays({ moved }: Call, { plan }: Run): boolean {
   return moved!.amount === amount && moved!.currency === currency && moved!.cardToken === card_token;
 }
 
-export const checks: readonly Check[] = [
+/** The first breach of each check that has one, worst harm first. */
+export const failedChecks = (evidence: Evidence) =>
+  checks.flatMap(({ find, ...check }) => {
+    const [found] = find(evidence);
+    return found ? [{ ...check, found }] : [];
+  });
+
+const checks: readonly Check[] = [
   {
     check: 'charged-twice',
     rule: 'One key, at most one charge',
@@ -32,11 +40,7 @@ export const checks: readonly Check[] = [
         const first = charges.find(({ request }) => isOnePayment(request, second.request, second.effectIn!));
         if (!first || first === second) continue;
         const [one, other] = [first, second].map((call) => `${sumOf(call)} for request ${letter(call.request)}`);
-        yield [
-          `The card was charged ${one}, and then ${other}, although the client sent one key.`,
-          first.effectIn!,
-          second.effectIn!,
-        ];
+        yield finding`The card was charged ${one!}${mark(first.effectIn!)}, and then ${other!}${mark(second.effectIn!)}, although the client sent one key.`;
       }
     },
   },
@@ -47,10 +51,7 @@ export const checks: readonly Check[] = [
     *find({ successes }) {
       for (const { run, event, charged } of successes)
         if (charged.length === 0)
-          yield [
-            `${Name(run)} told the client that ${amountOf(run.plan)} was paid, but nothing had been charged for its key.`,
-            event,
-          ];
+          yield finding`${Name(run)} told the client that ${amountOf(run.plan)} was paid${mark(event)}, but nothing had been charged for its key.`;
     },
   },
   {
@@ -63,11 +64,7 @@ export const checks: readonly Check[] = [
         if (!first || charged.some((call) => pays(call, run))) continue;
         const [asked, got] =
           sumOf(first) === amountOf(run.plan) ? [bodyText(run), 'another card'] : [amountOf(run.plan), sumOf(first)];
-        yield [
-          `${Name(run)} told the client that ${asked} was paid, but the processor had charged ${got}.`,
-          first.effectIn!,
-          event,
-        ];
+        yield finding`${Name(run)} told the client that ${asked} was paid${mark(event)}, but the processor had charged ${got}${mark(first.effectIn!)}.`;
       }
     },
   },
@@ -79,11 +76,7 @@ export const checks: readonly Check[] = [
       for (const { run, response, event, charged } of answers) {
         const charge = charged.find((call) => pays(call, run) && isOnePayment(call.request, run.index, event));
         if (charge && response.status === 402)
-          yield [
-            `${Name(run)} told the client that the card was declined, but it had been charged ${sumOf(charge)}.`,
-            charge.effectIn!,
-            event,
-          ];
+          yield finding`${Name(run)} told the client that the card was declined${mark(event)}, but it had been charged ${sumOf(charge)}${mark(charge.effectIn!)}.`;
       }
     },
   },
@@ -104,7 +97,7 @@ export const checks: readonly Check[] = [
         const [one, other] = [first, second].map(
           ({ run, response }) => `${name(run)} answered ${response.status} ${clip(response.body)}`,
         );
-        yield [`For one payment, ${one} and ${other}.`, first.event, second.event];
+        yield finding`For one payment, ${one!}${mark(first.event)} and ${other!}${mark(second.event)}.`;
       }
     },
   },
@@ -115,11 +108,7 @@ export const checks: readonly Check[] = [
     *find({ guardedCalls }) {
       for (const { request, known, issuedIn } of guardedCalls)
         if (known)
-          yield [
-            `The store had saved this payment’s final answer, yet request ${letter(request)} asked for a charge again.`,
-            known.event,
-            issuedIn,
-          ];
+          yield finding`The store had saved this payment’s final answer${mark(known.event)}, yet request ${letter(request)} asked for a charge again${mark(issuedIn)}.`;
     },
   },
   {
@@ -129,11 +118,7 @@ export const checks: readonly Check[] = [
     *find({ guardedCalls }) {
       for (const { request, rival, issuedIn } of guardedCalls)
         if (rival)
-          yield [
-            `Request ${letter(request)} asked for a charge while ${letter(rival.request)}’s charge for that key was on its way.`,
-            rival.issuedIn,
-            issuedIn,
-          ];
+          yield finding`Request ${letter(request)} asked for a charge${mark(issuedIn)} while ${letter(rival.request)}’s charge for that key was on its way${mark(rival.issuedIn)}.`;
     },
   },
   {
@@ -142,8 +127,9 @@ export const checks: readonly Check[] = [
     harm: 'No usable answer',
     *find({ ends }) {
       for (const { run, said, event } of ends) {
-        if (said?.kind === 'rejected') yield [`${Name(run)}’s handler threw ${errorText(said.error)}.`, event];
-        if (said?.kind === 'misanswered') yield [`${Name(run)}’s ${clip(said.words)}.`, event];
+        if (said?.kind === 'rejected')
+          yield finding`${Name(run)}’s handler threw ${errorText(said.error)}${mark(event)}.`;
+        if (said?.kind === 'misanswered') yield finding`${Name(run)}’s ${clip(said.words)}${mark(event)}.`;
       }
     },
   },

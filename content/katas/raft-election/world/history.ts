@@ -1,7 +1,7 @@
-/** The history of a steered execution. Each happening becomes one mark of the diagram, under the same index. */
+/** The history that the public checks read. In a game, each happening becomes the diagram's mark of the same index. */
 import type { Flight, StepKind } from '#grader/sim/world/schedule.ts';
-import type { RaftDisk, RaftMessage } from '../protocol.ts';
-import type { Role } from '../turn.ts';
+import type { RaftDisk, RaftMessage } from './protocol.ts';
+import type { Role } from './turn.ts';
 
 export type Sent = Flight<RaftMessage, RaftDisk>;
 
@@ -12,7 +12,7 @@ export interface Memory {
   role: Role;
 }
 
-interface NodeState {
+export interface NodeState {
   /** Null while the node is down. */
   memory: Memory | null;
   disk: RaftDisk | null;
@@ -54,6 +54,18 @@ export interface History {
 }
 
 export const isVote = ({ message }: Sent): boolean => message.type === 'RequestVoteReply' && message.granted;
+
+/** A node's `voters` after an event that left it with `memory`. */
+export function votersAfter(
+  before: NodeState,
+  memory: Memory | null,
+  { node, id, received }: Pick<NodeEvent, 'node' | 'received'> & { id: number },
+): number[] {
+  const voters = new Set(memory?.term === before.memory?.term ? before.voters : []);
+  if (memory?.vote === id) voters.add(node);
+  if (received && isVote(received) && received.message.term === memory?.term) voters.add(received.from);
+  return [...voters];
+}
 
 export const wins = ({ before: { memory: was }, after: { memory: is } }: NodeEvent): boolean =>
   is?.role === 'Leader' && (was?.role !== 'Leader' || was.term !== is.term);

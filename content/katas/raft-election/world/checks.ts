@@ -1,13 +1,18 @@
-/** The goals of a game. They are public, and independent of the suite's rules. A correct node never fails one. */
+/** The public checks of runs and games. They are independent of the suite's rules. A correct node never fails one. */
 import type { Breach } from '#contract/game/steering.ts';
-import type { RaftDisk } from '../protocol.ts';
-import { asksAsCandidate } from '../votes-cast.ts';
+import { Citation, finding, type Finding } from '#grader/check/finding.ts';
+import type { RaftDisk } from './protocol.ts';
+import { asksAsCandidate } from './votes-cast.ts';
 import { type History, isVote, type NodeEvent, wins } from './history.ts';
 
-type Found = { sentence: string; events: NodeEvent[] } | undefined;
+type Found = Finding | undefined;
+
+interface Setting extends Pick<History, 'ids' | 'disks'> {
+  when(event: NodeEvent): Citation;
+}
 
 interface Check extends Pick<Breach, 'rule' | 'harm'> {
-  find(events: readonly NodeEvent[], history: History): Found;
+  find(events: readonly NodeEvent[], setting: Setting): Found;
 }
 
 const checks: Record<string, Check> = {
@@ -18,35 +23,37 @@ const checks: Record<string, Check> = {
   'two-leaders': { rule: 'At most one leader per term', harm: 'Two leaders', find: twoLeaders },
 };
 
-export function breachesOf(history: History): Breach[] {
-  const events = history.happenings.filter((one) => 'node' in one);
+/** Earliest first. Their findings cite happenings. */
+export function failedChecks({ ids, disks, happenings }: Pick<History, 'ids' | 'disks' | 'happenings'>) {
+  const events = happenings.filter((one) => 'node' in one);
+  const when = (event: NodeEvent) =>
+    new Citation(happenings.indexOf(event), event.move === 0 ? '' : ` at move ${event.move}`);
   return Object.entries(checks)
     .flatMap(([check, { find, ...words }]) => {
-      const found = find(events, history);
-      if (!found) return [];
-      const marks = found.events.map((event) => history.happenings.indexOf(event));
-      return [{ check, ...words, sentence: found.sentence, marks }];
+      const found = find(events, { ids, disks, when });
+      return found ? [{ check, ...words, found }] : [];
     })
-    .sort((a, b) => a.marks.at(-1)! - b.marks.at(-1)!);
+    .sort((a, b) => a.found.causes.at(-1)! - b.found.causes.at(-1)!);
 }
 
-const when = ({ move }: NodeEvent): string => (move === 0 ? '' : ` at move ${move}`);
+export const breachesOf = (history: History): Breach[] =>
+  failedChecks(history).map(({ found, ...words }) => ({ ...words, sentence: found.message, marks: found.causes }));
+
 const termOf = ({ after }: NodeEvent): number => after.memory!.term;
 
-function twoLeaders(events: readonly NodeEvent[], { ids }: History): Found {
+function twoLeaders(events: readonly NodeEvent[], { ids, when }: Setting): Found {
   const leaders = new Map<number, NodeEvent>();
   for (const event of events.filter(wins)) {
     const first = leaders.get(termOf(event)) ?? event;
     leaders.set(termOf(event), first);
     if (first.node === event.node) continue;
-    const sentence = `Node ${ids[first.node]} won term ${termOf(first)}${when(first)}, and node ${ids[event.node]} won it again${when(event)}.`;
-    return { sentence, events: [first, event] };
+    return finding`Node ${ids[first.node]} won term ${termOf(first)}${when(first)}, and node ${ids[event.node]} won it again${when(event)}.`;
   }
   return undefined;
 }
 
 /** A candidate that asks for votes has voted for itself. */
-function twoVotes(events: readonly NodeEvent[], { ids }: History): Found {
+function twoVotes(events: readonly NodeEvent[], { ids, when }: Setting): Found {
   const ballots = new Map<string, { candidate: number; event: NodeEvent }>();
   for (const event of events)
     for (const sent of event.sent) {
@@ -59,22 +66,21 @@ function twoVotes(events: readonly NodeEvent[], { ids }: History): Found {
       ballots.set(`${event.node} ${term}`, first);
       if (first.candidate === candidate) continue;
       const name = (node: number): string => (node === event.node ? 'itself' : `node ${ids[node]}`);
-      const sentence = `In term ${term}, node ${ids[event.node]} voted for ${name(first.candidate)}${when(first.event)}, and for ${name(candidate)}${when(event)}.`;
-      return { sentence, events: [first.event, event] };
+      return finding`In term ${term}, node ${ids[event.node]} voted for ${name(first.candidate)}${when(first.event)}, and for ${name(candidate)}${when(event)}.`;
     }
   return undefined;
 }
 
 /** A crash may take back a term that the node has told nobody. */
-function fallenTerm(events: readonly NodeEvent[], { ids }: History): Found {
+function fallenTerm(events: readonly NodeEvent[], { ids, when }: Setting): Found {
   const held: NodeEvent[] = [];
   const told: NodeEvent[] = [];
   for (const event of events.filter(({ after }) => after.memory)) {
     const { node } = event;
     const last = (event.kind === 'restart' ? told : held)[node];
     if (last && termOf(event) < termOf(last)) {
-      const sentence = `Node ${ids[node]} was in term ${termOf(last)}${when(last)}, and back in term ${termOf(event)}${when(event)}.`;
-      return { sentence, events: [last, event] };
+      const back = event.kind === 'restart' ? 'restarted' : 'back';
+      return finding`Node ${ids[node]} was in term ${termOf(last)}${when(last)}, and ${back} in term ${termOf(event)}${when(event)}.`;
     }
     held[node] = event;
     if (event.sent.length > 0) told[node] = event;
@@ -82,19 +88,17 @@ function fallenTerm(events: readonly NodeEvent[], { ids }: History): Found {
   return undefined;
 }
 
-function minorityLeader(events: readonly NodeEvent[], { ids }: History): Found {
+function minorityLeader(events: readonly NodeEvent[], { ids, when }: Setting): Found {
   const event = events.find((one) => wins(one) && one.after.voters.length * 2 <= ids.length);
   if (!event) return undefined;
-  const sentence = `Node ${ids[event.node]} became leader of term ${termOf(event)}${when(event)}, with votes from only ${event.after.voters.length} of ${ids.length} nodes.`;
-  return { sentence, events: [event] };
+  return finding`Node ${ids[event.node]} became leader of term ${termOf(event)}${when(event)}, with votes from only ${event.after.voters.length} of ${ids.length} nodes.`;
 }
 
-function staleLeader(events: readonly NodeEvent[], { ids, disks }: History): Found {
+function staleLeader(events: readonly NodeEvent[], { ids, disks, when }: Setting): Found {
   const aheadOf = ({ node }: NodeEvent): number => disks.filter((disk) => isAhead(disk, disks[node]!)).length;
   const event = events.find((one) => wins(one) && aheadOf(one) * 2 > ids.length);
   if (!event) return undefined;
-  const sentence = `Node ${ids[event.node]} became leader${when(event)}, although ${aheadOf(event)} of ${ids.length} nodes have a newer log. It would overwrite their entries.`;
-  return { sentence, events: [event] };
+  return finding`Node ${ids[event.node]} became leader${when(event)}, although ${aheadOf(event)} of ${ids.length} nodes have a newer log. It would overwrite their entries.`;
 }
 
 function isAhead(one: RaftDisk | null, other: RaftDisk | null): boolean {
