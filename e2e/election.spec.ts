@@ -39,7 +39,7 @@ test('a learner sees a leader outlive its lease, steps through it, and runs a fi
 
   await workbench.paste(correct);
   await page.keyboard.press("Control+'");
-  await expect(await workbench.expectRun('ran')).toContainText('The resource refused a stale write from node A.');
+  await expect(await workbench.expectRun('ran')).toContainText('The resource refused a stale write from node A');
   await takeScreenshots(page, 'election-run');
 
   // payment-variants.spec.ts passes a variant too.

@@ -95,21 +95,32 @@ test('in an attempt the viewer keeps the clock, Esc returns to the code, and one
   await workbench.open('/katas/logical-clocks', 'timed');
   const verdict = await workbench.judge(mutant('receive-does-not-tick.ts').source, 'failed');
   const address = await verdict.getByRole('link', { name: 'Step through' }).first().getAttribute('href');
-  await verdict.getByRole('button', { name: 'Did my fix help?' }).first().click();
-  const replay = workbench.verdict.locator('[data-run=replayed]');
+  await expect(input).toBeFocused();
+  await expect(verdict.getByRole('link', { name: 'Step through' }).first()).toContainText('Alt V');
+  await keyboard.press('Alt+v');
+  await back.click();
+  await expect(verdict).not.toContainText('edited since');
+
+  await workbench.expectSaved('saved');
+  await page.reload();
+  await workbench.untilReady();
+  await page.getByRole('banner').getByRole('button', { name: 'Run' }).click();
+  const replay = workbench.verdict.locator('[data-replay=replayed]');
   await expect(replay.getByRole('heading', { level: 2 })).toHaveText('It still breaks');
-  await expect(workbench.verdict.getByRole('tabpanel')).toBeFocused();
+  await workbench.expectRun('ran');
 
   await workbench.paste(correct);
   await workbench.typeLine('// v is a letter here');
-  await keyboard.press('Alt+p');
+  await keyboard.press("Control+'");
   await expect(replay).toContainText('One schedule isn’t a pass');
-  await expect(replay.locator('figure')).toContainText('[1,1]');
   await expect(input).toBeFocused();
   await takeScreenshots(page, 'workbench-replay', expectAccessible);
   expect(await database.submission.count({ where: { accountId: account.id } })).toBe(1);
+  await keyboard.press('Alt+v');
+  await expect(page.getByRole('region', { name: 'Execution diagram' })).toContainText('[1,1]');
+  await back.click();
 
-  await keyboard.press('Control+3');
+  await workbench.verdict.getByRole('tab', { name: 'Verdict' }).click();
   await keyboard.press('v');
   await expect(page.getByRole('timer')).toContainText('left of 20:00');
   await expect(current(page)).toBeVisible();

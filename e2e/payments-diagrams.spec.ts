@@ -40,7 +40,9 @@ test('a learner sees which write removed a time to live, also in a run @full', a
   await page.keyboard.press('Escape');
   await expect(workbench.editor).toBeVisible();
   await page.keyboard.press("Control+'");
-  const write = (await workbench.expectRun('ran')).getByRole('row', { name: /SET IFEQ/ });
+  const report = await workbench.expectRun('ran');
+  await report.getByText('Events as a table').click();
+  const write = report.getByRole('row', { name: /SET IFEQ/ });
   await expect(write).toContainText('never expires');
   await write.scrollIntoViewIfNeeded();
   await takeScreenshots(page, 'payments-run-on-redis');

@@ -41,7 +41,7 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
   const kata = 'idempotent-payments';
   const workbench = new Workbench(page);
   const { keyboard } = page;
-  const replay = workbench.verdict.locator('[data-run=replayed]');
+  const replay = workbench.verdict.locator('[data-replay=replayed]');
   const answer = replay.getByRole('heading', { level: 2 });
   await workbench.open(`/katas/${kata}?language=python`);
 
@@ -61,15 +61,15 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
   });
 
   await test.step('the replay tells unchanged code from an error and from a fix', async () => {
-    await keyboard.press('Alt+p');
+    await keyboard.press("Control+'");
     await expect(answer).toHaveText('It still breaks');
     await expectNoJavaScript(replay);
     await workbench.paste(solutionOf(kata).replace('import (', 'import (\n    Missing,'));
-    await keyboard.press('Alt+p');
+    await keyboard.press("Control+'");
     await expect(workbench.verdict.getByRole('tabpanel')).toContainText('Missing');
     await takeScreenshots(page, 'python-replay-error');
     await workbench.paste(readKataFile(kata, 'solutions/waits-with-asyncio.py'));
-    await keyboard.press('Alt+p');
+    await keyboard.press("Control+'");
     await expect(answer).toHaveText('It no longer breaks here');
     await expectNoJavaScript(replay);
     await takeScreenshots(page, 'python-replay');

@@ -11,29 +11,20 @@ test('Run shows fifty events and their concurrent pairs, repeatedly, and submits
   await workbench.paste(correct);
   await page.keyboard.press(`Control+'`);
   const report = await workbench.expectRun('ran');
-  await expect(report.getByRole('heading', { level: 2 })).toHaveText('Ran');
-  await expect(report).toContainText('50 events on 3 processes');
-  await expect(report.getByRole('table', { name: 'Events of your run' }).locator('tbody tr')).toHaveCount(50);
+  await expect(report.getByRole('heading', { level: 2 })).toHaveText('The clocks rose from each cause to its effect');
+  await expect(report.locator('figure [data-event]')).toHaveCount(50);
   await report.getByText(/^\d+ concurrent pairs returned by your code$/).click();
   expect(await report.getByRole('option').count()).toBeGreaterThan(50);
-  const catchesTheWheel = (element: Element) =>
-    getComputedStyle(element).overflowY === 'auto' && element.scrollHeight > element.clientHeight + 1;
-  expect(await report.getByRole('region', { name: 'Events, as a table' }).evaluate(catchesTheWheel)).toBe(false);
-  expect(await report.getByRole('listbox').evaluate(catchesTheWheel)).toBe(false);
+  await report.getByRole('option').first().hover();
+  await expect(report.getByRole('status')).toContainText('Neither happened before the other.');
   await takeScreenshots(page, 'workbench-run', expectAccessible);
 
-  await test.step('it shows each event’s causes and effects, and why two events are concurrent', async () => {
-    const told = report.getByRole('status');
-    const row = (tick: number) => report.getByRole('row').nth(tick + 1);
-
-    await row(20).click();
-    const numbers = (await told.textContent())!.match(/(\d+) before it(\d+) after it(\d+) concurrent/)!.slice(1);
-    expect(numbers.map(Number).reduce((sum, number) => sum + number)).toBe(49);
-    await expect(report.getByRole('cell', { name: 'before', exact: true })).toHaveCount(Number(numbers[0]));
-    await expect(report.getByRole('cell', { name: 'concurrent', exact: true })).toHaveCount(Number(numbers[2]));
-
-    await report.getByRole('row', { name: 'concurrent' }).first().click();
-    await expect(told).toContainText('Neither happened before the other.');
+  await test.step('the run opens in the viewer', async () => {
+    await report.getByRole('button', { name: 'Step through' }).click();
+    await expect(page.locator('#claim')).toContainText('The clocks rose');
+    await page.keyboard.press('End');
+    await expect(page.getByRole('heading', { name: 'After step 50, at tick 49' })).toBeVisible();
+    await page.keyboard.press('Escape');
   });
 
   await page.getByRole('banner').getByRole('button', { name: 'Run' }).click();

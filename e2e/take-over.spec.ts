@@ -122,12 +122,12 @@ test('in an attempt, Take over keeps the clock and plays the code that was judge
   await workbench.open('/katas/idempotent-payments');
   await workbench.judge(`// as judged\n${source}`, 'failed');
   await workbench.paste(`// as replayed\n${source}`);
-  await keyboard.press('Alt+p');
-  const replay = workbench.verdict.locator('[data-run=replayed]');
+  await keyboard.press("Control+'");
+  const replay = workbench.verdict.locator('[data-replay=replayed]');
   await expect(replay).toContainText('It still breaks');
   await workbench.paste('// a later draft');
 
-  await keyboard.press('Control+3');
+  await workbench.verdict.getByRole('tab', { name: 'Verdict' }).click();
   await keyboard.press('v');
   await keyboard.press('Home');
   await keyboard.press('o');
@@ -141,6 +141,7 @@ test('in an attempt, Take over keeps the clock and plays the code that was judge
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /violation/);
   await keyboard.press('Escape');
 
+  await workbench.verdict.getByRole('tab', { name: 'Run' }).click();
   await takeScreenshots(page, 'take-over-replay');
   await replay.getByRole('button', { name: 'Step through' }).click();
   await expect(page.getByRole('button', { name: /Copy link|Export/ })).toHaveCount(0);

@@ -27,6 +27,18 @@ test('a verdict gets the language’s names, keeps its ids and its trace, and ci
   );
 });
 
+test('a run’s summary gets the language’s names, and cites the same words', () => {
+  const summary = {
+    outcome: 'harm' as const,
+    headline: 'Unreadable',
+    message: 'votedFor is 9.',
+    causes: [0],
+    cited: [13],
+  };
+  const report: RunReport = { ...common, kind: 'ran', trace, summary, complaints: [], console: '' };
+  expect(inLanguage(report, wording)).toMatchObject({ summary: { message: 'voted_for is 9.', cited: [14] } });
+});
+
 test('the learner’s own function keeps its name', () => {
   const verdict = failed('Broken.', [], 'array', 'A rule');
   expect(inLanguage(verdict, wording)).toMatchObject(verdict);

@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import type { KataWorld } from '#contract/judge/judge-session.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
@@ -69,7 +70,7 @@ test('a run cites both charges of a handler that claims nothing', async () => {
     if (found) return found.response;
     const { id } = await charges.create({ amount: body.amount, currency: body.currency, cardToken: body.card_token });
     const response = { status: 201, body: { id } };
-    await store.insert(key, { requestHash: '', status: 'completed', response, createdAt: now() }, 86_400_000);
+    await store.insert(key, { requestHash: '', status: 'completed', response, createdAt: now() }, { ttlMs: 86_400_000 });
     return response;
   }`;
   expect(await ran('idempotent-payments', source)).toMatchObject({

@@ -44,9 +44,9 @@ async function submit(page: Page, untilText: string): Promise<Locator> {
 /** Returns the answer alone, because the editor now holds a solution. */
 async function tryFix(page: Page, source: string): Promise<Locator> {
   await paste(page, source);
-  await press(page, 'Did my fix help?');
-  await page.locator('[data-run]', { hasText: 'It no longer breaks here' }).waitFor();
-  return page.locator('[data-run]');
+  await press(page, /^Run/);
+  await page.locator('[data-replay]', { hasText: 'It no longer breaks here' }).waitFor();
+  return page.getByRole('tabpanel', { name: 'Run' });
 }
 
 async function follow(page: Page, link: Locator): Promise<void> {

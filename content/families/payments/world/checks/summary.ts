@@ -18,11 +18,15 @@ const roles = [
 export function summaryOf(history: History): RunSummary {
   const { runs, ledger } = history;
   const [failed] = failedChecks(evidenceOf(history, ({ end }) => end));
-  if (failed) {
-    const headline =
-      failed.check === 'charged-twice' && ledger.length > 2 ? `Charged ${ledger.length} times` : failed.harm;
-    return summarised('harm', headline, failed.found);
-  }
+  const third = ledger[2];
+  if (failed?.check === 'charged-twice' && third)
+    return summarised(
+      'harm',
+      `Charged ${ledger.length} times`,
+      failed.found,
+      finding`A third charge followed${mark(third.effectIn!)}.`,
+    );
+  if (failed) return summarised('harm', failed.harm, failed.found);
   const answers = runs.map(answerTo);
   const [charge] = ledger;
   if (!charge?.moved) return summarised('short', 'Nothing was charged', ...answers);
