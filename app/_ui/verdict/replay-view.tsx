@@ -2,17 +2,17 @@
 /** Says whether the verdict's counterexample still breaks on the edited code, and shows how. */
 import { Check, Info, type LucideIcon } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { headlineFromTitle } from '#content/words/verdict-titles.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ReplayFinding, RunOutcome } from '#contract/verdict/run-report.ts';
-import type { Counterexample, Violation } from '#contract/verdict/verdict.ts';
+import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
-import { CitedSentence } from '../execution/story/cited-sentence.tsx';
 import { DiamondX } from '../signs/diamond-x.ts';
 import { Status } from '../signs/status.tsx';
 import { WithCode } from '../text/with-code.tsx';
 import { EndingView, Place, Thrown, type LineLinks } from './ending-view.tsx';
 import { answerOf, type ReplayAnswer } from './replay-words.ts';
-import { Pointers } from './violation-view.tsx';
+import { ViolationView } from './violation-view.tsx';
 
 interface ReplayLinks extends LineLinks {
   /** The button that opens the viewer. */
@@ -55,8 +55,17 @@ export function ReplayView({ report, edited, ...links }: ReplayViewProps) {
 
 function Found({ kata, found, ...links }: { kata: string; found: ReplayFinding } & ReplayLinks) {
   switch (found.kind) {
-    case 'broken':
-      return <Broken kata={kata} title={found.title} violation={found.violation} {...links} />;
+    case 'broken': {
+      const headline = found.violation.headline ?? headlineFromTitle(found.title);
+      return (
+        <article>
+          <h3 className="verdict-headline">
+            <WithCode>{headline}</WithCode>
+          </h3>
+          <ViolationView kata={kata} violation={found.violation} headline={headline} first legend {...links} />
+        </article>
+      );
+    }
     case 'crashed':
       return (
         <>
@@ -71,43 +80,6 @@ function Found({ kata, found, ...links }: { kata: string; found: ReplayFinding }
   }
 }
 
-const name = 'The new execution';
-
-function Broken({
-  kata,
-  title,
-  violation,
-  stepThrough,
-  ...links
-}: { kata: string; title: string; violation: Violation } & ReplayLinks) {
-  const { invariant: rule, headline = title, message, counterexample } = violation;
-  const [active, setActive] = useState<number | null>(null);
-  const trimming = useTrimming(kata, counterexample);
-  return (
-    <article>
-      <h3 className="verdict-headline">
-        <WithCode>{headline}</WithCode>
-      </h3>
-      <p className="explain mt-2">
-        <CitedSentence message={message} told={trimming.told} onActive={setActive} />
-      </p>
-      <Pointers violation={violation} {...links} />
-      <InlineExecution
-        fits
-        legend
-        rule={rule}
-        name={name}
-        counterexample={counterexample}
-        trimming={trimming}
-        active={active}
-        setActive={setActive}
-      >
-        {stepThrough}
-      </InlineExecution>
-    </article>
-  );
-}
-
 function UpToTheThrow({
   kata,
   counterexample,
@@ -119,7 +91,7 @@ function UpToTheThrow({
     <InlineExecution
       fits
       legend
-      name={name}
+      name="Execution up to the error"
       counterexample={counterexample}
       trimming={trimming}
       active={active}

@@ -21,11 +21,12 @@ interface ViolationViewProps extends Finding, LineLinks {
   notes?: ReactNode;
   /** See `InlineExecution`. */
   fold?: (table: ReactNode) => ReactNode;
+  legend?: boolean;
 }
 
 /** The caller shows the headline above it. */
 export function ViolationView(props: ViolationViewProps) {
-  const { violation, headline, why, kata, first, stepThrough, notes, fold, ...links } = props;
+  const { violation, headline, why, kata, first, stepThrough, notes, fold, legend, ...links } = props;
   const { invariant: rule, message, cause } = violation;
   const [active, setActive] = useState<number | null>(null);
   const counterexample = useMemo(() => withCause(violation.counterexample, violation.cause), [violation]);
@@ -53,6 +54,7 @@ export function ViolationView(props: ViolationViewProps) {
         rule={rule}
         fits={first}
         fold={fold}
+        legend={legend}
         counterexample={counterexample}
         trimming={trimming}
         active={active}
@@ -70,7 +72,7 @@ export function ViolationView(props: ViolationViewProps) {
 }
 
 /** Leads to the code, the prompt and the hint. */
-export function Pointers({ violation, ...links }: { violation: Violation | Cause } & LineLinks) {
+function Pointers({ violation, ...links }: { violation: Violation | Cause } & LineLinks) {
   return (
     <div className="flex flex-wrap items-baseline gap-x-4">
       <Place line={violation.line} within={violation.within} {...links} />
