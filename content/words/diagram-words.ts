@@ -1,5 +1,5 @@
 /** What a kata's states and messages mean to the space-time diagram. generic.ts has the default for every member. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
+import type { Span, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 export type LaneLook = 'plain' | 'dashed' | 'thick';
 /** The diagram draws a `grant` heavier, and a `refuse` with a hollow head. */
@@ -29,6 +29,8 @@ export interface DiagramWords {
   squares: (trace: Trace, broken: number | undefined) => Squares;
   /** Records that one lane holds over time, drawn as strokes on that lane. */
   records: (trace: Trace) => Records | null;
+  /** The spans that deserve a bar, given the events that the verdict cites. */
+  spans: (trace: Trace, cited: ReadonlySet<number>) => readonly Span[];
 
   /** Whether to label every message, rather than only those that led to the violation. */
   labelsEveryMessage: boolean;

@@ -7,6 +7,7 @@
  */
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { DiagramWords } from './diagram-words.ts';
+import type { Polling } from './polls.ts';
 import type { Scene } from './scene.ts';
 import type { PartsReader, TraceTable } from './tables.ts';
 import type { KataTelling } from './telling.ts';
@@ -40,6 +41,8 @@ export interface KataWords {
 
   /** Which repetitive events the story folds into one line. Default: none. */
   folding?: Folding;
+  /** For a kata of clients and services: how to tell that a client repeats itself. Every diagram folds such polls. */
+  polling?: Polling | null;
   /** For a kata of calls and answers: the viewer's short story lists the calls. Default: it lists the causes. */
   calls?: Calls | null;
   /** Whether to hide the events after a violation. Leave it off if a rule can be about a whole trace. */

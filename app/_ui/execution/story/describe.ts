@@ -55,6 +55,9 @@ export function describeTrace(trace: Trace, violatedAt?: number): string {
     violatedAt !== undefined && trace.events[violatedAt]
       ? ` The rule breaks at ${momentOf(trace, violatedAt)}: ${describeEvent(trace, violatedAt)}.`
       : '';
-  const bars = (trace.spans ?? []).slice(-6).map((one) => ` ${spanInWords(one)}`);
+  const bars = wordsOf(trace)
+    .diagram.spans(trace, new Set())
+    .slice(-6)
+    .map((one) => ` ${spanInWords(one)}`);
   return `${lanes}, ${trace.events.length} events, time runs downward from ${span}.${broken}${bars.join('')}`;
 }

@@ -1,6 +1,7 @@
-/** Folds runs of events that change nothing, such as heartbeats, into one line. */
+/** Folds runs of events that change nothing, such as heartbeats and polls, into one line. */
 import { wordsOf } from '#content/find-words.ts';
 import { eventsAfterCutChanges } from '#content/words/partitions.ts';
+import { foldedPolls } from '#content/words/polls.ts';
 import { before } from '#content/words/scene.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { sceneOf } from './scene.ts';
@@ -10,6 +11,16 @@ export type Line =
   | { kind: 'event'; index: number }
   /** Events `first` to `last`, except those with their own line. `what` names them: "24 heartbeats". */
   | { kind: 'fold'; first: number; last: number; events: number; what: string };
+
+type FoldedLine = Extract<Line, { kind: 'fold' }>;
+
+/** Only the folds of repeated polls. */
+export const pollsOf = (trace: Trace, kept: ReadonlySet<number>): FoldedLine[] =>
+  foldedPolls(trace, wordsOf(trace).polling, kept).map((fold) => ({
+    kind: 'fold',
+    ...fold,
+    events: fold.last - fold.first + 1,
+  }));
 
 /** `kept` holds the indices that never fold, such as the cited events. */
 export function linesOf(trace: Trace, kept: ReadonlySet<number>): Line[] {
@@ -25,16 +36,19 @@ export function linesOf(trace: Trace, kept: ReadonlySet<number>): Line[] {
     else lines.push({ kind: 'fold', first, last: end - 1, events: run.length, what: inWords(run, scene) });
   };
   const gaps = new Set(trace.omitted?.map((gap) => gap.before));
+  const polls = new Map(pollsOf(trace, kept).map((fold) => [fold.first, fold]));
   events.forEach((event, index) => {
+    if (index < first) return;
     if (gaps.has(index)) {
       close(index);
       first = index;
     }
     const earlier = before(scene, index);
-    if (earlier && !kept.has(index) && !cutChanges.has(index) && isIdle(event, earlier)) return;
+    const poll = polls.get(index);
+    if (!poll && earlier && !kept.has(index) && !cutChanges.has(index) && isIdle(event, earlier)) return;
     close(index);
-    lines.push({ kind: 'event', index });
-    first = index + 1;
+    lines.push(poll ?? { kind: 'event', index });
+    first = (poll?.last ?? index) + 1;
   });
   close(events.length);
   return lines;

@@ -1,6 +1,7 @@
 /** The words that all elections share. A variant adds its nouns, and the labels for its own rules. */
 import type { DiagramWords } from '#content/words/diagram-words.ts';
 import type { KataWords } from '#content/words/kata-words.ts';
+import { foldedPolls } from '#content/words/polls.ts';
 import { capitalised, inLine, member } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { lapsesOf } from '#content/words/spans.ts';
@@ -11,6 +12,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import { brokenElections, type Moment } from './broken.ts';
 import { eventWords } from './events.ts';
 import { causeOf, deedsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';
+import { electionPolling, spansInUse } from './polling.ts';
 import { electionState } from './state.ts';
 
 interface Variant extends Nouns {
@@ -32,6 +34,7 @@ export function electionWords(variant: Variant): KataWords {
     tableNote: () =>
       `Routine renewals and repeated calls are left out. A bar beside a node is its ${hold}: solid while the node can count on it, with a notch for each renewal.`,
     coverage: { Expiries: `${capitalised(hold)}s expired` },
+    polling: electionPolling(hold),
     outline: outlineOf,
     diagram: { ...diagram, legend: { thick: 'leader', rival: 'the other leader', span: hold } },
   };
@@ -54,6 +57,7 @@ const diagram: Partial<DiagramWords> = {
     const lanes = leads(node) ? nodeLanes(trace).filter((lane) => lane !== node && leads(lane)) : [];
     return { lanes, labels: ['also leads'] };
   },
+  spans: spansInUse,
   labelsEveryMessage: true,
   explains: () => true,
   numberedNouns: ['node', 'token'],
@@ -61,17 +65,8 @@ const diagram: Partial<DiagramWords> = {
 };
 
 function tellingOf(scene: Scene, variant: Variant): KataTelling {
-  const { events, spans = [] } = scene.trace;
+  const { events } = scene.trace;
   const breaches = { ...brokenElections, ...variant.broken };
-  const remarks = new Map<number, string[]>();
-  for (const span of spans)
-    for (const lapse of lapsesOf(span)) {
-      const index = events.findIndex(({ at }) => at > lapse);
-      remarks.set(index, [
-        ...(remarks.get(index) ?? []),
-        `${inLine(span.name, 20)} was safe only until ${duration(lapse)}`,
-      ]);
-    }
   return {
     event: (index) => eventWords(scene, variant, index),
     // The resource's own label names the token.
@@ -81,8 +76,23 @@ function tellingOf(scene: Scene, variant: Variant): KataTelling {
         : { label: 'write', brief: 'write' },
     breach: (rule, index) =>
       Object.hasOwn(breaches, rule) ? breaches[rule]!({ ...variant, event: events[index]! }) : null,
-    remarks,
+    remarks: lapsesIn(scene, variant),
   };
+}
+
+/** Tells each lapse at the next event that no fold hides. */
+function lapsesIn({ trace, cited }: Scene, { hold }: Nouns): Map<number, string[]> {
+  const folds = foldedPolls(trace, electionPolling(hold), cited);
+  const remarks = new Map<number, string[]>();
+  for (const span of spansInUse(trace, cited))
+    for (const lapse of lapsesOf(span)) {
+      const next = trace.events.findIndex(({ at }) => at > lapse);
+      const fold = folds.find(({ first, last }) => first <= next && next <= last);
+      const index = fold ? fold.last + 1 : next;
+      const remark = `${inLine(span.name, 20)} was safe only until ${duration(lapse)}`;
+      remarks.set(index, [...(remarks.get(index) ?? []), remark]);
+    }
+  return remarks;
 }
 
 function tableOf(scene: Scene, variant: Variant): TraceTable {

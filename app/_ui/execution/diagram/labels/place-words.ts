@@ -32,18 +32,20 @@ export function placeWords(plan: Plan, telling: Telling | null) {
   const { trace, measures, options } = plan;
   let laidOut = layoutMarks(plan, room);
   if (!telling) return { ...laidOut, labels: [] };
+  // Folded events take no room, but each layout still reads them.
+  const drawn = trace.events.length - Math.min(plan.folded.size, untangledEvents);
   const rounds = trace.events.length > manyEvents ? 1 : mostRounds;
   for (let round = 1; ; round++) {
     const { marks } = laidOut;
     const pierced = round < rounds && trace.events.length <= untangledEvents ? piercedBy(marks) : [];
-    const everyCause = round <= 4 && trace.events.length <= fewEvents;
+    const everyCause = round <= 4 && drawn <= fewEvents;
     // Labels are most of a round's cost. They can wait if another round is certain and none of them may ask for room.
     const mayAsk = everyCause || plan.broken !== undefined || marks.events.some(({ badge }) => badge !== undefined);
     const canWait = pierced.length > 0 && !options.height && !mayAsk;
     const { labels, crowded } = canWait ? { labels: [], crowded: [] } : speak(plan, marks, telling, everyCause);
     if (round >= rounds || crowded.length + pierced.length === 0 || options.height) {
       const spoken = { ...laidOut, labels };
-      return options.tight && trace.events.length <= tightenedEvents ? tightened(plan, telling, room, spoken) : spoken;
+      return options.tight && drawn <= tightenedEvents ? tightened(plan, telling, room, spoken) : spoken;
     }
     for (const index of pierced) room.set(index, (room.get(index) ?? 0) + measures.row * 0.35);
     for (const index of crowded) {
@@ -112,6 +114,8 @@ function speak(plan: Plan, all: Marks, telling: Telling, everyCause: boolean): {
     if (wanted.variants.length === 0 || (found && (whole || !(mark?.broken || (isCited && everyCause))))) continue;
     if (mark && (isCited || everyCause)) crowded.push(mark.index);
     if (about.kind === 'rival' && broken !== undefined) crowded.push(broken);
+    // Without its count, a fold would look like a time in which nothing happened.
+    if (about.kind === 'break' && plan.folded.has(wanted.since)) crowded.push(wanted.since);
     const line = about.kind === 'line' && everyCause ? marks.messages[about.index] : undefined;
     if (line && (line.lit || diagram.labelsEveryMessage)) crowded.push(line.receive ?? line.send!);
   }

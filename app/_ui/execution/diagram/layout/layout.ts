@@ -8,7 +8,7 @@ import type { LegendWords } from '#content/words/diagram-words.ts';
 import { playedByJudge } from '#content/words/lanes.ts';
 import type { Telling } from '#content/words/telling.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import type { Line } from '#ui/execution/story/fold.ts';
+import { type Line, pollsOf } from '#ui/execution/story/fold.ts';
 import { causality } from '#ui/execution/story/happened-before.ts';
 import { tellingOf } from '#ui/execution/story/telling.ts';
 import type { Label } from '../labels/labels.ts';
@@ -42,10 +42,12 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
   const broken = violatedAt !== undefined && direct[violatedAt] ? violatedAt : undefined;
   const cone = broken === undefined ? null : pastOf(direct, [broken, ...causes]);
   const { xs, gap } = lanesAcross(trace, width, measures);
-  const folded = foldedBy(options.lines ?? []);
+  const cited = new Set(broken === undefined ? causes : [...causes, broken]);
+  const folded = foldedBy(options.lines ?? pollsOf(trace, cited));
   const { diagram } = wordsOf(trace);
+  const spans = diagram.spans(trace, cited);
   const rivals = broken === undefined ? { lanes: [], labels: [] } : diagram.rivals(trace, broken);
-  const plan = { trace, diagram, rivals, options, direct, measures, gap, xs, broken, cone, folded };
+  const plan = { trace, diagram, rivals, options, direct, measures, gap, xs, broken, cone, folded, spans };
   const telling =
     options.telling ?? (measures.words ? tellingOf(trace, { violatedAt, causes, rule: options.rule }) : null);
   const { marks, labels, scale } = filled(plan, telling);

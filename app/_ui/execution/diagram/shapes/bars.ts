@@ -2,7 +2,7 @@
 import { inLine } from '#content/words/reading.ts';
 import { lapsesOf } from '#content/words/spans.ts';
 import { duration } from '#content/words/time.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
+import type { Span } from '#contract/verdict/trace.ts';
 import type { Stretch } from './lanes.ts';
 import type { TimeScale } from './time-scale.ts';
 
@@ -30,7 +30,7 @@ const tracksMax = 3;
 const beforeNext = 16;
 const notchesApart = 5;
 
-export function layoutBars({ spans = [] }: Trace, xs: readonly number[], scale: TimeScale, bottom: number): Bar[] {
+export function layoutBars(spans: readonly Span[], xs: readonly number[], scale: TimeScale, bottom: number): Bar[] {
   const yOf = (moment: number | undefined) => (moment === undefined ? bottom : Math.min(bottom, scale.at(moment)));
   const lapseAt = (moment: number): number => {
     const next = scale.next(moment);
@@ -43,6 +43,8 @@ export function layoutBars({ spans = [] }: Trace, xs: readonly number[], scale: 
     const [laneX, taken] = [xs[span.node], ends[span.node]];
     if (laneX === undefined || !taken) return [];
     const [y1, y2] = [Math.max(scale.ys[0] ?? 0, yOf(span.since)), yOf(span.end?.at)];
+    // It began and ended within one fold.
+    if (y2 <= y1) return [];
     let track = 0;
     while (track < tracksMax - 1 && (taken[track] ?? -Infinity) > y1 - 3) track++;
     taken[track] = y2;

@@ -1,4 +1,5 @@
 /** Places the lane names inside the diagram's edges, and abbreviates them if they do not fit side by side. */
+import { clip } from '#content/words/reading.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { namesOf } from '#ui/execution/story/names.ts';
 import type { Direction } from './sizes.ts';
@@ -13,6 +14,8 @@ export interface Head {
 
 const size = 13;
 const apart = 8;
+/** A name this short is never clipped, so that "N126" keeps its number. */
+const lettersMin = 4;
 
 export function headsOf(trace: Trace, xs: readonly number[], width: number, direction: Direction): Head[] {
   const order = xs.map((_, node) => node).toSorted((a, b) => xs[a]! - xs[b]!);
@@ -24,9 +27,25 @@ export function headsOf(trace: Trace, xs: readonly number[], width: number, dire
     });
   const { head, abbreviated } = namesOf(trace);
   const full = withNames(head);
-  const fits = full.every(({ x, text }, place) => {
-    const next = full[place + 1];
-    return !next || next.x - x >= (textWidth(text, size) + textWidth(next.text, size)) / 2 + apart;
-  });
-  return (fits || direction === 'right' ? full : withNames(abbreviated)).toSorted((a, b) => a.node - b.node);
+  if (direction === 'right' || !crowdedAmong(full)) return full.toSorted(byNode);
+  // Among many lanes, even "Processor" between "B" and "C" is too long.
+  const names = xs.map((_, node) => abbreviated(node));
+  for (;;) {
+    const heads = withNames((node) => names[node]!);
+    const crowded = crowdedAmong(heads);
+    if (!crowded) return heads.toSorted(byNode);
+    names[crowded.node] = clip(crowded.text, crowded.text.length - 1);
+  }
+}
+
+const byNode = (one: Head, other: Head): number => one.node - other.node;
+
+/** The longest name that is too near a neighbour, and could be shorter. `heads` run from left to right. */
+function crowdedAmong(heads: readonly Head[]): Head | undefined {
+  const touches = (one: Head, other: Head | undefined): boolean =>
+    other !== undefined && Math.abs(other.x - one.x) < textWidth(one.text + other.text, size) / 2 + apart;
+  return heads
+    .filter((head, place) => touches(head, heads[place - 1]) || touches(head, heads[place + 1]))
+    .toSorted((one, other) => other.text.length - one.text.length)
+    .find(({ text }) => text.length > lettersMin);
 }

@@ -1,7 +1,7 @@
 /** Positions everything in a diagram except its labels: lanes, events, messages and other marks. */
 import type { DiagramWords, Rivals } from '#content/words/diagram-words.ts';
 import type { Telling } from '#content/words/telling.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
+import type { Span, Trace } from '#contract/verdict/trace.ts';
 import type { Line } from '#ui/execution/story/fold.ts';
 import type { Causality } from '#ui/execution/story/happened-before.ts';
 import { type Bar, layoutBars } from './bars.ts';
@@ -38,7 +38,7 @@ export interface SpaceTimeOptions {
   causes?: readonly number[];
   /** Messages that arrive after the end of a trace that was cut. */
   arrivesLater?: ReadonlySet<number>;
-  /** If given, the diagram skips the time of the folded lines. */
+  /** The diagram skips the time of the folded lines. Default: it folds repeated polls. */
   lines?: readonly Line[];
   /** Saves building another, if the caller already has one. */
   telling?: Telling;
@@ -75,6 +75,8 @@ export interface Plan {
   broken?: number;
   cone: ReadonlySet<number> | null;
   folded: ReadonlyMap<number, string>;
+  /** The spans that get a bar. */
+  spans: readonly Span[];
 }
 
 /** `room` gives events extra pixels, by index. */
@@ -119,7 +121,7 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
     lanes,
     breaks,
     cuts,
-    bars: measures.words ? layoutBars(trace, xs, scale, bottom) : [],
+    bars: measures.words ? layoutBars(plan.spans, xs, scale, bottom) : [],
     messages,
     rivals,
     events: layoutEvents(trace, direct, xs, ys, { broken, causes, cone, hasRivals, folded }),

@@ -58,7 +58,7 @@ export function timeScale(trace: Trace, causes: Causality, options: TimeScaleOpt
     const fold = folded.get(i);
     if (fold !== undefined) {
       const first = i === 0 || !folded.has(i - 1) || missing !== undefined;
-      const y = first && i > 0 ? before + row * 0.8 : before;
+      const y = before + (first && i > 0 ? row * 0.8 : 0) + (room.get(i) ?? 0);
       if (first) breaks.push({ y, what: fold, next: i });
       return void ys.push(y);
     }
