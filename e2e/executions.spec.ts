@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { lateWin } from '#content/families/election/words/testing/pollers.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { paidTwice, paidTwiceCited } from '#content/katas/idempotent-payments/words/testing/paid-twice.ts';
 import { twoLeaders, twoLeadersCited } from '#content/katas/raft-election/words/testing/two-leaders.ts';
@@ -225,3 +226,29 @@ execution('a payment’s calls fit into four columns @slow', async ({ signedIn: 
   expect(table!.width).toBeLessThanOrEqual(pane!.width);
   await expectAccessible(page);
 });
+
+execution(
+  'polls fold, the viewer opens on the node at fault, and a link opens a fold @slow',
+  async ({ signedIn: page, store }) => {
+    const { trace, ...cited } = await lateWin();
+    const address = await store(
+      verdictShowing('election-on-etcd', trace, { rule: 'one-leader', ...cited }),
+      'one-leader',
+    );
+    const story = page.getByRole('region', { name: 'Execution events' });
+    await page.goto(`${address}?at=15`);
+    await expect(current(page)).toContainText('lease B3 begins');
+    await page.goto(address);
+    await expect(current(page)).toContainText(/Node A.*leads with token/);
+    await story.getByRole('button', { name: 'B: 4 more rounds of grant, txn' }).click();
+    await expect(story).toContainText('lease B2 begins');
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(address);
+    await expect(page.locator('.picture-ring')).toBeInViewport();
+    await page.goto('/katas/election-on-etcd');
+    await page.locator('[data-editor=ready]').waitFor({ state: 'attached' });
+    await page.getByRole('navigation', { name: 'Panes' }).getByRole('button', { name: 'Verdict' }).click();
+    await expect(page.getByRole('img', { name: /^Node A gets the answer to txn/ })).toBeInViewport();
+  },
+);

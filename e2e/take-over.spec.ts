@@ -45,6 +45,8 @@ raft('the author plays on from a step, and Esc returns to that step', async ({ s
   const slider = page.getByRole('slider');
   await page.goto(`${await store()}/${twoLeaders}`);
   await takeScreenshots(page, 'take-over-offered', expectAccessible);
+  const step = await slider.inputValue();
+  await page.getByRole('button', { name: 'Go to violation' }).click();
   await takeOver(page).click();
   await expect(brokenRules(page)).toContainText('one leader per term');
   await expect(page.getByRole('region', { name: 'Your move', exact: true })).toBeFocused();
@@ -52,8 +54,9 @@ raft('the author plays on from a step, and Esc returns to that step', async ({ s
   await keyboard.press('Escape');
   await expect(takeOver(page)).toBeFocused();
 
-  await slider.press('ArrowLeft');
-  const step = await slider.inputValue();
+  // The viewer opened before the harm.
+  await slider.fill(step);
+  await slider.focus();
   await keyboard.press('o');
   await expect(afterMoves(page, 0)).toBeVisible();
   await expect(brokenRules(page).getByText('one leader per term')).toBeHidden();
@@ -145,6 +148,7 @@ test('in an attempt, Take over keeps the clock and plays the code that was judge
   await takeScreenshots(page, 'take-over-replay');
   await replay.getByRole('button', { name: 'Step through' }).click();
   await expect(page.getByRole('button', { name: /Copy link|Export/ })).toHaveCount(0);
+  await page.getByRole('button', { name: 'Go to violation' }).click();
   await takeOver(page).click();
   await expect(afterMoves(page, 0)).toContainText('// as replayed');
   await expect(brokenRules(page)).toBeVisible();

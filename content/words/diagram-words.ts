@@ -25,6 +25,8 @@ export interface DiagramWords {
 
   /** Other lanes that share in the violation at event `broken`. The diagram rings them on the rule's line. */
   rivals: (trace: Trace, broken: number) => Rivals;
+  /** The lane at fault for the violation at event `broken`, if the trace shows it. Older verdicts do not say. */
+  atFault: (trace: Trace, broken: number) => number | undefined;
   /** Events to draw as squares, because they have an effect outside the system. */
   squares: (trace: Trace, broken: number | undefined) => Squares;
   /** Records that one lane holds over time, drawn as strokes on that lane. */

@@ -37,6 +37,7 @@ export const genericWords: Words = {
     lateAfter: Infinity,
     requestAmong: () => -1,
     rivals: () => ({ lanes: [], labels: [] }),
+    atFault: () => undefined,
     squares: () => ({ all: new Set(), ringed: new Set() }),
     records: () => null,
     spans: ({ spans = [] }) => spans,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lateWin } from '#content/families/election/words/testing/pollers.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
@@ -57,4 +58,12 @@ test('a table gives a handler’s answer its own row', () => {
   const trace = { nodes: 1, events: [{ at: 136, node: 0, kind: 'local' as const, state: { answer: 201 } }] };
   const counterexample = { seed: 1, schedule: [], violatedAt: 0, causes: [0], shrunkFrom: 1, trace };
   expect(tableOf(counterexample, (_, text) => text)[1]).toMatch(/136 +0 +answer +answer 201$/);
+});
+
+test('a table folds repeated polls, and leaves out their leases', async () => {
+  const { trace, causes } = await lateWin();
+  const text = table(trace, causes).join('\n');
+  expect(text).toMatch(/760 +… +B: 4 more rounds of grant, txn\n {2}1 +2955 +Node A/);
+  expect(text).not.toContain('not shown');
+  expect(text.match(/Lease \w+/g)).toEqual(['Lease A1', 'Lease B7']);
 });

@@ -1,9 +1,12 @@
 /** A counterexample in a terminal: its sentence with numbered marks, and a table of its events. */
+import { electionPolling, spansInUse } from '#content/families/election/words/polling.ts';
+import { paymentsPolling } from '#content/families/payments/words/polling.ts';
+import { foldedPolls, type Polling } from '#content/words/polls.ts';
 import { member } from '#content/words/reading.ts';
 import { spanInWords } from '#content/words/spans.ts';
 import { sentenceIn, spelt, typeInLine } from '#content/words/spelling.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
+import type { Span, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { type Paint, shown } from './paint.ts';
 import { storeEventText, storeMessageText, storeStateText } from './store-text.ts';
@@ -30,12 +33,26 @@ export function markedSentence(
   return shown(parts.join('') + message.slice(cited.at(-1)));
 }
 
-/** One row per event, and under it a line for what the event sent. */
+/** The package grades without the generated list of words, so the last lane tells the family. */
+function pollingOf({ lanes, spans }: Trace): Polling | null {
+  if (lanes?.at(-1) === 'Processor') return paymentsPolling;
+  return lanes?.at(-1) === 'Resource' ? electionPolling(spans?.[0]?.name.split(' ')[0] ?? 'lease') : null;
+}
+
+/** One row per event or run of repeated polls, and under an event a line for what it sent. */
 export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Paint): string[] {
-  const from = Math.max(0, Math.min(violatedAt - rowsMax + 5, trace.events.length - rowsMax));
-  const rows = trace.events.flatMap((event, index) => {
+  const cited = new Set([...causes, violatedAt]);
+  const folds = new Map(foldedPolls(trace, pollingOf(trace), cited).map((fold) => [fold.first, fold]));
+  const lastOf = (index: number): number => folds.get(index)?.last ?? index;
+  const firsts: number[] = [];
+  for (let index = 0; index < trace.events.length; index = lastOf(index) + 1) firsts.push(index);
+  const from = Math.max(0, Math.min(firsts.indexOf(violatedAt) - rowsMax + 5, firsts.length - rowsMax));
+  const rows = firsts.flatMap((index, place) => {
+    const event = trace.events[index]!;
     const number = numberOf(causes, index);
-    if (number === 0 && (index < from || index >= from + rowsMax)) return [];
+    if (number === 0 && (place < from || place >= from + rowsMax)) return [];
+    const fold = folds.get(index);
+    if (fold) return [{ index, cells: ['', String(event.at), '…', shown(fold.what), ''], sent: [] }];
     const what = storeEventText(trace, event) ?? eventText(trace, event);
     const state = storeStateText(trace, event) ?? stateText(trace, event);
     const cells = [String(number || ''), String(event.at), laneOf(trace, event.node), what, state];
@@ -52,16 +69,29 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
       .trimEnd()}`;
   const gap = (events: number): string[] =>
     events > 0 ? [paint('dim', `  … ${counted(events, 'event')} not shown`)] : [];
+  const isFolded = ({ since, end }: Span): boolean =>
+    [...folds.values()].some(
+      ({ first, last }) => trace.events[first]!.at <= since && end !== undefined && end.at <= trace.events[last]!.at,
+    );
+  // The judge leaves out the steps of a very long poll, and a fold's count would mislead without them.
+  const omittedBefore = (index: number): string[] =>
+    (trace.omitted ?? []).flatMap(({ before, what }) =>
+      before === index && what ? [paint('dim', `  … ${shown(what)}`)] : [],
+    );
   return [
     paint('dim', line(header)),
     ...rows.flatMap(({ index, cells, sent }, row) => [
-      ...gap(index - (rows[row - 1]?.index ?? -1) - 1),
+      ...gap(index - lastOf(rows[row - 1]?.index ?? -1) - 1),
+      ...omittedBefore(index),
       ...[cells, ...sent.map((text) => ['', '', '', `  ${text}`])]
         .map(line)
         .map((text) => (index === violatedAt ? paint('red', text) : text)),
     ]),
-    ...gap(trace.events.length - (rows.at(-1)?.index ?? -1) - 1),
-    ...(trace.spans ?? []).slice(-rowsMax).map((span) => `  ${spanInWords(span)}`),
+    ...gap(trace.events.length - lastOf(rows.at(-1)?.index ?? -1) - 1),
+    ...spansInUse(trace, cited)
+      .filter((span) => !isFolded(span))
+      .slice(-rowsMax)
+      .map((span) => `  ${spanInWords(span)}`),
   ];
 }
 

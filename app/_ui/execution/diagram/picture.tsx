@@ -7,6 +7,7 @@ import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react'
 import { wordsOf } from '#content/find-words.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type BoxSize, useBox } from '#ui/browser/use-box.ts';
+import { eventsToOpenOn } from '../story/deciding-event.ts';
 import { describeTrace } from '../story/describe.ts';
 import type { Line } from '../story/fold.ts';
 import { causality, relationsTo } from '../story/happened-before.ts';
@@ -18,7 +19,7 @@ import { PictureCursor } from './picture-cursor.tsx';
 import { PictureHeads, PictureLegend, PictureMarks, PictureWords } from './picture-parts.tsx';
 import { EventTip } from './picture-tip.tsx';
 import type { Direction } from './shapes/sizes.ts';
-import { type Scroller, useInView, useNear } from './use-scrolling.ts';
+import { legendRoom, type Scroller, useInView, useNear } from './use-scrolling.ts';
 
 /** The trace, its lines and its causes must keep their identity between renders, or the diagram is laid out again. */
 export interface PictureProps {
@@ -27,6 +28,8 @@ export interface PictureProps {
   lines: readonly Line[];
   violatedAt?: number;
   causes?: readonly number[];
+  /** The lane of the node that is at fault or waiting. */
+  atFault?: number;
   /** The broken rule's id, for the words at the violation. */
   rule?: string;
   /** The latest event that has happened; `null`: everything has. */
@@ -59,14 +62,11 @@ export function Picture(props: PictureProps) {
 /** From this width on, whole labels fit. */
 const wide = 560;
 
-/** Pixels reserved for the legend: two lines, as on a phone. */
-const legendRoom = 52;
-
 /** A lane's minimum width in pixels. If the lanes do not fit, the diagram scrolls. */
 const leastLane = { down: 44, right: 64 };
 
 function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scroller: Scroller }) {
-  const { trace, lines, violatedAt, causes, rule, cursor, onPick, direction, title } = props;
+  const { trace, lines, violatedAt, causes, atFault, rule, cursor, onPick, direction, title } = props;
   const id = useId();
   const telling = useMemo(() => tellingOf(trace, { violatedAt, causes, rule }), [trace, violatedAt, causes, rule]);
   const turned = direction === 'right';
@@ -85,7 +85,14 @@ function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scr
   const near = useNear(scroller, along, turned);
   const part = useMemo(() => within(layout, near), [layout, near]);
   const pick = useLatest(onPick);
-  useInView(scroller, layout, stop?.y, turned);
+  const [openedAt, setOpenedAt] = useState(cursor);
+  if (openedAt !== null && cursor !== openedAt) setOpenedAt(null);
+  const opening = useMemo(
+    () =>
+      openedAt === null ? null : [openedAt, ...eventsToOpenOn({ trace, violatedAt, causes: causes ?? [], atFault })],
+    [openedAt, trace, violatedAt, causes, atFault],
+  );
+  useInView(scroller, layout, stop, opening);
   const description = useMemo(() => describeTrace(trace, violatedAt), [trace, violatedAt]);
   const [pointed, setPointed] = useState<number | null>(null);
   const direct = useMemo(() => (wordsOf(trace).diagram.showsCausality ? causality(trace) : null), [trace]);

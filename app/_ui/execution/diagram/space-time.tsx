@@ -5,11 +5,12 @@
  */
 import { useEffect, useId, useMemo, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
+import { eventsToOpenOn } from '../story/deciding-event.ts';
 import { describeTrace, spokenEvent } from '../story/describe.ts';
 import { causality, relationsTo } from '../story/happened-before.ts';
 import { EventList } from './event-list.tsx';
 import { layoutSpaceTime } from './layout/layout.ts';
-import { within } from './layout/window.ts';
+import { offsetShowing, within } from './layout/window.ts';
 import { PictureLegend } from './picture-parts.tsx';
 import { PointedAt } from './pointed-at.tsx';
 import { Drawing } from './svg/drawing.tsx';
@@ -21,6 +22,8 @@ export interface SpaceTimeProps {
   title: string;
   violatedAt?: number;
   causes?: readonly number[];
+  /** The lane of the node that is at fault or waiting. */
+  atFault?: number;
   /** The broken rule's id, for the words at the violation. */
   rule?: string;
   /** Messages that arrive after the end of a trace that was cut. */
@@ -35,7 +38,7 @@ export interface SpaceTimeProps {
   onActive?: (index: number | null) => void;
   /** `false` if the page tells the story in its own way, such as a table. */
   list?: boolean;
-  /** Whether to keep to the first screen: the diagram is drawn tightly, and a tall one scrolls to the violation. */
+  /** Whether to keep to the first screen: the diagram is drawn tightly, and a tall one scrolls to the mistake. */
   fits?: boolean;
   /** For a quick first frame: draws only this many pixels from the top, and nothing to point at. */
   sketched?: number;
@@ -45,7 +48,7 @@ export interface SpaceTimeProps {
 const margin = 96;
 
 export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProps) {
-  const { trace, title, violatedAt, causes, rule, arrivesLater, active, held, onActive, sketched } = props;
+  const { trace, title, violatedAt, causes, atFault, rule, arrivesLater, active, held, onActive, sketched } = props;
   const id = useId();
   const [box, width] = useWidth<HTMLDivElement>(376);
   const [own, setOwn] = useState<number | null>(null);
@@ -75,19 +78,19 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
   };
   const stop = own ?? violatedAt ?? layout.events[0]?.index;
   const scroller = useRef<HTMLDivElement>(null);
-  const violationY = layout.rule?.y;
   useEffect(() => {
     const element = scroller.current;
-    if (!element || violationY === undefined) return;
+    const wanted = eventsToOpenOn({ trace, violatedAt, causes: causes ?? [], atFault });
+    if (!element || wanted.length === 0) return;
     // A hidden pane cannot scroll, so wait until the diagram has a size.
     const observer = new ResizeObserver(() => {
       if (element.clientHeight === 0) return;
-      element.scrollTop = violationY + margin - element.clientHeight;
+      element.scrollTop = offsetShowing(layout.ys, wanted, element.clientHeight);
       observer.disconnect();
     });
     observer.observe(element);
     return () => observer.disconnect();
-  }, [violationY]);
+  }, [layout, trace, violatedAt, causes, atFault]);
   // An event that the page highlights may have scrolled out of view.
   const activeY = own === null ? layout.ys[active ?? -1] : undefined;
   useEffect(() => {

@@ -1,10 +1,14 @@
 'use client';
 /** Ties the large diagram to its scroll position. */
 import { type RefObject, startTransition, useEffect, useRef, useState } from 'react';
+import type { Stop } from './layout/cursor.ts';
 import type { SpaceTimeLayout } from './layout/layout.ts';
-import { windowAt } from './layout/window.ts';
+import { offsetShowing, windowAt } from './layout/window.ts';
 
 export type Scroller = RefObject<HTMLDivElement | null>;
+
+/** Pixels reserved for the legend: two lines, as on a phone. */
+export const legendRoom = 52;
 
 /** The part of the diagram to draw. It changes only every few hundred pixels of scrolling. */
 export function useNear(scroller: Scroller, along: number, turned: boolean) {
@@ -31,14 +35,35 @@ export function useNear(scroller: Scroller, along: number, turned: boolean) {
   return near;
 }
 
-/** Keeps the cursor off the edges, and scrolls no more than it must. */
-export function useInView(scroller: Scroller, layout: SpaceTimeLayout, y: number | undefined, turned: boolean): void {
+/** Pixels on either side of the cursor's lane, if the lanes do not all fit. */
+const laneRoom = 80;
+
+/**
+ * Until the first step, it shows the events of `opening`. From then on it keeps the cursor off the edges, and scrolls
+ * no more than it must.
+ */
+export function useInView(
+  scroller: Scroller,
+  layout: SpaceTimeLayout,
+  stop: Stop | null,
+  opening: readonly number[] | null,
+): void {
   useEffect(() => {
     const element = scroller.current;
-    if (!element || y === undefined) return;
-    const [seen, room] = turned ? [element.scrollLeft, element.clientWidth] : [element.scrollTop, element.clientHeight];
-    const margin = Math.min(room * 0.25, 140);
-    const goal = y - margin < seen ? y - margin : y + margin > seen + room ? y + margin - room : seen;
-    if (goal !== seen) element.scrollTo(turned ? { left: goal } : { top: goal });
-  }, [scroller, layout, y, turned]);
+    if (!element || !stop) return;
+    const turned = layout.direction === 'right';
+    const sideways = { seen: element.scrollLeft, room: element.clientWidth };
+    const downward = { seen: element.scrollTop, room: element.clientHeight };
+    const time = turned ? sideways : downward;
+    const lanes = turned ? downward : sideways;
+    const along = opening
+      ? offsetShowing(layout.ys, opening, time.room - legendRoom)
+      : nearestShowing(stop.y, time, Math.min(time.room * 0.25, 140));
+    const across = stop.at ? nearestShowing(stop.at.x, lanes, laneRoom) : lanes.seen;
+    if (along === time.seen && across === lanes.seen) return;
+    element.scrollTo(turned ? { left: along, top: across } : { top: along, left: across });
+  }, [scroller, layout, stop, opening]);
 }
+
+const nearestShowing = (at: number, { seen, room }: { seen: number; room: number }, margin: number): number =>
+  Math.min(at - margin, Math.max(seen, at + margin - room));

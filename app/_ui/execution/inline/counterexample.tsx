@@ -18,7 +18,7 @@ interface InlineExecutionProps {
   trimming: Trimming;
   active: number | null;
   setActive: (index: number | null) => void;
-  /** Whether a tall diagram scrolls by itself, so that the violation is on the first screen. */
+  /** Whether a tall diagram scrolls by itself, so that the mistake is on the first screen. */
   fits?: boolean;
   /** See `SpaceTime`. */
   held?: number;
@@ -76,6 +76,7 @@ export function InlineExecution({ fits, held, legend, children, fold, ...props }
           {...{ trace, causes, violatedAt, rule, arrivesLater, active, fits }}
           onActive={setActive}
           list={false}
+          atFault={props.counterexample.atFault}
           held={held}
           legend={legend}
           sketched={isWhole ? undefined : firstScreen}

@@ -21,6 +21,8 @@ export interface Shown {
   trace: Trace;
   violatedAt?: number;
   causes: readonly number[];
+  /** The lane of the node that is at fault or waiting, if the verdict names it. */
+  atFault?: number;
   /** Where the sentence cites each cause. */
   cited?: readonly number[];
   /** The broken rule's id. With it, the violation's label says what is wrong. */

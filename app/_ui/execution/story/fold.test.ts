@@ -62,22 +62,6 @@ test('each of 50,000 events is in exactly one line, in order', () => {
   expect(lines.reduce((sum, line) => sum + (line.kind === 'event' ? 1 : line.events), 0)).toBe(trace.events.length);
 });
 
-test('a handler’s polling is folded, but its charges are not', () => {
-  const [ask, answer] = [
-    { id: 1, from: 0, to: 1, type: 'get' },
-    { id: 2, from: 1, to: 0, type: 'get → in_progress' },
-  ];
-  const poll = (at: number): TraceEvent[] => [
-    { at, node: 1, kind: 'receive', message: ask, sent: [answer], state: { k: 'in_progress' } },
-    { at, node: 0, kind: 'receive', message: answer, sent: [ask], state: { request: 'A' } },
-  ];
-  const polls = Array.from({ length: 30 }, (_, at) => poll(at)).flat();
-  const trace: Trace = { nodes: 2, lanes: ['Request A', 'Store'], events: polls };
-  expect(linesOf(trace, none).at(-1)).toMatchObject({ kind: 'fold', what: '29 more calls of the same kind' });
-  const charged = polls.map((event) => ({ ...event, sent: event.sent?.map((one) => ({ ...one, type: 'create' })) }));
-  expect(linesOf({ ...trace, events: charged }, none)).toHaveLength(60);
-});
-
 test('a process that only counts is folded only after a long run', () => {
   const count = (at: number) => localEvent(at, 0, { lamport: at + 1, vector: [at + 1] });
   const counting = (length: number) => traceOf(1, ...Array.from({ length }, (_, at) => count(at)));

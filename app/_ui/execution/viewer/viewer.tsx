@@ -16,6 +16,7 @@ import { StatePane } from './panes/state-pane.tsx';
 import { StoryHead } from './panes/story-head.tsx';
 import { StoryList } from './panes/story-list.tsx';
 import { Announcer } from './stepping/announcer.tsx';
+import { firstStep } from './stepping/first-step.ts';
 import { narrationOf } from './stepping/narration.ts';
 import { type Front, Peek } from './stepping/peek.tsx';
 import { storyOf } from './stepping/shown-lines.ts';
@@ -41,7 +42,7 @@ export interface ViewerProps {
   suite: string | null;
   rule: RuleShown | null;
   crumbs: readonly Crumb[];
-  /** The index of the first event to show; null for the violation. */
+  /** The index of the first event to show; null to let `firstStep` choose. */
   at: number | null;
   /** Set during an attempt at this kata. */
   attempt?: AttemptFrame;
@@ -73,10 +74,8 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
   const shown = useMemo(() => ofKata(kata, shownOf(execution)), [kata, execution]);
   const story = useMemo(() => storyOf(shown), [shown]);
   const narration = useMemo(() => narrationOf(shown), [shown]);
-  const { cursor, lines, all, place, extent, hasShort, moves } = useStepping(
-    story,
-    at ?? shown.violatedAt ?? shown.trace.events.length - 1,
-  );
+  const [startAt] = useState(() => at ?? firstStep(story, execution, kata));
+  const { cursor, lines, all, place, extent, hasShort, moves } = useStepping(story, startAt);
   const look = useLook();
   const { direction, cone, isFull, toggleFull } = look;
   const [wanted, setFront] = useState<Front | null>(null);

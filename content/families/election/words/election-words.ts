@@ -8,7 +8,7 @@ import { lapsesOf } from '#content/words/spans.ts';
 import type { TraceTable } from '#content/words/tables.ts';
 import type { Breaches, KataTelling } from '#content/words/telling.ts';
 import { duration } from '#content/words/time.ts';
-import type { Trace } from '#contract/verdict/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { brokenElections, type Moment } from './broken.ts';
 import { eventWords } from './events.ts';
 import { causeOf, deedsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';
@@ -49,20 +49,28 @@ const diagram: Partial<DiagramWords> = {
   hub: serviceLane,
   tone: (_, message) => (refuses(message) ? 'refuse' : 'plain'),
   lateAfter: 50,
-  rivals(trace, broken) {
-    const { events } = trace;
-    const leads = (lane: number) =>
-      tokenOf(events.findLast(({ node }, index) => node === lane && index <= broken)) !== null;
-    const { node } = events[broken]!;
-    const lanes = leads(node) ? nodeLanes(trace).filter((lane) => lane !== node && leads(lane)) : [];
-    return { lanes, labels: ['also leads'] };
-  },
+  rivals: (trace, broken) => ({ lanes: otherLeaders(trace, broken), labels: ['also leads'] }),
+  // Of two leaders, the one whose claim has expired should have stepped down.
+  atFault: (trace, broken) => otherLeaders(trace, broken).find((lane) => hasExpired(trace, lane)),
   spans: spansInUse,
   labelsEveryMessage: true,
   explains: () => true,
   numberedNouns: ['node', 'token'],
   hasLongOutcomes: true,
 };
+
+const latestOn = ({ events }: Trace, lane: number, upTo: number): TraceEvent | undefined =>
+  events.findLast(({ node }, index) => node === lane && index <= upTo);
+
+const hasExpired = (trace: Trace, lane: number): boolean =>
+  spansInUse(trace, new Set()).findLast(({ node }) => node === lane)?.end?.how === 'expired';
+
+/** Empty unless the node of event `broken` leads too. */
+function otherLeaders(trace: Trace, broken: number): number[] {
+  const leads = (lane: number): boolean => tokenOf(latestOn(trace, lane, broken)) !== null;
+  const { node } = trace.events[broken]!;
+  return leads(node) ? nodeLanes(trace).filter((lane) => lane !== node && leads(lane)) : [];
+}
 
 function tellingOf(scene: Scene, variant: Variant): KataTelling {
   const { events } = scene.trace;

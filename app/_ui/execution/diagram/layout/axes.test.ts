@@ -79,7 +79,7 @@ test('lane names are abbreviated if full ones would touch', () => {
   const trace = { nodes: 4, lanes, events: [] };
   expect(headsOf(trace, [50, 150, 250, 350], 400, 'down').map(({ text }) => text)).toEqual(lanes);
   const narrow = headsOf(trace, [20, 80, 140, 200], 220, 'down');
-  expect(narrow.map(({ text }) => text)).toEqual(['A', 'B', 'Store', 'Processor']);
+  expect(narrow.map(({ text }) => text)).toEqual(['A', 'B', 'Store', 'Proce…']);
 });
 
 test('a label wraps or is clipped to fit its width', () => {

@@ -46,3 +46,22 @@ export function within(layout: SpaceTimeLayout, { from, to }: Window): SpaceTime
     labels: layout.labels.filter(reaches),
   };
 }
+
+/** Pixels on either side of an event, for its label and the lanes' pinned names. */
+const labelRoom = 44;
+
+/**
+ * How far to scroll a diagram of which `room` pixels show, so that the first of `events` is in view, with as many of
+ * the others as fit.
+ */
+export function offsetShowing(ys: readonly number[], events: readonly number[], room: number): number {
+  const [first = 0, ...others] = events.flatMap((index) => ys[index] ?? []);
+  let from = first;
+  let to = first;
+  for (const y of others) {
+    if (Math.max(to, y) - Math.min(from, y) > room - 2 * labelRoom) continue;
+    from = Math.min(from, y);
+    to = Math.max(to, y);
+  }
+  return Math.max(0, (from + to - room) / 2);
+}

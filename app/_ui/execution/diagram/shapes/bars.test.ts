@@ -14,7 +14,12 @@ const leading = (at: number, cause: string): TraceEvent => ({
 const whole: Trace = {
   nodes: 3,
   lanes: ['Node A', 'etcd', 'Resource'],
-  events: [leading(0, 'start'), leading(20, 'timer'), leading(40, 'timer'), leading(4_002, 'deadline')],
+  events: [
+    leading(0, 'start'),
+    { at: 20, node: 1, kind: 'local', state: { claims: [{ name: 'jobs', hold: 'A1' }] } },
+    leading(40, 'timer'),
+    leading(4_002, 'deadline'),
+  ],
   spans: [
     {
       ...{ node: 0, name: 'lease A1', since: 20, renewed: [1_000, 5_000] },

@@ -43,7 +43,8 @@ const nothing: ReadonlySet<number> = new Set();
 
 export function useStepping(story: Story, startAt: number): Stepping {
   const [cursor, setCursor] = useState(startAt);
-  const [opened, setOpened] = useState(nothing);
+  // A link may name an event inside a fold.
+  const [opened, setOpened] = useState<ReadonlySet<number>>(() => new Set([startAt]));
   const all = useMemo(() => allLines(story, opened), [story, opened]);
   const short = useMemo(() => shortLines(story, all), [story, all]);
   const [extent, setExtent] = useState<Extent>(() => (isShown(short, startAt) ? 'short' : 'all'));
@@ -58,6 +59,12 @@ export function useStepping(story: Story, startAt: number): Stepping {
     const to = (event: number | null | undefined) => {
       if (event == null || !now().story.shown.trace.events[event]) return;
       if (!isShown(now().lines, event)) setExtent('all');
+      // A comment, or a message's other end, may be inside a fold.
+      const line = now().all[placeOf(now().all, event)];
+      if (line && event < eventOf(line)) {
+        setOpened((opened) => new Set([...opened, event]));
+        setExtent('all');
+      }
       setCursor(event);
     };
     const toLine = (place: number) => {
