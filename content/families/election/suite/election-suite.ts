@@ -2,7 +2,7 @@
 import { scenario } from '#grader/kit/scenario/scenario.ts';
 import { defineSuite, type KitSuite } from '#grader/kit/suite.ts';
 import type { KitWorld } from '#grader/kit/world/world.ts';
-import type { Coordination, ElectionTypes } from '../world/coordination.ts';
+import type { Coordination, ElectionTypes, Words } from '../world/coordination.ts';
 import { playElection } from '../world/play.ts';
 import type { Schedule } from '../world/schedule.ts';
 import { storyTraceOf, storyOf } from '../world/story.ts';
@@ -10,40 +10,72 @@ import { traceOf } from '../world/trace.ts';
 import { shown } from '../world/visible.ts';
 import type { Books } from './books/book-entries.ts';
 import { booksOf } from './books/books.ts';
+import { firstCause } from './causes.ts';
 import { handlesErrors, onlyItsOwn, sensiblePace } from './rules/conduct.ts';
 import * as leading from './rules/leading.ts';
-import { noLitter, stops } from './rules/leaving.ts';
+import { stops } from './rules/leaving.ts';
+import { noLitter } from './rules/litter.ts';
+import { followsBeforeItLetsGo, leadsWithAClaim, stepsDownInTime } from './rules/overstaying.ts';
 import type { ElectionRule } from './rules/rule.ts';
 import * as succession from './rules/succession.ts';
 import { asData, fromData } from './schedules/data.ts';
 import { groupsOf, type ServiceSchedules } from './schedules/list.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
+import { staged, stagesOf } from './stages.ts';
 
 export interface Variant {
   world: KitWorld;
   on: Coordination<ElectionTypes>;
   /** The names of all calls that a seeded trouble may aim at. */
   calls: readonly string[];
-  /** Its own rules: those whose breach explains other violations, and the rest. */
-  causes: readonly ElectionRule[];
-  others: readonly ElectionRule[];
+  rules: OwnRules;
   schedules: ServiceSchedules;
 }
 
-export function electionSuite(variant: Variant): KitSuite {
+interface OwnRules {
+  /** That a claim ends with its hold. Its finding must have `atFault`. */
+  tied: ElectionRule;
+  /** They count from the stage in which any node may go. */
+  others: readonly ElectionRule[];
+}
+
+/** All of a variant's rules, in its words. Worst first, and causes before their consequences. */
+const rulesOf = (words: Words, { tied, others }: OwnRules): ElectionRule[] => [
+  handlesErrors,
+  tied,
+  onlyItsOwn(words),
+  leadsWithAClaim(words),
+  stepsDownInTime(words),
+  followsBeforeItLetsGo(words),
+  leading.oneLeader,
+  leading.tokensRise,
+  leading.leadOnce(words),
+  stops,
+  noLitter(words),
+  sensiblePace,
+  succession.keepsLeading,
+  succession.handsOver(words),
+  succession.takesOver(words),
+  succession.aLeaderOnceFaultsStop,
+  ...others,
+];
+
+/** A variant exports both, so that the site gets the rules in its words. */
+export function electionSuite(variant: Variant): { suite: KitSuite; rules: ElectionRule[] } {
   const { on } = variant;
-  /** Worst first, and causes before their consequences. */
-  const rules = [
-    ...[handlesErrors, ...variant.causes, onlyItsOwn],
-    ...[leading.leadsWithAClaim, leading.stepsDownInTime, leading.followsBeforeItLetsGo],
-    ...[leading.oneLeader, leading.tokensRise, leading.leadOnce, stops, noLitter, sensiblePace],
-    ...[succession.keepsLeading, succession.handsOver, succession.takesOver, succession.aLeaderOnceFaultsStop],
-    ...variant.others,
-  ];
+  const { tied, others } = variant.rules;
+  const rules = rulesOf(on.words, variant.rules).map(staged);
   const play = (id: string, title: string, schedules: readonly Schedule[], share = 0) =>
     scenario<Schedule, Books>({
-      ...{ id, title, directed: schedules, share, rules, asData, fromData },
+      id,
+      title,
+      directed: schedules,
+      share,
+      rules,
+      asData,
+      fromData,
+      causeOf: (books, rule, findings) => firstCause(books, findings.get(rule)!, findings, tied.id),
       seeded: (random) => seededSchedule(random, variant.calls),
       *play(schedule, subject, log) {
         return booksOf(yield* playElection(on, schedule, subject, log));
@@ -56,12 +88,13 @@ export function electionSuite(variant: Variant): KitSuite {
       sample: ({ election }) => storyTraceOf(election),
       typical: share > 0 ? [shown] : [],
     });
-  return defineSuite({
-    ...variant.world,
-    scenarios: [
-      ...groupsOf(variant.schedules).map(({ id, title, schedules }) => play(id, title, schedules)),
-      play('seeded', 'Anything, in any order', [], 1),
-    ],
-    rules,
-  });
+  const scenarios = [
+    ...groupsOf(variant.schedules).map(({ id, title, schedules }) => play(id, title, schedules)),
+    play('seeded', 'Anything, in any order', [], 1),
+  ];
+  const stages = stagesOf(
+    scenarios,
+    others.map(({ id }) => id),
+  );
+  return { suite: defineSuite({ ...variant.world, scenarios, stages, rules }), rules };
 }

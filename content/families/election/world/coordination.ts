@@ -81,9 +81,17 @@ export interface Phrases<T extends ElectionTypes> {
   notice(notice: T['notice'], short: Short): Phrase;
 }
 
+/** For sentences: "etcd", "lease" and "key". */
+export interface Words {
+  service: string;
+  hold: string;
+  claim: string;
+  /** The call by which a program renews a hold, unless its client library does that. */
+  renewal?: string;
+}
+
 export interface Coordination<T extends ElectionTypes> {
-  /** For sentences: "etcd", "lease" and "key". */
-  words: { service: string; hold: string; claim: string };
+  words: Words;
   phrases: Phrases<T>;
   service: ServiceOf<T>;
   /** The same service for an election with another name. */

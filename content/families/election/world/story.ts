@@ -54,7 +54,7 @@ export function storyOf(election: Election, cited: readonly number[] = []): numb
   return isDeadline(events[last]!) ? [...told, last] : told;
 }
 
-const isDeadline = (event: Event): boolean => event.kind === 'aside' && event.aside.kind === 'deadline';
+export const isDeadline = (event: Event): boolean => event.kind === 'aside' && event.aside.kind === 'deadline';
 
 /** The episode of each event before `end`. A message that is overdue at `endAt` is no routine. */
 function episodesOf({ events, on, initial, schedule }: Election, end: number, endAt: number): Episode[] {

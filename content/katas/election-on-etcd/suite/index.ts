@@ -5,11 +5,13 @@ import world from '../world/index.ts';
 import { everyKeyHasALease } from './rules.ts';
 import { schedules } from './schedules.ts';
 
-export default electionSuite({
+const { suite, rules } = electionSuite({
   world,
   on: etcd,
   calls: ['leaseGrant', 'leaseKeepAlive', 'leaseRevoke', 'get', 'put', 'delete', 'txn', 'watch'],
-  causes: [everyKeyHasALease],
-  others: [],
+  rules: { tied: everyKeyHasALease, others: [] },
   schedules,
 });
+
+export { rules };
+export default suite;

@@ -30,7 +30,7 @@ test('the same seed always gives the same result and trace hash', async () => {
 
 test.each([
   ['key-without-a-lease', /^Node A sent a put without a lease at \d+ ms\. It created the key `jobs` at \d+ ms/],
-  ['announces-itself-without-the-lease', /That took the key `jobs\/\d+` off its lease at \d+ ms/],
+  ['announces-itself-without-the-lease', /That took the key `jobs\/A1` off its lease at \d+ ms/],
 ])('the verdict on %s says what its put did', async (name, sentence) => {
   const result = await judge((await mutantOf('election-on-etcd', name)).source, 2);
   const violations = result.kind === 'explored' ? result.violations : [];

@@ -25,7 +25,7 @@ const claimOf = ({ kv: { key, lease, modRevision }, maker }: Entry, election: st
 
 const named = (election: string): Coordination<EtcdTypes> => ({
   named,
-  words: { service: 'etcd', hold: 'lease', claim: 'key' },
+  words: { service: 'etcd', hold: 'lease', claim: 'key', renewal: 'leaseKeepAlive' },
   phrases,
   service: etcdService,
   /** Just below a power of ten, where revisions that are compared as text fall out of order. */

@@ -5,11 +5,13 @@ import world from '../world/index.ts';
 import { noHerd, onlyEphemeralChildren } from './rules.ts';
 import { schedules } from './schedules.ts';
 
-export default electionSuite({
+const { suite, rules } = electionSuite({
   world,
   on: zooKeeper,
   calls: ['connect', 'ping', 'setWatches', 'create', 'exists', 'getData', 'getChildren', 'delete', 'close'],
-  causes: [onlyEphemeralChildren],
-  others: [noHerd],
+  rules: { tied: onlyEphemeralChildren, others: [noHerd] },
   schedules,
 });
+
+export { rules };
+export default suite;

@@ -1,6 +1,7 @@
 /** The rules that only an election on ZooKeeper has. */
 import type { Books, Moment } from '#content/families/election/suite/books/book-entries.ts';
 import { isRunning, recentOutages } from '#content/families/election/suite/rules/calm.ts';
+import { claimText } from '#content/families/election/suite/rules/claims-told.ts';
 import { Name, name, quoted, when, type ElectionRule } from '#content/families/election/suite/rules/rule.ts';
 import type { Election } from '#content/families/election/world/election.ts';
 import { finding } from '#grader/check/finding.ts';
@@ -14,6 +15,7 @@ const electionIn = ({ election }: Books) => election as Election<ZooKeeperTypes>
 export const onlyEphemeralChildren: ElectionRule = {
   id: 'only-ephemeral-children',
   title: 'The election’s znode is persistent, and its children are ephemeral',
+  headline: 'A node created a znode in the wrong mode',
   explanation:
     'A persistent child outlives a node that crashes, and once it is first in line, nobody leads again. The parent is the other way round: it must outlive every session, and an ephemeral znode can have no children.',
   source: 'ZooKeeper Recipes, “Leader Election”',
@@ -27,9 +29,15 @@ export const onlyEphemeralChildren: ElectionRule = {
       const isEphemeral = mode.startsWith('EPHEMERAL');
       const made = when({ event: index, at: event.at, by: request });
       if (path === electionPath && isEphemeral)
-        return finding`${Name(life)} created ${quoted(path)} as \`${mode}\` ${made}, so no candidate can create a child of it.`;
+        return {
+          ...finding`${Name(life)} created ${quoted(path)} as \`${mode}\` ${made}, so no candidate can create a child of it.`,
+          atFault: life.client,
+        };
       if (parentOf(path) === electionPath && !isEphemeral)
-        return finding`${Name(life)} created ${quoted(path)} as \`${mode}\` ${made}, so it would stay if the node crashed.`;
+        return {
+          ...finding`${Name(life)} created the ${claimText(books, { name: path })} as \`${mode}\` ${made}, so it would stay if the node crashed.`,
+          atFault: life.client,
+        };
     }
     return null;
   },
@@ -71,7 +79,10 @@ function departuresOf(books: Books): Departure[] {
 }
 
 /** When a watch event reached its node, blamed on the call that set the watch. Undefined if it never did. */
-function wakingBy(books: Books, message: Reply<ZooKeeperTypes>): (Moment & { client: number }) | undefined {
+function wakingBy(
+  books: Books,
+  message: Reply<ZooKeeperTypes>,
+): (Moment & { client: number; watched: string }) | undefined {
   const { events } = electionIn(books);
   const index = events.findIndex((event) => event.kind === 'turn' && event.message === message);
   const turn = events[index];
@@ -81,12 +92,14 @@ function wakingBy(books: Books, message: Reply<ZooKeeperTypes>): (Moment & { cli
     if (event.kind !== 'applied' || event.message?.life !== message.life) return false;
     return 'watch' in event.call && event.call.watch && event.call.path === message.notice.path;
   });
-  return { event: index, at: turn.at, by: set?.message?.request, client: message.life.client };
+  const watched = message.notice.type === 'NODE_CHILDREN_CHANGED' ? 'the list of children' : 'that znode';
+  return { event: index, at: turn.at, by: set?.message?.request, client: message.life.client, watched };
 }
 
 export const noHerd: ElectionRule = {
   id: 'no-herd',
   title: 'A candidate that goes wakes at most two others',
+  headline: 'One departure woke too many nodes',
   explanation:
     'If every candidate watches the leader or the whole list, each departure wakes them all, and they all read the list at once, although only one can gain by it. With a thousand candidates, that stampede stalls ZooKeeper.',
   source: 'Hunt et al. 2010, §2.4, “Simple Locks without Herd Effect”',
@@ -97,7 +110,7 @@ export const noHerd: ElectionRule = {
       const woken = departure.notices.flatMap((notice) => wakingBy(books, notice) ?? []);
       const [first, second, third] = woken.sort((one, other) => one.event - other.event);
       if (first && second && third)
-        return finding`The znode of ${name(departure)} went ${when(departure.went)}. That woke ${name(first)} ${when(first)}, ${name(second)} ${when(second)} and ${name(third)} ${when(third)}, but the limit is two nodes.`;
+        return finding`The znode of ${name(departure)} went ${when(departure.went)}. That woke ${name(first)} ${when(first)}, ${name(second)} ${when(second)} and ${name(third)} ${when(third)}, but the limit is two nodes. The last of them watched ${third.watched}.`;
     }
     return null;
   },

@@ -1,6 +1,6 @@
 /** What the books say about an election. */
-import type { Life, Request } from '#grader/sim/service/history.ts';
-import type { Claim } from '../../world/coordination.ts';
+import type { CallMessage, Life, Request } from '#grader/sim/service/history.ts';
+import type { Claim, ElectionTypes, Holdings, Short } from '../../world/coordination.ts';
 import type { Election } from '../../world/election.ts';
 
 export interface Moment {
@@ -48,8 +48,8 @@ export interface Reign {
   overstay?: { proof: Proof | undefined; at: number };
   /** A further `lead`, with another token. */
   again?: Moment & { token: number };
-  /** When a call of its own took its last claim away, and when that call was sent. */
-  letGo?: { sent: Moment; applied: Moment };
+  /** When a call of its own took its last claim away. */
+  letGo?: Step;
 }
 
 /** Two reigns that both counted. */
@@ -60,11 +60,16 @@ interface Overlap {
   resumed?: { reign: Reign; moment: Moment; at: number };
 }
 
+/** The service's holds or claims changed, by more than a renewal. */
+export interface Step extends Moment {
+  before: Holdings;
+  after: Holdings;
+  /** Undefined for an expiry, and for a neighbour's call. */
+  call: { run: Run; sent: Moment & { by: Request }; message: CallMessage<ElectionTypes> } | undefined;
+}
+
 /** A call changed what is not its client's to change. */
 export interface Trespass {
-  run: Run;
-  sent: Moment;
-  applied: Moment;
   deed: 'deleted' | 'overwrote' | 'ended' | 'renewed' | 'borrowed' | 'strayed';
   /** The claim's name, if it concerns one. */
   name: string | undefined;
@@ -84,9 +89,11 @@ export interface Books {
   runs: Run[];
   reigns: Reign[];
   overlap: Overlap | undefined;
-  trespass: Trespass | undefined;
+  steps: Step[];
   escaped: (Moment & { run: Run; error: string }) | undefined;
   /** By client. */
   stocks: Stock[][];
   endedAt: number;
+  /** Kept by `shortNames`. */
+  short?: Short;
 }

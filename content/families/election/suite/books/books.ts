@@ -4,7 +4,7 @@ import type { ElectionTypes, Holdings } from '../../world/coordination.ts';
 import type { Election } from '../../world/election.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Proof, Reign, Run } from './book-entries.ts';
-import { onlyRenews, trespassIn } from './trespass.ts';
+import { onlyRenews } from './trespass.ts';
 
 /** A run as it stands while the events are read. */
 interface Standing {
@@ -21,8 +21,14 @@ interface Standing {
 export function booksOf(election: Election): Books {
   const { on, events } = election;
   const books: Books = {
-    ...{ election, runs: [], reigns: [], stocks: election.schedule.starts.map(() => []) },
-    ...{ overlap: undefined, trespass: undefined, escaped: undefined, endedAt: events.at(-1)?.at ?? 0 },
+    election,
+    runs: [],
+    reigns: [],
+    steps: [],
+    stocks: election.schedule.starts.map(() => []),
+    overlap: undefined,
+    escaped: undefined,
+    endedAt: events.at(-1)?.at ?? 0,
   };
   const standings = new Map<Life, Standing>();
   let leading: Standing[] = [];
@@ -132,13 +138,19 @@ export function booksOf(election: Election): Books {
       for (const { id, renewedAt } of after.holds)
         if (renewedAt === moment.at && heard.get(id)?.at !== renewedAt) heard.set(id, moment);
     if (isRenewal) return void (caller.reign && prove(caller));
-    if (message && caller) {
-      const { run, reign } = caller;
-      const call = { sent: { event: message.sentIn, at: message.sentAt, by: message.request }, applied: moment };
-      const trespass = books.trespass ? undefined : trespassIn(before, after, run.client);
-      if (trespass) books.trespass = { ...trespass, ...call, run };
-      if (reign && hadClaim && holdsOf(run.client).length === 0) reign.letGo ??= call;
-    }
+    const call = message && {
+      run: caller!.run,
+      // A library's own call, such as a reconnection, has no request and so no line.
+      sent: {
+        event: message.sentIn,
+        at: message.sentAt,
+        by: message.request ?? { kind: 'request' as const, name: message.name },
+      },
+      message,
+    };
+    const step = { event: moment.event, at: moment.at, before, after, call };
+    books.steps.push(step);
+    if (caller?.reign && hadClaim && holdsOf(caller.run.client).length === 0) caller.reign.letGo ??= step;
     leading.forEach(prove);
     for (const [client, stocks] of books.stocks.entries()) {
       let [claims, holds] = [0, 0];
@@ -147,7 +159,7 @@ export function booksOf(election: Election): Books {
       const last = stocks.at(-1);
       if (claims === (last?.claims.length ?? 0) && holds === (last?.holds ?? 0)) continue;
       const own = after.claims.filter(({ maker, inElection }) => maker === client && inElection);
-      stocks.push({ ...moment, by: message?.request, claims: own, holds });
+      stocks.push({ ...moment, claims: own, holds });
     }
   };
 

@@ -3,8 +3,6 @@ import { outsider } from '#grader/sim/service/service.ts';
 import type { Holdings } from '../../world/coordination.ts';
 import type { Trespass } from './book-entries.ts';
 
-type Found = Pick<Trespass, 'deed' | 'name' | 'owner'>;
-
 /** Whether nothing has changed, except perhaps how long the client's own holds last. */
 export function onlyRenews(before: Holdings, after: Holdings, client: number): boolean {
   if (before.holds.length !== after.holds.length || before.claims.length !== after.claims.length) return false;
@@ -19,7 +17,7 @@ export function onlyRenews(before: Holdings, after: Holdings, client: number): b
   );
 }
 
-export function trespassIn(before: Holdings, after: Holdings, client: number): Found | undefined {
+export function trespassIn(before: Holdings, after: Holdings, client: number): Trespass | undefined {
   for (const { id, owner, renewedAt } of before.holds) {
     if (owner === client) continue;
     const now = after.holds.find((hold) => hold.id === id);

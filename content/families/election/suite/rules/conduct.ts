@@ -1,41 +1,63 @@
 /** How a node treats the service, its rivals and its own process. */
-import { finding } from '#grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { outsider } from '#grader/sim/service/service.ts';
+import type { Words } from '../../world/coordination.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books, Run } from '../books/book-entries.ts';
+import { electionNames } from '../../world/schedule.ts';
+import type { Books, Moment, Run, Step } from '../books/book-entries.ts';
+import { dealingsOf } from '../books/looking-back.ts';
+import { trespassIn } from '../books/trespass.ts';
+import { callText, outcomeText } from './calls-told.ts';
 import { outagesIn } from './calm.ts';
-import { Name, name, quoted, seconds, when, type ElectionRule } from './rule.ts';
+import { claimText } from './claims-told.ts';
+import { because, type Cause, firstOf, joined, Name, name, seconds, when, type ElectionRule } from './rule.ts';
 
-export const onlyItsOwn: ElectionRule = {
+export const onlyItsOwn = ({ claim }: Words): ElectionRule => ({
   id: 'only-its-own',
   title: 'A node changes only what it made',
-  explanation:
-    'A rival relies on its claim until its own time is up. Removing that claim sooner makes room for a second leader. A name that was yours a moment ago may be a rival’s by the time your call arrives.',
+  headline: 'A node changed what is not its own',
+  explanation: `A rival relies on its ${claim} until its own time is up. Taking that ${claim} away sooner makes room for a second leader. A name that was free or yours a moment ago may be a rival’s by the time your call arrives.`,
   source: 'The contract: what a node may change',
   reached: ({ stocks }) => stocks.filter((stock) => stock.some(({ claims }) => claims.length > 0)).length > 1,
-  check({ trespass, election }) {
-    if (!trespass) return null;
-    const { run, sent, applied, deed, owner } = trespass;
-    const { hold, claim } = election.on.words;
-    const whose = owner === outsider ? 'somebody else' : name({ client: owner });
-    const it = `the ${claim} ${quoted(trespass.name ?? '')}`;
-    const did = {
-      deleted: `deleted ${it} of ${whose}`,
-      overwrote: `overwrote ${it} of ${whose}`,
-      ended: `ended a ${hold} of ${whose}`,
-      renewed: `kept alive a ${hold} of ${whose}`,
-      borrowed: `tied ${it} to a ${hold} of ${whose}`,
-      strayed: `made ${it}, which lies outside the election,`,
-    }[deed];
-    return finding`${Name(run)} sent a call ${when(sent)} that ${did} ${when({ ...applied, by: sent.by })}.`;
-  },
-};
+  check: (books) => firstOf(books.steps, (step) => trespasses(books, step)),
+});
+
+/** The cause, if this step was no node's to take. */
+export const trespassAt = (books: Books, step: Step | undefined): Cause =>
+  step && because('only-its-own', trespasses(books, step));
+
+function trespasses(books: Books, step: Step): Finding | null {
+  const { before, after, call } = step;
+  const trespass = call && trespassIn(before, after, call.run.client);
+  if (!trespass) return null;
+  const { deed, owner } = trespass;
+  const { on, schedule } = books.election;
+  const { hold, claim } = on.words;
+  const whose = owner === outsider ? 'somebody else' : name({ client: owner });
+  const it = `the ${claimText(books, { name: trespass.name ?? '' })}`;
+  const theirs = owner === outsider ? `${it}, which is no candidate’s,` : `${it} of ${whose}`;
+  const did = {
+    deleted: `deleted ${theirs}`,
+    overwrote: `overwrote ${theirs}`,
+    ended: `ended a ${hold} of ${whose}`,
+    renewed: `kept alive a ${hold} of ${whose}`,
+    borrowed: `tied ${it} to a ${hold} of ${whose}`,
+    strayed: `made ${it}, outside the election “${electionNames[schedule.renamed ? 'other' : 'usual']}”,`,
+  }[deed];
+  return {
+    ...finding`${Name(call.run)} sent ${callText(books, call)} ${when(call.sent)}. That call ${did} ${when(step)}.`,
+    ...(deed === 'strayed' && { headline: `A node made a ${claim} outside the election` }),
+    by: call.sent.by,
+    atFault: call.run.client,
+  };
+}
 
 export const handlesErrors: ElectionRule = {
   id: 'handles-errors',
   title: 'No error escapes',
+  headline: 'An error ended a node',
   explanation:
-    'Any call can fail. In Node.js, an error that nobody catches ends the process, and so does a rejected promise that nobody handles, such as one from an async timer callback.',
+    'Any call can fail. In Node.js, an error that nobody catches ends the process, and so does a rejected promise that nobody handles, such as one from an async timer callback. An error without a `code` is a bug in the program: mend it rather than catch it.',
   source: 'The contract: errors',
   reached: ({ election }) =>
     election.events.some((event) => event.kind === 'turn' && event.deeds.some(({ kind }) => kind === 'rejected')),
@@ -61,9 +83,22 @@ function tooMany({ requests }: Run, most: number, applies: (from: number, to: nu
   return undefined;
 }
 
+/** The commonest call between two requests, and how it last went. */
+function floodTold(books: Books, run: Run, first: Moment, last: Moment): Finding {
+  const calls = dealingsOf(books, run, last).calls.filter(({ sent }) => sent.event >= first.event);
+  const [commonest] = [...Map.groupBy(calls, ({ sent }) => sent.by.name).values()].sort(
+    (one, other) => other.length - one.length,
+  );
+  const call = commonest!.findLast(({ settled }) => settled) ?? commonest!.at(-1)!;
+  const everyMs = Math.round((last.at - first.at) / commonest!.length);
+  const told = finding`It called \`${call.sent.by.name}\` every ${everyMs} ms on average. Near the end, ${callText(books, call)} ${outcomeText(books, call)}.`;
+  return { ...told, by: call.sent.by };
+}
+
 export const sensiblePace: ElectionRule = {
   id: 'sensible-pace',
   title: 'A node does not flood the service',
+  headline: 'A node made too many requests',
   explanation:
     'A whole fleet shares one coordination service. Retries without a pause hit it hardest just when it is in trouble, and fast polling costs it the same when nothing happens.',
   source: 'The contract: requests',
@@ -77,7 +112,10 @@ export const sensiblePace: ElectionRule = {
       if (!found) continue;
       const { first, last, most } = found;
       const calm = most === limits.calmRequestsMax ? ' while nothing fails, starts or stops' : '';
-      return finding`${Name(run)} made ${most + 1} requests, the first ${when(first)} and the last ${when(last)}. The limit is ${most} in ${seconds(window)}${calm}.`;
+      return joined(
+        finding`${Name(run)} made ${most + 1} requests, the first ${when(first)} and the last ${when(last)}. The limit is ${most} in ${seconds(window)}${calm}.`,
+        floodTold(books, run, first, last),
+      );
     }
     return null;
   },

@@ -1,9 +1,15 @@
-/** Who may lead, for how long, and with which token. */
-import { duration } from '#content/words/time.ts';
-import { finding } from '#grader/check/finding.ts';
+/** That one node leads, and with which token. */
+import { finding, type Finding } from '#grader/check/finding.ts';
+import type { Words } from '../../world/coordination.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books } from '../books/book-entries.ts';
-import { deadline, Name, name, seconds, when, type ElectionRule } from './rule.ts';
+import type { Books, Moment, Reign } from '../books/book-entries.ts';
+import { isBy, type Tenure, tenuresOf } from '../books/looking-back.ts';
+import { actedOn } from './calls-told.ts';
+import { claimText, lossTold } from './claims-told.ts';
+import { trespassAt } from './conduct.ts';
+import { leadsOnAfterStop } from './leaving.ts';
+import { leadsUnclaimed, letsGoFirst, overstays } from './overstaying.ts';
+import { because, type Breach, type Cause, deadline, joined, Name, name, when, type ElectionRule } from './rule.ts';
 
 const someoneLed = ({ reigns }: Books): boolean => reigns.length > 0;
 const leadChangedHands = ({ reigns }: Books): boolean => reigns.some(({ run }) => run !== reigns[0]!.run);
@@ -11,6 +17,7 @@ const leadChangedHands = ({ reigns }: Books): boolean => reigns.some(({ run }) =
 export const oneLeader: ElectionRule = {
   id: 'one-leader',
   title: 'Two nodes never lead at once',
+  headline: 'Two leaders at once',
   explanation:
     'Two leaders would both do the work that must be done once. A node that is paused cannot help believing that it leads, which is why its writes carry a token. A node that is running has no such excuse.',
   harm: true,
@@ -19,108 +26,120 @@ export const oneLeader: ElectionRule = {
   check(books) {
     if (!books.overlap) return null;
     const { first, second, resumed } = books.overlap;
-    if (!resumed)
-      return finding`${Name(first.run)} took the lead ${when(first.began)}, and still led when ${name(second.run)} took it ${when(second.began)}.`;
+    if (!resumed) {
+      const opening = finding`${Name(first.run)} took the lead ${when(first.began)}, and still led when ${name(second.run)} took it ${when(second.began)}.`;
+      return withCulprit(books, opening, [first, second], second.began);
+    }
     const other = resumed.reign === first ? second : first;
     const late = deadline(books, resumed.reign.run, resumed.at);
-    return finding`${Name(other.run)} took the lead ${when(other.began)}. ${Name(resumed.reign.run)} resumed from a pause ${when(resumed.moment)}, and still led ${when(late)}, more than ${limits.graceMs} ms later.`;
+    const opening = finding`${Name(other.run)} took the lead ${when(other.began)}. ${Name(resumed.reign.run)} resumed from a pause ${when(resumed.moment)}, and still led ${when(late)}, more than ${limits.graceMs} ms later.`;
+    return withCulprit(books, opening, [first, second], late);
   },
 };
 
-export const stepsDownInTime: ElectionRule = {
-  id: 'steps-down-in-time',
-  title: 'A leader steps down before its lease or session can have ended',
-  explanation:
-    'Nobody tells a leader in time that it has been replaced: the news may be slow, or never come. So it must know from its own clock how long it is safe, counted from before it sent the request that the service answered.',
-  source: 'Gray & Cheriton 1989, §2; Burrows 2006, §2.8',
-  reached: (books) => someoneLed(books) && books.election.outages.length > 0,
-  check(books) {
-    const reign = books.reigns.find(({ overstay }) => overstay);
-    if (!reign?.overstay) return null;
-    const { run, began, overstay } = reign;
-    const { proof, at } = overstay;
-    const { service, hold, claim } = books.election.on.words;
-    if (!proof)
-      return finding`${Name(run)} took the lead ${when(began)}, but since it started, no answer had proved the ${hold} of its ${claim} alive.`;
-    const act = at === began.at ? 'took the lead' : 'still led';
-    const late = at === began.at ? began : deadline(books, run, at);
-    const [until, lasts] = [duration(proof.until), seconds(proof.until - proof.since.at)];
-    if (!proof.answered && proof.since.event < run.started.event)
-      return finding`${Name(run)} had a ${claim} only in the ${hold} from before its restart, which last reached ${service} ${when(proof.since)} and was safe until ${until}. It ${act} ${when(late)}.`;
-    if (!proof.answered)
-      return finding`${Name(run)} last reached ${service} ${when(proof.since)}, so its ${hold} was safe for ${lasts}, until ${until}. It ${act} ${when(late)}.`;
-    return finding`${Name(run)} sent the last request that proved its ${hold} alive ${when(proof.since)}, and got the answer ${when(proof.answered)}. The ${lasts} count from the sending, so they were over at ${until}. It ${act} ${when(late)}.`;
-  },
-};
+/** The claim on which a reign began, or else the last that its node had had by then. */
+function groundOf(tenures: readonly Tenure[], { run, began }: Reign): Tenure | undefined {
+  const own = tenures.filter((one) => one.run.client === run.client && one.made.event < began.event);
+  return own.find(({ gone }) => !gone) ?? own.sort((one, other) => one.gone!.event - other.gone!.event).at(-1);
+}
 
-export const leadsWithAClaim: ElectionRule = {
-  id: 'leads-with-a-claim',
-  title: 'A node leads only with a live key or znode of its own',
-  explanation:
-    'The others know of a leader only through what it holds in the service. Without that, nothing stops one of them from leading too. A candidate’s own claim can expire while it waits, so it must check that as well as its rivals’.',
-  source: 'The contract: `lead`',
-  reached: someoneLed,
-  check(books) {
-    const reign = books.reigns.find(({ claimed }) => !claimed);
-    if (!reign) return null;
-    const { run, began } = reign;
-    const { service, hold, claim } = books.election.on.words;
-    const stocks = books.stocks[run.client]!.filter(({ event }) => event < began.event);
-    const had = stocks.findLastIndex(({ claims }) => claims.length > 0);
-    const gone = stocks[had + 1];
-    if (had >= 0 && gone)
-      return finding`${Name(run)} took the lead ${when(began)}, although it no longer had a ${claim} (its last one went ${when({ ...gone, by: began.by })}).`;
-    return finding`${Name(run)} took the lead ${when(began)}, but ${service} had no ${claim} of its own in the election that belonged to a ${hold} of its own.`;
-  },
-};
+/** Adds which of two leaders had no right to lead: the one without a claim, or else the one with the younger claim. */
+function withCulprit(books: Books, opening: Finding, both: readonly [Reign, Reign], moment: Moment): Breach {
+  const tenures = tenuresOf(books, moment);
+  const blame = ({ run, began }: Reign, why: Finding): Finding => ({
+    ...joined(opening, why),
+    by: began.by,
+    atFault: run.client,
+  });
+  for (const reign of both) {
+    const ground = groundOf(tenures, reign);
+    if (ground && !ground.gone) continue;
+    const why = ground
+      ? lossTold(books, ground)!
+      : finding`${Name(reign.run)} had taken it with no ${books.election.on.words.claim} in the election.`;
+    return { ...blame(reign, why), cause: () => causeOfLoss(books, reign, ground, moment) };
+  }
+  const [older, younger] = both
+    .map((reign) => ({ reign, ...groundOf(tenures, reign)! }))
+    .sort((one, other) => one.made.event - other.made.event);
+  const { reign, claim } = younger!;
+  return blame(
+    reign,
+    joined(
+      finding`${Name(older!.run)}’s ${claimText(books, older!.claim)} was still there, and older than ${name(reign.run)}’s ${claimText(books, claim)}.`,
+      actedOn(books, reign.run, reign.began, Name(reign.run)),
+    ),
+  );
+}
+
+/** The rule that broke first, if a node leads at `moment` although the claim of its reign is gone or never was. */
+function causeOfLoss(books: Books, reign: Reign, ground: Tenure | undefined, moment: Moment): Cause {
+  const gone = ground?.gone;
+  if (!gone || gone.event < reign.began.event) return because('leads-with-a-claim', leadsUnclaimed(books, reign));
+  if (gone === reign.letGo) return because('follows-before-it-lets-go', letsGoFirst(books, reign));
+  if (gone.call) return trespassAt(books, gone);
+  if (reign.overstay && reign.overstay.at <= moment.at) return because('steps-down-in-time', overstays(books, reign));
+  return leadsOnAfterStop(books, reign, moment);
+}
 
 export const tokensRise: ElectionRule = {
   id: 'tokens-rise',
   title: 'Each new leader has a greater token',
+  headline: 'A new leader’s token did not rise',
   explanation:
     'The resource tells a stale leader from the current one only by their tokens. If a new token is smaller, the resource refuses the rightful leader. If it is the same, the resource also accepts the stale one.',
   harm: true,
   source: 'Burrows 2006, §2.4; Kleppmann 2016, “How to do distributed locking”',
   reached: leadChangedHands,
-  check({ reigns }) {
-    for (const [index, { run, token, began }] of reigns.entries()) {
+  check(books) {
+    const { reigns } = books;
+    for (const [index, reign] of reigns.entries()) {
+      const { run, token, began } = reign;
       const earlier = reigns
         .slice(0, index)
         .findLast((one) => one.token > token || (one.token === token && one.run !== run));
       if (!earlier) continue;
       const who = earlier.run.client !== run.client ? name(run) : earlier.run === run ? 'it' : 'after a restart it';
-      return finding`${Name(earlier.run)} led with token ${earlier.token} ${when(earlier.began)}, and ${who} led with ${token === earlier.token ? 'the same token' : `token ${token}`} ${when(began)}.`;
+      const opening = finding`${Name(earlier.run)} led with token ${earlier.token} ${when(earlier.began)}, and ${who} led with ${token === earlier.token ? 'the same token' : `token ${token}`} ${when(began)}.`;
+      return { ...withStaleGround(books, opening, earlier, reign), by: began.by, atFault: run.client };
     }
     return null;
   },
 };
 
-export const leadOnce: ElectionRule = {
+/** A token may be rightly chosen, but belong to a claim that is gone or to an earlier life. */
+function withStaleGround(books: Books, opening: Finding, earlier: Reign, reign: Reign): Breach {
+  const { run, began, token } = reign;
+  const ground = groundOf(tenuresOf(books, began), reign);
+  if (ground && !ground.gone && ground.run !== run)
+    return joined(opening, finding`Its ${claimText(books, ground.claim)} from before the restart was still there.`);
+  if (!ground || token === earlier.token || !isBy(books, ground.gone, earlier.began))
+    return joined(opening, actedOn(books, run, began, Name(run)));
+  return { ...joined(opening, lossTold(books, ground)), cause: () => causeOfLoss(books, reign, ground, began) };
+}
+
+export const leadOnce = ({ claim }: Words): ElectionRule => ({
   id: 'lead-once',
   title: 'A leader keeps its token',
-  explanation:
-    'A token stands for one unbroken time as leader. If it changes, the node either lost its claim without stepping down, or took its token from something that moves.',
+  headline: 'A leader changed its token',
+  explanation: `A token stands for one unbroken time as leader. If it changes, the node either lost its ${claim} without stepping down, or took its token from something that moves.`,
   source: 'The contract: `lead`',
   reached: someoneLed,
-  check({ reigns }) {
-    const reign = reigns.find(({ again }) => again);
+  check(books) {
+    const reign = books.reigns.find(({ again }) => again);
     if (!reign?.again) return null;
     const { run, token, began, again } = reign;
-    return finding`${Name(run)} led with token ${token} ${when(began)}. Without stepping down, it led with token ${again.token} ${when(again)}.`;
+    const ground = groundOf(tenuresOf(books, again), reign);
+    const loss = ground && lossTold(books, ground);
+    const told = joined(
+      finding`${Name(run)} led with token ${token} ${when(began)}. Without stepping down, it led with token ${again.token} ${when(again)}.`,
+      loss ?? actedOn(books, run, again),
+    );
+    return {
+      ...told,
+      by: again.by,
+      atFault: run.client,
+      cause: () => loss && causeOfLoss(books, reign, ground, again),
+    };
   },
-};
-
-export const followsBeforeItLetsGo: ElectionRule = {
-  id: 'follows-before-it-lets-go',
-  title: 'A leader steps down before it lets go',
-  explanation:
-    'The next candidate may win as soon as the release takes effect, which can be long before its answer arrives. A leader that waits for the answer leads beside its successor.',
-  source: 'The contract: `stop`',
-  reached: ({ reigns }) => reigns.some(({ run }) => run.stopped),
-  check({ reigns, election }) {
-    const reign = reigns.find(({ letGo }) => letGo);
-    if (!reign?.letGo) return null;
-    const { sent, applied } = reign.letGo;
-    return finding`${Name(reign.run)} asked to let go of its ${election.on.words.claim} ${when(sent)}, and still led when that took effect ${when({ ...applied, by: sent.by })}.`;
-  },
-};
+});

@@ -1,9 +1,23 @@
-/** What a node leaves behind, while it runs and after it stops. */
+/** That `stop` ends a node's part in the election. */
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
-import type { Books, Run, Stock } from '../books/book-entries.ts';
-import { outagesIn, quietFor, recentOutages } from './calm.ts';
-import { deadline, Name, seconds, when, type ElectionRule } from './rule.ts';
+import type { Books, Moment, Reign, Run, Stock } from '../books/book-entries.ts';
+import { dealingsOf, isBy, tenuresOf } from '../books/looking-back.ts';
+import { actedOn, callText, lastCall } from './calls-told.ts';
+import { outagesIn, recentOutages } from './calm.ts';
+import { claimText } from './claims-told.ts';
+import {
+  because,
+  type Breach,
+  type Cause,
+  deadline,
+  firstOf,
+  joined,
+  Name,
+  seconds,
+  when,
+  type ElectionRule,
+} from './rule.ts';
 
 /** A call that was under way at `stop`, or that `stop` did not wait for, has taken effect after this long. */
 const underWayMs = 100;
@@ -18,75 +32,93 @@ function settlesLate(books: Books, run: Run): Finding | null {
   const due = stopping!.at + allowedMs;
   const over = Math.min(stopped?.at ?? Infinity, crashed?.at ?? Infinity, books.endedAt);
   if (over <= due || own(due).some(({ kind }) => kind === 'pause')) return null;
-  return finding`${Name(run)} was told to stop ${when(stopping!)}. Its promise had not settled ${seconds(allowedMs)} later, ${when(deadline(books, run, due))}.`;
+  const late = deadline(books, run, due);
+  const opening = finding`${Name(run)} was told to stop ${when(stopping!)}. Its promise had not settled ${seconds(allowedMs)} later, ${when(late)}.`;
+  return { ...joined(opening, lastCall(books, run, late)), headline: 'A node took too long to stop' };
 }
 
-function goesOn(run: Run): Finding | null {
+function leadsOn(books: Books, { run, began, ended }: Reign): Finding | null {
+  const { stopping, stopped } = run;
+  if (!stopping || !stopped || (ended?.event ?? Infinity) <= stopped.event) return null;
+  const headline = 'A node led after it had stopped';
+  if (began.event < stopping.event)
+    return {
+      ...finding`${Name(run)} took the lead ${when(began)}, and had not called \`follow\` when its \`stop\` settled ${when(stopped)}.`,
+      headline,
+      atFault: run.client,
+    };
+  const told = joined(
+    finding`${Name(run)} was told to stop ${when(stopping)}, but took the lead ${when(began)}.`,
+    actedOn(books, run, began),
+    finding`Its \`stop\` settled ${when(stopped)}.`,
+  );
+  return { ...told, headline, by: began.by, atFault: run.client };
+}
+
+/** The cause, if this leader had stopped by then. */
+export const leadsOnAfterStop = (books: Books, reign: Reign, moment: Moment): Cause =>
+  isBy(books, reign.run.stopped, moment) ? because('stops', leadsOn(books, reign)) : undefined;
+
+function callsOn({ election }: Books, run: Run): Finding | null {
   const stopped = run.stopped!;
-  const reign = run.reigns.find(({ ended }) => (ended?.event ?? Infinity) > stopped.event);
-  if (reign && reign.began.event <= stopped.event)
-    return finding`${Name(run)} took the lead ${when({ ...reign.began, by: undefined })}, and still led when its \`stop\` settled ${when(stopped)}.`;
-  const lead = run.reigns.find(({ began }) => began.event > stopped.event)?.began;
-  if (lead) return finding`${Name(run)} had stopped ${when(stopped)}, but took the lead ${when(lead)}.`;
   const request = run.requests.find(({ event }) => event > stopped.event);
-  return request
-    ? finding`${Name(run)} had stopped ${when(stopped)}, but called \`${request.by.name}\` ${when(request)}.`
-    : null;
+  if (!request) return null;
+  const turn = election.events[request.event]!;
+  const message = 'message' in turn ? turn.message : undefined;
+  const onTimer = turn.kind === 'turn' && turn.cause === 'timer' ? ', when a sleep or a timer ended' : '';
+  const occasion = message
+    ? `, on ${message.kind === 'notice' ? 'a watch event' : `the answer to \`${message.name}\``}`
+    : onTimer;
+  return {
+    ...finding`${Name(run)} had stopped ${when(stopped)}, but called \`${request.by.name}\` ${when(request)}${occasion}.`,
+    headline: 'A node made a call after it had stopped',
+  };
 }
 
-function keepsItsClaim(books: Books, run: Run): Finding | null {
-  const [stopping, due] = [run.stopping!, run.stopped!.at + underWayMs];
-  if (due >= books.endedAt || recentOutages(books, stopping.at, due).length > 0) return null;
-  if (!stockAt(books, run, due)?.claims.length) return null;
-  return finding`${Name(run)} had stopped ${when(run.stopped!)}, and nothing had failed. Its ${books.election.on.words.claim} was still there ${when(deadline(books, run, due))}.`;
+/** What `stop` did to let go. */
+export function releaseTold(books: Books, run: Run, late: Moment): Finding {
+  const tried = run.requests.some((one) => one.event >= run.stopping!.event && isBy(books, one, late));
+  return tried ? lastCall(books, run, late) : finding`It had made no call since it was told to stop.`;
+}
+
+/** Only a breach that is due before `before` counts. */
+export function keepsItsClaim(books: Books, run: Run, before = books.endedAt): Breach | null {
+  const due = run.stopped!.at + underWayMs;
+  if (due >= before || recentOutages(books, run.stopping!.at, due).length > 0) return null;
+  const claim = stockAt(books, run, due)?.claims[0];
+  if (!claim) return null;
+  const late = deadline(books, run, due);
+  const tenure = tenuresOf(books, late).findLast((one) => one.claim.name === claim.name);
+  const making = tenure?.made.call;
+  const answered =
+    making && dealingsOf(books, run, run.stopping!).calls.find(({ message }) => message === making.message)?.settled;
+  const told = joined(
+    finding`${Name(run)} had stopped ${when(run.stopped!)}, with no recent fault, but its ${claimText(books, claim)} was still there ${when(late)}.`,
+    making?.run === run &&
+      !answered &&
+      finding`It came from ${callText(books, making)} ${when(making.sent)}, which had no answer yet when \`stop\` was called.`,
+    releaseTold(books, run, late),
+  );
+  return {
+    ...told,
+    headline: `A node stopped, and left its ${books.election.on.words.claim} behind`,
+    atFault: run.client,
+    cause: () => (tenure?.claim.hold === null ? { untiedBy: run.client } : undefined),
+  };
 }
 
 export const stops: ElectionRule = {
   id: 'stops',
   title: '`stop` steps down, lets go and settles, and then all is quiet',
+  headline: 'A node did not stop cleanly',
   explanation:
     'A deployment waits for `stop`, and then expects the node to be gone. A call that hangs must not hold it up, and an answer, event or timer that comes afterwards must not start the campaign again.',
   source: 'The contract: `stop`',
   reached: ({ runs }) => runs.some(({ stopping, requests }) => stopping && requests.length > 0),
-  check(books) {
-    for (const run of books.runs) {
-      const found =
-        run.stopping && (settlesLate(books, run) ?? (run.stopped && (goesOn(run) ?? keepsItsClaim(books, run))));
-      if (found) return found;
-    }
-    return null;
-  },
-};
-
-export const noLitter: ElectionRule = {
-  id: 'no-litter',
-  title: 'A node keeps one claim at most, and none after `stop`',
-  explanation:
-    'A write whose answer was lost may have taken effect. If the node just tries again, it leaves a claim that it does not know is its own, and keeps alive. Once that claim is first in line, nobody leads.',
-  source: 'ZooKeeper Recipes, “Recoverable Errors and the GUID”',
-  reached: ({ stocks, election }) => election.outages.length > 0 && stocks.some((stock) => stock.length > 0),
-  check(books) {
-    const { on, schedule } = books.election;
-    const tidyMs = schedule.ttlMs + limits.tidyPlusMs;
-    for (const run of books.runs) {
-      const stocks = books.stocks[run.client]!;
-      const end = Math.min(run.crashed?.at ?? Infinity, books.endedAt);
-      for (const [index, stock] of stocks.entries()) {
-        // A program renews its own leases, so one without a key does no harm.
-        const [count, noun] =
-          on.provenBy || stock.claims.length >= stock.holds
-            ? [stock.claims.length, on.words.claim]
-            : [stock.holds, on.words.hold];
-        const since = count > 1 ? run.started : count > 0 ? run.stopped : undefined;
-        if (!since) continue;
-        const due = quietFor(books, Math.max(stock.at, since.at + tidyMs), tidyMs);
-        if (due >= Math.min(end, stocks[index + 1]?.at ?? Infinity)) continue;
-        const late = when(deadline(books, run, due, count > 1 ? stock.by : undefined));
-        if (count === 1)
-          return finding`${Name(run)} had stopped ${when(since)}, but still had a ${noun} ${late}, after ${seconds(tidyMs)} without a fault.`;
-        return finding`${Name(run)} had ${count} ${noun}s ${late}, after ${seconds(tidyMs)} without a fault.`;
-      }
-    }
-    return null;
-  },
+  check: (books) =>
+    firstOf(books.runs, (run) => {
+      const late = run.stopping && settlesLate(books, run);
+      if (late || !run.stopped) return late;
+      return firstOf(run.reigns, (reign) => leadsOn(books, reign)) ?? callsOn(books, run) ?? keepsItsClaim(books, run);
+    }),
 };

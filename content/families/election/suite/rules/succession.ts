@@ -1,9 +1,17 @@
 /** That somebody leads, and how soon. */
-import { finding, type Finding } from '#grader/check/finding.ts';
+import { duration } from '#content/words/time.ts';
+import { finding } from '#grader/check/finding.ts';
+import type { Words } from '../../world/coordination.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Reign, Run } from '../books/book-entries.ts';
+import { tenuresOf } from '../books/looking-back.ts';
+import { actedOn } from './calls-told.ts';
 import { isRunning, quietFor, recentOutages, recoveryMs } from './calm.ts';
-import { deadline, Name, name, seconds, when, type ElectionRule } from './rule.ts';
+import { lossTold } from './claims-told.ts';
+import { trespassAt } from './conduct.ts';
+import { overstays } from './overstaying.ts';
+import { because, type Breach, firstOf, joined, Name, name, seconds, when, type ElectionRule } from './rule.ts';
+import { nobodyLed } from './waiting.ts';
 
 /** A node may wait a little before it first campaigns, so only one that has run for this long must take over. */
 const settledInMs = 2_000;
@@ -22,13 +30,20 @@ interface Vacancy {
   explains: readonly string[];
 }
 
-/** Undefined if the contract promises nothing here, and null if the promise was kept. */
-function judge(books: Books, { run, struck, how, allowedMs, explains }: Vacancy): Finding | null | undefined {
-  if (!run.reigns.some((reign) => ledAt(reign, struck))) return undefined;
+const isFilled = ({ reigns }: Books, { run, struck, allowedMs }: Vacancy): boolean =>
+  reigns.some(
+    (next) =>
+      next.run !== run && (next.ended?.event ?? Infinity) > struck.event && next.began.at <= struck.at + allowedMs,
+  );
+
+/** Null if the contract promises nothing here, or the promise was kept. */
+function staysVacant(books: Books, vacancy: Vacancy): Breach | null {
+  if (isFilled(books, vacancy)) return null;
+  const { run, struck, how, allowedMs, explains } = vacancy;
   const due = struck.at + allowedMs;
-  const next = books.reigns.find((reign) => reign.run !== run && (reign.ended?.event ?? Infinity) > struck.event);
-  if (next && next.began.at <= due) return null;
-  const heir = books.runs.find((one) => one !== run && isRunning(one, struck.at - settledInMs) && isRunning(one, due));
+  const hasHeir = books.runs.some(
+    (one) => one !== run && isRunning(one, struck.at - settledInMs) && isRunning(one, due),
+  );
   const isOwn = (client: number, since: number, kind: string) =>
     client === run.client && since >= struck.at && explains.includes(kind);
   const disturbed =
@@ -36,19 +51,30 @@ function judge(books: Books, { run, struck, how, allowedMs, explains }: Vacancy)
     books.runs.some(
       (one) => one !== run && one.stopping && one.stopping.at <= due && (one.stopped?.at ?? Infinity) >= struck.at,
     );
-  if (!heir || disturbed || due >= books.endedAt) return undefined;
+  if (!hasHeir || disturbed || due >= books.endedAt) return null;
   const faultsEnd = Math.max(...books.election.outages.map(({ since, until }) => (since < struck.at ? until : -1)));
   const calm =
     faultsEnd < 0
       ? 'Nothing else went wrong'
       : `The earlier faults had been over for ${seconds(Math.floor((struck.at - faultsEnd) / 1_000) * 1_000)}`;
-  return finding`The leader, ${name(run)}, ${how} ${when(struck)}. ${calm}, but ${name(heir)} was still waiting ${seconds(allowedMs)} later, ${when(deadline(books, heir, due))}, and nobody had taken over.`;
+  const running = books.runs.filter((one) => one !== run && isRunning(one, due));
+  return nobodyLed(
+    books,
+    running,
+    due,
+    (heir, late) =>
+      finding`The leader, ${name(run)}, ${how} ${when(struck)}. ${calm}, but ${name(heir)} was still waiting ${seconds(allowedMs)} later, ${when(late)}.`,
+  );
 }
 
-const overVacancies = (vacanciesOf: (books: Books) => Vacancy[]): Pick<ElectionRule, 'reached' | 'check'> => ({
-  reached: (books) => vacanciesOf(books).some((vacancy) => judge(books, vacancy) === null),
-  check: (books) => vacanciesOf(books).reduce<Finding | null>((found, one) => found ?? judge(books, one) ?? null, null),
-});
+function overVacancies(blowsOf: (books: Books) => Vacancy[]): Pick<ElectionRule, 'reached' | 'check'> {
+  const vacanciesOf = (books: Books) =>
+    blowsOf(books).filter(({ run, struck }) => run.reigns.some((reign) => ledAt(reign, struck)));
+  return {
+    reached: (books) => vacanciesOf(books).some((vacancy) => isFilled(books, vacancy)),
+    check: (books) => firstOf(vacanciesOf(books), (vacancy) => staysVacant(books, vacancy)),
+  };
+}
 
 function lossesOf({ runs, election }: Books): Vacancy[] {
   const allowedMs = election.schedule.ttlMs + limits.takeOverPlusMs;
@@ -72,20 +98,20 @@ function lossesOf({ runs, election }: Books): Vacancy[] {
   return [...crashes, ...cuts];
 }
 
-export const takesOver: ElectionRule = {
+export const takesOver = ({ claim }: Words): ElectionRule => ({
   id: 'takes-over',
   title: 'Another node takes over from a leader that is lost',
-  explanation:
-    'Surviving the leader’s loss is what an election is for. Its claim ends by itself, and the others must notice that soon, by a watch that misses nothing or by asking.',
+  headline: 'Nobody replaced a lost leader in time',
+  explanation: `Surviving the leader’s loss is what an election is for. Its ${claim} must end by itself, and the others must notice that soon, by a watch that misses nothing or by asking.`,
   source: 'The contract: time limits without faults',
   ...overVacancies(lossesOf),
-};
+});
 
-export const handsOver: ElectionRule = {
+export const handsOver = ({ claim }: Words): ElectionRule => ({
   id: 'hands-over',
   title: 'Another node takes over at once from a leader that stops',
-  explanation:
-    'Every deployment stops the leader. If it leaves its claim to expire, or the next candidate looks too seldom, each deployment is an outage.',
+  headline: 'Nobody replaced a stopped leader in time',
+  explanation: `Every deployment stops the leader. If it leaves its ${claim} to expire, or the next candidate looks too seldom, each deployment is an outage.`,
   source: 'The contract: time limits without faults',
   ...overVacancies(({ runs }) =>
     runs.flatMap((run) =>
@@ -94,11 +120,12 @@ export const handsOver: ElectionRule = {
         : [],
     ),
   ),
-};
+});
 
 export const keepsLeading: ElectionRule = {
   id: 'keeps-leading',
   title: 'A leader stays while nothing happens to it',
+  headline: 'A leader stepped down without a fault',
   explanation:
     'Each change of leader interrupts the work. A leader that can reach the service has no reason to step down, even when other nodes come and go.',
   source: 'The contract: time limits without faults',
@@ -112,13 +139,30 @@ export const keepsLeading: ElectionRule = {
         !recentOutages(books, ended.at, ended.at).some(({ client }) => client === run.client),
     );
     if (!reign) return null;
-    return finding`${Name(reign.run)} took the lead ${when(reign.began)} and stepped down ${when(reign.ended!)}, although nothing had happened to it.`;
+    const { run, began, proof, overstay } = reign;
+    const ended = reign.ended!;
+    const { hold, renewal } = books.election.on.words;
+    const last = tenuresOf(books, ended).findLast((one) => one.run === run);
+    const lost = last?.gone && last.gone.event > began.event ? last : undefined;
+    const renewed = run.requests.some(({ by, event }) => by.name === renewal && event < ended.event);
+    const told = joined(
+      finding`${Name(run)} took the lead ${when(began)} and stepped down ${when(ended)}, with no recent fault of its own.`,
+      actedOn(books, run, ended),
+      lost
+        ? lossTold(books, lost)
+        : proof &&
+            finding`Its ${hold} was safe until ${duration(proof.until)}${renewal && !renewed ? ', and it had sent no keep-alive' : ''}.`,
+    );
+    const cause = () =>
+      trespassAt(books, lost?.gone) ?? (lost && overstay && because('steps-down-in-time', overstays(books, reign)));
+    return { ...told, by: ended.by, atFault: run.client, cause };
   },
 };
 
 export const aLeaderOnceFaultsStop: ElectionRule = {
   id: 'a-leader-once-faults-stop',
   title: 'Somebody leads once faults stop',
+  headline: 'The election was left without a leader',
   explanation:
     'A candidate that has given up is worse than one that has crashed, because nobody restarts it. After any failure, expiry or lost watch, it must find its way back into the election.',
   source: 'The contract: `start`',
@@ -131,16 +175,18 @@ export const aLeaderOnceFaultsStop: ElectionRule = {
       const due = since + allowedMs;
       if (due >= endedAt || quietFor(books, due, allowedMs) > due || changes.some((at) => at > since && at <= due))
         continue;
-      const waiting = runs.find((run) => isRunning(run, due));
-      if (
-        !waiting ||
-        reigns.some(({ run, began, ended }) => isRunning(run, due) && began.at <= due && (ended?.at ?? Infinity) >= due)
-      )
+      const waiting = runs.filter((run) => isRunning(run, due));
+      const leaders = reigns.filter(({ began, ended }) => began.at <= due && (ended?.at ?? Infinity) >= due);
+      // A leader that has stopped breaks `stops`, and the others may be right to wait for it.
+      if (waiting.length === 0 || leaders.some(({ run }) => isRunning(run, due) || (run.stopped?.at ?? Infinity) < due))
         continue;
-      const late = when(deadline(books, waiting, due));
-      if (reigns.length === 0 && ends.length === 0)
-        return finding`Nothing went wrong, but ${name(waiting)} was still waiting ${late}, and nobody had led.`;
-      return finding`${Name(waiting)} was running ${late}, but nobody led, although nothing had failed, started or stopped for ${seconds(allowedMs)}.`;
+      const isFirst = !reigns.some(({ began }) => began.at <= due);
+      const found = nobodyLed(books, waiting, due, (run, late) =>
+        isFirst && ends.length === 0
+          ? finding`${Name(run)} was still waiting ${when(late)}, although there had been no fault.`
+          : finding`${Name(run)} was still waiting ${when(late)}, after ${seconds(allowedMs)} without a fault, a start or a stop.`,
+      );
+      return isFirst ? { ...found, headline: 'Nobody took the lead' } : found;
     }
     return null;
   },

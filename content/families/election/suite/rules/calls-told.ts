@@ -1,0 +1,101 @@
+/** Sentences about a node's calls, in the words of the picture. */
+import { enumerated } from '#content/words/reading.ts';
+import { duration } from '#content/words/time.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import type { Phrase } from '../../world/coordination.ts';
+import type { Books, Moment, Run } from '../books/book-entries.ts';
+import { dealingsOf, type Exchange, isBy, shortNames } from '../books/looking-back.ts';
+import { joined, quoted, when } from './rule.ts';
+
+/** A call that comes this often is part of a loop. */
+const roundsMin = 3;
+
+export function callText(books: Books, { sent, message }: Exchange): string {
+  const phrase = message && books.election.on.phrases.call(message.call, shortNames(books));
+  return quoted(phrase?.text ?? phrase?.label ?? sent.by.name);
+}
+
+function answerOf(books: Books, { message, settled }: Exchange): Phrase | undefined {
+  if (!message || !settled || 'code' in settled) return undefined;
+  return books.election.on.phrases.answer(settled.answer, message.call, shortNames(books));
+}
+
+/** Completes "The call …". */
+export function outcomeText(books: Books, call: Exchange): string {
+  if (!call.settled) return 'had no answer yet';
+  if ('code' in call.settled) return `failed with \`${call.settled.code}\``;
+  const { label, text = label } = answerOf(books, call)!;
+  return `was answered “${text.replaceAll('`', "'")}”`;
+}
+
+/** "`get jobs` at 20 ms, which was answered “no key” at 40 ms." It blames the call's line. */
+export function callTold(books: Books, call: Exchange): Finding {
+  const { sent, settled } = call;
+  const what = callText(books, call);
+  const outcome = outcomeText(books, call);
+  if (!settled) return finding`${what} ${when(sent)}, which ${outcome}.`;
+  return finding`${what} ${when(sent)}, which ${outcome} ${when({ ...settled, by: sent.by })}.`;
+}
+
+const isRefused = (books: Books, call: Exchange): boolean =>
+  call.settled !== undefined && ('code' in call.settled || answerOf(books, call)!.refuses === true);
+
+/**
+ * A node's last call, its answer, and what followed. `whose` opens the sentence. It passes over renewals that went well,
+ * and over a call that had only just left, because neither says why the node waits.
+ */
+export function lastCall(books: Books, run: Run, until: Moment, whose = 'Its'): Finding {
+  const { on, schedule } = books.election;
+  const { calls, news } = dealingsOf(books, run, until);
+  const isRenewal = ({ name }: { name: string }): boolean => name === on.words.renewal;
+  const ripe = calls.filter(({ sent, settled }) => settled || until.at - sent.at > 2 * schedule.latencyMs[1]);
+  const last = ripe.findLast((one) => !isRenewal(one.sent.by) || !one.settled || isRefused(books, one)) ?? calls.at(-1);
+  if (!last) return finding`${whose} code had made no call to ${on.words.service}.`;
+
+  const later = run.requests.slice(calls.indexOf(last) + 1);
+  const next = later.find(({ by }) => !isRenewal(by));
+  const kind = isBy(books, next, until) && last.settled ? 'last finished call' : 'last call';
+  const apart = later.some((one) => isRenewal(one.by) && isBy(books, one, until)) ? ', apart from keep-alives,' : '';
+  const heard = news.filter(({ event }) => event > last.sent.event).at(-1);
+  const told = joined(
+    finding`${whose} ${kind}${apart} was`,
+    callTold(books, last),
+    heard && finding`The last that it heard was \`${heard.what}\` ${when(heard)}.`,
+    loopTold(books, ripe, last, until) ??
+      (next && !isBy(books, run.stopping, next) && finding`Its next call came only at ${duration(next.at)}.`),
+  );
+  return { ...told, by: last.sent.by };
+}
+
+/** A loop may end in tidying up, so this also names the round's other calls, and the one that was refused. */
+function loopTold(books: Books, calls: readonly Exchange[], last: Exchange, until: Moment): Finding | undefined {
+  const rounds = calls.filter(({ sent }) => sent.by.name === last.sent.by.name).slice(-roundsMin);
+  const changedAt = books.runs.reduce(
+    (latest, { stopping }) => (isBy(books, stopping, until) ? Math.max(latest, stopping!.at) : latest),
+    0,
+  );
+  const first = rounds[0];
+  if (!first || rounds.length < roundsMin || first.sent.at < changedAt) return undefined;
+  const hasEnded = until.at - last.sent.at > last.sent.at - first.sent.at + books.election.schedule.latencyMs[1];
+  if (hasEnded) return undefined;
+  const round = calls.slice(calls.indexOf(rounds.at(-2)!) + 1, calls.indexOf(last) + 1);
+  const names = [...new Set(round.map(({ sent }) => `\`${sent.by.name}\``))];
+  const refused = round.find((one) => isRefused(books, one));
+  const why = refused && refused !== last ? `, and ${callText(books, refused)} ${outcomeText(books, refused)}` : '';
+  return finding`It kept calling ${enumerated(names)}${why}.`;
+}
+
+/** What a node had just learnt when it did something, or else its last call. */
+export function actedOn(books: Books, run: Run, deed: Moment, who = 'It'): Finding {
+  const { calls, news } = dealingsOf(books, run, deed);
+  const last = calls.at(-1);
+  if (!last) return finding`${who} had made no call to ${books.election.on.words.service}.`;
+  if (last.sent.event === deed.event && last.sent.by.name !== books.election.on.words.renewal)
+    return finding`${who} had not waited for the answer to ${callText(books, last)}.`;
+  const heard = news.at(-1);
+  if (heard?.event === deed.event)
+    return finding`${who} acted as soon as it heard \`${heard.what}\`, without another call.`;
+  const answered = calls.find(({ settled }) => settled?.event === deed.event);
+  if (!answered) return joined(finding`${who} had last called`, callTold(books, last));
+  return finding`${who} acted when ${callText(books, answered)}, sent ${when(answered.sent)}, ${outcomeText(books, answered)}.`;
+}

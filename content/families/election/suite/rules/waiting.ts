@@ -1,0 +1,100 @@
+/** Says why nobody led: whose turn it was, what stood in its way, and what it had last asked. */
+import { duration } from '#content/words/time.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
+import type { Books, Moment, Run } from '../books/book-entries.ts';
+import { dealingsOf, isBy, type Tenure, tenuresOf } from '../books/looking-back.ts';
+import { callTold, lastCall } from './calls-told.ts';
+import { claimText, holdText, lossTold } from './claims-told.ts';
+import { trespassAt } from './conduct.ts';
+import { keepsItsClaim } from './leaving.ts';
+import { litterOf } from './litter.ts';
+import { because, type Breach, type Cause, deadline, joined, Name, seconds, when } from './rule.ts';
+
+/** `waiting` could all have led by `due`. `opening` says what was promised, of the one whose turn it was. */
+export function nobodyLed(
+  books: Books,
+  waiting: readonly Run[],
+  due: number,
+  opening: (run: Run, late: Moment) => Finding,
+): Breach {
+  const before = { event: books.election.events.findIndex(({ at }) => at >= due) - 1, at: due };
+  const tenures = tenuresOf(books, before);
+  const line = tenures.filter(({ gone }) => !gone);
+  const run = line.find((one) => waiting.includes(one.run))?.run ?? waiting[0]!;
+  const late = deadline(books, run, due);
+  const call = lastCall(books, run, late, `${Name(run)}’s`);
+  const [first] = line;
+
+  if (first && first.run !== run) {
+    const obstacle = obstacleTold(books, first, late);
+    return {
+      ...joined(opening(run, late), obstacle, call),
+      by: obstacle.by ?? call.by,
+      atFault: first.run.client,
+      cause: () => causeOfObstacle(books, first, late),
+    };
+  }
+  const lost = tenures.filter(({ gone }) => gone).sort((one, other) => other.gone!.event - one.gone!.event)[0];
+  const own = line.filter((one) => one.run === run);
+  const told = joined(
+    opening(run, late),
+    lost && (!first || lost.gone!.event > first.made.event) && lossTold(books, lost),
+    placeTold(books, run, own, late),
+    call,
+    mayHideAnError(books, run, late) &&
+      finding`If your code should have gone on from there, a \`catch\` may hide an error.`,
+  );
+  const cause = (): Cause => {
+    if (own.length > 1) return because('no-litter', litterOf(books, run, own[1]!.made.at, due));
+    if (first) return undefined;
+    return trespassAt(books, tenures.findLast((one) => one.run === run)?.gone);
+  };
+  return { ...told, by: call.by, atFault: run.client, cause };
+}
+
+/** The oldest claim is another node's, or from before a restart. It blames the call that made its hold last. */
+function obstacleTold(books: Books, { claim, run, made }: Tenure, late: Moment): Finding {
+  const { on, schedule } = books.election;
+  const stays = `${Name(run)}’s ${claimText(books, claim)} was still there`;
+  const hold = books.steps.flatMap(({ after }) => after.holds).find(({ id }) => id === claim.hold);
+  if (!hold) return { ...finding`${stays}, and belonged to no ${on.words.hold}.`, by: made.call?.sent.by };
+  if (hold.ms > schedule.ttlMs && !isBy(books, run.stopping, late)) {
+    const { call } = books.steps.find(({ after }) => after.holds.includes(hold))!;
+    return finding`${stays}: it had asked for a ${on.words.hold} of ${seconds(hold.ms)} ${when(call!.sent)}, not of ${seconds(schedule.ttlMs)}.`;
+  }
+  const last = dealingsOf(books, run, late).calls.at(-1)!;
+  return joined(finding`${stays}, in ${holdText(books, hold.id)}. That node had last called`, callTold(books, last));
+}
+
+function causeOfObstacle(books: Books, { claim, run }: Tenure, late: Moment): Cause {
+  if (claim.hold === null) return { untiedBy: run.client };
+  if (!isBy(books, run.stopped, late)) return undefined;
+  return (
+    because('stops', keepsItsClaim(books, run, late.at)) ??
+    because('no-litter', litterOf(books, run, run.stopped!.at, late.at))
+  );
+}
+
+function placeTold(books: Books, run: Run, own: readonly Tenure[], late: Moment): Finding | undefined {
+  const noun = books.election.on.words.claim;
+  const [first] = own;
+  if (!first) return run.requests.length > 0 ? finding`No candidate had a ${noun}.` : undefined;
+  const among = own.length > 1 ? `, one of its ${own.length},` : '';
+  const place = `${Name(run)}’s own ${claimText(books, first.claim)}${among} was first in line`;
+  const ended = run.reigns.findLast((reign) => isBy(books, reign.ended, late))?.ended;
+  if (ended && ended.event > first.made.event) return finding`${place}, but it had stepped down ${when(ended)}.`;
+  const making = dealingsOf(books, run, late).calls.find(
+    ({ message }) => message === first.made.call?.message,
+  )?.settled;
+  if (making && 'code' in making)
+    return finding`${place}, although the call that made it had failed at ${duration(making.at)}.`;
+  return finding`${place}.`;
+}
+
+/** The judge cannot see an error that the program catches, but a typo looks like this. */
+function mayHideAnError(books: Books, run: Run, late: Moment): boolean {
+  if (books.election.outages.length > 0 || books.reigns.length > 0) return false;
+  const { calls } = dealingsOf(books, run, late);
+  const settled = calls.findLast((one) => one.settled)?.settled;
+  return !settled || 'answer' in settled;
+}
