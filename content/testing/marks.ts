@@ -91,10 +91,15 @@ function ownersOf(message: string, from: number, to: number): string[] {
   return owners.map(({ name }) => name);
 }
 
-/** An event involves its own node and both ends of its message, so a request's call counts when the store takes it. */
-function wrongNode(owners: readonly string[], { node, message }: TraceEvent, { lanes, ids }: Trace): string | null {
+/**
+ * An event involves its own node and both ends of its message, so a request's call counts when the store takes it. The
+ * expiry of a lease involves its holder.
+ */
+function wrongNode(owners: readonly string[], { at, node, message }: TraceEvent, trace: Trace): string | null {
+  const { lanes, ids, spans = [] } = trace;
+  const holders = spans.filter(({ end }) => end?.how === 'expired' && end.at === at).map((span) => span.node);
   const nameOf = (lane: number): string => lanes?.[lane]?.split(' ').at(-1) ?? String(ids?.[lane] ?? lane);
-  const involved = [node, ...(message ? [message.from, message.to] : [])].map(nameOf);
+  const involved = [node, ...(message ? [message.from, message.to] : holders)].map(nameOf);
   if (owners.length === 0 || owners.some((owner) => involved.includes(owner))) return null;
   return `an event of ${lanes?.[node] ?? `node ${nameOf(node)}`}, not of ${[...new Set(owners)].join(' or ')}`;
 }

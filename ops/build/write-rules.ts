@@ -68,8 +68,8 @@ function sharedSuitesOf(modules: readonly string[]): string[] {
   return [...new Set(named)].map((folder) => join(content, folder));
 }
 
-/** The rules that these modules export, by id. */
+/** The rules that these modules export, alone or in a list, by id. */
 async function wordsIn(modules: readonly string[]): Promise<Map<string, z.infer<typeof described>>> {
   const exported = await Promise.all(modules.map(async (path) => Object.values(await load(path))));
-  return new Map(describedIn(exported.flat()).map((rule) => [rule.id, rule]));
+  return new Map(describedIn(exported.flat(2)).map((rule) => [rule.id, rule]));
 }

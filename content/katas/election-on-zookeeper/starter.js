@@ -33,6 +33,17 @@ export class Candidate {
         break;
     }
   }
+
+  /** Call this whenever the queue may have changed. */
+  campaign() {
+    this.look().catch((error) => {
+      // Any call can fail. An error without a code is a bug here.
+      if (codeOf(error) === undefined) throw error;
+    });
+  }
+
+  /** One look at the queue: join it, lead or wait. */
+  async look() {}
 }
 
 /**

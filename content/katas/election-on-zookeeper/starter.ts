@@ -31,6 +31,17 @@ export class Candidate {
         break;
     }
   }
+
+  /** Call this whenever the queue may have changed. */
+  private campaign(): void {
+    this.look().catch((error) => {
+      // Any call can fail. An error without a code is a bug here.
+      if (codeOf(error) === undefined) throw error;
+    });
+  }
+
+  /** One look at the queue: join it, lead or wait. */
+  private async look(): Promise<void> {}
 }
 
 /** The number that ZooKeeper appended to a sequential znode's name. */

@@ -22,7 +22,8 @@ export const phrases: Phrases<ZooKeeperTypes> = {
     if (call.name === 'rush') return plain('writes', `${grouped(call.writes)} writes`);
     if (!('path' in call)) return plain(call.name);
     const label = `${call.name} ${nameOf(call.path, short)}`;
-    const how = 'mode' in call ? ` as ${call.mode}` : 'watch' in call && call.watch ? ' with a watch' : '';
+    const how =
+      'mode' in call ? ` as ${call.mode}` : 'watch' in call ? ` ${call.watch ? 'with' : 'without'} a watch` : '';
     return { brief: call.name === 'getChildren' ? 'children' : call.name, label, text: label + how };
   },
   answer(answer, call, short) {

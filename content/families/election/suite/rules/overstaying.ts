@@ -41,7 +41,7 @@ export function overstays(books: Books, reign: Reign): Breach | null {
     proofTold(books, reign, proof),
     began.at > (proof.since.at + proof.until) / 2 && finding`It took the lead as late as ${duration(began.at)}.`,
     since,
-    finding`It still led ${when(late)}, and ${ended?.by ? `called \`follow\` only at ${duration(ended.at)}` : 'never called `follow`'}.`,
+    finding`It still led ${when(late)}, and ${ended?.by ? `called \`follow\` only at ${duration(ended.at)}` : 'did not call `follow` later either'}.`,
   );
   return { ...told, by: since.by, atFault: run.client, cause: () => leadsOnAfterStop(books, reign, late) };
 }
@@ -129,14 +129,23 @@ export function letsGoFirst(books: Books, { run, began, ended, letGo }: Reign): 
   const call = letGo.call!;
   const { hold, claim } = books.election.on.words;
   const isUntied = letGo.after.claims.some((one) => one.maker === run.client && one.hold === null);
-  const told = joined(
-    finding`${Name(run)} sent ${callText(books, call)} ${when(call.sent)}, and ${call.sent.event < began.event ? `took the lead at ${duration(began.at)}, with that call under way. It ` : ''}still led when the call ${isUntied ? `took its ${claim} off its ${hold}` : `removed its ${claim}`} ${when(letGo)}.`,
-    ended?.by ? finding`It called \`follow\` only at ${duration(ended.at)}.` : finding`It never called \`follow\`.`,
-  );
-  return {
-    ...told,
-    by: call.sent.by,
-    atFault: run.client,
-    cause: () => (isUntied ? { untiedBy: run.client } : undefined),
-  };
+  const did = isUntied ? `took its ${claim} off its ${hold}` : `removed its ${claim}`;
+  const isStopping = isBy(books, run.stopping, call.sent);
+  const sent = finding`${Name(run)} ${isStopping ? 'was told to stop, and ' : ''}sent ${callText(books, call)} ${when(call.sent)}.`;
+  const effect = finding`It still led when \`${call.message.name}\` ${did} ${when(letGo)}.`;
+  const blame = { atFault: run.client, cause: () => (isUntied ? { untiedBy: run.client } : undefined) };
+  if (call.sent.event < began.event)
+    return {
+      ...joined(
+        sent,
+        finding`With that call under way, it took the lead ${when(began)}.`,
+        actedOn(books, run, began),
+        effect,
+      ),
+      ...blame,
+      headline: `A node took the lead while it was ${isStopping ? 'stopping' : 'letting go'}`,
+      by: isStopping ? began.by : call.sent.by,
+    };
+  const followed = ended?.by && finding`It called \`follow\` only at ${duration(ended.at)}.`;
+  return { ...joined(sent, effect, followed ?? finding`It did not call \`follow\` later either.`), ...blame };
 }

@@ -1,9 +1,8 @@
 /** Says why nobody led: whose turn it was, what stood in its way, and what it had last asked. */
-import { duration } from '#content/words/time.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Books, Moment, Run } from '../books/book-entries.ts';
 import { dealingsOf, isBy, type Tenure, tenuresOf } from '../books/looking-back.ts';
-import { callTold, lastCall } from './calls-told.ts';
+import { callTold, lastCall, outcomeText } from './calls-told.ts';
 import { claimText, holdText, lossTold } from './claims-told.ts';
 import { trespassAt } from './conduct.ts';
 import { keepsItsClaim } from './leaving.ts';
@@ -39,10 +38,10 @@ export function nobodyLed(
   const told = joined(
     opening(run, late),
     lost && (!first || lost.gone!.event > first.made.event) && lossTold(books, lost),
-    placeTold(books, run, own, late),
+    placeTold(books, run, own, late, call),
     call,
     mayHideAnError(books, run, late) &&
-      finding`If your code should have gone on from there, a \`catch\` may hide an error.`,
+      finding`If you expected more, check what your code does next, and that no \`catch\` hides an error.`,
   );
   const cause = (): Cause => {
     if (own.length > 1) return because('no-litter', litterOf(books, run, own[1]!.made.at, due));
@@ -75,7 +74,8 @@ function causeOfObstacle(books: Books, { claim, run }: Tenure, late: Moment): Ca
   );
 }
 
-function placeTold(books: Books, run: Run, own: readonly Tenure[], late: Moment): Finding | undefined {
+/** Where the node stood. It does not repeat a call that is `told` anyway. */
+function placeTold(books: Books, run: Run, own: readonly Tenure[], late: Moment, told: Finding): Finding | undefined {
   const noun = books.election.on.words.claim;
   const [first] = own;
   if (!first) return run.requests.length > 0 ? finding`No candidate had a ${noun}.` : undefined;
@@ -83,12 +83,11 @@ function placeTold(books: Books, run: Run, own: readonly Tenure[], late: Moment)
   const place = `${Name(run)}’s own ${claimText(books, first.claim)}${among} was first in line`;
   const ended = run.reigns.findLast((reign) => isBy(books, reign.ended, late))?.ended;
   if (ended && ended.event > first.made.event) return finding`${place}, but it had stepped down ${when(ended)}.`;
-  const making = dealingsOf(books, run, late).calls.find(
-    ({ message }) => message === first.made.call?.message,
-  )?.settled;
-  if (making && 'code' in making)
-    return finding`${place}, although the call that made it had failed at ${duration(making.at)}.`;
-  return finding`${place}.`;
+  const making = dealingsOf(books, run, late).calls.find(({ message }) => message === first.made.call?.message);
+  if (!making?.settled || told.causes.includes(making.settled.event)) return finding`${place}.`;
+  // A node that has never led may have overlooked its win, and one whose call failed may not know of its claim.
+  if (books.reigns.length > 0 && 'answer' in making.settled) return finding`${place}.`;
+  return finding`${place}: the \`${making.sent.by.name}\` that made it ${outcomeText(books, making)}.`;
 }
 
 /** The judge cannot see an error that the program catches, but a typo looks like this. */
