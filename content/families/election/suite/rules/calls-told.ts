@@ -96,6 +96,8 @@ export function actedOn(books: Books, run: Run, deed: Moment, who = 'It'): Findi
   if (heard?.event === deed.event)
     return finding`${who} acted as soon as it heard \`${heard.what}\`, without another call.`;
   const answered = calls.find(({ settled }) => settled?.event === deed.event);
-  if (!answered) return joined(finding`${who} had last called`, callTold(books, last));
+  const turn = books.election.events[deed.event]!;
+  const onTimer = turn.kind === 'turn' && turn.cause === 'timer' ? 'acted when a sleep or a timer ended, and ' : '';
+  if (!answered) return joined(finding`${who} ${onTimer}had last called`, callTold(books, last));
   return finding`${who} acted when ${callText(books, answered)}, sent ${when(answered.sent)}, ${outcomeText(books, answered)}.`;
 }

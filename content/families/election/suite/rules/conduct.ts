@@ -61,10 +61,16 @@ export const handlesErrors: ElectionRule = {
   source: 'The contract: errors',
   reached: ({ election }) =>
     election.events.some((event) => event.kind === 'turn' && event.deeds.some(({ kind }) => kind === 'rejected')),
-  check: ({ escaped }) =>
-    escaped
-      ? finding`${Name(escaped.run)} did not catch an error ${when(escaped)}, which ended its process. ${escaped.error.slice(0, 200)}`
-      : null,
+  check(books) {
+    const { escaped } = books;
+    if (!escaped) return null;
+    const { run, event, at, by, error } = escaped;
+    const call = dealingsOf(books, run, { event, at }).calls.find(({ sent }) => sent.by === by);
+    const origin = call
+      ? ` It came from ${callText(books, call)}${run.stopping ? ', after `stop` was called' : ''}.`
+      : '';
+    return finding`${Name(run)} did not catch an error ${when(escaped)}, which ended its process.${origin} ${error.slice(0, 200)}`;
+  },
 };
 
 /** Whether anything failed, started or stopped in this time. */

@@ -47,6 +47,8 @@ function leadsOn(books: Books, { run, began, ended }: Reign): Finding | null {
       headline,
       atFault: run.client,
     };
+  // The first call after `stop` is nearer to the mistake than the lead that it brought.
+  if (run.requests.some(({ event }) => event > stopped.event && event < began.event)) return callsOn(books, run);
   const told = joined(
     finding`${Name(run)} was told to stop ${when(stopping)}, but took the lead ${when(began)}.`,
     actedOn(books, run, began),
@@ -72,6 +74,7 @@ function callsOn({ election }: Books, run: Run): Finding | null {
   return {
     ...finding`${Name(run)} had stopped ${when(stopped)}, but called \`${request.by.name}\` ${when(request)}${occasion}.`,
     headline: 'A node made a call after it had stopped',
+    atFault: run.client,
   };
 }
 

@@ -21,7 +21,7 @@ export const stepsDownInTime = ({ service, hold }: Words): ElectionRule => ({
 });
 
 export function overstays(books: Books, reign: Reign): Breach | null {
-  const { run, began, ended, overstay } = reign;
+  const { run, began, overstay } = reign;
   if (!overstay) return null;
   const { proof, at } = overstay;
   const { hold, claim } = books.election.on.words;
@@ -41,9 +41,19 @@ export function overstays(books: Books, reign: Reign): Breach | null {
     proofTold(books, reign, proof),
     began.at > (proof.since.at + proof.until) / 2 && finding`It took the lead as late as ${duration(began.at)}.`,
     since,
-    finding`It still led ${when(late)}, and ${ended?.by ? `called \`follow\` only at ${duration(ended.at)}` : 'did not call `follow` later either'}.`,
+    finding`It still led ${when(late)}, and ${followText(books, reign, proof)}.`,
   );
   return { ...told, by: since.by, atFault: run.client, cause: () => leadsOnAfterStop(books, reign, late) };
+}
+
+/** When it did step down. If that is one proof's length after an answer, it probably counted from there. */
+function followText(books: Books, { run, ended }: Reign, { since, until }: Proof): string {
+  if (!ended?.by) return 'did not call `follow` later either';
+  const lastsMs = until - since.at;
+  const { calls } = dealingsOf(books, run, ended);
+  const from = calls.find(({ settled }) => settled && 'answer' in settled && settled.at + lastsMs === ended.at);
+  const counted = from ? `, exactly ${seconds(lastsMs)} after the answer to \`${from.sent.by.name}\`` : '';
+  return `called \`follow\` only at ${duration(ended.at)}${counted}`;
 }
 
 function proofTold(books: Books, { run }: Reign, { since, answered, until }: Proof): Finding {
