@@ -6,9 +6,10 @@ import { playSchedule } from '../world/play/play.ts';
 import { asData, type Schedule } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
 import { toldOf, traceOf } from '../world/trace/trace.ts';
+import { causeOf } from './causes.ts';
+import { finished } from './finishing.ts';
 import { withinTheDay } from './rules/next-day.ts';
 import type { PaymentRule } from './rules/order.ts';
-import { withItsDate } from './rules/start-date.ts';
 import { calendar } from './schedules/directed-calendar.ts';
 import { expiry } from './schedules/directed-expiry.ts';
 import { laterClaims } from './schedules/directed-later-claims.ts';
@@ -63,7 +64,8 @@ export function scenariosOn(store: Store, rules: readonly PaymentRule[], own: Ow
   const plan: Omit<Plan<Schedule, History>, 'id' | 'title' | 'directed' | 'share'> = {
     seeded: (random) => seededOn(store, random, own.troubles),
     play: (schedule, subject, log) => playSchedule(store, schedule, subject, log),
-    rules: rules.map(withinTheDay).map(withItsDate),
+    rules: rules.map(withinTheDay).map(finished),
+    causeOf,
     smaller: (schedule, { observed }) => smallerSchedules(schedule, observed),
     shorter: (schedule, { observed }) => withShorterWaits(schedule, observed),
     asData,

@@ -28,11 +28,15 @@ const mayOverlap = ({ arrives }: RequestPlan): boolean =>
 
 const followsExpiry = ({ arrives }: RequestPlan): boolean => arrives.kind === 'forgotten' || arrives.kind === 'overdue';
 
-/** The ladder that ends in `handler`. `last` holds the kata's own rules that only the whole handler must keep. */
+/** By stage: the ids of a kata's own rules that start to count there, although an earlier schedule can break them. */
+export type LaterRules = Partial<Record<'retries' | 'failures' | 'handler', readonly string[]>>;
+
+/** The ladder that ends in `handler`, which also has the static rules. */
 export function handlerStages(
   store: Store,
   scenarios: readonly Scenario[],
-  last: Pick<Stage, 'rules' | 'staticRules'>,
+  own: LaterRules = {},
+  staticRules?: readonly string[],
 ): Stage<Schedule>[] {
   const handler = handlerStage(store);
   return [
@@ -43,7 +47,7 @@ export function handlerStages(
       scenarios,
       brings: ({ requests }) => requests.length > 1 || requests.some(({ key }) => !key),
       // One request can break these, but only its retry would suffer.
-      rules: ['saved-before-answered', ...(store.readable ? ['no-claim-left-behind', 'completed-is-terminal'] : [])],
+      rules: ['saved-before-answered', 'no-reprocessing', ...(own.retries ?? [])],
     },
     {
       id: 'duplicates',
@@ -58,13 +62,15 @@ export function handlerStages(
       title: 'Declines and failures',
       scenarios,
       brings: (schedule) => hasTroubleOf('failures', schedule),
+      rules: own.failures ?? [],
     },
     {
-      ...last,
       id: handler.id,
       title: 'The whole handler',
       scenarios,
       whole: true,
+      rules: own.handler ?? [],
+      ...(staticRules && { staticRules }),
       brings: (schedule) => hasTroubleOf('handler', schedule) || schedule.requests.some(followsExpiry),
       *started(subject) {
         return (yield* handlerIsStarted(store, subject)) || { missing: handler.title };

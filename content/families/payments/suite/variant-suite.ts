@@ -8,14 +8,13 @@ import { unavailableIs503 } from './rules/failures.ts';
 import { rulesWith, type OwnRules, type PaymentRule } from './rules/order.ts';
 import { staleClaimRecovered } from './rules/takeovers.ts';
 import { type OwnSchedules, scenariosOn, settings } from './scenarios.ts';
-import { handlerStages } from './stages.ts';
+import { handlerStages, type LaterRules } from './stages.ts';
 
 export interface Variant extends OwnSchedules {
   world: KitWorld;
   store: Store;
   rules: OwnRules;
-  /** The ids of rules that any schedule can break, but that only the last stage demands. */
-  lastRules?: readonly string[];
+  laterRules?: LaterRules;
   /** Adapts a shared rule to what the store promises. */
   adapt?(rule: PaymentRule): PaymentRule;
 }
@@ -33,7 +32,7 @@ export function variantSuite(variant: Variant): KitSuite {
     ...world,
     ...settings,
     scenarios,
-    stages: handlerStages(store, scenarios, { rules: variant.lastRules ?? [] }),
+    stages: handlerStages(store, scenarios, variant.laterRules),
     rules: [...rules, { id: staleClaimRecovered.id, bonus: true }],
   });
 }

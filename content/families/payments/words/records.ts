@@ -9,6 +9,8 @@ export interface StoredRecord {
   by: string;
   /** Its `createdAt`, in the trace's milliseconds; absent if the trace does not say. */
   created?: number;
+  /** Its `requestHash`; absent if the trace does not say. */
+  hash?: string;
   /** "201, ch_1". */
   response: string | null;
   /** In the trace's milliseconds: Infinity for never, and null if the trace does not say. */
@@ -62,6 +64,7 @@ export function recordIn(told: Record<string, unknown>): StoredRecord | null {
   const created = numberIn(told, 'created');
   return {
     ...(created !== null && { created }),
+    ...(typeof told.hash === 'string' && { hash: told.hash && inLine(told.hash, 121) }),
     status: inLine(told.status, 20),
     by: inLine(told.by, 8),
     response: typeof told.response === 'string' ? inLine(told.response, 20) : null,

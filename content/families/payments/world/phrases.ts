@@ -13,6 +13,15 @@ export function clock(ms: number): string {
   return `${minutes} min${rest > 0 ? ` ${rest} s` : ''}`;
 }
 
+/** The same to the millisecond: "10.024 s", "24 h 10 min 1.008 s". */
+export function exactClock(ms: number): string {
+  if (ms < 10_000) return clock(ms);
+  const whole = Math.round(ms);
+  const rest = whole % 60_000;
+  const seconds = `${(rest / 1000).toFixed(3)} s`;
+  return whole === rest ? seconds : `${clock(whole - rest)} ${seconds}`;
+}
+
 /** "19.99 EUR" for 1999 cents. A fraction of a cent stays visible, because it is the bug: "0.1999 EUR". */
 export function moneyText(cents: number, currency: string): string {
   const units = cents / 100;
@@ -85,6 +94,10 @@ export function keyText({ plan }: Run): string {
     return `"${key.replace(/[\p{M}\uff00-\uffef]/gu, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`)}"`;
   return key.length <= 40 ? JSON.stringify(key) : `"${key.slice(0, 8)}…${key.slice(-8)}" (${key.length} characters)`;
 }
+
+/** A key that a handler made. A long one keeps both ends, because either may be what differs. */
+export const quotedKey = (key: string): string =>
+  JSON.stringify(key.length > 80 ? `${key.slice(0, 40)}…${key.slice(-40)}` : key);
 
 /** "201 with the body {…}". A long body is truncated. */
 export function answerText(run: Run): string {

@@ -26,6 +26,7 @@ const rules = rulesWith({ 'calls-as-agreed': [noClaimLeftBehind], 'one-create-at
   takeovers.oneCreateAtATime,
   takeovers.noReprocessing,
 ]);
+const laterRules = { retries: [completedIsTerminal.id], failures: [noClaimLeftBehind.id] };
 const bonus = takeovers.staleClaimRecovered;
 
 const handling = scenariosOn(table, [...rules, bonus], {
@@ -41,7 +42,7 @@ export default defineSuite({
   ...settings,
   scenarios: [...handling, claims],
   stages: [
-    ...handlerStages(table, handling, { staticRules: [handlerUnder30Lines.id] }),
+    ...handlerStages(table, handling, laterRules, [handlerUnder30Lines.id]),
     { ...tableStage, staticRules: [schemaIsAValidTable.id] },
     { ...failureModesStage, scenarios: [claims], needs: ['handler'] },
   ],

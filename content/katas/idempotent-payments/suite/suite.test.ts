@@ -137,10 +137,7 @@ describe('a finding', () => {
 
   test.each([
     ['gives-up-on-its-insert', 'got 503 at 10 s, while its insert was still pending'],
-    [
-      'last-write-expects-its-first-time',
-      'stored its 201 resolved to false at 2 min 30 s: it expected a createdAt 16 ms',
-    ],
+    ['last-write-expects-its-first-time', 'stored its 201 resolved to false at 10.3 s: it expected a createdAt 16 ms'],
     ['takes-over-with-its-arrival-time', 'with a createdAt that was already'],
     ['retries-outlive-the-claim', 'when its createdAt was two minutes old, so request B could take it over'],
     ['release-outlives-the-claim', 'Finish within two minutes'],

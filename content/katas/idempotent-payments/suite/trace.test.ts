@@ -17,9 +17,19 @@ test('a trace shows each write’s effect on the record, its writer and its expi
   const day = 86_400_000;
   const [claimed, completed] = ledgers('Store').map((ledger) => ledger['record']);
   const expires = events.find(({ ledger }) => ledger?.['record'])!.at + day;
-  expect(claimed).toEqual({ key: 'order-81', status: 'in_progress', by: 'A', created: 0, response: null, expires });
+  const hash = expect.stringMatching(/^13577401[0-9a-f]{56}$/) as string;
+  expect(claimed).toEqual({
+    key: 'order-81',
+    hash,
+    status: 'in_progress',
+    by: 'A',
+    created: 0,
+    response: null,
+    expires,
+  });
   expect(completed).toEqual({
     key: 'order-81',
+    hash,
     status: 'completed',
     by: 'A',
     created: 0,

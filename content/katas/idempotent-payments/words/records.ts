@@ -54,8 +54,14 @@ function tookEffect(event: TraceEvent, { name, key }: Call, before: StoredRecord
 
 export function recordRows(trace: Trace, [newest]: readonly StoredRecord[]): RecordRow[] {
   const createdAt: RecordRow = { name: spelt(trace, 'createdAt'), read: ({ created }) => timeOf(created) };
+  const requestHash: RecordRow = {
+    name: spelt(trace, 'requestHash'),
+    read: ({ hash }) => hash || 'empty',
+    shorten: (text) => (text.length > 9 ? `${text.slice(0, 8)}…` : text),
+  };
   return [
     { name: 'status', read: ({ status }) => spelt(trace, status) },
+    ...(newest?.hash === undefined ? [] : [requestHash]),
     { name: 'written by', read: ({ by }) => by },
     ...(newest?.created === undefined ? [] : [createdAt]),
     { name: 'answer', read: ({ response }) => response ?? spelt(trace, 'null') },

@@ -13,7 +13,7 @@ export default variantSuite({
   world,
   store: dynamodb,
   rules: { 'calls-as-agreed': [everyItemExpires, noAnswerFromStaleRead, ownWriteRecognised] },
-  lastRules: [everyItemExpires.id],
+  laterRules: { handler: [everyItemExpires.id] },
   directed: [
     ['sent-twice', 'The SDK sends a write twice', repeatedWrites],
     ['stale-reads', 'Reads miss the latest writes', staleReads],

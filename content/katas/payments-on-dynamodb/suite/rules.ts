@@ -75,7 +75,7 @@ export const noAnswerFromStaleRead = defineRule<History>({
     if (!wrong) return null;
     const what = read.seen ? 'an old version of the item' : 'nothing, although the item was there';
     return because(
-      wrong,
+      { ...wrong, headline: undefined },
       finding`${Name(run)}’s getItem ${done(read)} was stale, and found ${what}. Ask for a consistent read, or use the item that comes with a failed condition.`,
     );
   }),

@@ -12,6 +12,7 @@ testVariant({
   sentences: {
     'release-without-a-condition': 'deleted B’s claim with the second attempt of its deleteItem',
     'expired-item-blocks-the-claim': 'had expired but was still there',
+    'takeover-ignores-the-owner': 'overwrote B’s claim with its updateItem just after that',
     'claim-keeps-the-old-answer': 'it got that old charge',
     'looks-for-its-claim-with-a-stale-read': 'Request A’s getItem at 16 ms was stale',
   },

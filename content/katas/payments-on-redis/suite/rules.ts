@@ -62,7 +62,9 @@ const disagreement = ofAnyRun((run, history) => {
     return told && isFinal(told) && mate.endedIn < run.endedIn && sameBody(mate, run) && !sameResponse(told, answer);
   });
   if (!first) return null;
-  return finding`${Name(first)} got ${answerText(first)} ${ended(first)}, but ${name(run)}, for the same payment, got ${answerText(run)} ${ended(run)}. Build the answer only from the request and its charge.`;
+  // Answers that name two charges differ because the money moved twice.
+  const advice = movedMoney(first) && movedMoney(run) ? '' : ' Build the answer only from the request and its charge.';
+  return finding`${Name(first)} got ${answerText(first)} ${ended(first)}, but ${name(run)}, for the same payment, got ${answerText(run)} ${ended(run)}.${advice}`;
 });
 
 /** A retry gets a failure, because a request whose claim was undone wrote over another's success. */

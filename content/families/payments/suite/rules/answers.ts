@@ -3,9 +3,10 @@ import { grouped } from '#contract/text/counted.ts';
 import { finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import { arrived, done, ended, errorText, name, Name, when } from '../../world/phrases.ts';
+import { arrived, because, clock, done, ended, errorText, name, Name, when } from '../../world/phrases.ts';
 import { fastCallsMax } from '../../world/play/durations.ts';
 import { callsMax } from '../../world/play/environment.ts';
+import type { Call, Run } from '../../world/runs.ts';
 import { answerMsMax } from '../../world/schedule.ts';
 import {
   answerOf,
@@ -18,6 +19,7 @@ import {
   sameBody,
   wasDeclined,
 } from './facts.ts';
+import { lastCallOf } from './last-call.ts';
 import { answered } from './situations.ts';
 
 export const neverRejects = defineRule<History>({
@@ -32,8 +34,9 @@ export const neverRejects = defineRule<History>({
     if (!last)
       return finding`${Name(run)} got no response: its handler rejected ${ended(run)} with ${errorText(run.end.error)}.`;
     // If the handler let a call's error escape, blame that call: it is the one to catch.
-    const by = last.outcome?.kind === 'failed' ? last : run;
-    return finding`${Name(run)} got no response: after ${last.name} ${last.outcome?.kind === 'failed' ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${errorText(run.end.error)}.`;
+    const hasFailed = last.outcome?.kind !== 'answered';
+    const by = hasFailed ? last : run;
+    return finding`${Name(run)} got no response: after ${last.name} ${hasFailed ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${errorText(run.end.error)}.`;
   }),
 });
 
@@ -44,23 +47,29 @@ export const everyRequestAnswered = defineRule<History>({
   explanation:
     'The request that you wait for may have been killed. A handler that waits without end ties up its server and its client.',
   source: 'the prompt: “Don’t wait for ever”',
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     if (run.end.kind !== 'unanswered') return null;
     const last = run.calls.at(-1);
-    const waiting = last?.settledAt === null || run.calls.length >= callsMax;
-    const doing =
-      run.calls.length >= callsMax
-        ? `its handler had made ${grouped(callsMax)} calls, which is the limit. Await each call before you make the next`
-        : waiting
-          ? `its handler was still busy: call number ${run.calls.length} was ${last!.name}`
-          : 'its handler was waiting for a promise that never settles, with no calls pending';
-    const slowed =
-      run.calls.length > fastCallsMax && run.calls.length < callsMax
-        ? ` After ${grouped(fastCallsMax)} calls, its polls took up to 10 seconds each. Use now() to end the wait.`
-        : '';
-    return finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, waiting ? last : undefined)}, ${answerMsMax / 60_000} minutes later; ${doing}.${slowed}`;
+    const found = finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, last)}, ${answerMsMax / 60_000} minutes later; its handler ${waitText(run)}.`;
+    const told = because(found, lastCallOf(run, history));
+    return last && isEndlessSleep(last) ? { ...told, by: last } : told;
   }),
 });
+
+/** No poll sleeps for this long, so the sleep itself is the mistake. */
+const isEndlessSleep = ({ deed, settledAt }: Call): boolean =>
+  typeof deed === 'number' && deed >= answerMsMax && settledAt === null;
+
+/** What a handler was doing when its time ran out, in words that complete "its handler …". */
+function waitText({ calls }: Run): string {
+  if (calls.length >= callsMax)
+    return `had made ${grouped(callsMax)} calls, which is the limit. Await each call before you make the next`;
+  const pending = calls.findLast(({ settledAt }) => settledAt === null);
+  if (!pending) return 'was waiting for a promise that never settles, with no calls pending';
+  const doing = typeof pending.deed === 'number' ? `in a sleep of ${clock(pending.deed)}` : 'still busy';
+  const slowed = `. After ${grouped(fastCallsMax)} calls, its polls took up to 10 seconds each. Use now() to end the wait`;
+  return `was ${doing}, at call number ${grouped(calls.length)}${calls.length > fastCallsMax ? slowed : ''}`;
+}
 
 const statuses = [200, 201, 400, 402, 409, 422, 502, 503, 504];
 
@@ -72,9 +81,12 @@ export const answersWellFormed = defineRule<History>({
     'Clients know only 200, 201, 400, 402, 409, 422, 502, 503 and 504. Any other answer leaves them guessing whether the customer has paid.',
   source: 'the prompt: “Statuses”',
   reached: answered(() => true),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     if (run.end.kind === 'misanswered')
-      return finding`The response to ${name(run)} ${ended(run)} cannot be read: the ${run.end.words}.`;
+      return because(
+        finding`The response to ${name(run)} ${ended(run)} cannot be read: the ${run.end.words}.`,
+        lastCallOf(run, history),
+      );
     const answer = answerOf(run);
     if (!answer || statuses.includes(answer.status)) return null;
     // The table has no row for KEY_REUSED, so any 5xx may report it, also to a request that repeats that answer.
@@ -96,6 +108,8 @@ export const answersFitWhatHappened = defineRule<History>({
     if (!answer || !run.plan.key || isCharged(answer) || !statuses.includes(answer.status)) return null;
     // The rule for missing keys covers this.
     if (answer.status === 400) return null;
+    // A malformed call did fail, and the rule for calls reports it.
+    if (run.calls.some(({ outcome }) => outcome?.kind === 'misused')) return null;
     const { mates } = run;
     const all = [run, ...mates];
     const left = mates.some(leftBehind) || chargeState(run) === 'refused' || history.loss !== null;
@@ -113,9 +127,10 @@ export const answersFitWhatHappened = defineRule<History>({
       409: 'nothing was in flight under its key',
       422: 'its key had not been used with a different body in the last 24 hours',
       502: 'the processor had not failed',
-      503: 'nothing had failed',
+      503: 'neither the store nor the processor had been unavailable',
       504: 'the processor had not failed',
     };
-    return finding`${Name(run)}, which arrived ${arrived(run)}, got ${answer.status} ${ended(run)}, but ${why[answer.status]!}.`;
+    const found = finding`${Name(run)}, which arrived ${arrived(run)}, got ${answer.status} ${ended(run)}, but ${why[answer.status]!}.`;
+    return because(found, lastCallOf(run, history));
   }),
 });

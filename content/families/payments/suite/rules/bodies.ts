@@ -20,9 +20,12 @@ import {
   settledBy,
   untroubled,
 } from './facts.ts';
+import { whyHashesDiffer, whyHashesMatch } from './hashes.ts';
+import { lastCallOf } from './last-call.ts';
 import { expiredEarly } from './retention.ts';
 import { repeated, sameBodyAgain } from './situations.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
+import { wayPast } from './way-in.ts';
 
 export const otherBodyRefused = defineRule<History>({
   id: 'other-body-refused',
@@ -43,12 +46,15 @@ export const otherBodyRefused = defineRule<History>({
         if (call && (call.claimed || !run.storeFailed))
           return headed(
             'A different body under a used key went to the processor',
-            finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} called create ${made(call)}.`,
+            because(
+              finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} called create ${made(call)}.`,
+              wayPast(first, call, history),
+            ),
           );
         if (answer && answer.status !== 422 && !run.storeFailed && !run.mates.some((mate) => overlap(mate, run)))
           return because(
             finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`,
-            gaveUpOnRead(run),
+            gaveUpOnRead(run) ?? whyHashesMatch(run, first, history) ?? lastCallOf(run, history),
           );
       } else if (run.creates.some(({ rival }) => rival?.request === first.index)) {
         return headed(
@@ -66,7 +72,7 @@ export const otherBodyRefused = defineRule<History>({
         if (answer.status !== 422 && answer.status !== 409 && !(answer.status === 503 && sawRecordVanish(run)))
           return because(
             finding`${Name(first)} arrived ${arrived(first)}, and ${other} overlapped with it and got ${answer.status} ${ended(run)}; expected 422 or 409.`,
-            gaveUpOnRead(run) ?? changedHands(run, first),
+            gaveUpOnRead(run) ?? whyHashesMatch(run, first, history) ?? changedHands(run, first),
           );
       }
     }
@@ -106,14 +112,15 @@ export const sameBodyIsTheSameRequest = defineRule<History>({
     'If the hash includes the time or a random value, every retry looks like a different payment and never gets its answer.',
   source: 'the prompt: “The same key and body are the same request”',
   reached: sameBodyAgain({ reordered: false, proxied: false }),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, ({ plan }) => plan.reordered === reordered && plan.proxied === proxied);
     if (!other) return null;
     const unread = run.calls.find((call) => call.verb === 'read' && !settledBy(call, run.endedIn));
     if (unread)
       return finding`${Name(run)}, with the same headers and body as ${name(other)}, got 422 ${ended(run)}, before its call to ${unread.name} ${made(unread)} had resolved. Await the record first.`;
-    return finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} followed with identical headers and body. It got 422 ${ended(run)} as if its body were different.`;
+    const found = finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} came with identical headers and body. It got 422 ${ended(run)} as if its body were different.`;
+    return because(found, whyHashesDiffer(run, history));
   }),
 });
 
@@ -125,11 +132,12 @@ export const headersDoNotMatter = defineRule<History>({
     'Proxies and tracing add headers that differ from one attempt to the next. A hash that includes them refuses honest retries.',
   source: 'IETF draft Idempotency-Key, section 2.4',
   reached: sameBodyAgain({ reordered: false, proxied: true }),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, ({ plan }) => plan.reordered === reordered && plan.proxied !== proxied);
     if (!other) return null;
-    return finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} followed with the same key and body but different headers, such as traceparent. It got 422 ${ended(run)} as if its body were different.`;
+    const found = finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} came with the same key and body but different headers, such as traceparent. It got 422 ${ended(run)} as if its body were different.`;
+    return because(found, whyHashesDiffer(run, history));
   }),
 });
 
@@ -141,10 +149,11 @@ export const memberOrderDoesNotMatter = defineRule<History>({
     'A client may write the same JSON in another order when it retries. A hash that depends on the order refuses that retry.',
   source: 'RFC 8785',
   reached: sameBodyAgain({ reordered: true, proxied: false }),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;
     const other = takenForAnother(run, ({ plan }) => plan.reordered !== reordered && plan.proxied === proxied);
     if (!other) return null;
-    return finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} followed with the same body fields in a different order. It got 422 ${ended(run)} as if it were a different request.`;
+    const found = finding`${Name(other)} arrived ${arrived(other)}, and ${name(run)} came with the same body fields in a different order. It got 422 ${ended(run)} as if it were a different request.`;
+    return because(found, whyHashesDiffer(run, history));
   }),
 });

@@ -2,6 +2,7 @@
 import type { History } from '../../world/history.ts';
 import { isFinal, type StoredResponse } from '../../world/responses.ts';
 import type { Call, Run } from '../../world/runs.ts';
+import type { Entry } from '../../world/store-service.ts';
 
 /** The request's response, or null if it had no readable one. */
 export const answerOf = ({ end }: Run): StoredResponse | null => (end.kind === 'answered' ? end.response : null);
@@ -31,6 +32,10 @@ export const isHeard = ({ outcome, faulted }: Call): boolean =>
   outcome !== null && outcome.kind !== 'misused' && !faulted;
 
 export const foundNothing = (call: Call): boolean => call.verb === 'read' && isHeard(call) && call.seen === null;
+
+/** The call that wrote an entry. */
+export const writerOf = (entry: Entry | null, { calls }: History): Call | undefined =>
+  entry ? calls.find(({ wrote, after }) => wrote && after === entry) : undefined;
 
 /** Whether a handler could claim a free key with this call. */
 export const mayClaim = ({ verb }: Call, { store }: History): boolean => verb === (store.readable ? 'add' : 'write');

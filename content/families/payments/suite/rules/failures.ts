@@ -17,6 +17,7 @@ import {
   sameBody,
   untroubled,
   wasDeclined,
+  writerOf,
 } from './facts.ts';
 import { answered, retried } from './situations.ts';
 
@@ -85,7 +86,7 @@ export const transientFailureStoredOrReleased = defineRule<History>({
     'A 5xx invites the client to retry. If the key stays claimed, each retry hears that a payment is in flight, although no handler is working on it.',
   source: 'the prompt: “After a transient failure”',
   reached: retried((first) => chargeState(first) === 'failed' && !leftBehind(first)),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
     const { mates } = run;
     if (!answer || !untroubled(run) || isCharged(answer)) return null;
@@ -94,7 +95,11 @@ export const transientFailureStoredOrReleased = defineRule<History>({
     const failed = mates.find((mate) => chargeState(mate) === 'failed');
     if (!failed || (answer.status === 402 && [run, ...mates].some(wasDeclined))) return null;
     if (mates.some((mate) => sameResponse(answerOf(mate)!, answer) && isServerError(answer.status))) return null;
-    return finding`${Name(failed)} got ${answerText(failed)} ${ended(failed)} because the processor had failed. Its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}, which is neither the same response nor a new try${run.found?.record?.status === 'in_progress' ? ': the key was still claimed' : ''}.`;
+    const [again] = run.creates;
+    if (again)
+      return finding`The charge for ${name(failed)} had failed. Its retry, ${name(run)}, called create ${made(again)} and met no fault, but got ${answerText(run)} ${ended(run)}.`;
+    const isClaimed = writerOf(run.found, history)?.leaves === 'claim';
+    return finding`${Name(failed)} got ${answerText(failed)} ${ended(failed)} after the processor had failed. Its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}, which is neither the same response nor a new try${isClaimed || run.found?.record?.status === 'in_progress' ? ': the key was still claimed' : ''}.`;
   }),
 });
 

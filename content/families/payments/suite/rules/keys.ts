@@ -3,7 +3,19 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/sim/described.ts';
 import type { History } from '../../world/history.ts';
-import { arrived, because, done, ended, headed, keyText, made, Name, name, when } from '../../world/phrases.ts';
+import {
+  answerText,
+  arrived,
+  because,
+  done,
+  ended,
+  headed,
+  keyText,
+  made,
+  Name,
+  name,
+  when,
+} from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import {
   answerOf,
@@ -16,9 +28,11 @@ import {
   namedId,
   ofAnyRun,
   overlap,
+  settledBy,
   untroubled,
   wasDeclined,
 } from './facts.ts';
+import { lastCallOf } from './last-call.ts';
 import { answered, movedMoney, wasCharged } from './situations.ts';
 
 export const missingKeyRefused = defineRule<History>({
@@ -117,8 +131,10 @@ export const firstRequestIsCharged = defineRule<History>({
     const { mates } = run;
     if (!answer || !run.plan.key || !untroubled(run) || isCharged(answer) || answer.status === 400) return null;
     const made201 = run.creates.find(({ outcome }) => outcome?.kind === 'answered');
+    if (made201 && !settledBy(made201, run.endedIn))
+      return finding`${Name(run)} got ${answer.status} ${ended(run)}, before its call to create ${made(made201)} had resolved. Await the charge, which went on to succeed.`;
     if (made201)
-      return finding`${Name(run)} called create ${made(made201)} and the charge succeeded, but the request got ${answer.status} ${ended(run)}; expected 200 or 201.`;
+      return finding`${Name(run)} called create ${made(made201)} and the charge succeeded, but the request got ${answerText(run)} ${ended(run)}; expected 200 or 201.`;
     const clean = mates.every((mate) => untroubled(mate) && !leftBehind(mate));
     const free = run.found === null && mates.every((mate) => isBefore(mate, run) && !isSettled(mate));
     const nobody =
@@ -126,7 +142,9 @@ export const firstRequestIsCharged = defineRule<History>({
     const declined = [run, ...mates].some(wasDeclined);
     // Under a released key the processor may still know another body's charge.
     if ((!free && !nobody) || declined || chargeState(run) === 'refused') return null;
-    const found = finding`${Name(run)} arrived ${arrived(run)} while its key was free, but got ${answer.status} ${ended(run)}; expected 200 or 201.`;
-    return because(found, leftByAFailure(run, history));
+    const found = free
+      ? finding`${Name(run)} arrived ${arrived(run)} while its key was free, but got ${answerText(run)} ${ended(run)}; expected 200 or 201.`
+      : finding`${Name(run)} arrived ${arrived(run)} and got ${answer.status} ${ended(run)}, and no other request for its key was charged either. One of them must be.`;
+    return because(found, leftByAFailure(run, history) ?? lastCallOf(run, history));
   }),
 });

@@ -3,11 +3,25 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { described } from '#grader/kit/world/reading.ts';
 import type { History } from '../../world/history.ts';
-import { answerText, arrived, differenceText, done, ended, made, moneyText, Name, name } from '../../world/phrases.ts';
+import {
+  answerText,
+  arrived,
+  because,
+  differenceText,
+  done,
+  ended,
+  made,
+  moneyText,
+  Name,
+  name,
+  quotedKey,
+} from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { bodies } from '../../world/schedule.ts';
-import { answerOf, isCharged, movesOf, namedId, ofAnyRun, payments, sameBody } from './facts.ts';
+import { answerOf, isCharged, isSettled, movesOf, namedId, ofAnyRun, payments, sameBody, settledBy } from './facts.ts';
+import { lastCallOf } from './last-call.ts';
 import { answered, charging, movedMoney, retried, wasCharged } from './situations.ts';
+import { wayPast } from './way-in.ts';
 
 /** Two moves of money for one payment, with their requests. */
 interface DoubleMove {
@@ -46,10 +60,9 @@ export function keyUsed({ first, second }: DoubleMove): string {
   const [before, now] = [first, second].map(({ charge }) => charge?.idempotencyKey ?? null);
   if (now == null) return 'without a downstream idempotencyKey';
   if (now === before) return 'after the processor had forgotten the downstream key';
-  const quoted = (key: string) => JSON.stringify(key.length > 80 ? `${key.slice(0, 40)}…${key.slice(-40)}` : key);
   return before == null
-    ? `with the downstream key ${quoted(now)}, which the first call did not have`
-    : `with the downstream key ${quoted(now)} instead of ${quoted(before)}`;
+    ? `with the downstream key ${quotedKey(now)}, which the first call did not have`
+    : `with the downstream key ${quotedKey(now)} instead of ${quotedKey(before)}`;
 }
 
 export const moneyMovesOncePerKey = defineRule<History>({
@@ -65,7 +78,12 @@ export const moneyMovesOncePerKey = defineRule<History>({
     const double = firstDouble(history, (one) => !isUnknown(one) && !isCrash(one));
     if (!double) return null;
     const { first, second, run } = double;
-    return finding`${Name(run)} moved money ${done(first)}, and ${mover(double)} moved it again for the same Idempotency-Key ${done(second)}, ${keyUsed(double)}.`;
+    const found = finding`${Name(run)} moved money ${done(first)}, and ${mover(double)} moved it again for the same Idempotency-Key ${done(second)}, ${keyUsed(double)}.`;
+    // If the first request could not store its answer, the next may be right to try again, but with the same key.
+    if (run.storeFailed) return because(found, finding`A store call of ${name(run)} had failed.`);
+    // The rules that forbid such a call explain it, as this one's cause.
+    const isExplained = second.rival !== null || second.known !== null || (!history.store.readable && isSettled(run));
+    return isExplained ? found : because(found, wayPast(run, second, history));
   },
 });
 
@@ -121,11 +139,22 @@ export const chargeIsWhatWasAsked = defineRule<History>({
       if (charge.amount !== amount || charge.currency !== currency)
         return finding`${Name(run)} asked for ${moneyText(amount, currency)} ${arrived(run)}, but its handler charged ${moneyText(charge.amount, charge.currency)} ${made(call)}.`;
       if (charge.cardToken !== card_token)
-        return finding`${Name(run)} named one card ${arrived(run)}, but its handler charged another ${made(call)}.`;
+        return finding`${Name(run)} named the card ${described(card_token)} ${arrived(run)}, but its handler charged ${described(charge.cardToken)} ${made(call)}.`;
     }
     return null;
   }),
 });
+
+/** Explains a success without a charge to name. Null if the handler had one, and only built its response wrongly. */
+function whyNoCharge(run: Run, history: History): Finding | null {
+  const charge = run.creates.at(-1);
+  if (!charge) return lastCallOf(run, history);
+  if (!settledBy(charge, run.endedIn))
+    return finding`It responded before its call to create ${made(charge)} had resolved.`;
+  return charge.outcome?.kind === 'failed'
+    ? finding`Its charge had failed with ${charge.outcome.code} ${done(charge)}.`
+    : null;
+}
 
 export const answerNamesACharge = defineRule<History>({
   id: 'answer-names-a-charge',
@@ -140,13 +169,19 @@ export const answerNamesACharge = defineRule<History>({
     if (!answer || !isCharged(answer) || !run.plan.key) return null;
     const id = namedId(run);
     if (typeof id !== 'string')
-      return finding`${Name(run)} got ${answerText(run)} ${ended(run)}: its \`body.id\` is ${described(id)}, not the id of a charge.`;
+      return because(
+        finding`${Name(run)} got ${answerText(run)} ${ended(run)}: its \`body.id\` is ${described(id)}, not the id of a charge.`,
+        whyNoCharge(run, history),
+      );
     const moves = movesOf(run, history);
     const named = moves.find(({ moved, effectIn }) => moved!.id === id && effectIn! < run.endedIn);
     const expired = history.runs.some((other) => other.plan.key === run.plan.key && other.epoch < run.epoch);
     if (!named && expired) return null;
     if (!named)
-      return finding`${Name(run)} got ${answer.status} ${ended(run)} with charge ${JSON.stringify(id.slice(0, 40))}, but the ledger has no such charge for its key.`;
+      return because(
+        finding`${Name(run)} got ${answer.status} ${ended(run)} with charge ${JSON.stringify(id.slice(0, 40))}, but the ledger has no such charge for its key.`,
+        whyNoCharge(run, history),
+      );
     const body = bodies[run.plan.body]!;
     const { amount, currency, cardToken } = named.moved!;
     const sameSum = amount === body.amount && currency === body.currency;

@@ -5,10 +5,11 @@ import type { History } from '../../world/history.ts';
 import { because, done, ended, made, Name, name, when } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';
-import { answerOf, foundNothing, isSettled, mayClaim, ofAnyRun, sameBody, settledBy } from './facts.ts';
+import { answerOf, foundNothing, isSettled, mayClaim, ofAnyRun, sameBody, settledBy, writerOf } from './facts.ts';
 import { expiredEarly } from './retention.ts';
 import { charging, duplicateInFlight, retried } from './situations.ts';
 import { workedTooLong } from './takeovers.ts';
+import { wayPast } from './way-in.ts';
 
 /** A handler that charges after its store call failed has broken another rule first. */
 const withoutClaim = ({ claimed }: Call, run: Run): boolean => run.storeFailed && !claimed;
@@ -32,8 +33,10 @@ export const chargedWithAClaim = defineRule<History>({
       return finding`${Name(run)} called create ${made(call, pending)}, before its call to ${pending.name} ${made(pending)} had resolved. Await the ${pending.name} and check that it ${succeeds}.`;
     if (!lost)
       return finding`${Name(run)} called create ${made(call)} without having claimed the key: none of its ${writesHadSucceeded}.`;
+    const holder = writerOf(lost.before, history);
+    const why = holder ? `${name(history.runs[holder.request]!)} had the key` : 'there was no record';
     const gone = before.find((other) => other.id > lost.id && foundNothing(other));
-    return finding`${Name(run)}’s ${lost.name} ${wasRefused} ${done(lost)}: another request had the key. ${gone ? `The record was gone when ${gone.name} looked for it, and its` : 'Its'} handler called create ${made(call)} anyway, without a claim of its own.`;
+    return finding`${Name(run)}’s ${lost.name} ${wasRefused} ${done(lost)}: ${why}. ${gone ? `The record was gone when ${gone.name} looked for it, and its` : 'Its'} handler still called create ${made(call)}, without a claim of its own.`;
   }),
 });
 
@@ -57,7 +60,7 @@ export const secondCreate = (overtaken: Overtaken): Rule<History>['check'] =>
     if (!cause && lostBy && lostBy.effectIn! <= call.issuedIn && lostBy.effectIn! > call.rival!.issuedIn)
       return finding`${Name(other)} called create ${made(call.rival!)} and was still waiting for it when ${lostBy.request === other.index ? 'its own handler' : name(runs[lostBy.request]!)} ${lossText(lostBy, other, history)} ${done(lostBy)}. So ${name(run)} also called create ${made(call, lostBy)}: two calls in flight for one Idempotency-Key.`;
     const found = finding`${Name(other)} called create ${made(call.rival!)}, and ${other === run ? 'its handler' : name(run)} called it for the same Idempotency-Key ${made(call)}, while the first call was still in flight.`;
-    return because(found, cause);
+    return because(found, cause ?? wayPast(other, call, history));
   });
 
 export const oneCreateAtATime = defineRule<History>({
@@ -77,7 +80,8 @@ export const createAfterStoredAnswer = (overtaken: Overtaken): Rule<History>['ch
     if (!call || withoutClaim(call, run)) return null;
     const { event, named } = call.known!;
     const found = finding`The final response, ${named}, was stored ${when(event, history.happenings[event]!.at)}, but ${name(run)} called create for the same Idempotency-Key ${made(call)}.`;
-    return because(found, overtaken(run, call, history));
+    const stored = history.calls.find(({ wrote, effectIn }) => wrote && effectIn === event)!;
+    return because(found, overtaken(run, call, history) ?? wayPast(history.runs[stored.request]!, call, history));
   });
 
 /** A handler that gave a final answer, and whose store never failed, has had every chance to store it. */
@@ -87,15 +91,7 @@ const createAfterGivenAnswer = ofAnyRun((run, history) => {
   const first = [...run.mates, run].find((one) => one.endedIn <= call.issuedIn && isSettled(one) && sameBody(one, run));
   if (!first || expiredEarly(first, run)) return null;
   const found = finding`${Name(first)} got its final response, ${answerOf(first)!.status}, ${ended(first)}, but ${name(run)} called create for the same Idempotency-Key ${made(call)}.`;
-  const removal = history.calls.findLast(
-    ({ wrote, after, storeKey, effectIn }) =>
-      wrote &&
-      !after &&
-      effectIn! < call.issuedIn &&
-      run.calls.some((own) => own.leaves === 'answer' && own.storeKey === storeKey),
-  );
-  const removed = removal && finding`${Name(history.runs[removal.request]!)} had deleted the record ${done(removal)}.`;
-  return because(found, workedTooLong(run, call, history) ?? removed ?? null);
+  return because(found, workedTooLong(run, call, history) ?? wayPast(first, call, history));
 });
 
 export const noReprocessing = defineRule<History>({

@@ -19,10 +19,12 @@ import {
   untroubled,
   wasDeclined,
 } from './facts.ts';
+import { lastCallOf } from './last-call.ts';
 import { slippedIn } from './last-writes.ts';
 import { expiredEarly, toRepeat } from './retention.ts';
 import { duplicateInFlight, retried, wasCharged } from './situations.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
+import { wayPast } from './way-in.ts';
 
 export const inFlightDuplicate = defineRule<History>({
   id: 'in-flight-duplicate-refused-or-waits',
@@ -43,7 +45,7 @@ export const inFlightDuplicate = defineRule<History>({
     if (!isCharged(answer) && !mates.some((mate) => mate.creates.length > 0 && wasRepeated(run, mate)))
       return because(
         finding`${Name(first)} arrived ${arrived(first)}, and ${name(run)}, its duplicate, overlapped with it and got ${answer.status} ${ended(run)}; expected 409 or the first request’s response.`,
-        gaveUpOnRead(run),
+        gaveUpOnRead(run) ?? lastCallOf(run, history),
       );
     if (!isCharged(answer)) return null;
     const winner = history.runs[movesOf(run, history)[0]?.request ?? run.index]!;
@@ -59,14 +61,30 @@ const wasRepeated = (run: Run, first: Run): boolean => {
 };
 
 /** A retry got another response than the first request. Blames a read or a write if that explains it. */
-function unlike(first: Run, run: Run): Finding {
+function unlike(first: Run, run: Run, history: History): Finding {
   const found = finding`${Name(first)} got ${answerText(first)} ${ended(first)}, but its retry, ${name(run)}, got ${answerText(run)} ${ended(run)}. The responses must match.`;
   const impatient = gaveUpOnRead(run);
   if (impatient) return because(found, impatient);
+  // A handler that could not store its response is not to blame for that.
+  if (first.storeFailed && run.creates.length > 0)
+    return because(found, finding`${Name(run)} had to build it again, so use only the request and its charge.`);
   const write = first.calls.findLast(({ wrote }) => wrote);
   const record = run.found?.record;
   if (write && !write.after && (record || !run.found))
     return because(found, finding`${Name(first)} had deleted its record ${done(write)}.`);
+  if (write?.leaves === 'claim' && write.after === run.found) {
+    const refused = first.storeCalls.findLast((call) => call.refused && call.id > write.id);
+    const why = refused && finding`Its last write ${history.store.phrases.wasRefused} ${done(refused)}.`;
+    return because(
+      found,
+      because(finding`${Name(first)} had claimed the key ${done(write)}, but stored no response.`, why ?? null),
+    );
+  }
+  if (write && record?.response && record.status !== 'completed')
+    return because(
+      found,
+      finding`${Name(first)} had stored a response ${done(write)}, but left the record 'in_progress'.`,
+    );
   const stored = record?.response ?? null;
   if (!write?.settlesClaim || !write.after?.record || (stored && sameResponse(stored, answerOf(first)!))) return found;
   const what = stored ? 'a different response from the one it gave' : 'no response';
@@ -80,16 +98,16 @@ export const replayRepeatsTheAnswer = defineRule<History>({
   explanation: 'The first response may have been lost. The retry is then the client’s only way to learn what happened.',
   source: 'Stripe API, Idempotent requests; IETF draft, section 2.6',
   reached: retried((first) => isSettled(first) && wasCharged(first)),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     const first = toRepeat(run);
     if (first && answerOf(first)!.status !== 402 && !expiredEarly(first, run) && !wasRepeated(run, first))
-      return unlike(first, run);
+      return unlike(first, run, history);
     const answer = answerOf(run);
     const { mates } = run;
     // A response counts even if the handler could not store it.
     const unsaved = mates.find((mate) => isBefore(mate, run) && sameBody(mate, run) && wasCharged(mate));
     if (unsaved && wasCharged(run) && !expiredEarly(unsaved, run) && !wasRepeated(run, unsaved))
-      return unlike(unsaved, run);
+      return unlike(unsaved, run, history);
     // A killed handler never responded, but the response that it stored still counts.
     const found = run.found?.record;
     const writer = mates.find((mate) => isBefore(mate, run) && mate.end.kind === 'killed');
@@ -107,7 +125,7 @@ export const declinedIsFinal = defineRule<History>({
   explanation: 'A client that was told “declined” may have paid another way. A retry must not change the outcome.',
   source: 'the prompt: “A decline is final”',
   reached: retried(wasDeclined),
-  check: ofAnyRun((run): Finding | null => {
+  check: ofAnyRun((run, history): Finding | null => {
     const answer = answerOf(run);
     const declined = run.creates.find(isDecline);
     if (answer && declined && !run.storeFailed && !run.creates.some(({ outcome }) => outcome?.kind === 'answered'))
@@ -124,7 +142,10 @@ export const declinedIsFinal = defineRule<History>({
     if (first && again && !expiredEarly(first, run))
       return headed(
         'A declined payment was tried again',
-        finding`${Name(first)} got 402 ${ended(first)}, but its retry, ${name(run)}, called create again ${made(again)}.`,
+        because(
+          finding`${Name(first)} got 402 ${ended(first)}, but its retry, ${name(run)}, called create again ${made(again)}.`,
+          wayPast(first, again, history),
+        ),
       );
     // Like a success, a decline counts even if the handler could not store it.
     const isDeclined = (one: Run): boolean => answerOf(one)?.status === 402 && sameBody(one, run);
@@ -132,6 +153,6 @@ export const declinedIsFinal = defineRule<History>({
     const earlier = toRepeat(run) ?? unsaved;
     if (!earlier || answerOf(earlier)!.status !== 402 || wasRepeated(run, earlier)) return null;
     if (expiredEarly(earlier, run)) return null;
-    return unlike(earlier, run);
+    return unlike(earlier, run, history);
   }),
 });

@@ -28,7 +28,8 @@ function recordLeftBy({ storeKey: key, after, request }: Call, startMs: number):
   if (!after?.record) return { key, gone: true };
   const [by, expires] = [letter(request), Number.isFinite(after.expiresAt) ? after.expiresAt : null];
   const { status, response, createdAt } = after.record;
-  return { key, status, by, created: createdAt - startMs, response: response && inShort(response), expires };
+  const hash = clip((JSON.parse(after.text) as { requestHash: string }).requestHash);
+  return { key, hash, status, by, created: createdAt - startMs, response: response && inShort(response), expires };
 }
 
 export function moneyMoved({ request }: Call, move: NonNullable<Call['moved']>, runs: readonly Run[]): Ledger {

@@ -34,7 +34,7 @@ function onlyJustInTime(first: Run, run: Run, { calls }: History): Finding | nul
   if (insert?.request !== first.index || livesMs(insert)! >= dayMs) return null;
   const isSingle = inserts.every(({ storeKey }) => storeKey === insert.storeKey);
   if (!isSingle || (inserts.length > 1 && first.calls.some((call) => call.name === 'delete'))) return null;
-  return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, which is ${clock(dayMs - livesMs(insert)!)} short of 24 hours (${dayMs} ms). ${Name(run)} arrived ${when(run.startedIn, run.arrivedAt, insert)}, just in time, but a later retry would be charged again.`;
+  return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, which is ${clock(dayMs - livesMs(insert)!)} short of 24 hours (${dayMs} ms). ${Name(run)} arrived ${when(run.startedIn, run.arrivedAt, insert)}, just in time, but a later retry would find no record.`;
 }
 
 export const keysExpire = defineRule<History>({
@@ -42,9 +42,9 @@ export const keysExpire = defineRule<History>({
   check: ofAnyRun((run, history) => {
     const before = shared.stillHeldBy(run, history);
     if (!before) return null;
-    const insert = before.calls.find((call) => (livesMs(call) ?? 0) > dayMs);
+    const insert = before.calls.find((call) => (call.livesMs ?? 0) > dayMs);
     if (!insert) return shared.notFreed(before, run);
-    return finding`${Name(before)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, and ${name(run)}, which used the key again ${arrived(run)}, got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, insert)} without a new charge. Keys must live for 24 hours (${dayMs} ms).`;
+    return finding`${Name(before)} inserted its record ${done(insert)} with a ttlMs of ${insert.livesMs!}, and ${name(run)}, which used the key again ${arrived(run)}, got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, insert)} without a new charge. Keys must be free after 24 hours (${dayMs} ms).`;
   }),
 });
 
