@@ -22,7 +22,8 @@ function answerOf(books: Books, { message, settled }: Exchange): Phrase | undefi
 
 /** Completes "The call …". */
 export function outcomeText(books: Books, call: Exchange): string {
-  if (!call.settled) return 'had no answer yet';
+  // A watch that is refused or cancelled never gets an answer.
+  if (!call.settled) return call.sent.by.name === 'watch' ? 'had not begun' : 'had no answer yet';
   if ('code' in call.settled) return `failed with \`${call.settled.code}\``;
   const { label, text = label } = answerOf(books, call)!;
   return `was answered “${text.replaceAll('`', "'")}”`;
@@ -56,13 +57,17 @@ export function lastCall(books: Books, run: Run, until: Moment, whose = 'Its'): 
   const next = later.find(({ by }) => !isRenewal(by));
   const kind = isBy(books, next, until) && last.settled ? 'last finished call' : 'last call';
   const apart = later.some((one) => isRenewal(one.by) && isBy(books, one, until)) ? ', apart from keep-alives,' : '';
-  const heard = news.filter(({ event }) => event > last.sent.event).at(-1);
+  const previous = calls[calls.indexOf(last) - 1] ?? last;
+  const heard = news.findLast(({ event, what }) => event > (what === 'CONNECTED' ? last : previous).sent.event);
   const told = joined(
     finding`${whose} ${kind}${apart} was`,
     callTold(books, last),
     heard && finding`The last that it heard was \`${heard.what}\` ${when(heard)}.`,
     loopTold(books, ripe, last, until) ??
-      (next && !isBy(books, run.stopping, next) && finding`Its next call came only at ${duration(next.at)}.`),
+      (next &&
+        !isBy(books, next, until) &&
+        !isBy(books, run.stopping, next) &&
+        finding`Its next call came only at ${duration(next.at)}.`),
   );
   return { ...told, by: last.sent.by };
 }

@@ -89,16 +89,20 @@ function tooMany({ requests }: Run, most: number, applies: (from: number, to: nu
   return undefined;
 }
 
-/** The commonest call between two requests, and how it last went. */
+/** The calls that make up most of a flood, and how each last went. */
 function floodTold(books: Books, run: Run, first: Moment, last: Moment): Finding {
   const calls = dealingsOf(books, run, last).calls.filter(({ sent }) => sent.event >= first.event);
-  const [commonest] = [...Map.groupBy(calls, ({ sent }) => sent.by.name).values()].sort(
-    (one, other) => other.length - one.length,
+  const common = [...Map.groupBy(calls, ({ sent }) => sent.by.name).values()].filter(
+    ({ length }) => length > calls.length / 6,
   );
-  const call = commonest!.findLast(({ settled }) => settled) ?? commonest!.at(-1)!;
-  const everyMs = Math.round((last.at - first.at) / commonest!.length);
-  const told = finding`It called \`${call.sent.by.name}\` every ${everyMs} ms on average. Near the end, ${callText(books, call)} ${outcomeText(books, call)}.`;
-  return { ...told, by: call.sent.by };
+  return joined(
+    ...common.map((same) => {
+      const call = same.findLast(({ settled }) => settled) ?? same.at(-1)!;
+      const everyMs = Math.round((last.at - first.at) / same.length);
+      const told = finding`About every ${everyMs} ms it made a call like ${callText(books, call)}, which ${outcomeText(books, call)}.`;
+      return { ...told, by: call.sent.by };
+    }),
+  );
 }
 
 export const sensiblePace: ElectionRule = {

@@ -1,5 +1,7 @@
 /** Says why nobody led: whose turn it was, what stood in its way, and what it had last asked. */
+import { duration } from '#content/words/time.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
+import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Run } from '../books/book-entries.ts';
 import { dealingsOf, isBy, type Tenure, tenuresOf } from '../books/looking-back.ts';
 import { callTold, lastCall, outcomeText } from './calls-told.ts';
@@ -38,6 +40,7 @@ export function nobodyLed(
   const told = joined(
     opening(run, late),
     lost && (!first || lost.gone!.event > first.made.event) && lossTold(books, lost),
+    lost && slownessTold(books, run, lost.gone!, late),
     placeTold(books, run, own, late, call),
     call,
     mayHideAnError(books, run, late) &&
@@ -62,7 +65,13 @@ function obstacleTold(books: Books, { claim, run, made }: Tenure, late: Moment):
     return finding`${stays}: it had asked for a ${on.words.hold} of ${seconds(hold.ms)} ${when(call!.sent)}, not of ${seconds(schedule.ttlMs)}.`;
   }
   const last = dealingsOf(books, run, late).calls.at(-1)!;
-  return joined(finding`${stays}, in ${holdText(books, hold.id)}. That node had last called`, callTold(books, last));
+  const ended = run.reigns.findLast((reign) => isBy(books, reign.ended, late))?.ended;
+  // Only renewals that got through can have kept it for so long.
+  const isKept = ended?.by && last.sent.by.name === on.words.renewal && late.at - ended.at > hold.ms;
+  const why = isKept
+    ? finding`${stays}: it had stepped down ${when(ended)}, but its keep-alives still reached ${on.words.service}.`
+    : finding`${stays}, in ${holdText(books, hold.id)}.`;
+  return joined(why, finding`It had last called`, callTold(books, last));
 }
 
 function causeOfObstacle(books: Books, { claim, run }: Tenure, late: Moment): Cause {
@@ -72,6 +81,15 @@ function causeOfObstacle(books: Books, { claim, run }: Tenure, late: Moment): Ca
     because('stops', keepsItsClaim(books, run, late.at)) ??
     because('no-litter', litterOf(books, run, run.stopped!.at, late.at))
   );
+}
+
+/** A node that looks too seldom may be busy again by the deadline, and then its last call explains nothing. */
+function slownessTold(books: Books, run: Run, vacated: Moment, late: Moment): Finding | undefined {
+  const { on, outages } = books.election;
+  const next = run.requests.find(({ event, by }) => event > vacated.event && by.name !== on.words.renewal);
+  if (!next || !isBy(books, next, late) || next.at - vacated.at < limits.handOverMs / 2) return undefined;
+  if (run.started.at > vacated.at || outages.some(({ until }) => until > vacated.at)) return undefined;
+  return finding`${Name(run)} did not try again until ${duration(next.at)}.`;
 }
 
 /** Where the node stood. It does not repeat a call that is `told` anyway. */
