@@ -36,10 +36,14 @@ export function nobodyLed(
     };
   }
   const lost = tenures.filter(({ gone }) => gone).sort((one, other) => other.gone!.event - one.gone!.event)[0];
+  // In a queue, a node waits for the claim just ahead of its own, which need not be the last to go.
+  const awaited = first
+    ? tenures.slice(0, tenures.indexOf(first)).findLast(({ gone }) => gone!.event > first.made.event)
+    : lost;
   const own = line.filter((one) => one.run === run);
   const told = joined(
     opening(run, late),
-    lost && (!first || lost.gone!.event > first.made.event) && lossTold(books, lost),
+    awaited && lossTold(books, awaited),
     lost && slownessTold(books, run, lost.gone!, late),
     placeTold(books, run, own, late, call),
     call,
@@ -85,10 +89,10 @@ function causeOfObstacle(books: Books, { claim, run }: Tenure, late: Moment): Ca
 
 /** A node that looks too seldom may be busy again by the deadline, and then its last call explains nothing. */
 function slownessTold(books: Books, run: Run, vacated: Moment, late: Moment): Finding | undefined {
-  const { on, outages } = books.election;
+  const { on } = books.election;
   const next = run.requests.find(({ event, by }) => event > vacated.event && by.name !== on.words.renewal);
   if (!next || !isBy(books, next, late) || next.at - vacated.at < limits.handOverMs / 2) return undefined;
-  if (run.started.at > vacated.at || outages.some(({ until }) => until > vacated.at)) return undefined;
+  if (run.started.at > vacated.at || late.at - vacated.at > limits.handOverMs) return undefined;
   return finding`${Name(run)} did not try again until ${duration(next.at)}.`;
 }
 
