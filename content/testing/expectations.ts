@@ -108,10 +108,12 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     expect(progressOf(verdict), outcomeOf(verdict)).toEqual(progressOf(first));
     expect(['failed', 'crashed']).toContain(verdict.kind);
     expectTrueMarks(verdict);
-    // A starter has started no stage, and so is no error.
-    if ('stages' in verdict) {
+    const outcomes = ('stages' in verdict && verdict.stages?.map(({ outcome }) => outcome)) || [];
+    expect(outcomes).not.toContain('held');
+    // If a kata can tell that its starter has not started, that starter is no error.
+    if ((await loadSuite()).stages.some((stage) => 'started' in stage)) {
       expect(isUnfinished(verdict), outcomeOf(verdict)).toBe(true);
-      expect(verdict.stages?.filter(({ outcome }) => outcome === 'held' || outcome === 'broken')).toEqual([]);
+      expect(outcomes).not.toContain('broken');
     }
     // Code that does nothing breaks few rules, and must not get the credit for the others.
     expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);

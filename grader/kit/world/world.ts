@@ -42,19 +42,22 @@ export const defineWorld = (definition: WorldDefinition): KitWorld => ({
 function* running(definition: WorldDefinition, program: Program, { seed }: { seed: number }): Steps<RunResult> {
   const subject = subjectOf(program);
   const unstarted = yield* unstartedOf(definition.stages ?? [], { program, subject, seed });
-  const stages = definition.stages?.map(({ id, title }) => ({
-    id,
-    title: unstarted.get(id) ?? title,
-    outcome: unstarted.has(id) ? ('not-started' as const) : ('started' as const),
-  }));
-  const staged = stages && { stages };
+  // A suite adds stages that only the judge can tell, and its run must match its world's.
+  const stages = (definition.stages ?? [])
+    .filter((stage) => 'started' in stage)
+    .map(({ id, title }) => ({
+      id,
+      title: unstarted.get(id) ?? title,
+      outcome: unstarted.has(id) ? ('not-started' as const) : ('started' as const),
+    }));
+  const staged = stages.length > 0 && { stages };
   program.discardOutput?.();
   program.reseed(seed);
   try {
     const showing = definition.visible(subject, seed, (stage) => !unstarted.has(stage));
     const shown = isSteps(showing) ? yield* showing : showing;
     if (shown) return { ...shown, ...staged };
-    return { kind: 'crashed', error: notStartedSentence(stages ?? []), ...staged, unfinished: true };
+    return { kind: 'crashed', error: notStartedSentence(stages), ...staged, unfinished: true };
   } catch (error) {
     if (!(error instanceof Crash)) throw error;
     return { kind: 'crashed', error: error.message, line: error.line, column: error.column, ...staged };
