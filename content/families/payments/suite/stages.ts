@@ -1,7 +1,7 @@
 /** The steps in which one builds a handler, on every store. */
 import type { Scenario } from '#grader/kit/scenario/scenario.ts';
 import type { Stage } from '#grader/kit/stages.ts';
-import { handlerIsStarted, handlerStage } from '../world/play/payments-world.ts';
+import { handlerStage } from '../world/play/payments-world.ts';
 import { answerMsMax, type RequestPlan, type Schedule, type Trouble } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
 
@@ -38,7 +38,6 @@ export function handlerStages(
   own: LaterRules = {},
   staticRules?: readonly string[],
 ): Stage<Schedule>[] {
-  const handler = handlerStage(store);
   return [
     { id: 'one-payment', title: 'One payment', scenarios },
     {
@@ -65,16 +64,12 @@ export function handlerStages(
       rules: own.failures ?? [],
     },
     {
-      id: handler.id,
-      title: 'The whole handler',
+      ...handlerStage(store),
       scenarios,
       whole: true,
       rules: own.handler ?? [],
       ...(staticRules && { staticRules }),
       brings: (schedule) => hasTroubleOf('handler', schedule) || schedule.requests.some(followsExpiry),
-      *started(subject) {
-        return (yield* handlerIsStarted(store, subject)) || { missing: handler.title };
-      },
     },
   ];
 }

@@ -30,8 +30,10 @@ export const paymentsWorld = (store: Store): KitWorld =>
 
 export const handlerStage = (store: Store): WorldStage => ({
   id: 'handler',
-  title: '`handlePayment`',
-  started: (subject) => handlerIsStarted(store, subject),
+  title: 'The whole handler',
+  *started(subject) {
+    return (yield* handlerIsStarted(store, subject)) || { missing: '`handlePayment`' };
+  },
 });
 
 /** Clients' keys are usually UUIDs, and kata 3 lets its table rely on that. */
@@ -46,7 +48,7 @@ export function* onePayment(store: Store, subject: Subject): Steps<Run> {
 /** The bodies that the starter and the signatures for an attempt from memory answer with. */
 const unwrittenBodies = ['{"error":"not written yet"}', 'null'];
 
-export function* handlerIsStarted(store: Store, subject: Subject): Steps<boolean> {
+function* handlerIsStarted(store: Store, subject: Subject): Steps<boolean> {
   const { calls, end } = yield* onePayment(store, subject);
   const answer = end.kind === 'answered' ? end.response : null;
   return calls.length > 0 || answer?.status !== 503 || !unwrittenBodies.includes(answer.body);
