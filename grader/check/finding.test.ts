@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { ordinal } from '#contract/text/counted.ts';
-import { at, finding, theEvent, vectorText } from './finding.ts';
+import { at, Citation, finding, vectorText } from './finding.ts';
 
 test('a finding lists the events that it cites as its causes, and marks each in its sentence', () => {
-  const found = finding`Process ${2} sent ${at(4)} what ${theEvent(1)} was about, and received it ${at(9)}.`;
+  const found = finding`Process ${2} sent ${at(4)} what ${new Citation(1, 'event 1')} was about, and received it ${at(9)}.`;
   const { message, causes, cited } = found;
   expect(message).toBe('Process 2 sent at tick 4 what event 1 was about, and received it at tick 9.');
   expect(causes).toEqual([4, 1, 9]);

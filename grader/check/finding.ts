@@ -38,8 +38,6 @@ export class Citation {
 
 /** "at tick 7". */
 export const at = (event: number, by?: object): Citation => new Citation(event, `at tick ${event}`, by);
-/** "event 7", for a sentence about a trace that the submission was given. */
-export const theEvent = (event: number): Citation => new Citation(event, `event ${event}`);
 
 /** A template tag that builds a finding. Each `Citation` becomes a cause, and the last one supplies `by`. */
 export function finding(texts: TemplateStringsArray, ...parts: (string | number | Citation)[]): Finding {

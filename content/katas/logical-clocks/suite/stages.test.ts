@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { applied, type Edit } from '#content/testing/mutants.ts';
+import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'logical-clocks';
@@ -92,9 +93,43 @@ describe('Submit', { timeout: 60_000 }, () => {
     expect(outcomesOf(verdict)).toBe(`${outcomes} not-started not-started`);
   });
 
-  test('the judge passes the starter once its placeholders are filled in', async () => {
-    const verdict = await grade(starterWith(...process, simulate, concurrentPairs, ...verify));
-    expect([verdict.kind, outcomesOf(verdict)]).toEqual(['passed', 'held held held held']);
+  test('the stages rise as a learner fills in the starter, and the last step passes', async () => {
+    const steps = [process.slice(0, 2), process.slice(2), [simulate], [concurrentPairs], verify];
+    const progress = [];
+    for (const step of steps.keys()) {
+      const verdict = await grade(starterWith(...steps.slice(0, step + 1).flat()));
+      progress.push([outcomesOf(verdict), verdict.kind === 'passed']);
+    }
+    expect(progress).toEqual([
+      ['not-started not-started not-started not-started', false],
+      ['held not-started not-started not-started', false],
+      ['held held not-started not-started', false],
+      ['held held held not-started', false],
+      ['held held held held', true],
+    ]);
+  });
+
+  test('of two mistakes, only the one in the vector is the cause of a wrong order', async () => {
+    const mergesNothing = written('receive', 'return this.localEvent();');
+    const violations = violationsOf(await grade(starterWith(...process.slice(0, 2), mergesNothing)));
+    expect(violations.map(({ invariant, cause }) => [invariant, cause?.invariant])).toEqual([
+      ['merge-takes-maximum', undefined],
+      ['lamport-exceeds-both', undefined],
+      ['vector-order-is-causality', 'merge-takes-maximum'],
+    ]);
+  });
+
+  test.each([
+    [
+      'delivered-once',
+      'message-numbers-are-unique',
+      [simulate[0], String(simulate[1]).replaceAll('message: tick', 'message: 0')],
+    ],
+    ['concurrent-pairs-complete', 'answers-well-formed', ['return pairsWhere(trace.length, (i', 'return 7; ((i']],
+  ] as const)('%s stays silent once %s is broken', async (silent, premise, edit) => {
+    const broken = violationsOf(await grade(starterWith(...process, edit))).map(({ invariant }) => invariant);
+    expect(broken).toContain(premise);
+    expect(broken).not.toContain(silent);
   });
 
   test('the judge blames only the stage that broke a rule which two stages share', async () => {

@@ -261,12 +261,18 @@ describe('the sentence', () => {
   });
 
   test.each([
-    ['verify-skips-a-zero-vector', /The pair \[0,1\] is missing: .* is not less than \[0[,0]*\] \(corrupted from \[/],
     [
       'verify-skips-a-zero-vector',
-      /corrupted 1 stamp on purpose\. verify\(\) returned \[\], but the judge expected \[\[0,1\]\]/,
+      /The pair \(0, 1\) is missing: the .* at tick 0 happened before the .* at tick 1.* is not less than \[0[,0]*\] \(corrupted from \[/,
     ],
-    ['verify-wants-lost-messages', /corrupted nothing\. verify\(\) returned \[\[0,0\]\], but the judge expected \[\]/],
+    [
+      'verify-skips-a-zero-vector',
+      /corrupted 1 stamp on purpose\. verify\(\) returned no pairs, but the judge expected the pair \(0, 1\)/,
+    ],
+    [
+      'verify-wants-lost-messages',
+      /corrupted nothing\. verify\(\) returned the pair \(0, 0\), but the judge expected no pairs/,
+    ],
   ])('the verdict on %s names the wrong pair', async (name, words) => {
     expect(sentenceOf(withoutSimulate((await mutantOf('logical-clocks', name)).source))).toMatch(words);
   });

@@ -18,8 +18,8 @@ export function sameVector(a: readonly number[], b: readonly number[]): boolean 
 /** Whether both the Lamport times and the vectors are equal. */
 export const sameStamp = (a: Stamp, b: Stamp): boolean => a.lamport === b.lamport && sameVector(a.vector, b.vector);
 
-/** "[1,2]", as the prompt and the diagrams write a vector or a pair. */
-export const listText = (list: readonly (number | string)[]): string => `[${list.join(',')}]`;
+/** "[1,2]", as the prompt and the diagrams write a vector. */
+export const listText = (list: readonly number[]): string => `[${list.join(',')}]`;
 
 /** Formats a stamp for a sentence: "Lamport 3, vector [1,2]". */
 export const stampText = (stamp: Stamp): string => `Lamport ${stamp.lamport}, vector ${listText(stamp.vector)}`;

@@ -9,6 +9,7 @@ import type { Happening } from '../../world/execution.ts';
 import { record } from '../../world/record.ts';
 import type { Schedule } from '../../world/schedule.ts';
 import { drawDriven, type Driven, withTruth } from '../books/clocked.ts';
+import { causeOf } from '../rules/causes.ts';
 import * as rule from '../rules/clocks.ts';
 import * as own from '../rules/process.ts';
 import { fromData } from '../schedules/data.ts';
@@ -38,6 +39,7 @@ export const drivenProcesses = scenario<Schedule, Driven>({
     rule.lamportExceedsBoth,
     rule.vectorOrderIsCausality,
   ],
+  causeOf,
   smaller: smallerSchedules,
   asData,
   fromData,

@@ -8,6 +8,7 @@ import { kindWords } from '../../world/kinds.ts';
 import { drawLines } from '../../world/simulated.ts';
 import { booksOf, drawClocked } from '../books/clocked.ts';
 import { type Call, repeated } from '../books/repeated.ts';
+import { causeOf } from '../rules/causes.ts';
 import * as rule from '../rules/clocks.ts';
 import * as own from '../rules/simulate.ts';
 import { callFromData } from '../schedules/data.ts';
@@ -59,6 +60,7 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
     own.ofTrace(rule.vectorOrderIsCausality, own.orChangedLater),
     own.ofSimulate(own.sameSequenceSameTrace),
   ],
+  causeOf: ({ books }, ruleId, findings) => books && causeOf(books, ruleId, findings),
   // A shorter run with a different sequence serves as well, because few of a long run's early events bear on its
   // failure.
   *smaller(call) {

@@ -1,6 +1,6 @@
 /** Rules for the two functions that take a trace: `concurrentPairs` and `verify`. */
 import { counted } from '#contract/text/counted.ts';
-import { Citation, finding, theEvent, type Finding } from '#grader/check/finding.ts';
+import { Citation, finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule, type Rule } from '#grader/kit/scenario/rule.ts';
 import type { Pair, ReadPairs } from '../../world/pairs.ts';
 import { listText, stampText } from '../../world/stamp.ts';
@@ -38,35 +38,48 @@ function corruption({ asked, given }: Answer): string {
 }
 
 const pairsShown = 5;
-/** "[[0,1],[1,3]]", as in the prompt's example. */
+/** "(0, 1)". Square brackets would make it look like a vector of two processes. */
+const pairText = ([a, b]: Pair): string => `(${a}, ${b})`;
+
+/** "no pairs", "the pair (0, 1)", "the 2 pairs (0, 1), (1, 3)". */
 function pairsText(pairs: readonly Pair[]): string {
-  const shown = pairs.slice(0, pairsShown).map(listText);
-  return pairs.length > pairsShown ? `${listText([...shown, '…'])} (${pairs.length} pairs)` : listText(shown);
+  if (pairs.length === 0) return 'no pairs';
+  const shown = pairs.slice(0, pairsShown).map(pairText).join(', ');
+  if (pairs.length === 1) return `the pair ${shown}`;
+  return `the ${pairs.length} pairs ${shown}${pairs.length > pairsShown ? ' and so on' : ''}`;
 }
 
-/** Cites a pair's events by kind, because an index beside a numbered mark is hard to read. */
-function eventsOf({ given: { history } }: Answer, [a, b]: Pair): [Citation, Citation] {
-  // Another rule reports an index outside the trace.
-  const [first, second] = [a, b].map((event) => history[event]?.kind.replace('local', 'local event') ?? 'event');
-  if (first === second) return [new Citation(a, `one ${first!}`), new Citation(b, 'another')];
-  return [new Citation(a, `the ${first!}`), new Citation(b, `the ${second!}`)];
+/** "the send at tick 0". The tick ties an index to the picture, whose marks count from 1. */
+function eventAt({ given: { history } }: Answer, tick: number): Citation {
+  return new Citation(tick, `the ${history[tick]?.kind.replace('local', 'local event') ?? 'event'} at tick ${tick}`);
 }
+
+const eventsOf = (answer: Answer, [a, b]: Pair): [Citation, Citation] => [eventAt(answer, a), eventAt(answer, b)];
+
+const outsideOf = ({ given: { history } }: Answer, { pairs }: ReadPairs): Pair | undefined =>
+  pairs.find(([a, b]) => a >= history.length || b >= history.length);
+
+/** As `ofAny`, but silent on a result that `answersWellFormed` reports: its pairs may only seem to be missing. */
+const ofReadable = (check: (answer: Answer, read: ReadPairs) => Finding | null) =>
+  ofAny((answer, read) => (read.malformed !== null || outsideOf(answer, read) ? null : check(answer, read)));
 
 export const traceLeftAsGiven = defineRule<Answer>({
   id: 'trace-left-as-given',
   title: 'The input trace is not modified',
+  headline: 'A function modified the trace that it was given',
   explanation: 'The caller still needs the trace afterwards, and the pairs that you return are indices into it.',
   source: 'the contract: `readonly TraceEvent[]`',
   reached: ({ given }) => given.history.length > 0,
   check: (answer) =>
     answer.changedLine === null
       ? null
-      : finding`${corruption(answer)}${answer.asked} modified the trace it was given, starting with ${theEvent(answer.changedLine)}.`,
+      : finding`${corruption(answer)}${answer.asked} modified the trace it was given, starting with ${eventAt(answer, answer.changedLine)}.`,
 });
 
 export const answersWellFormed = defineRule<Answer>({
   id: 'answers-well-formed',
   title: 'The result is a list of index pairs',
+  headline: 'The result was not a list of valid pairs',
   explanation: 'The caller looks up both events of each pair in the trace, so each pair must hold two valid indices.',
   source: 'the contract: concurrentPairs, verify',
   check: ofAny((answer, read) => {
@@ -74,115 +87,125 @@ export const answersWellFormed = defineRule<Answer>({
     const events = given.history.length;
     if (read.malformed !== null)
       return finding`The result of ${asked}${again(answer, read)} cannot be read: ${read.malformed} (the trace is shown ${nowhere(answer, 'to its end')}).`;
-    const outside = read.pairs.find(([a, b]) => a >= events || b >= events);
+    const outside = outsideOf(answer, read);
     if (!outside) return null;
-    return finding`The pair ${listText(outside)} lies outside the trace, which ${nowhere(answer, events === 0 ? 'is empty' : `ends with event ${events - 1}`)}.`;
+    return finding`The pair ${pairText(outside)} lies outside the trace, which ${nowhere(answer, events === 0 ? 'is empty' : `ends at tick ${events - 1}`)}.`;
   }),
 });
 
 export const concurrentPairsAreConcurrent = defineRule<Answer>({
   id: 'concurrent-pairs-are-concurrent',
   title: 'No ordered pair is reported as concurrent',
+  headline: 'A pair was wrongly called concurrent',
   explanation:
     'If one vector is less than the other, its event may have caused the other. Calling them concurrent reports a conflict where there is none.',
   source: 'Mattern 1988, section 8',
   reached: ({ first }) => first.pairs.length > 0,
-  check: ofAny((answer, read) => {
-    const wrong = notIn(answer.right.map(sorted), read.pairs.map(sorted), answer);
+  check: ofReadable((answer, read) => {
+    const wrong = notIn(answer.right.map(sorted), read.pairs.map(sorted));
     if (!wrong) return null;
     const [a, b] = wrong;
     const [first, second] = eventsOf(answer, wrong);
-    if (a === b) return finding`The pair ${listText(wrong)} is wrong: it names ${first} twice.`;
-    return finding`The pair ${listText(wrong)} is wrong: ${first} and ${second} are not concurrent, because one of their vectors is less: ${vectorsOf(answer, a, b)}.`;
+    if (a === b) return finding`The pair ${pairText(wrong)} is wrong: it names ${first} twice.`;
+    return finding`The pair ${pairText(wrong)} is wrong: ${first} and ${second} are not concurrent, because one of their vectors is less: ${vectorsOf(answer, a, b)}.`;
   }),
 });
 
 export const concurrentPairsComplete = defineRule<Answer>({
   id: 'concurrent-pairs-complete',
   title: 'Every concurrent pair is found',
+  headline: 'A concurrent pair was missed',
   explanation:
     'A missed pair is a conflict that nobody notices. Events can be concurrent even if they are far apart, or have different Lamport times.',
   source: 'Mattern 1988, section 8; Lamport 1978 on the converse of the clock condition',
   reached: ({ right }) => right.length > 0,
-  check: ofAny((answer, read) => {
+  check: ofReadable((answer, read) => {
     const missing = notIn(read.pairs.map(sorted), answer.right);
     if (!missing) return null;
     const [a, b] = missing;
     const [first, second] = eventsOf(answer, missing);
-    return finding`The pair ${listText(missing)} is missing: ${first} and ${second} are concurrent, because neither vector is less: ${vectorsOf(answer, a, b)}.`;
+    return finding`The pair ${pairText(missing)} is missing: ${first} and ${second} are concurrent, because neither vector is less: ${vectorsOf(answer, a, b)}.`;
   }),
 });
 
 export const verifyReportsOnlyFaults = defineRule<Answer>({
   id: 'verify-reports-only-faults',
   title: 'verify() reports only pairs whose stamps contradict their order',
+  headline: 'A pair was reported for no reason',
   explanation:
     'Stamps must be in order only if one event happened before the other. A checker that reports other pairs raises false alarms.',
   source: 'the prompt: `verify`',
   reached: ({ given, first }) => first.malformed === null && given.history.length > 1,
-  check: ofAny((answer, read) => {
-    const wrong = notIn(answer.right, read.pairs, answer);
+  check: ofReadable((answer, read) => {
+    const wrong = notIn(answer.right, read.pairs);
     if (!wrong) return null;
     const [a, b] = wrong;
     const { before } = answer.given.truth;
     const [first, second] = eventsOf(answer, wrong);
-    if (a === b) return finding`The pair ${listText(wrong)} is wrong: it names ${first} twice.`;
+    if (a === b) return finding`The pair ${pairText(wrong)} is wrong: it names ${first} twice.`;
     if (before(a, b))
-      return finding`The pair ${listText(wrong)} is wrong: ${first} happened before ${second}, and both clocks show it: ${stampsOf(answer, a, b)}.`;
+      return finding`The pair ${pairText(wrong)} is wrong: ${first} happened before ${second}, and both clocks show it: ${stampsOf(answer, a, b)}.`;
     const order = before(b, a) ? 'happened after' : 'did not happen before';
-    return finding`The pair ${listText(wrong)} is wrong: ${first} ${order} ${second}, so its stamp need not be less.`;
+    return finding`The pair ${pairText(wrong)} is wrong: ${first} ${order} ${second}, so its stamp need not be less.`;
   }),
 });
 
 export const verifyReportsEveryFault = defineRule<Answer>({
   id: 'verify-reports-every-fault',
   title: 'verify() reports every pair whose stamps contradict its order',
+  headline: 'A pair with wrong stamps was missed',
   explanation:
     'A checker that misses a pair lets a broken clock through. Both clocks must follow every chain of process order and messages, however long.',
   source: 'Lamport 1978, the clock condition; Mattern 1988, theorem 10',
   reached: ({ right }) => right.length > 0,
-  check: ofAny((answer, read) => {
+  check: ofReadable((answer, read) => {
     const missing = notIn(read.pairs, answer.right);
     if (!missing) return null;
     const [a, b] = missing;
     const [first, second] = eventsOf(answer, missing);
-    return finding`The pair ${listText(missing)} is missing: ${first} happened before ${second}, but ${notLess(answer, a, b)}.`;
+    return finding`The pair ${pairText(missing)} is missing: ${first} happened before ${second}${linkOf(answer, a, b)}, but ${notLess(answer, a, b)}.`;
   }),
 });
 
 export const pairsInOrderOnce: Rule<Answer> = defineRule({
   id: 'pairs-in-order-once',
   title: 'Pairs are sorted, unique and the right way round',
+  headline: 'Pairs were repeated or out of order',
   explanation: 'With one fixed order and no repeats, a caller can count the pairs and compare two results directly.',
   source: 'the prompt: “List each pair once, with the smaller index first”',
   reached: ({ first }) => first.pairs.length > 1,
-  check: ofAny((answer, read) => {
+  check: ofReadable((answer, read) => {
     const { pairs } = read;
     const backward = answer.asked === 'concurrentPairs()' ? pairs.find(([i, j]) => i > j) : undefined;
     if (backward) {
       const [first, second] = eventsOf(answer, backward);
-      return finding`The pair ${listText(backward)} names ${first} before ${second}, but the smaller index must come first.`;
+      return finding`The pair ${pairText(backward)} names ${first} before ${second}, but the smaller index must come first.`;
     }
     const index = pairs.findIndex((pair, at) => at > 0 && compare(pairs[at - 1]!, pair) >= 0);
     if (index < 0) return null;
     const [earlier, later] = [pairs[index - 1]!, pairs[index]!];
     const [first, second] = eventsOf(answer, later);
     if (compare(earlier, later) === 0)
-      return finding`The pair ${listText(later)}, of ${first} and ${second}, is listed twice.`;
-    return finding`The pair ${listText(later)}, of ${first} and ${second}, must come before ${listText(earlier)}: sort by first index, then by second.`;
+      return finding`The pair ${pairText(later)}, of ${first} and ${second}, is listed twice.`;
+    return finding`The pair ${pairText(later)}, of ${first} and ${second}, must come before ${pairText(earlier)}: sort by first index, then by second.`;
   }),
 });
 
 const compare = ([a, b]: Pair, [c, d]: Pair) => a - c || b - d;
 const sorted = ([a, b]: Pair): Pair => (a <= b ? [a, b] : [b, a]);
 
-/** The first pair that is not in `known`. Another rule reports pairs that lie outside the trace. */
-function notIn(known: readonly Pair[], pairs: readonly Pair[], within?: Answer): Pair | undefined {
+/** The first pair that is not in `known`. */
+function notIn(known: readonly Pair[], pairs: readonly Pair[]): Pair | undefined {
   // Fast path: most answers match exactly.
   if (pairs.every((pair, index) => index < known.length && compare(pair, known[index]!) === 0)) return undefined;
   const keys = new Set(known.map(key));
-  const events = within?.given.history.length ?? Infinity;
-  return pairs.find((pair) => !keys.has(key(pair)) && pair[0] < events && pair[1] < events);
+  return pairs.find((pair) => !keys.has(key(pair)));
+}
+
+/** What orders two events. A checker usually misses one kind of link. */
+function linkOf({ given: { history } }: Answer, a: number, b: number): string {
+  if (history[b]!.sentAt === a) return ', which received its message';
+  return history[a]!.process === history[b]!.process ? ' in the same process' : ' through a chain of events';
 }
 
 const vectorsOf = ({ given }: Answer, a: number, b: number) =>

@@ -24,6 +24,7 @@ export const hasReceive = ({ events }: Clocked): boolean => events.some(({ sentA
 export const ownEntryCountsEvents = defineRule<Clocked>({
   id: 'own-entry-counts-events',
   title: 'A process’s own entry counts its events',
+  headline: 'A process’s own entry did not go up by one',
   explanation:
     'The own entry is what tells a process’s events apart. If an event skips it, two events look simultaneous, or out of order.',
   source: 'Fidge 1988, rule RA2; Mattern 1988, section 7',
@@ -41,6 +42,7 @@ export const ownEntryCountsEvents = defineRule<Clocked>({
 export const onlyOwnEntryMoves = defineRule<Clocked>({
   id: 'only-own-entry-moves',
   title: 'A process learns about others only through messages',
+  headline: 'Another process’s entry changed without a message',
   explanation:
     'An entry for another process says how many of its events have reached this one. Raising it without a message claims a cause that does not exist.',
   source: 'Fidge 1988, rules RA2 and RA3',
@@ -59,6 +61,7 @@ export const onlyOwnEntryMoves = defineRule<Clocked>({
 export const mergeTakesMaximum = defineRule<Clocked>({
   id: 'merge-takes-maximum',
   title: 'A receive takes the larger of each entry',
+  headline: 'A receive did not take the larger entry',
   explanation:
     'After a receive, a process knows all that it knew and all that the sender knew. Any other entry forgets a cause or invents one.',
   source: 'Mattern 1988, section 7',
@@ -79,6 +82,7 @@ export const mergeTakesMaximum = defineRule<Clocked>({
 export const lamportAdvancesByOne = defineRule<Clocked>({
   id: 'lamport-advances-by-one',
   title: 'A local event or a send adds one to the Lamport counter',
+  headline: 'The Lamport counter did not go up by one',
   explanation: 'The counter orders a process’s own events, so each of them must move it on.',
   source: 'Lamport 1978, IR1',
   reached: ({ events }) => events.some(({ kind }) => kind !== 'receive'),
@@ -94,6 +98,7 @@ export const lamportAdvancesByOne = defineRule<Clocked>({
 export const lamportExceedsBoth = defineRule<Clocked>({
   id: 'lamport-exceeds-both',
   title: 'A receive is later than its send and the process’s earlier events',
+  headline: 'A receive got the wrong Lamport time',
   explanation:
     'A receive has two causes: its send and the process’s previous event. The larger counter plus one is the first value that comes after both.',
   source: 'Lamport 1978, IR2',
@@ -113,6 +118,7 @@ export const lamportExceedsBoth = defineRule<Clocked>({
 export const vectorOrderIsCausality = defineRule<Clocked>({
   id: 'vector-order-is-causality',
   title: 'One vector is less than another exactly when its event happened before',
+  headline: 'Two vectors contradicted the order of their events',
   // Cites no line: either stamp may be the wrong one.
   explanation:
     'This is what vector clocks are for: two stamps alone tell you whether one event could have caused the other.',

@@ -9,6 +9,7 @@ import * as clock from './clocks.ts';
 export const clocksStartAtZero = defineRule<Driven>({
   id: 'clocks-start-at-zero',
   title: 'Both clocks start at zero',
+  headline: 'A clock did not start at zero',
   explanation: 'Each counter counts events, and a new process knows of none. Any other start shifts every later stamp.',
   source: 'the prompt: “All start at zero”',
   reached: ({ starts }) => starts.length > 0,
@@ -18,6 +19,7 @@ export const clocksStartAtZero = defineRule<Driven>({
 export const stampsWellFormed = defineRule<Driven>({
   id: 'stamps-well-formed',
   title: 'Stamps match the contract',
+  headline: 'A stamp or clock could not be read',
   explanation:
     'Stamps can be compared only if each has a Lamport counter and one entry per process, all non-negative integers.',
   source: 'the contract: Stamp, Message, Process',
@@ -28,6 +30,7 @@ export const stampsWellFormed = defineRule<Driven>({
 export const messageNamesBothEnds = defineRule<Driven>({
   id: 'message-names-both-ends',
   title: 'A message names its sender and receiver',
+  headline: 'A message named the wrong sender or receiver',
   explanation: 'The caller delivers a message by its `from` and `to`, so wrong ones send it to the wrong process.',
   source: 'the contract: Message',
   reached: ({ events }) => events.some(({ addressed }) => addressed),
@@ -44,6 +47,7 @@ export const messageNamesBothEnds = defineRule<Driven>({
 export const stampsNeverChange = defineRule<Driven>({
   id: 'stamps-never-change',
   title: 'Returned stamps and messages never change',
+  headline: 'A stamp changed after it was returned',
   // Cites no line, because one event returns the stamp and another changes it.
   explanation:
     'A stamp describes one event. Returning the live vector lets later events rewrite earlier stamps and messages in flight.',
@@ -68,6 +72,7 @@ export const stampsNeverChange = defineRule<Driven>({
 export const messageLeftAsReceived = defineRule<Driven>({
   id: 'message-left-as-received',
   title: 'A received message is not modified',
+  headline: 'A receiver modified its message',
   explanation:
     'A message holds the stamp of its send, and the sender or a trace may still refer to it. Modifying it rewrites the past.',
   source: 'the prompt: “Never modify a stamp, message or trace”',
@@ -87,6 +92,7 @@ export const messageLeftAsReceived = defineRule<Driven>({
 export const stampIsClockAfterEvent = defineRule<Driven>({
   id: 'stamp-is-clock-after-event',
   title: 'An event is stamped with the updated clocks',
+  headline: 'A stamp differed from its process’s clocks',
   explanation:
     'A stamp must count the event that it describes. If it lags behind the clocks, a receiver never learns of the send itself.',
   source: 'Lamport 1978, C1 and C2; the contract: Process',

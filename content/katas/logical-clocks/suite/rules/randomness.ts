@@ -30,6 +30,7 @@ const hasChoices = ({ processes, traces }: Runs): boolean => processes > 1 && tr
 export const everyKindOccurs = defineRule<Runs>({
   id: 'every-kind-occurs',
   title: 'Every process has every kind of event',
+  headline: 'A process never had one kind of event',
   explanation:
     'A simulation tests only what it lets happen. If a process never sends or never receives, that part of its clock goes untested.',
   source: 'the prompt: “every process has every kind of event”',
@@ -56,6 +57,7 @@ const linksUsed = (lines: readonly Line[]): string[] =>
 export const everyPairExchangesMessages = defineRule<Runs>({
   id: 'every-pair-exchanges-messages',
   title: 'Every process gets messages from every other',
+  headline: 'One process never heard from another',
   explanation:
     'If two processes never talk, the simulation leaves out every execution in which one learns directly from the other.',
   source: 'the prompt: “every process receives from every other”',
@@ -65,7 +67,7 @@ export const everyPairExchangesMessages = defineRule<Runs>({
     for (let from = 0; from < processes && traces.length > 0; from++)
       for (let to = 0; to < processes; to++)
         if (from !== to && !seen.has(`${from} ${to}`))
-          return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${to} never received a message from process ${from} (${beginning}): a send can go to any other process.`;
+          return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, process ${to} never received a message from process ${from} (${beginning}): a send must be able to go to any other process.`;
     return null;
   },
 });
@@ -79,6 +81,7 @@ const leastShare = 0.3;
 export const anyProcessMayComeNext = defineRule<Runs>({
   id: 'any-process-may-come-next',
   title: 'Each tick picks a random process',
+  headline: 'The next process was not picked at random',
   explanation: 'Real processes don’t take turns. Any of them can act next, including the one that just did.',
   source: 'the prompt: “every process acts directly after every process”',
   reached: hasChoices,
@@ -107,6 +110,7 @@ const choicesIn = (lines: readonly Line[]): string =>
 export const randomnessDecides = defineRule<Runs>({
   id: 'randomness-decides',
   title: 'Different random sequences give different traces',
+  headline: 'Different random numbers gave the same trace',
   explanation:
     'A simulation that never calls `random()`, or calls it only once to seed its own generator, explores few executions however often it runs.',
   source: 'the prompt: “Draw every choice from `random()`”',
@@ -129,6 +133,7 @@ export const randomnessDecides = defineRule<Runs>({
 export const queuedMessagesArrive = defineRule<Runs>({
   id: 'queued-messages-arrive',
   title: 'Any queued message can be received',
+  headline: 'Messages never waited, or never arrived',
   explanation:
     'Messages that wait, pile up and still arrive are what makes events concurrent, and what a merge has to cope with.',
   source: 'the prompt: “receives one of its queued messages”',
@@ -137,17 +142,20 @@ export const queuedMessagesArrive = defineRule<Runs>({
     // Only with two processes does a trace reveal the receiver of a message that never arrives.
     if (processes !== 2 || traces.length === 0) return null;
     const taken = traces.map(takenFromQueues);
-    const never = (what: string, rule = 'a process can receive any of the messages queued for it') =>
+    const never = (what: string, rule = 'a process must be able to receive a queued message') =>
       finding`In ${traces.length} runs of ${ticks} ticks with processes = 2, ${what} (${beginning}): ${rule}.`;
     const count = (what: keyof Taken) => taken.reduce((sum, of) => sum + of[what], 0);
     if (count('alone') === 0) return never('no process ever received the only message in its queue');
     if (count('otherwise') === 0)
       return never(
         'no process ever had a local event or a send while a message was queued for it',
-        'it may do any of the three',
+        'it must be free to do any of the three',
       );
     if (count('crowded') === 0)
-      return never('no queue ever held two messages', 'a process may send while earlier messages are still in flight');
+      return never(
+        'no queue ever held two messages',
+        'a process must be free to send while earlier messages are still in flight',
+      );
     if (count('olderLeft') + count('newerLeft') === 0)
       return never('no process ever received from a queue that held several messages');
     if (count('older') + count('newer') === 0)
@@ -171,6 +179,7 @@ export const queuedMessagesArrive = defineRule<Runs>({
 export const everyTickIsRandom = defineRule<Runs>({
   id: 'every-tick-is-random',
   title: 'Every tick is left to chance',
+  headline: 'A tick was not left to chance',
   explanation:
     'A scripted opening, stretch or ending hides the executions that it rules out, such as those that end with messages still in flight.',
   source: 'the prompt: “Every tick is left to chance”',

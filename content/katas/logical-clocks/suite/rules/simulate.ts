@@ -51,6 +51,7 @@ const lastOf = ({ trace }: Simulated) => new Citation(Math.max(0, trace.lines.le
 export const traceWellFormed = defineRule<Simulated>({
   id: 'trace-well-formed',
   title: 'The trace matches the contract',
+  headline: 'The trace could not be read',
   explanation:
     '`concurrentPairs`, `verify` and the diagram all rely on each event’s process, kind, stamp and message number.',
   source: 'the contract: TraceEvent',
@@ -64,6 +65,7 @@ export const traceWellFormed = defineRule<Simulated>({
 export const oneEventPerTick = defineRule<Simulated>({
   id: 'one-event-per-tick',
   title: 'Every tick yields exactly one event',
+  headline: 'The trace had the wrong number of events',
   explanation:
     'The caller asks for a number of events. If the chosen action is impossible, the process must do something else instead.',
   source: 'the prompt: “Every tick yields exactly one event”',
@@ -78,6 +80,7 @@ export const oneEventPerTick = defineRule<Simulated>({
 export const messageNumbersAreUnique = defineRule<Simulated>({
   id: 'message-numbers-are-unique',
   title: 'A message number belongs to one message',
+  headline: 'Two messages had the same number',
   explanation:
     'The number is all that links a receive to its send. If two sends share one, nobody can tell which of them caused the receive.',
   source: 'the contract: TraceEvent.message',
@@ -94,6 +97,7 @@ export const messageNumbersAreUnique = defineRule<Simulated>({
 export const receiveFollowsSend = defineRule<Simulated>({
   id: 'receive-follows-send',
   title: 'Nothing is received before it was sent',
+  headline: 'A receive had no matching send',
   explanation:
     'A send is the cause of its receive. Without an earlier send of the same number, the trace describes an impossible execution.',
   source: 'Lamport 1978: sending is before receiving',
@@ -110,6 +114,7 @@ export const receiveFollowsSend = defineRule<Simulated>({
 export const deliveredOnce = defineRule<Simulated>({
   id: 'delivered-once',
   title: 'A message is received at most once',
+  headline: 'A message was received twice',
   explanation: 'This network never duplicates a message, so a receive must take it out of the queue.',
   source: 'the prompt: “A message is received at most once”',
   reached: hasReceive,
@@ -118,6 +123,7 @@ export const deliveredOnce = defineRule<Simulated>({
     const second = lines.findIndex(({ kind, message }, index) => kind === 'receive' && first.get(message!) !== index);
     if (second < 0) return null;
     const { process, message } = lines[second]!;
+    if (isShared(lines, message)) return null;
     return finding`A message was received ${at(first.get(message!)!)}, and process ${process} received it again ${at(second)}. Its number is ${message!}.`;
   },
 });
@@ -125,6 +131,7 @@ export const deliveredOnce = defineRule<Simulated>({
 export const neverToItsSender = defineRule<Simulated>({
   id: 'never-to-its-sender',
   title: 'No process sends to itself',
+  headline: 'A message went to its own sender',
   explanation: 'A message to oneself orders nothing that the process’s own order does not, so it tests no merge.',
   source: 'the prompt: “sends to a random other process”',
   reached: hasReceive,
@@ -134,7 +141,7 @@ export const neverToItsSender = defineRule<Simulated>({
       return finding`Process 0, the only process, sent a message ${at(alone)}: a message must go to another process.`;
     const sends = sendsOf(lines);
     const tick = lines.findIndex(({ process }, index) => lines[sends[index] ?? -1]?.process === process);
-    if (tick < 0) return null;
+    if (tick < 0 || isShared(lines, lines[tick]!.message)) return null;
     return finding`Process ${lines[tick]!.process} sent a message ${at(sends[tick]!)}, and received it itself ${at(tick)}: a message must go to another process.`;
   },
 });
@@ -142,6 +149,7 @@ export const neverToItsSender = defineRule<Simulated>({
 export const sameSequenceSameTrace = defineRule<Simulated>({
   id: 'same-sequence-same-trace',
   title: 'The same random sequence gives the same trace',
+  headline: 'The same random numbers gave different traces',
   explanation:
     'A simulation helps with debugging only if you can repeat it. That fails if it has other randomness, or remembers an earlier call.',
   source: 'the prompt: “The same random sequence gives the same trace”',
@@ -153,6 +161,10 @@ export const sameSequenceSameTrace = defineRule<Simulated>({
     return finding`${cause} Two calls with the same arguments and the same numbers from random() gave traces that differ ${where}: ${what}.`;
   },
 });
+
+/** If two sends share a number, nobody knows which one arrived. `messageNumbersAreUnique` reports that. */
+const isShared = (lines: readonly Line[], number: number | undefined): boolean =>
+  lines.filter(({ kind, message }) => kind === 'send' && message === number).length > 1;
 
 /** The index of the first line of this kind with each message number. */
 function firstByNumber(lines: readonly Line[], kind: 'send' | 'receive'): Map<number, number> {
