@@ -10,7 +10,7 @@ import { described } from '../described.ts';
 import { draw } from './draw.ts';
 import type { Guard } from './guard.ts';
 import { Misuse, type Protocol, type WorldSchedule } from './schedule.ts';
-import type { Slot } from './slot.ts';
+import type { Slot, Timer } from './slot.ts';
 
 /** The first of the nodes' places in `draw`. Links have the places below it. */
 const nodePlace = 1 << 16;
@@ -25,6 +25,7 @@ export interface Host<M, D> {
   readonly schedule: WorldSchedule<D>;
   send(slot: Slot<M, D>, to: number, message: M): void;
   setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number;
+  clearTimer(timer: Timer): void;
   save(slot: Slot<M, D>, state: D): void;
 }
 
@@ -89,7 +90,7 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
   const clearTimer = (timer: unknown): void => {
     guard.enter(index, 'clearTimer');
     const found = typeof timer === 'number' ? slot.timers[timer - 1] : undefined;
-    if (found !== undefined) found.live = false;
+    if (found?.live) host.clearTimer(found);
     guard.inside = false;
   };
   const random = (): number => {

@@ -8,6 +8,11 @@ export interface Timer {
   readonly node: number;
   readonly life: number;
   readonly callback: () => unknown;
+  readonly delayMs: number;
+  /** The indices of the steps in which it was set, fired and was cleared; -1 for what has not happened. */
+  readonly setIn: number;
+  firedIn: number;
+  clearedIn: number;
   live: boolean;
 }
 

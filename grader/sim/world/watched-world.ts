@@ -16,10 +16,12 @@ interface Due {
 const timersTracked = 200;
 /** Timers that are shown at once. */
 const timersShown = 10;
+/** How many of a life's timers get a line. Each keeps a stack in memory. */
+const timersLocated = 2_000;
 
 /**
- * Records the call behind each message and each saved state and, under the current step, the function that a timer
- * called. Knows when each node's timers are due, too.
+ * Records the call behind each message and saved state, the call that set or cleared each timer and, under the current
+ * step, the function that a timer called. Knows when each node's timers are due, too.
  */
 export class WatchedWorld<M, D> extends World<M, D> {
   readonly #sights: Sights;
@@ -49,8 +51,15 @@ export class WatchedWorld<M, D> extends World<M, D> {
       this.#sights.set(this.step, callback);
       return callback();
     });
-    (this.#timers[slot.index] ??= []).push({ at: this.now + milliseconds, timer: slot.timers[number - 1] as Timer });
+    const timer = slot.timers[number - 1] as Timer;
+    (this.#timers[slot.index] ??= []).push({ at: this.now + milliseconds, timer });
+    if (number <= timersLocated) this.#sights.set(timer, new this.realm.Error());
     return number;
+  }
+
+  override clearTimer(timer: Timer): void {
+    super.clearTimer(timer);
+    if (this.#sights.has(timer)) this.#sights.set(timer, new this.realm.Error());
   }
 
   /** When a node's timers are due, in virtual milliseconds, the next one first. */

@@ -46,6 +46,8 @@ export class World<M, D> implements Host<M, D> {
   readonly #wire = new Wire();
   #places = new Places(this);
   #flights = 0;
+  /** The index of `step` in this schedule. */
+  #stepIndex = -1;
   /** When the second that is being counted began, and how many events had taken place by then. */
   #secondAt = 0;
   #eventsBefore = 0;
@@ -139,9 +141,25 @@ export class World<M, D> implements Host<M, D> {
    */
   setTimer(slot: Slot<M, D>, milliseconds: number, given: () => unknown): number {
     const callback = this.realm.census?.timer(milliseconds, given) ?? given;
-    const timer: Timer = { what: 'timer', node: slot.index, life: slot.life, callback, live: true };
+    const timer: Timer = {
+      what: 'timer',
+      node: slot.index,
+      life: slot.life,
+      callback,
+      delayMs: milliseconds,
+      setIn: this.#stepIndex,
+      firedIn: -1,
+      clearedIn: -1,
+      live: true,
+    };
     this.#queue.push(this.now + milliseconds, timer);
     return slot.timers.push(timer);
+  }
+
+  /** Cancels a live timer. Only its node's environment may call this. */
+  clearTimer(timer: Timer): void {
+    timer.live = false;
+    timer.clearedIn = this.#stepIndex;
   }
 
   /** Writes a node's state to its disk. Only its environment may call this. */
@@ -198,6 +216,7 @@ export class World<M, D> implements Host<M, D> {
     this.#secondAt = 0;
     this.#eventsBefore = 0;
     this.#flights = 0;
+    this.#stepIndex = -1;
     this.slots.length = 0;
     for (let index = 0; index < schedule.ids.length; index++)
       this.slots.push(this.#places.settle(index, scripted[index] === true));
@@ -255,6 +274,7 @@ export class World<M, D> implements Host<M, D> {
     const { guard } = this;
     const { callback } = timer;
     this.#begin(slot, 'timer', null);
+    timer.firedIn = this.#stepIndex;
     try {
       this.#lastCallback = callback;
       guard.returned(callback(), 'A timer callback', timer, 'callback');
@@ -309,6 +329,7 @@ export class World<M, D> implements Host<M, D> {
 
   #begin(slot: Slot<M, D>, kind: Step<M, D>['kind'], received: Flight<M, D> | null): void {
     const { step } = this;
+    this.#stepIndex++;
     step.at = this.now;
     step.node = slot.index;
     step.kind = kind;
