@@ -101,4 +101,10 @@ export default mutants({
     bug: 'A leader that has lost its majority starts the next election without waiting.',
     edits: [['return this.becomeFollower();', 'return this.becomeCandidate();']],
   },
+  'votes-counted-after-stepping-down': {
+    of: 'plain.js',
+    killedBy: 'leader-stood-for-election',
+    bug: 'Votes that arrive after the candidate has stepped down for the leader of its term still count.',
+    edits: [["this.state === 'Candidate'", "this.state !== 'Leader'"]],
+  },
 });

@@ -38,12 +38,6 @@ export default mutants({
     bug: 'Every answer counts as a vote, refusals too.',
     edits: [['[...this.answers.values()].filter((answer) => answer).length', 'this.answers.size']],
   },
-  'votes-counted-after-stepping-down': {
-    of: 'plain.js',
-    killedBy: 'leader-has-majority',
-    bug: 'Votes that arrive after the candidate has stepped down for the leader of its term still count.',
-    edits: [["this.state === 'Candidate'", "this.state !== 'Leader'"]],
-  },
   'votes-kept-after-yielding': {
     of: 'plain.js',
     killedBy: 'leader-has-majority',

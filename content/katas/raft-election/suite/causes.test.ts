@@ -18,7 +18,7 @@ test.each([
   ['votes-counted-after-stepping-down', /votes that reach a follower do not count/],
   [
     'leader-keeps-its-election-timer',
-    /^Node 0 led term 1 .* started an election for term 2 .* A leader has no election timer/,
+    /^Node 0 led term 1 .* started an election for term 2 .* A leader must not run an election timer/,
   ],
   ['heartbeat-timer-left-running', /^Node 0 sent AppendEntries for term \d+ .* though it was a follower/],
   ['every-late-vote-starts-heartbeats', /only .* ms after the previous one/],
@@ -34,7 +34,7 @@ test.each([
 
 test('an election that comes late cites the valid reset, the invalid one and the missed deadline', async () => {
   const [late] = await verdictOn('any-request-resets-the-timer');
-  expect(late?.message).toMatch(/refused node \d a vote.* at .* ms, which must not reset the timer, but it /);
+  expect(late?.message).toMatch(/refused node \d a vote.* at .* ms, which must not reset or stop the timer\. It /);
   const { trace, causes, violatedAt } = late!.counterexample;
   const [reset, refused, missed] = causes.map((event) => trace.events[event]!);
   expect(refused?.message?.type).toBe('RequestVote');

@@ -8,6 +8,7 @@ import type { Log } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import world from '../world/index.ts';
 import { traceOf } from '../world/trace.ts';
+import { causeOf } from './causes.ts';
 import { playedTwice } from './play/other-draws.ts';
 import { Player, type Observed } from './play/player.ts';
 import { reElectionOf, toldOf } from './play/told.ts';
@@ -31,6 +32,7 @@ import { seededCluster, seededNode } from './schedules/seeded.ts';
 import { shorterSchedules, type Broken } from './schedules/shorter.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
 import { twoLeaders } from './schedules/two-leaders.ts';
+import { stageNeeded, stages } from './stages.ts';
 
 /**
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
@@ -68,17 +70,28 @@ const liveness = [live.leaderElected, live.leaderStays, live.partitionMajorityEl
 
 /** The player checks rules event by event, so the observation already holds their findings. */
 const asKitRule = (
-  { id, title, explanation, source, harm }: Pick<Rule, 'id' | 'title' | 'explanation' | 'source' | 'harm'>,
+  {
+    id,
+    title,
+    headline,
+    explanation,
+    source,
+    harm,
+  }: Pick<Rule, 'id' | 'title' | 'headline' | 'explanation' | 'source' | 'harm'>,
   reached: (observed: Observed) => boolean,
 ) =>
   defineRule<Observed>({
     id,
     title,
+    headline,
     explanation,
     source,
     ...(harm && { harm }),
     reached,
-    check: ({ findings }) => findings.get(id) ?? null,
+    check({ findings, happened, written }) {
+      const found = findings.get(id);
+      return found ? { ...found, stage: stageNeeded(found, happened, written().world.disks) } : null;
+    },
   });
 
 const judgedRules = [
@@ -91,6 +104,7 @@ let usual = new Player(rules);
 const plan = {
   share: 50,
   rules: judgedRules,
+  causeOf,
   programSeed: programSeedOf,
   play(schedule: RaftSchedule, subject: Subject, log: Log): Observed | Steps<Observed> {
     const player = subject.sights === null ? usual : new Player(rules, subject.sights);
@@ -119,6 +133,33 @@ function brokenIn(shown: Shown<Observed>): Broken | null {
   };
 }
 
+const scenarios = [
+  scenario({
+    ...plan,
+    id: 'one-node',
+    title: 'One node among peers that the judge plays',
+    directed: [...directedNodes, ...directedTimers],
+    seeded: seededNode,
+  }),
+  scenario({
+    ...plan,
+    id: 'cluster',
+    title: 'A cluster of nodes under faults, then calm',
+    directed: [...directedClusters, ...twoLeaders, ...splits],
+    seeded: seededCluster,
+    typical: typicalClusters,
+  }),
+  // It comes last because a stored counterexample finds its origin by index.
+  scenario({
+    ...plan,
+    id: 'recovery',
+    title: 'One node after the same fault has struck many times',
+    directed: recoveries,
+    share: 0,
+    seeded: seededNode,
+  }),
+];
+
 export default defineSuite({
   ...world,
 
@@ -129,32 +170,8 @@ export default defineSuite({
 
   // The prompt's 60,000 events a second allow each of seven nodes to tick eight times a millisecond.
   ceiling: 6_000_000,
-  scenarios: [
-    scenario({
-      ...plan,
-      id: 'one-node',
-      title: 'One node among peers that the judge plays',
-      directed: [...directedNodes, ...directedTimers],
-      seeded: seededNode,
-    }),
-    scenario({
-      ...plan,
-      id: 'cluster',
-      title: 'A cluster of nodes under faults, then calm',
-      directed: [...directedClusters, ...twoLeaders, ...splits],
-      seeded: seededCluster,
-      typical: typicalClusters,
-    }),
-    // It comes last because a stored counterexample finds its origin by index.
-    scenario({
-      ...plan,
-      id: 'recovery',
-      title: 'One node after the same fault has struck many times',
-      directed: recoveries,
-      share: 0,
-      seeded: seededNode,
-    }),
-  ],
+  scenarios,
+  stages: stages.map((stage) => ({ ...stage, scenarios })),
 
   rules: [...rules, ...liveness].map(({ id, bonus }: { id: string; bonus?: boolean }) => ({
     id,

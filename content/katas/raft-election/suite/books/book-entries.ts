@@ -11,7 +11,7 @@ export interface NodeBook extends KnownNode {
   /** The earliest and the latest time for the next election. The latest is Infinity for a leader. */
   electableFrom: number;
   electableBy: number;
-  /** What last reset the election timer. */
+  /** The last event that should have reset the election timer. */
   reset: Entry;
   resetCause: string;
   /** The last reset that the node had to make. It differs after a candidate steps down, which may keep its timer. */
@@ -53,7 +53,7 @@ export function size(set: number): number {
 
 /** The time from a reset of a node's election timer to the election that followed. */
 export interface Wait {
-  /** What reset the timer: "it granted its vote". */
+  /** What reset the timer: "granted its vote". */
   cause: string;
   reset: Entry;
   election: Turn;

@@ -3,6 +3,7 @@
  * what nodes claim. Rules compare a turn with the books before the books record it.
  */
 import type { Flight } from '#grader/sim/world/schedule.ts';
+import type { Timer } from '#grader/sim/world/slot.ts';
 import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import { asksAsCandidate } from '../../world/votes-cast.ts';
@@ -16,6 +17,8 @@ export class Books {
   readonly majority: number;
   /** Every turn so far, in order. A rule looks back only if it is broken, or nearly so. */
   readonly happened: readonly Turn[];
+  /** The timers that each node has set since it last started. They explain a breach, and never decide one. */
+  readonly slots: readonly { timers: readonly Timer[] }[];
   /** Each voter's first vote in each term, by `voteKey`. */
   readonly #votes = new Map<number, Vote>();
   readonly #twice = new Map<number, readonly [Vote, Vote]>();
@@ -27,7 +30,9 @@ export class Books {
     disks: readonly (RaftDisk | null)[],
     scripted: readonly boolean[],
     happened: readonly Turn[],
+    slots: Books['slots'],
   ) {
+    this.slots = slots;
     this.happened = happened;
     this.majority = Math.floor(ids.length / 2) + 1;
     this.nodes = ids.map((_, index) => nodeBook(ids, index, disks[index] ?? null, scripted[index] === true));
@@ -82,7 +87,7 @@ export class Books {
         node.grants = 0;
         node.tear = null;
         forgetRounds(node);
-        resetTimer(turn, turn.kind === 'start' ? 'it started' : 'it restarted');
+        resetTimer(turn, turn.kind === 'start' ? 'started up' : 'restarted');
         break;
       case 'receive':
       case 'timer':

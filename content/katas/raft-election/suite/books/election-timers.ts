@@ -13,8 +13,9 @@ export const beatMaxMs = 60;
 /** A node gets at least this long to catch up after a pause. */
 export const catchUpMs = 20;
 
-const electionCause = 'it started its last election';
-export const heartbeatCause = 'it heard from the leader';
+const electionCause = 'stood for election';
+export const heartbeatCause = 'heard from the leader';
+export const stepDownCause = 'stepped down';
 
 /** Records how a message or timer affected a node's election timer. `turn.node` must still hold the earlier state. */
 export function recordTimers(turn: Turn): void {
@@ -36,7 +37,7 @@ export function recordTimers(turn: Turn): void {
     // A candidate that steps down may keep its timer or restart it, so only the latest time moves.
     node.electableBy = at + electionMaxMs;
     node.reset = turn;
-    node.resetCause = 'it stepped down';
+    node.resetCause = stepDownCause;
     forgetRounds(node);
     return;
   }
@@ -55,11 +56,11 @@ function causeOfReset(turn: Turn): string | null {
   const { node, received } = turn;
   if (received !== null && received.message.type === 'AppendEntries' && received.message.term === turn.term)
     return heartbeatCause;
-  if (grantsVote(turn.sent)) return 'it granted its vote';
-  return node.role === 'Leader' ? 'it stepped down' : null;
+  if (grantsVote(turn.sent)) return 'granted its vote';
+  return node.role === 'Leader' ? stepDownCause : null;
 }
 
-/** Restarts the node's election window at this turn. Messages quote `cause`: "it granted its vote". */
+/** Restarts the node's election window at this turn. Messages quote `cause`: "granted its vote". */
 export function resetTimer(turn: Turn, cause: string): void {
   const { node, at } = turn;
   node.electableFrom = at + electionMinMs;

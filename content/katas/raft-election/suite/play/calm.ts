@@ -55,10 +55,10 @@ export class Calm {
   }
 
   /** Call at the schedule's end. Returns the broken rule if no leader emerged. */
-  missed(last: Turn, endAt: number): Broken | null {
+  missed(endAt: number): Broken | null {
     this.until(endAt);
     const connected = this.#connected();
-    const found = connected && this.#watch.missed(last, connected);
+    const found = connected && this.#watch.missed(connected, this.#books);
     return found && { id: this.#liveness.rule, found };
   }
 

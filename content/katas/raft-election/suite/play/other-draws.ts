@@ -78,5 +78,5 @@ function sameWithOtherDraws(own: readonly Wait[][], others: readonly Wait[][]): 
     ?.at(-1);
   if (last === undefined) return null;
   const { cause, reset, election, ms } = last;
-  return finding`${Name(election.node)}’s election timer was reset ${when(reset)}, when ${cause}, and it started an election ${when(election, electing(election))}, ${milliseconds(ms)} later. When the judge gave it other random numbers, it waited exactly as long after each of ${seriesLength} such resets. Draw every timeout from random().`;
+  return finding`${Name(election.node)} ${cause} ${when(reset)}, and started an election ${when(election, electing(election))}, ${milliseconds(ms)} later. When the judge gave it other random numbers, it waited exactly as long after each of ${seriesLength} such events. Draw every timeout from random().`;
 }

@@ -19,11 +19,13 @@ import type { Details, Entry, Tear } from '../../world/turn.ts';
 import { readTurn, unchangedTurn } from '../../world/turns.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
 import { Books } from '../books/books.ts';
+import { leaderElected, leaderStays } from '../rules/live.ts';
 import { rulesByOccasion } from '../rules/occasions.ts';
 import type { End, Rule } from '../rules/rule.ts';
 import { stateWellFormed } from '../rules/state.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';
 import { writtenOut } from '../schedules/written-out.ts';
+import { canWait } from '../stages.ts';
 import { type Broken, Calm } from './calm.ts';
 import { PeerMessages } from './peer-messages.ts';
 import { Triggers } from './triggers.ts';
@@ -138,7 +140,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     const books = this.#books;
     if (turn.event > 0) this.#calm?.until(turn.at);
     const rules = turn.malformed === null ? this.#rulesFor(turn) : this.#rulesOfForm;
-    const anyBroken = this.#brokenAt !== Infinity;
+    const anyBroken = this.#findings.size > 0;
     for (let index = 0; index < rules.length; index++) {
       const rule = rules[index] as Rule;
       if (anyBroken && this.#findings.has(rule.id)) continue;
@@ -183,7 +185,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#world.serve(subject);
     this.#log = log;
     this.#happened = [];
-    this.#books = new Books(world.ids, world.disks, scripted, this.#happened);
+    this.#books = new Books(world.ids, world.disks, scripted, this.#happened, this.#world.slots);
     if (schedule.comparesTimeouts) for (const node of this.#books.nodes) node.waits = [];
     this.#peerMessages = new PeerMessages(schedule, this.#books, this.#world);
     this.#triggers = new Triggers(schedule.triggers);
@@ -276,24 +278,33 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
 
   #broken({ id, found }: Broken, turn: Turn): void {
     this.#findings.set(id, found);
-    if (this.#brokenAt !== Infinity) return;
+    if (this.#brokenAt !== Infinity || canWait(id, found)) return;
     this.#brokenAt = turn.at;
     this.#brokenAfter = turn.event;
   }
 
   #watchCalm(turn: Turn): boolean {
     const seen = this.#calm === null ? null : this.#calm.look(turn);
-    if (seen !== null && seen !== 'seen') this.#broken(seen, turn);
-    return seen === null;
+    if (seen === null || seen === 'seen') return seen === null;
+    this.#broken(seen, turn);
+    // A leader that has fallen silent has no event in which to break a rule.
+    if (seen.id === leaderStays.id) this.#overdue({ at: turn.at, books: this.#books });
+    return false;
   }
 
   /** Checks what no event can show: that no leader emerged, or that a node fell silent while something was due. */
   #atEnd(at: number): void {
-    const last = this.#happened.at(-1);
-    if (last === undefined || this.#findings.size > 0) return;
-    if (this.#calm === null) return this.#overdue({ at, happened: this.#happened, books: this.#books });
-    const missed = this.#calm.missed(last, at);
-    if (missed !== null) this.#findings.set(missed.id, missed.found);
+    if (this.#happened.length === 0 || this.#brokenAt !== Infinity) return;
+    const books = this.#books;
+    if (this.#calm === null) return this.#overdue({ at, books });
+    // Nodes that misstate or misjudge their logs may elect nobody, whatever the network does.
+    const hasLogs = books.nodes.some(({ lastLogIndex }) => lastLogIndex > 0);
+    if (hasLogs && [...this.#findings.values()].some(({ stage }) => stage === 'logs')) return;
+    const missed = this.#calm.missed(at);
+    if (missed === null) return;
+    this.#findings.set(missed.id, missed.found);
+    // A silent node explains why no leader emerged. It must not turn a missed bonus into a failure.
+    if (missed.id === leaderElected.id) this.#overdue({ at, books });
   }
 
   #overdue(end: End): void {
@@ -301,7 +312,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
       if (node.scripted || !node.up || node.paused) continue;
       for (const rule of this.#rules) {
         const found = rule.due?.(node, end) ?? null;
-        if (found === null) continue;
+        if (found === null || this.#findings.has(rule.id)) continue;
         this.#findings.set(rule.id, found);
         this.#foundAtEnd = true;
       }
@@ -314,9 +325,10 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
 }
 
 /** Rules differ in their optional parts, and the hot loop reads objects of one shape fastest. */
-const inOneShape = ({ id, title, explanation, source, on, reached, check }: Rule): Rule => ({
+const inOneShape = ({ id, title, headline, explanation, source, on, reached, check }: Rule): Rule => ({
   id,
   title,
+  headline,
   explanation,
   source,
   on,

@@ -2,10 +2,9 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
 import { logEnd } from '../../world/node-state.ts';
 import type { NodeBook, Turn, Wait } from '../books/book-entries.ts';
-import type { Books } from '../books/books.ts';
 import { electionMaxMs, electionMinMs } from '../books/election-timers.ts';
-import { lastOf, temptationOf } from './looking-back.ts';
-import { electing, milliseconds, name, Name, type Rule, when } from './rule.ts';
+import { early, late } from './mistimed.ts';
+import { aboutLogs, electing, headed, milliseconds, name, Name, type Rule, when } from './rule.ts';
 
 /** Floating-point sums of delays may miss by less than this. */
 const epsilon = 1e-6;
@@ -13,6 +12,7 @@ const epsilon = 1e-6;
 export const candidacyStartsNewTerm: Rule = {
   id: 'candidacy-starts-new-term',
   title: 'A candidate starts a new term, votes for itself and asks every peer',
+  headline: 'A node stood for election the wrong way',
   explanation:
     'Each election needs a term of its own, because nodes vote once per term. Voters decide by the request alone, so it must come from a candidate and give its true term and log.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and Figure 2 (candidates)',
@@ -25,29 +25,38 @@ export const candidacyStartsNewTerm: Rule = {
       const { message } = flight;
       if (message.term !== turn.term)
         return finding`${Name(node)}, in term ${turn.term}, asked ${name(books.nodes[flight.to] as NodeBook)} for a vote in term ${message.term} ${when(turn, flight)}.`;
-      if (message.lastLogIndex !== node.lastLogIndex || message.lastLogTerm !== node.lastLogTerm)
-        return finding`${Name(node)} asked for votes ${when(turn, flight)} and claimed that its log ${logEnd(message)}, but it ${logEnd(node)}.`;
     }
     if (!turn.election) {
       if (asks.length > 0 && turn.role !== 'Candidate')
         return finding`${Name(node)} asked for votes in term ${turn.term} ${when(turn, asks[0])} as a ${turn.role.toLowerCase()}. Only a candidate may ask.`;
       if (turn.role === 'Candidate' && node.role !== 'Candidate')
         return finding`${Name(node)} became a candidate ${when(turn, turn)} without a new term: it stayed in term ${turn.term}.`;
-      return comesUpOtherwise(turn);
+      return comesUpOtherwise(turn) ?? misstatedLog(turn, asks);
     }
     if (turn.term !== node.term + 1)
       return finding`${Name(node)} started an election ${when(turn, turn)} that took it from term ${node.term} to term ${turn.term}.`;
     if (turn.vote !== node.id)
       return finding`${Name(node)} started an election for term ${turn.term} ${when(turn, turn)} without voting for itself.`;
     if (turn.role === 'Follower')
-      return finding`${Name(node)} went from term ${node.term} to term ${turn.term} ${when(turn, turn)} and stayed a follower; only an election or a message raises the term.`;
+      return finding`${Name(node)} went from term ${node.term} to term ${turn.term} ${when(turn, turn)} and was a follower afterwards. A node that raises its own term must become a candidate.`;
     for (const peer of books.nodes) {
       if (peer === node || asks.some((flight) => flight.to === peer.index)) continue;
       return finding`${Name(node)} started an election for term ${turn.term} ${when(turn, turn)} and did not ask ${name(peer)} for its vote.`;
     }
-    return null;
+    return misstatedLog(turn, asks);
   },
 };
+
+function misstatedLog(turn: Turn, asks: Turn['sent']): Finding | null {
+  const { node } = turn;
+  for (const flight of asks) {
+    const { message } = flight;
+    if (message.lastLogIndex === node.lastLogIndex && message.lastLogTerm === node.lastLogTerm) continue;
+    const found = finding`${Name(node)} asked for votes ${when(turn, flight)} and claimed that its log ${logEnd(message)}, but it ${logEnd(node)}.`;
+    return aboutLogs(headed('A candidate misstated its log', found));
+  }
+  return null;
+}
 
 /** A candidate may ask again, and time out later in the same tick. */
 function asksOnceMore({ election, node, term, sent }: Turn, { message }: Turn['sent'][number]): boolean {
@@ -60,33 +69,38 @@ function comesUpOtherwise(turn: Turn): Finding | null {
   const { node } = turn;
   if (!isStart(turn.kind)) return null;
   if (turn.term > node.term)
-    return finding`${Name(node)} was in term ${node.term} and came up ${when(turn)} in term ${turn.term}; only an election or a message raises the term.`;
+    return headed(
+      'A node started up in the wrong term',
+      finding`${Name(node)} came up ${when(turn)} in term ${turn.term} instead of term ${node.term}; only an election or a message may raise the term.`,
+    );
   return null;
 }
 
 export const electionNotEarly: Rule = {
   id: 'election-not-early',
   title: 'No election sooner than 150 ms after the timer was reset',
+  headline: 'An election started too soon',
   explanation:
     'A heartbeat or a vote means that a leader exists, or soon will. A node that stands too soon afterwards deposes that leader for no reason.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
   on: ['election'],
   reached: ({ election }) => election,
-  check(turn) {
+  check(turn, books) {
     const { node } = turn;
     if (!turn.election) return null;
     if (isStart(turn.kind))
       return finding`${Name(node)} started an election ${when(turn, electing(turn))}, in the same event in which it ${turn.kind}ed. It must wait at least ${electionMinMs} ms, even in a single-node cluster.`;
     if (node.role === 'Leader' || turn.at >= node.electableFrom - epsilon) return null;
-    return finding`${Name(node)}’s election timer was reset ${when(node.firmReset)}, when ${node.firmCause}; ${when(turn, electing(turn))}, only ${milliseconds(turn.at - node.firmReset.at)} later, it started an election. The minimum is ${electionMinMs} ms.`;
+    return early(turn, books);
   },
 };
 
 export const electionNotLate: Rule = {
   id: 'election-not-late',
   title: 'An election starts within 320 ms of the last timer reset',
+  headline: 'An election came late, or never',
   explanation:
-    'The cluster has no leader until some node stands. If refusals, stale messages or higher terms postponed the timer, one candidate that cannot win could block every election.',
+    'The cluster has no leader until some node stands, so every node but the leader needs a running timer. If refusals, stale messages or higher terms postponed the timer, one candidate that cannot win could block every election.',
   source: 'Ongaro & Ousterhout 2014, §5.2 and §9.3; contract',
   on: ['overdue'],
   reached: ({ election }) => election,
@@ -100,41 +114,6 @@ export const electionNotLate: Rule = {
   due: (node, { at, books }) => (at > node.electableBy + electionMaxMs + epsilon ? late(node, { at }, books) : null),
 };
 
-/**
- * Names the last valid reset of the timer, the probable invalid one, and the time at which the election was overdue.
- */
-function late(node: NodeBook, now: Turn | { at: number }, books: Books): Finding {
-  const after = milliseconds(now.at - node.reset.at);
-  const allowed = milliseconds(node.electableBy - node.reset.at);
-  const maximum = `The maximum is ${node.resumedAt > node.reset.at ? `${allowed}, pauses included` : allowed}.`;
-  const temptation = temptationOf(node, books.happened);
-  const then = 'event' in now ? when(now, temptation) : `at ${milliseconds(now.at)}`;
-  const missed =
-    'event' in now && now.election ? 'it only started its next election' : 'it still had not started an election';
-  const reset = when(node.reset);
-  if (temptation === undefined)
-    return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}; ${missed} ${then}, ${after} later. ${maximum}`;
-  return finding`${Name(node)}’s election timer was last reset ${reset}, when ${node.resetCause}. ${resetsNothing(temptation, books)} ${when(temptation, temptation)}, which must not reset the timer, but ${missed} ${then}, ${after} after the reset. ${maximum}`;
-}
-
-/** "It refused node 1 a vote". */
-function resetsNothing(turn: Turn, { nodes, happened }: Books): string {
-  const { message, from } = turn.received as NonNullable<Turn['received']>;
-  const sender = name(nodes[from] as NodeBook);
-  const before = lastOf(turn.node, happened, ({ event }) => event < turn.event);
-  const adopted = before !== undefined && before.term < turn.term ? `adopted the higher term ${turn.term} and ` : '';
-  const stale = message.term < turn.term ? ` for the older term ${message.term}` : '';
-  switch (message.type) {
-    case 'RequestVote':
-      return `It ${adopted}refused ${sender} a vote${stale}`;
-    case 'AppendEntries':
-      return `It received a heartbeat${stale} from ${sender}`;
-    case 'RequestVoteReply':
-    case 'AppendEntriesReply':
-      return `It ${adopted}received ${sender}’s ${message.type}${stale}`;
-  }
-}
-
 /** This many consecutive rounds with delays this close together are not chance, because the draws are well spread. */
 const roundsMin = 8;
 /** This many are not chance with any draws. They expose a back-off that sticks at its cap. */
@@ -146,6 +125,7 @@ const waitsMin = 11;
 export const timeoutDrawnAnew: Rule = {
   id: 'election-timeout-drawn-anew',
   title: 'Each election timeout is a fresh random value',
+  headline: 'The election timeout was predictable',
   explanation:
     'Nodes that wait equally long stand at the same time and split the vote. Only a new random timeout keeps that from happening again and again.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
@@ -174,7 +154,7 @@ function sameWaits(turn: Turn, before: readonly Wait[]): Finding | null {
   const waits = [...earlier, turn.at - node.reset.at];
   const [low, high] = [Math.min(...waits), Math.max(...waits)];
   if (waits.length < waitsMin || high - low >= spreadMinMs) return null;
-  return finding`${Name(node)}’s election timer was reset ${when(node.reset)}, when ${node.resetCause}, and it started an election ${when(turn, electing(turn))}. It has waited ${between(low, high)} after all ${waits.length} such resets. A follower must also pick a new random timeout each time.`;
+  return finding`${Name(node)} ${node.resetCause} ${when(node.reset)}, and started an election ${when(turn, electing(turn))}. It has waited ${between(low, high)} after all ${waits.length} such events. A follower must also pick a new random timeout each time.`;
 }
 
 const between = (low: number, high: number): string =>

@@ -29,7 +29,7 @@ export function floodOf(turn: Turn, peer: NodeBook, last: number, happened: read
   if (count === null) return null;
   const [previous, first] = [beats[1] as Turn, beats[count - 1] as Turn];
   const flight = turn.sent.findLast(({ to, message }) => to === peer.index && message.type === 'AppendEntries');
-  const allowed = `Heartbeats come every ${regularMinMs}–${beatMaxMs} ms, with at most one extra every ${extraMinMs} ms.`;
+  const allowed = `Heartbeats must come every ${regularMinMs}–${beatMaxMs} ms, with at most one extra every ${extraMinMs} ms.`;
   if (first === turn)
     return finding`${Name(turn.node)} sent ${sent} AppendEntries to ${name(peer)} in one event, ${when(turn, flight)}. ${allowed}`;
   return finding`${Name(turn.node)} sent ${count} AppendEntries to ${name(peer)} within ${milliseconds(turn.at - first.at)}, the last ${when(turn, flight)}, only ${milliseconds(turn.at - previous.at)} after the previous one. ${allowed}`;

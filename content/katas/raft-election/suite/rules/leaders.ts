@@ -3,8 +3,9 @@ import type { NodeBook, Turn, Vote } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
 import { beatMaxMs } from '../books/election-timers.ts';
 import { beatsTo, floodOf } from './flood.ts';
-import { lastOf } from './looking-back.ts';
-import { milliseconds, Name, name, type Rule, when } from './rule.ts';
+import { lastTimerOf, withLastCall } from './last-calls.ts';
+import { lastOf, presentLife } from './looking-back.ts';
+import { headed, milliseconds, Name, name, type Rule, when } from './rule.ts';
 
 /** The first AppendEntries that a turn sent. */
 const beatOf = ({ sent }: Turn) => sent.find((flight) => flight.message.type === 'AppendEntries');
@@ -12,6 +13,7 @@ const beatOf = ({ sent }: Turn) => sent.find((flight) => flight.message.type ===
 export const singleLeaderPerTerm: Rule = {
   id: 'single-leader-per-term',
   title: 'At most one leader per term',
+  headline: 'Two leaders in one term',
   explanation:
     'Two leaders would each accept writes and tell the others to store them, so the nodes’ data would diverge. Everything else in Raft relies on this never happening.',
   harm: true,
@@ -57,6 +59,7 @@ const claims = ({ role, term }: Turn, claimed: number): string =>
 export const heartbeatOnWinning: Rule = {
   id: 'heartbeat-on-winning',
   title: 'A new leader sends heartbeats immediately',
+  headline: 'A new leader left a peer without a heartbeat',
   explanation:
     'The other nodes learn of the win only from a heartbeat. Until it arrives their timers keep running, and one of them may start a new election.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
@@ -82,6 +85,7 @@ const epsilon = 1e-6;
 export const heartbeatInterval: Rule = {
   id: 'heartbeat-interval',
   title: 'A leader sends each peer a heartbeat every 40 to 60 ms',
+  headline: 'Heartbeats came at the wrong pace',
   explanation:
     'A follower that hears nothing for 150 ms may start an election, so heartbeats must keep coming, even to a silent peer. Far more than that only floods the network.',
   source: 'Contract',
@@ -95,21 +99,21 @@ export const heartbeatInterval: Rule = {
       if (peer === node) continue;
       const last = turn.wins ? -Infinity : (node.beats[peer.index] as number);
       if (last !== -Infinity && at > dueAt(node, last) + epsilon && turn.kind !== 'resume')
-        return lateBeat(turn, peer, books);
+        return lateBeat(node, peer, turn, books);
       if (turn.sent.length === 0) continue;
       const flood = floodOf(turn, peer, last, books.happened);
       // `deposedLeaderSilent` reports a timer that an earlier leadership left running.
-      if (flood !== null) return sentOutOfOffice(turn, books) ? null : flood;
+      if (flood !== null)
+        return sentOutOfOffice(turn, books) ? null : headed('A leader sent too many heartbeats', flood);
     }
     return null;
   },
-  due(node, { at, happened, books }) {
+  due(node, { at, books }) {
     if (node.role !== 'Leader') return null;
     for (const peer of books.nodes) {
       const last = node.beats[peer.index] as number;
       if (peer === node || last === -Infinity || at <= dueAt(node, last) + epsilon) continue;
-      const beat = lastBeat(node, peer, happened);
-      return finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} ${when(beat)} and still had not sent another at ${milliseconds(at)}, ${milliseconds(at - last)} later. The maximum is ${beatMaxMs} ms.`;
+      return lateBeat(node, peer, { at }, books);
     }
     return null;
   },
@@ -129,10 +133,26 @@ const dueAt = (node: NodeBook, last: number): number => Math.max(last, node.resu
 const lastBeat = (node: NodeBook, peer: NodeBook, happened: readonly Turn[]): Turn =>
   happened.findLast((turn) => turn.node === node && beatsTo(peer.index, turn) > 0) as Turn;
 
-function lateBeat(turn: Turn, peer: NodeBook, { happened }: Books): Finding {
-  const last = lastBeat(turn.node, peer, happened);
-  const next = beatsTo(peer.index, turn) > 0 ? 'the next only' : 'still had not sent another';
-  return finding`${Name(turn.node)}, leader of term ${turn.node.term}, sent AppendEntries to ${name(peer)} ${when(last)} and ${next} ${when(turn)}, ${milliseconds(turn.at - last.at)} later. The maximum is ${beatMaxMs} ms.`;
+function lateBeat(node: NodeBook, peer: NodeBook, now: Turn | { at: number }, books: Books): Finding {
+  const last = lastBeat(node, peer, books.happened);
+  const beats = 'event' in now && beatsTo(peer.index, now) > 0;
+  const next = beats ? 'the next only' : 'still had not sent another';
+  const then = 'event' in now ? when(now) : `at ${milliseconds(now.at)}`;
+  const paused =
+    node.resumedAt > last.at ? `, counted from the end of its pause at ${milliseconds(node.resumedAt)}` : '';
+  const found = finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} ${when(last)} and ${next} ${then}, ${milliseconds(now.at - last.at)} later. The maximum is ${beatMaxMs} ms${paused}.${silenceOf(node, peer, books)}`;
+  const headline = beats ? 'A heartbeat came too late' : 'A leader missed a heartbeat';
+  return withLastCall(headed(headline, found), lastTimerOf(node, last.event, books));
+}
+
+/** Some leaders give up on a peer that leaves several heartbeats unanswered. */
+function silenceOf(node: NodeBook, peer: NodeBook, { happened }: Books): string {
+  let unanswered = 0;
+  for (const turn of presentLife(node, happened)) {
+    unanswered += beatsTo(peer.index, turn);
+    if (turn.wins || turn.received?.from === peer.index) break;
+  }
+  return unanswered > 1 ? ` It had received no answer to the last ${unanswered}.` : '';
 }
 
 /** A leader may send its heartbeats, and find later in the same tick that it has lost its majority. */
@@ -146,6 +166,7 @@ const beatsAndStepsDown = ({ kind, node, role, term, sent }: Turn): boolean =>
 export const deposedLeaderSilent: Rule = {
   id: 'deposed-leader-silent',
   title: 'Only a leader sends AppendEntries',
+  headline: 'A node sent heartbeats for a term that it did not lead',
   explanation:
     'Every heartbeat claims to come from the leader of its term. Followers believe it, so they follow a node that does not lead, and put off electing one that does.',
   source: 'Ongaro & Ousterhout 2014, §5.1',

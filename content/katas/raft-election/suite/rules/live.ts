@@ -3,6 +3,7 @@ import type { Network } from '#grader/sim/world/schedule.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
 import { beatMaxMs, heartbeatCause } from '../books/election-timers.ts';
+import { lastRequestOf, lastTimerOf, withLastCall } from './last-calls.ts';
 import { milliseconds, Name, name, when } from './rule.ts';
 
 /** How long a settled cluster is watched. */
@@ -12,6 +13,7 @@ export const watchedMs = 400;
 export const leaderElected = {
   id: 'leader-elected',
   title: 'Once faults stop, a connected majority has a leader',
+  headline: 'The cluster never agreed on a leader',
   explanation:
     'A cluster without a leader can do no work. Random timeouts resolve split votes quickly, and 6,000 ms allows for twenty of them.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
@@ -20,6 +22,7 @@ export const leaderElected = {
 export const leaderStays = {
   id: 'leader-stays',
   title: 'On a healthy network, the leader and term do not change',
+  headline: 'A leader lost its term though nothing failed',
   explanation:
     'The cluster stalls during every election. While heartbeats arrive well before any timeout, no node has a reason to start one.',
   source: 'Ongaro & Ousterhout 2014, §5.6; contract',
@@ -28,6 +31,7 @@ export const leaderStays = {
 export const partitionMajorityElects = {
   id: 'partition-majority-elects',
   title: 'In a 2–3 partition, the majority side elects a leader',
+  headline: 'The majority side had no lasting leader',
   explanation:
     'Three of five nodes are a majority, no matter which side the old leader is on. The other two cannot elect a leader and must not disrupt the majority.',
   source: 'Contract (bonus); Ongaro & Ousterhout 2014, §5.2',
@@ -91,7 +95,7 @@ export class Watch {
   }
 
   /** Call at the schedule's end. Returns a finding if the nodes never settled on a leader. */
-  missed(last: Turn, connected: readonly NodeBook[]): Finding | null {
+  missed(connected: readonly NodeBook[], books: Books): Finding | null {
     if (this.#settled !== null || connected.length === 0) return null;
     const ids = connected.map((node) => node.id);
     const who =
@@ -102,7 +106,11 @@ export class Watch {
     const state = leader
       ? `node ${leader.id} led term ${leader.term}, but not every node followed it`
       : `there was no leader, and the term had reached ${Math.max(...connected.map(({ term }) => term))}`;
-    return finding`From ${milliseconds(this.#calmAt)} onwards, nothing failed and ${who}. After 6,000 ms, ${state}. ${Name(last.node)}’s last event, ${when(last)}, did not change that.`;
+    const last = books.happened.findLast(({ node }) => connected.includes(node)) as Turn;
+    const found = finding`From ${milliseconds(this.#calmAt)} onwards, nothing failed and ${who}. After 6,000 ms, ${state}. ${Name(last.node)}’s last event was ${when(last)}.`;
+    const timed = withLastCall(found, lastTimerOf(last.node, last.event, books));
+    const request = lastRequestOf(last.node, books);
+    return request === null ? timed : { ...withLastCall(timed, request), by: timed.by ?? request.by };
   }
 }
 

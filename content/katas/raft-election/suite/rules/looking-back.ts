@@ -52,10 +52,3 @@ const answering = (asked: keyof typeof replyTo, term: number, received: Turn['re
   received?.message.type === replyTo[asked] && received.message.granted && received.message.term === term
     ? 1 << received.from
     : 0;
-
-/**
- * The last message since a valid reset of the node’s election timer, which probably reset it wrongly. A shrunk
- * counterexample keeps no message that the failure does not need.
- */
-export const temptationOf = (node: NodeBook, happened: readonly Turn[]): Turn | undefined =>
-  lastOf(node, happened, ({ received, event }) => received !== null && event > node.reset.event);

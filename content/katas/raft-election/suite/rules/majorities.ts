@@ -9,6 +9,7 @@ import { milliseconds, name, Name, receives, when, type Rule } from './rule.ts';
 export const leaderHasMajority: Rule = {
   id: 'leader-has-majority',
   title: 'A leader holds the votes of a majority, its own included',
+  headline: 'A node became leader without a majority',
   explanation:
     'Only one candidate per term can have more than half the cluster behind it. Count a vote twice, count an old one, or settle for half, and a second node can win too.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
@@ -16,9 +17,11 @@ export const leaderHasMajority: Rule = {
   reached: ({ wins }) => wins,
   check(turn, books) {
     const { node, term } = turn;
-    // A leader that only adopted a term has won nothing: `higherTermAdopted` reports that.
-    if (!turn.wins || (node.role === 'Leader' && !turn.election)) return null;
-    const own = turn.election || books.vote(term, node.index)?.candidate === node.id;
+    // Only a candidate has a tally. `higherTermAdopted` reports a leader, and `leaderStoodForElection` a follower.
+    if (!turn.wins || (node.role !== 'Candidate' && !turn.election)) return null;
+    // If its vote for itself was its second, the count is right, and `oneVotePerTerm` has reported the vote.
+    const cast = books.twice(term, node.index) ?? [books.vote(term, node.index)];
+    const own = turn.election || cast.some((vote) => vote?.candidate === node.id);
     const votes = size(books.grantsWith(turn)) + Number(own);
     if (votes >= books.majority) return null;
     const whose = `${votes} of ${books.nodes.length} votes, its own ${own ? 'included' : 'not included'}; a majority is ${books.majority}`;
@@ -51,6 +54,7 @@ function countedWrongly(turn: Turn, { happened, nodes }: Books): { what: string;
 export const wonElectionTaken: Rule = {
   id: 'won-election-taken',
   title: 'A candidate with a majority becomes leader immediately',
+  headline: 'A candidate won but did not lead',
   explanation:
     'The voters have spent their votes, so nobody else can win this term. Until the winner takes over, the cluster has no leader. A lone node’s own vote is already a majority.',
   source: 'Ongaro & Ousterhout 2014, §5.2',

@@ -47,7 +47,8 @@ const schedules: RaftSchedule[] = [
 function foundIn(player: Player, schedule: RaftSchedule, program: Program): unknown {
   program.reseed(0);
   try {
-    return [...player.play(schedule, subjectOf(program), silent).findings];
+    const { findings } = player.play(schedule, subjectOf(program), silent);
+    return [...findings].map(([rule, { message, causes }]) => [rule, message, causes]);
   } catch (error) {
     if (error instanceof Crash) return error.message;
     throw error;

@@ -9,6 +9,7 @@ import { article, Name, name, receives, type Rule, when } from './rule.ts';
 export const leaderStoodForElection: Rule = {
   id: 'leader-stood-for-election',
   title: 'Every leader was a candidate in its term, even a lone node',
+  headline: 'A follower became leader',
   explanation:
     'Votes are given to a candidate, for one term. A node that has stepped down has accepted another outcome, and must stand again in a new term before it can lead.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
@@ -26,6 +27,7 @@ export const leaderStoodForElection: Rule = {
 export const leaderLeadsOn: Rule = {
   id: 'leader-leads-on',
   title: 'A leader gives up its term only for good reason, and only to become a follower',
+  headline: 'A leader abandoned its term',
   explanation:
     'Each needless change of leader stalls the cluster. Only a higher term deposes a leader, although it may step down after an election timeout without hearing from a majority.',
   source: 'Ongaro & Ousterhout 2014, §5.1; Ongaro 2014, §6.2; contract',
@@ -36,15 +38,16 @@ export const leaderLeadsOn: Rule = {
     if (node.role !== 'Leader' || (turn.role === 'Leader' && !turn.election)) return null;
     if (turn.term < node.term || !ownDoing(turn)) return null;
     if (turn.election)
-      return finding`${Name(node)} led term ${node.term} until it started an election for term ${turn.term} ${when(turn, turn)}. A leader has no election timer. If it loses its majority, it may become a follower, and then waits for a whole timeout.`;
+      return finding`${Name(node)} led term ${node.term} until it started an election for term ${turn.term} ${when(turn, turn)}. A leader must not run an election timer. If it loses its majority, it may become a follower, and must then wait for a whole timeout.`;
     if (!hearsMajority(turn, books)) return null;
-    return finding`${Name(node)} led term ${node.term}, and a majority, itself included, had answered it within the last ${electionMinMs} ms, but it became a ${turn.role.toLowerCase()} ${when(turn, turn)}, ${occasionOf(turn, books)}. Only a higher term, or an election timeout without a majority, makes a leader step down.`;
+    return finding`${Name(node)} led term ${node.term}, and a majority, itself included, had answered it within the last ${electionMinMs} ms, but it became a ${turn.role.toLowerCase()} ${when(turn, turn)}, ${occasionOf(turn, books)}. Only a higher term, or an election timeout without a majority, may make a leader step down.`;
   },
 };
 
 export const candidateStands: Rule = {
   id: 'candidate-stands',
   title: 'A node stays a candidate until the election is decided or times out',
+  headline: 'A candidate gave up',
   explanation:
     'One refusal or rival does not decide an election: a majority may still be on its way. A candidate that gives up wastes those votes, and the cluster waits longer for a leader.',
   source: 'Ongaro & Ousterhout 2014, §5.2; contract',
@@ -57,7 +60,7 @@ export const candidateStands: Rule = {
     const then =
       turn.received === null
         ? 'When a candidate times out, it must start the next election in the same event.'
-        : 'Only a higher term, or a leader in its own term, turns a candidate into a follower.';
+        : 'Only a higher term, or a leader in its own term, may turn a candidate into a follower.';
     return finding`${Name(node)}, a candidate in term ${node.term}, became a follower ${when(turn, turn)}, ${occasionOf(turn, books)}. ${then}`;
   },
 };

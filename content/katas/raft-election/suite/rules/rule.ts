@@ -1,6 +1,7 @@
 /** The types and phrases that Raft's rules share. */
 import { Citation, finding, type Finding } from '#grader/check/finding.ts';
 import type { Flight } from '#grader/sim/world/schedule.ts';
+import type { LogEnd } from '../../world/node-state.ts';
 import type { MessageType, RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry, Flaw } from '../../world/turn.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
@@ -41,8 +42,10 @@ export type Occasion =
 export interface Rule {
   /** Kebab case. */
   id: string;
-  /** A verdict's headline: what must hold. */
+  /** What must hold. */
   title: string;
+  /** What happened if it broke, in whichever way. */
+  headline: string;
   /** Why it matters, for the learner who broke it. */
   explanation: string;
   /** Breaking it is damage that a user would see. */
@@ -68,7 +71,6 @@ export interface Rule {
 /** The end of a schedule, in virtual milliseconds, and all that happened until then. */
 export interface End {
   at: number;
-  happened: readonly Turn[];
   books: Books;
 }
 
@@ -79,6 +81,12 @@ export interface End {
  */
 export const when = ({ event, at }: Entry, by?: Flight<RaftMessage, RaftDisk> | RaftDisk | Turn): Citation =>
   new Citation(event, `at ${milliseconds(at)}`, by);
+
+/** Gives one way of breaking a rule a headline of its own. */
+export const headed = (headline: string, found: Finding): Finding => ({ ...found, headline });
+
+/** Marks a breach that a learner need not mend before the stage of logs. */
+export const aboutLogs = (found: Finding): Finding => ({ ...found, stage: 'logs' });
 
 /** What started an election: the first RequestVote, or the turn if there is no peer to ask. */
 export const electing = (turn: Turn): Flight<RaftMessage, RaftDisk> | Turn =>
@@ -122,6 +130,14 @@ export const receives = ({ received }: Turn, ...types: MessageType[]): boolean =
 export const sends = ({ sent }: Turn, ...types: MessageType[]): boolean =>
   sent.some(({ message }) => types.includes(message.type));
 
+/** Whether a candidate's log is at least as up to date as the voter's. */
+export function upToDate(voter: LogEnd, request: LogEnd): boolean {
+  return (
+    request.lastLogTerm > voter.lastLogTerm ||
+    (request.lastLogTerm === voter.lastLogTerm && request.lastLogIndex >= voter.lastLogIndex)
+  );
+}
+
 /** Null unless the turn restarts a node from a state with this flaw. */
 export function halfSaved(turn: Turn, flaw: Flaw): Finding | null {
   const { node } = turn;
@@ -136,5 +152,8 @@ export function halfSaved(turn: Turn, flaw: Flaw): Finding | null {
     'lost-vote': `though it had voted for ${whom(tear.vote)} in that term`,
     'stray-vote': 'though it never cast that vote in that term',
   };
-  return finding`${Name(node)} saved ${state} ${when(tear)}, and crashed before its next save. It restarted from that state ${when(turn, saved)}, ${harm[flaw]}. Save the whole change in one call.`;
+  return headed(
+    'A crash left half a change on disk',
+    finding`${Name(node)} saved ${state} ${when(tear)}, and crashed before its next save. It restarted from that state ${when(turn, saved)}, ${harm[flaw]}. Save the whole change in one call.`,
+  );
 }

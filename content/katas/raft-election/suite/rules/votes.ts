@@ -4,12 +4,14 @@ import { type LogEnd, logEnd } from '../../world/node-state.ts';
 import { grantsVote } from '../../world/protocol.ts';
 import { asksAsCandidate } from '../../world/votes-cast.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
-import { halfSaved, anySent, name, Name, when, type Rule } from './rule.ts';
+import { lastOf } from './looking-back.ts';
+import { aboutLogs, article, halfSaved, anySent, name, Name, upToDate, when, type Rule } from './rule.ts';
 
 /** Two majorities of one term would share a voter who voted twice. */
 export const oneVotePerTerm: Rule = {
   id: 'one-vote-per-term',
   title: 'A node votes for one candidate per term',
+  headline: 'A node voted twice in one term',
   explanation:
     'Any two majorities share a voter. If no voter votes twice in a term, two candidates cannot both win it. A candidate’s vote for itself counts, and so does a vote cast before a crash.',
   source: 'Ongaro & Ousterhout 2014, §5.2',
@@ -33,9 +35,14 @@ export const oneVotePerTerm: Rule = {
       if (first === undefined || first.candidate === candidate) continue;
       const [once, again] = [whom(first.candidate, books.happened[first.event]), whom(candidate, turn)];
       const between = node.crash !== null && node.crash.event > first.event ? node.crash : null;
-      if (between)
+      const restart = between && lastOf(node, books.happened, ({ kind }) => isStart(kind));
+      if (between && restart?.vote !== first.candidate)
         return finding`${Name(node)} voted for ${once} ${when(first)}, crashed ${when(between)}, and voted for ${again} ${when(turn, flight)}, both in term ${message.term}: after the restart it had forgotten its vote.`;
-      return finding`${Name(node)} voted for ${once} ${when(first)} and for ${again} ${when(turn, flight)}, both in term ${message.term}.`;
+      const remembered =
+        node.term === message.term
+          ? ` Just before the second vote, its votedFor was ${node.vote === -1 ? 'null' : node.vote}.`
+          : '';
+      return finding`${Name(node)} voted for ${once} ${when(first)} and for ${again} ${when(turn, flight)}, both in term ${message.term}.${remembered}`;
     }
     return null;
   },
@@ -44,6 +51,7 @@ export const oneVotePerTerm: Rule = {
 export const voteKeptWithinTerm: Rule = {
   id: 'vote-kept-within-term',
   title: 'A vote is forgotten only when the term increases',
+  headline: 'A node’s vote changed within a term',
   explanation:
     'A node that forgets its vote, by stepping down or by restarting, is free to vote again in the same term. Two candidates can then both reach a majority.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (persistent state)',
@@ -60,13 +68,15 @@ export const voteKeptWithinTerm: Rule = {
     if (turn.term !== node.term || node.vote === -1 || turn.vote === node.vote) return null;
     // `oneVotePerTerm` reports a second vote that was sent, not just noted.
     if (grantsVote(turn.sent)) return null;
-    return finding`${Name(node)} had voted for ${node.vote === node.id ? 'itself' : `node ${node.vote}`} in term ${node.term}, and ${when(turn, turn)}, still in that term, its votedFor became ${turn.vote === -1 ? 'null' : turn.vote}.`;
+    const prompted = turn.received ? `, on receiving ${article(turn.received.message.type)}` : '';
+    return finding`${Name(node)} had voted for ${node.vote === node.id ? 'itself' : `node ${node.vote}`} in term ${node.term}, and ${when(turn, turn)}, still in that term, its votedFor became ${turn.vote === -1 ? 'null' : turn.vote}${prompted}.`;
   },
 };
 
 export const savedVoteIsOfSavedTerm: Rule = {
   id: 'saved-vote-is-of-saved-term',
   title: 'The saved vote belongs to the saved term',
+  headline: 'The disk held the wrong vote',
   explanation:
     'A restarted node believes its disk. If the disk pairs a term with another term’s vote, the node refuses candidates that it should vote for, and elections stall.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (votedFor: candidate that received vote in current term)',
@@ -76,14 +86,20 @@ export const savedVoteIsOfSavedTerm: Rule = {
     const { node, disk, term } = turn;
     if (node.tear !== null) return halfSaved(turn, 'stray-vote');
     if (disk === null || disk.term !== term || disk.vote === -1 || disk.vote === turn.vote) return null;
-    if (books.vote(term, node.index)?.candidate === disk.vote) return null;
-    return finding`${Name(node)}’s disk said ${when(turn, disk)} that it had voted for ${disk.vote === node.id ? 'itself' : `node ${disk.vote}`} in term ${term}. It had not cast that vote in that term.`;
+    // After two votes in a term, no saved vote is right. Another rule has reported the second.
+    if (books.vote(term, node.index)?.candidate === disk.vote || books.twice(term, node.index)) return null;
+    const voted = books.nodes.find(({ id }) => id === disk.vote);
+    const but = (voted === node ? turn.election : voted && voteFor(turn, voted.index))
+      ? `But its votedFor was ${turn.vote === -1 ? 'null' : turn.vote}.`
+      : 'It had not cast that vote in that term.';
+    return finding`${Name(node)}’s disk said ${when(turn, disk)} that it had voted for ${disk.vote === node.id ? 'itself' : `node ${disk.vote}`} in term ${term}. ${but}`;
   },
 };
 
 export const voteNeedsUpToDateLog: Rule = {
   id: 'vote-needs-up-to-date-log',
   title: 'No vote for a candidate whose log is behind',
+  headline: 'A node voted for a candidate whose log was behind',
   explanation:
     'In full Raft, a leader makes every log match its own. A leader whose log is behind would overwrite entries that a majority has already stored.',
   source: 'Ongaro & Ousterhout 2014, §5.4.1',
@@ -101,6 +117,7 @@ export const voteNeedsUpToDateLog: Rule = {
 export const voteGrantedWhenFree: Rule = {
   id: 'vote-granted-when-free',
   title: 'A node that has not voted for another grants its vote to an up-to-date candidate',
+  headline: 'A node refused a vote that it should have granted',
   explanation:
     'Every needless refusal can cost the cluster an election. If equal logs are refused, nobody ever wins; and a candidate may ask again because the first reply was lost.',
   source: 'Ongaro & Ousterhout 2014, Figure 2 (RequestVote receiver, 2)',
@@ -109,17 +126,22 @@ export const voteGrantedWhenFree: Rule = {
   check(turn, books) {
     const asked = askedForVote(turn);
     if (asked === null || asked.message.term < turn.node.term || voteFor(turn, asked.from)) return null;
+    const refusal = replyTo(turn, asked.from);
+    // Silence is no refusal: `everyRequestAnswered` reports it.
+    if (refusal === undefined) return null;
     const candidate = books.nodes[asked.from] as NodeBook;
     const vote = books.vote(asked.message.term, turn.node.index);
     if (!upToDate(turn.node, asked.message)) return null;
     if (vote !== undefined && vote.candidate === candidate.id)
-      return finding`${Name(turn.node)} had voted for ${name(candidate)} in term ${asked.message.term} ${when(vote)}; ${name(candidate)} asked again, and ${when(turn, replyTo(turn, asked.from))} it was refused.`;
+      return finding`${Name(turn.node)} had voted for ${name(candidate)} in term ${asked.message.term} ${when(vote)}; ${name(candidate)} asked again, and ${when(turn, refusal)} it was refused.`;
     if (vote !== undefined) return null;
-    const refused = finding`${Name(turn.node)} refused to vote for ${name(candidate)} in term ${asked.message.term} ${when(turn, replyTo(turn, asked.from))}, though it had not voted in that term`;
+    const refused = finding`${Name(turn.node)}, a ${turn.node.role.toLowerCase()} in term ${turn.node.term}, refused to vote for ${name(candidate)} in term ${asked.message.term} ${when(turn, refusal)}, though it had not voted in that term`;
     const why = sameLogs(turn.node, asked.message)
       ? ' and the candidate’s log is equal to its own, which counts as up to date.'
       : `. Its log ${logEnd(turn.node)} and the candidate’s ${logEnd(asked.message)}, so the candidate’s is more up to date. ${comparison(turn.node, asked.message)}`;
-    return { ...refused, message: refused.message + why };
+    if (turn.vote !== -1) return { ...refused, message: `${refused.message}. Yet its votedFor was ${turn.vote}.` };
+    const found = { ...refused, message: refused.message + why };
+    return turn.node.lastLogIndex + asked.message.lastLogIndex > 0 ? aboutLogs(found) : found;
   },
 };
 
@@ -140,16 +162,9 @@ const voteFor = (turn: Turn, candidate: number) =>
   turn.sent.find(
     (flight) => flight.to === candidate && flight.message.type === 'RequestVoteReply' && flight.message.granted,
   );
-/** The reply to a candidate, granted or not, or the turn if there was none. */
+/** The reply to a candidate, granted or not. */
 const replyTo = (turn: Turn, candidate: number) =>
-  turn.sent.find((flight) => flight.to === candidate && flight.message.type === 'RequestVoteReply') ?? turn;
-
-function upToDate(voter: NodeBook, request: { lastLogIndex: number; lastLogTerm: number }): boolean {
-  return (
-    request.lastLogTerm > voter.lastLogTerm ||
-    (request.lastLogTerm === voter.lastLogTerm && request.lastLogIndex >= voter.lastLogIndex)
-  );
-}
+  turn.sent.find((flight) => flight.to === candidate && flight.message.type === 'RequestVoteReply');
 
 const sameLogs = (one: LogEnd, other: LogEnd): boolean =>
   one.lastLogIndex === other.lastLogIndex && one.lastLogTerm === other.lastLogTerm;
