@@ -28,7 +28,7 @@ const execution = test.extend<{ store: (verdict: Verdict, rule: string) => Promi
   address: async ({ store }, provide) => provide(await store(failedVerdict, brokenRule)),
 });
 
-const { title } = (await findRule('logical-clocks', brokenRule))!;
+const headline = (await findRule('logical-clocks', brokenRule))!.headline!;
 
 const current = (page: Page) => page.getByRole('listitem').and(page.locator('[aria-current=step]'));
 
@@ -36,8 +36,8 @@ execution(
   'a learner steps through a counterexample by keyboard, and a link opens the same moment',
   async ({ signedIn: page, address }) => {
     await page.goto(`${address}?at=99`);
-    await expect(page.getByRole('heading', { name: title })).toBeVisible();
-    await expect.poll(() => page.title()).toContain(`${title}, step by step`);
+    await expect(page.getByRole('heading', { name: headline })).toBeVisible();
+    await expect.poll(() => page.title()).toContain(`${headline}, step by step`);
     await expect(current(page)).toContainText('Receives a message');
     await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
     await takeScreenshots(page, 'execution', expectAccessible, { bothLooks: true });
@@ -176,7 +176,7 @@ execution('an instructor shows an execution full screen without a keyboard', asy
   await page.getByRole('button', { name: 'View', exact: true }).click();
   await page.getByRole('button', { name: 'Full screen' }).click();
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeHidden();
-  await expect(page.getByRole('heading', { name: title })).toBeVisible();
+  await expect(page.getByRole('heading', { name: headline })).toBeVisible();
   await page.getByRole('button', { name: 'Back one step' }).click();
   // Ticks 1 and 2 are not causes, so the step skips them.
   await expect(page.getByText('tick 0', { exact: true })).toBeVisible();

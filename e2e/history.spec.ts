@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { findRule } from '#content/kata-files/read-rules.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
@@ -43,7 +44,8 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     const timeline = page.getByRole('list', { name: 'Timeline' });
     await expect(timeline.getByRole('listitem').first()).toContainText('Started');
     await expect(timeline.getByRole('link', { name: 'Submission 1' })).toBeVisible();
-    await expect(timeline).toContainText('Failed: A process’s own entry counts its events');
+    const { headline } = (await findRule('logical-clocks', 'own-entry-counts-events'))!;
+    await expect(timeline).toContainText(`Failed: ${headline}`);
     await expect(timeline).toContainText('Passed');
     await expect(timeline).not.toContainText('pasted');
     await expect(page.getByRole('combobox', { name: 'Compare' })).toHaveValue(first.id);

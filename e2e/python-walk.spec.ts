@@ -80,7 +80,7 @@ test('a learner mends payments in Python: a forgotten await, its replay and a th
     const { source } = await mutantOf(kata, 'thirty-lines-of-python');
     const verdict = await workbench.judge(source, 'failed');
     await expect(lines).toHaveText('30 of 29 lines');
-    await expect(verdict).toContainText(/handle_payment is under 30 lines long.*30 lines/);
+    await expect(verdict).toContainText(/handle_payment is not within its line limit.*30 lines/);
     await expectNoJavaScript(verdict);
     await takeScreenshots(page, 'python-thirty-lines');
     await workbench.judge(source.replace('; d = 4', ''), 'passed');

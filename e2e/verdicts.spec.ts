@@ -6,6 +6,7 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { atLoad, correct, inLocalEvent, mutant } from './harness/data/sources.ts';
 import { passedVerdict, storeJudged } from './harness/data/stored-work.ts';
+import { readKataFile } from './harness/language-walk.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -124,10 +125,10 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
   workbench,
 }) => {
   const { source, killedBy } = mutant('receive-does-not-tick.ts');
-  const { title, explanation } = (await findRule('logical-clocks', killedBy))!;
+  const { headline, explanation } = (await findRule('logical-clocks', killedBy))!;
   const seedOfVerdict = async () => {
     const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(title);
+    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(headline!);
     await expect(verdict.getByRole('article')).toContainText(`Why it matters. ${explanation.replaceAll('`', '')}`);
     const seed = verdict.locator('div', { has: workbench.page.locator('dt', { hasText: 'Seed' }) }).last();
     await expect(seed).toBeHidden();
@@ -136,7 +137,9 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
   const seed = await seedOfVerdict();
   expect(seed).toMatch(/^Seed\d+$/);
   await expectNextPasses(workbench);
-  await expect(workbench.verdict.getByRole('list', { name: 'Broken before, held now' })).toContainText(title);
+  await expect(workbench.verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(
+    `Fixed: ${headline}`,
+  );
   expect(await seedOfVerdict()).toBe(seed);
   await takeScreenshots(workbench.page, 'workbench-failed', expectAccessible, { thorough: true });
 
@@ -144,7 +147,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
     const { page } = workbench;
     await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
     await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
-    await expect(workbench.verdict.getByRole('listitem').first()).toContainText(title);
+    await expect(workbench.verdict.getByRole('listitem').first()).toContainText(headline!);
     await workbench.verdict.getByRole('link', { name: 'view' }).first().click();
     await expect(page).toHaveTitle(/^Failed: submission 3 of attempt 1 · Lamport and vector clocks/);
     await page.emulateMedia({ media: 'print' });
@@ -184,6 +187,29 @@ export function ${name}() { throw new Error('${name} is not written yet'); }`,
   await expect(workbench.verdict.getByRole('listitem')).toHaveText(/^Right so far.*verify are not started/);
 });
 
+test('a learner mends one mistake in Raft, and sees the stages rise and the next mistake @slow', async ({
+  signedIn: page,
+}) => {
+  const workbench = new Workbench(page);
+  await workbench.open('/katas/raft-election');
+  const countsReplies = readKataFile('raft-election', 'samples/counts-replies.js').replace(
+    /this\.env\.disk\.save.*/,
+    '',
+  );
+  const verdict = await workbench.judge(countsReplies, 'failed');
+  await expect(verdict.getByRole('heading')).toHaveText(['2 of 5 stages hold', 'Two leaders in one term', /^Cause: /]);
+  await expect(verdict.getByRole('link', { name: /^Show hint/ })).toHaveCount(1);
+  await takeScreenshots(page, 'workbench-cause', expectAccessible);
+
+  await workbench.judge(countsReplies.replace('this.votes++', 'this.votes = this.voters.add(from).size'), 'failed');
+  await expect(page).toHaveTitle(/^3 of 5 stages hold · /);
+  await page.reload();
+  await expect(verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(/Now holds: .*network/);
+  await workbench.untilReady();
+  await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
+  await expect(workbench.verdict.getByRole('listitem')).toHaveText([/^3 of 5/, /^2 of 5.*Two leaders in one term/]);
+});
+
 test('a learner fails after a pass, and finds both verdicts again @slow', async ({
   signedIn: page,
   account,
@@ -206,7 +232,7 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
     await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
-    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/^Returned stamps and messages never/);
+    await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/changed/);
     await expect(verdict).toContainText('the same object had changed after its event');
     await expect(verdict.getByRole('img').first()).toBeVisible();
     await expect(page).toHaveTitle('Failed · Lamport and vector clocks · Quorum Dojo');
@@ -228,7 +254,7 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
     await page.getByRole('link', { name: 'Katas' }).click();
     await expect(page).toHaveTitle('Katas · Quorum Dojo');
     const recent = page.getByRole('region', { name: 'Recent' });
-    await expect(recent.getByRole('listitem')).toHaveText([/Failed.*Broke “.+”.*2 submissions, passed earlier/]);
+    await expect(recent.getByRole('listitem')).toHaveText([/Failed.*changed.*2 submissions, passed earlier/]);
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,
     );

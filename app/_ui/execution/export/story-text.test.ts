@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ExportedExecution } from './execution-file.ts';
+import { type ExportedExecution, writeExecution } from './execution-file.ts';
 import { storyText } from './story-text.ts';
 
 const follower = { currentTerm: 1, votedFor: 0, state: 'Follower' };
@@ -38,4 +38,11 @@ it('a text export gives the verdict’s sentence, each event, and where the rule
   expect(beats).toBe('    4 ms          6 heartbeats of node 0, until 9 ms');
   expect(broken).toMatch(/^→ {2}20 ms {2}Node 1 {2}.* \(2\)$/);
   expect(replay).toMatch(/ Suite 0123456789ab, seed 7\.$/);
+});
+
+it('an export has the headline and the cause, whose event is numbered and never folded', () => {
+  const cause = { invariant: 'vote-kept', message: 'It forgot.', causes: [3], cited: [9] };
+  const caused = { ...execution, headline: 'Two votes', cause };
+  expect(storyText(caused)).toMatch(/\nTwo votes\n\n.* Cause: It forgot \(3\)\.\n[^]* 6 ms {2}Node 1 .* \(3\)\n/);
+  expect(JSON.parse(writeExecution(caused))).toMatchObject({ headline: 'Two votes', cause, causes: [0, 7] });
 });
