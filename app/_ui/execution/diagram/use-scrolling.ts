@@ -56,8 +56,9 @@ export function useInView(
     const downward = { seen: element.scrollTop, room: element.clientHeight };
     const time = turned ? sideways : downward;
     const lanes = turned ? downward : sideways;
+    // The veil covers all that follows the cursor, so a third of the room is kept for its past.
     const along = opening
-      ? offsetShowing(layout.ys, opening, time.room - legendRoom)
+      ? Math.min(offsetShowing(layout.ys, opening, time.room - legendRoom), stop.y - time.room / 3)
       : nearestShowing(stop.y, time, Math.min(time.room * 0.25, 140));
     const across = stop.at ? nearestShowing(stop.at.x, lanes, laneRoom) : lanes.seen;
     if (along === time.seen && across === lanes.seen) return;

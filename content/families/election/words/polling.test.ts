@@ -23,6 +23,7 @@ test('a diagram shows a poller’s first try and its win, counts the others, and
     'B: 1 more round of grant, txn',
   ]);
   expect(layout.bars.map(({ name }) => name)).toEqual(['lease A1', 'lease B7']);
+  expect(layout.ticks.map(({ text }) => Number(text)).filter((at) => at > 260 && at < 2_955)).toEqual([]);
   expect(troubleReading(layout)).toEqual([]);
 });
 

@@ -115,7 +115,7 @@ function speak(plan: Plan, all: Marks, telling: Telling, everyCause: boolean): {
     if (mark && (isCited || everyCause)) crowded.push(mark.index);
     if (about.kind === 'rival' && broken !== undefined) crowded.push(broken);
     // Without its count, a fold would look like a time in which nothing happened.
-    if (about.kind === 'break' && plan.folded.has(wanted.since)) crowded.push(wanted.since);
+    if (about.kind === 'break') crowded.push(wanted.since);
     const line = about.kind === 'line' && everyCause ? marks.messages[about.index] : undefined;
     if (line && (line.lit || diagram.labelsEveryMessage)) crowded.push(line.receive ?? line.send!);
   }

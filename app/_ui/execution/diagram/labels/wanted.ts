@@ -65,14 +65,17 @@ export function wantedWords(marks: Marks, speech: Speech): Wanted[] {
   const own = others.filter(({ variants }) => variants.length > 0);
   // The message's label already says what the event did next, provided that it fits.
   const twice = ({ about, variants }: Wanted) => variants[0]![0] === said.get(about.index)?.text;
+  const moments = ofMoments(marks, speech);
   return [
     ...lit
       .filter(isCited)
       .toSorted((a, b) => Number(b.broken) - Number(a.broken))
       .map((mark) => ofEvent(mark, marks, speech)),
-    ...ofMoments(marks, speech),
+    ...moments.filter(({ about }) => about.kind !== 'break'),
     ...bars.lapses,
     ...own.filter((wanted) => !twice(wanted)),
+    // A fold's words are wide, and would take the place of the next event's.
+    ...moments.filter(({ about }) => about.kind === 'break'),
     ...lines.filter(({ isNear }) => isNear).map(({ wanted }) => wanted),
     ...lines.filter(({ isNear }) => !isNear).map(({ wanted }) => wanted),
     ...own.filter(twice).map((wanted) => ({ ...wanted, unless: said.get(wanted.about.index)?.line })),

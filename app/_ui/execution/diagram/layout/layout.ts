@@ -52,7 +52,7 @@ export function layoutSpaceTime(trace: Trace, options: SpaceTimeOptions): SpaceT
     options.telling ?? (measures.words ? tellingOf(trace, { violatedAt, causes, rule: options.rule }) : null);
   const { marks, labels, scale } = filled(plan, telling);
   const { rule } = marks;
-  const ticks = measures.axis > 0 ? ticksOf(trace, scale, causes, direction) : [];
+  const ticks = measures.axis > 0 ? ticksOf(trace, scale, causes, direction, folded) : [];
   return {
     ...marks,
     size,

@@ -28,7 +28,13 @@ const inFull = 10_000;
 export const spansHours = (trace: Trace): boolean => wordsOf(trace).time === 'durations';
 
 /** `cited` lists the events whose moments the sentence names. The axis names them too. */
-export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[], direction: Direction): Tick[] {
+export function ticksOf(
+  trace: Trace,
+  scale: TimeScale,
+  cited: readonly number[],
+  direction: Direction,
+  folded: ReadonlyMap<number, string> = new Map(),
+): Tick[] {
   // In a horizontal diagram, ticks sit side by side and need their width.
   const isApart = (one: Tick, other: Tick) =>
     Math.abs(one.y - other.y) >=
@@ -53,6 +59,9 @@ export function ticksOf(trace: Trace, scale: TimeScale, cited: readonly number[]
   const ends = [...scale.breaks.map(({ next }) => next), events.length].filter((next) => next > 0);
   let first = 0;
   for (const end of ends) {
+    // A fold takes no room, so the axis resumes after it.
+    while (first < end && folded.has(first)) first++;
+    if (first === end) continue;
     const [from, to] = [events[first]!.at, events[end - 1]!.at];
     const [y1, y2] = [scale.ys[first]!, scale.ys[end - 1]!];
     const before = ticks.length;
