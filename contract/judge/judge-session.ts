@@ -38,6 +38,15 @@ export interface Missed extends CrashSite {
   times: number;
 }
 
+/** Where a goroutine or a task is stuck. The line is the learner's own, and the words are the engine's. */
+export interface Blocked {
+  /** "a goroutine". */
+  who: string;
+  line: number;
+  /** "waiting for a mutex". */
+  doing: string;
+}
+
 /** A `Date` that gains `stepMs` at each reading. */
 export interface MovingDate {
   nowMs: number;
@@ -130,6 +139,11 @@ export interface Program extends ProgramRealm {
   hasReadDate?(): boolean;
   /** Null freezes `Date` again. Nodes can signal through a moving one, so it must never earn a pass. */
   moveDate?(date: MovingDate | null): void;
+  /**
+   * Follows where the program waits until `listen(false)`. Call the result before any further execution, with a
+   * node's id, and with the sight of one of its calls in case the kata has no ids.
+   */
+  followWaits?(): (node: number, seen: unknown) => Blocked | undefined;
   /** Starts or stops recording the program's console output. The program cannot detect this. */
   listen(on: boolean): void;
   /** The output since the last call, cut to its beginning if it was long. Empty unless recording is on. */

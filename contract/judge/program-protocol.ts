@@ -2,7 +2,7 @@
  * The program protocol (docs/engines.md): how the judge talks to a program that is not JavaScript. A kata's facade
  * knows no language, an engine's transport knows no kata, and this file is all that they share.
  */
-import type { ExportKind, Program, LocatedRemark, Missed } from './judge-session.ts';
+import type { Blocked, ExportKind, Program, LocatedRemark, Missed } from './judge-session.ts';
 
 /** A symbol stands for a value that no frame can carry: see `foreignValue`. */
 export type Value = number | string | boolean | null | symbol | readonly Value[];
@@ -17,8 +17,20 @@ export type Listener = (call: Frame) => Value | undefined;
 export interface Channel {
   /** Sends an event, and passes the program's calls to the listener until the event ends. Rethrows its errors. */
   turn(event: Frame): void;
+  /**
+   * Where a watched life is stuck, if it seems to be. Runs none of the learner's code. Ask after its first events too,
+   * so that the engine learns where it idles.
+   */
+  blocked?(): Blocked | undefined;
   close(): void;
 }
+
+/** A request's handler that has waited this long in one place is stuck, because every call ends sooner. */
+export const stuckAfterMs = 120_000;
+
+/** Undefined unless a hostile value can be a line's number. */
+export const lineIn = (value: Value | undefined): number | undefined =>
+  Number.isSafeInteger(value) && (value as number) > 0 ? (value as number) : undefined;
 
 /** Why a source cannot be judged. Line and column are the learner's, from 1. */
 export interface Refusal {

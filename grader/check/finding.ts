@@ -15,6 +15,8 @@ export interface Finding {
    * omission.
    */
   by?: object | undefined;
+  /** Something did not happen, so the verdict also says where the node's goroutine or task is blocked, if one is. */
+  isOmission?: true;
   /** Replaces its rule's headline, if that rule breaks in different ways. */
   headline?: string | undefined;
   /** The lane of the node that is at fault or waiting, unless the last cited event is its own. */
@@ -22,6 +24,9 @@ export interface Finding {
   /** In a ladder: the id of the first stage that this breach may break, if its schedule has a part for a later stage. */
   stage?: string | undefined;
 }
+
+/** See `Finding.isOmission`. */
+export const omission = (found: Finding): Finding => ({ ...found, isOmission: true });
 
 /** An event mentioned in a sentence. */
 export class Citation {

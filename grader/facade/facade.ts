@@ -1,7 +1,7 @@
 /** Makes a program in any language look to a suite like a JavaScript module. */
 import type { Position } from '#contract/judge/judge-session.ts';
 import type { Facade } from '#contract/judge/program-protocol.ts';
-import { Fault, type Host, Life, type Watch } from './life.ts';
+import { Fault, type Followed, type Host, Life, type Watch } from './life.ts';
 
 export interface FacadeModule {
   /** The contract's exports, for one module instance. A verdict calls each function by its name here. */
@@ -13,7 +13,7 @@ export interface FacadeModule {
 /** `open` is called once per submission. `launch` starts a life. */
 export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModule): Facade => ({
   programOf(transport, realm, watchAll) {
-    const watch: Watch = { on: watchAll, line: undefined, lines: new WeakMap() };
+    const watch: Watch = { isRun: watchAll, on: watchAll, line: undefined, lines: new WeakMap(), followed: undefined };
     const module = open((host) => new Life(transport, watch, host));
     const positionOf = (seen: unknown): Position | undefined => {
       const line = seen instanceof Fault ? seen.line : watch.lines.get(seen as object);
@@ -26,6 +26,7 @@ export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModul
       // The program has no frames on this stack, so its `line` call stands in for them.
       Error: function (this: object) {
         if (watch.line !== undefined) watch.lines.set(this, watch.line);
+        if (watch.followed?.latest) watch.followed.lives.set(this, watch.followed.latest);
       } as unknown as ErrorConstructor,
       describe: (thrown) => ({
         error: thrown instanceof Fault ? thrown.message : realm.describe(thrown).error,
@@ -35,8 +36,13 @@ export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModul
         typeof seen === 'function' && seen.name !== ''
           ? { line: 1, column: 1, ...positionOf(seen), within: seen.name }
           : positionOf(seen),
+      followWaits() {
+        const { lives }: Followed = (watch.followed = { lives: new Map() });
+        return (node, seen) => (lives.get(node) ?? lives.get(seen))?.blocked();
+      },
       listen(on) {
         watch.on = on || watchAll;
+        if (!on) watch.followed = undefined;
         realm.listen(on);
       },
       reseed(seed) {

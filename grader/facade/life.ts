@@ -1,8 +1,12 @@
 /** One process of the learner's, from its start to its crash or the end of the execution. Handles the common calls. */
-import type { Channel, Frame, Transport, Value } from '#contract/judge/program-protocol.ts';
+import type { Blocked } from '#contract/judge/judge-session.ts';
+import { type Channel, type Frame, lineIn, type Transport, type Value } from '#contract/judge/program-protocol.ts';
+import { Spin } from './spin.ts';
 
 /** What a facade gives a life. Arguments come from the program, so pass them to the suite as they are. */
 export interface Host {
+  /** The node's id, if the kata has nodes. */
+  node?: number;
   /** The life's clock, in virtual milliseconds. */
   now(): number;
   /** The wall clock when `now` was 0, in milliseconds since 1970. */
@@ -29,29 +33,46 @@ export const unknownCall = (): Fault => new Fault('Your program made a call that
 
 /** What all of a submission's lives share. */
 export interface Watch {
+  /** A run watches every life. */
+  readonly isRun: boolean;
   /** Whether lives that start now report their lines and output. */
   on: boolean;
   /** The line of the call that is being handled, if the program named it. */
   line: number | undefined;
   /** The line of the call within which the judge created an error, or set a timer. */
   readonly lines: WeakMap<object, number>;
+  /** Set during an execution whose waits are followed. */
+  followed: Followed | undefined;
+}
+
+export interface Followed {
+  /** The life that had the last event. */
+  latest?: Life;
+  /** By their nodes' ids, and by the errors that the judge created within their calls. */
+  readonly lives: Map<unknown, Life>;
 }
 
 const errorUnitsMax = 500;
 const nameUnitsMax = 100;
+/** A life's loops have all begun within this many events. Asking after each further one would slow a poller's verdict. */
+const followedEventsMax = 100;
 
 export class Life {
   readonly #host: Host;
   readonly #watch: Watch;
   readonly #channel: Channel;
   readonly #timers = new Map<Value | undefined, unknown>();
+  readonly #spin: Spin | undefined;
   #done = false;
+  #followedEvents = 0;
 
   /** Starts the life, which evaluates the learner's module. */
   constructor(transport: Transport, watch: Watch, host: Host) {
     this.#host = host;
     this.#watch = watch;
+    this.#spin = watch.isRun ? new Spin() : undefined;
     this.#channel = transport.open((call) => this.#hear(call));
+    if (host.node !== undefined) watch.followed?.lives.set(host.node, this);
     this.turn(['start', host.now(), Math.floor(Math.random() * 2 ** 32), host.epochMs, watch.on]);
   }
 
@@ -59,6 +80,7 @@ export class Life {
   turn(event: Frame): void {
     const watch = this.#watch;
     this.#done = false;
+    if (watch.followed) watch.followed.latest = this;
     try {
       this.#channel.turn(event);
     } catch (thrown) {
@@ -67,6 +89,12 @@ export class Life {
       throw thrown;
     }
     if (!this.#done) throw new Fault('Your program did not finish an event.');
+    if (watch.followed && this.#followedEvents++ < followedEventsMax) this.blocked();
+  }
+
+  /** See `Channel.blocked`. */
+  blocked(): Blocked | undefined {
+    return this.#channel.blocked?.();
   }
 
   /** Frees the life before the execution ends, as after a crash. */
@@ -77,7 +105,7 @@ export class Life {
   #hear(call: Frame): Value | undefined {
     if (this.#done) throw unknownCall();
     if (call[0] === 'line') {
-      this.#watch.line = lineOf(call[1]);
+      this.#watch.line = lineIn(call[1]);
       return undefined;
     }
     const answer = this.#answer(call);
@@ -105,7 +133,7 @@ export class Life {
         if (typeof call[1] === 'string') console.log(call[1]);
         return undefined;
       case 'failed':
-        throw new Fault(typeof call[1] === 'string' ? call[1].slice(0, errorUnitsMax) : 'Error', lineOf(call[2]));
+        throw new Fault(typeof call[1] === 'string' ? call[1].slice(0, errorUnitsMax) : 'Error', lineIn(call[2]));
       default:
         return host.hear(call);
     }
@@ -116,7 +144,7 @@ export class Life {
     const id = call[1];
     const name = call[3];
     if (!host.setTimer || typeof id !== 'number') throw unknownCall();
-    const fire = this.#firing(host, id);
+    const fire = this.#firing(host, id, call[2]);
     // A verdict names the function that broke a rule.
     if (typeof name === 'string') Object.defineProperty(fire, 'name', { value: name.slice(0, nameUnitsMax) });
     // A flood of events is blamed on the line that set the last timer.
@@ -126,13 +154,13 @@ export class Life {
   }
 
   /** The function has no name, and so no position, until the life is watched. */
-  #firing(host: Host, id: number): () => void {
+  #firing(host: Host, id: number, delayMs: Value | undefined): () => void {
+    const { line } = this.#watch;
     return (): void => {
+      const complaint = typeof delayMs === 'number' ? this.#spin?.fired(host.now(), delayMs) : undefined;
+      if (complaint !== undefined) throw new Fault(complaint, line);
       this.#timers.delete(id);
       this.turn(['timer', host.now(), id]);
     };
   }
 }
-
-const lineOf = (value: Value | undefined): number | undefined =>
-  Number.isSafeInteger(value) && (value as number) > 0 ? (value as number) : undefined;

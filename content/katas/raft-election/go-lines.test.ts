@@ -152,3 +152,16 @@ test.each(sample(culprits, ['a method that a timer calls'], ([culprit]) => culpr
     expect(broken!.within).toBe(within);
   },
 );
+
+const unitless = { ...requestFor(timers, ['50 * time.Millisecond', '50']), schedules: 12 };
+const timerLine = unitless.source.split('\n').findIndex((line) => line.includes('time.AfterFunc(')) + 1;
+
+test('a run names a heartbeat timer that lacks a unit @go', timeout, async () => {
+  const error = expect.stringContaining('after only 50 nanoseconds') as unknown;
+  expect(await judge.run(unitless)).toMatchObject({ kind: 'crashed', error, line: timerLine });
+});
+
+test('a failed verdict remarks on a timer that lacks a unit @go @full', timeout, async () => {
+  const message = expect.stringMatching(/only 50 nanoseconds.*time\.Millisecond/) as unknown;
+  expect(await judge.grade(unitless)).toMatchObject({ kind: 'failed', remarks: [{ message, line: timerLine }] });
+});

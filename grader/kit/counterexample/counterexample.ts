@@ -10,6 +10,7 @@ import type { Play, Shown } from '../scenario/scenario.ts';
 import { tallyLog } from '../world/log.ts';
 import type { Crash, Subject } from '../world/subject.ts';
 import { partOf } from '../world/with-events.ts';
+import { followWaits } from './blocked.ts';
 import type { Breach, Broken } from './breaches.ts';
 import { withDetails } from './details.ts';
 import { pictureOf, seenIn } from './picture.ts';
@@ -91,7 +92,7 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
 /**
  * Plays the counterexample once more, so that no other execution pays for this. Adds the statement or else the function
  * that broke the rule, if that is certain, and the details of its events. Call it after everything else is concluded.
- * It keeps nothing else, so a program that detects it can only hide or change its own line and output.
+ * It keeps nothing else, so a program that detects it can only hide or change its own lines and output.
  */
 export function* located(shrinking: Shrinking, { violation, last }: Told): Steps<LocatedViolation> {
   if (last === null) return violation;
@@ -100,6 +101,7 @@ export function* located(shrinking: Shrinking, { violation, last }: Told): Steps
   // A function's answer broke the rule, and no event took place.
   if (typeof by === 'function') return placed(violation, program.locate(by), program.locate(by));
   if (by === undefined && !mayBeObserved(last.trace)) return violation;
+  const withBlocked = followWaits(program, last);
   const { outcome, sights } = yield* playedClosely(shrinking, last.play, last.seed);
   const same = seenIn(outcome, violation.invariant);
   if (same?.finding.message !== violation.message) return violation;
@@ -108,7 +110,7 @@ export function* located(shrinking: Shrinking, { violation, last }: Told): Steps
   const trace = withDetails(counterexample.trace, pictureOf(same).picture.trace);
   const placeOf = (finding: Finding | undefined): Place => finding?.by && program.locate(sights.get(finding.by));
   const detailed = { ...violation, counterexample: { ...counterexample, trace } };
-  return placed(detailed, placeOf(same.finding), placeOf(same.cause?.finding));
+  return withBlocked(placed(detailed, placeOf(same.finding), placeOf(same.cause?.finding)), same, sights);
 }
 
 type Place = ReturnType<Program['locate']>;

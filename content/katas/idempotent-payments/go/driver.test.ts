@@ -64,7 +64,7 @@ describe('the line in a verdict @go', timeout, () => {
         beforeTheCharge('time.Sleep(time.Hour)'),
         'time.Hour',
         'every-request-answered',
-        'was a sleep',
+        'a sleep of',
       ],
       ['of a deadlock', ...neverRejects('select {}', 'deadlock: HandlePayment is blocked')],
       ['of a write to a nil map', ...neverRejects('map[int]int(nil)[0]++', 'assignment to entry in nil map')],

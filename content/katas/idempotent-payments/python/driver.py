@@ -211,6 +211,11 @@ class Driver(Life):
     def remarks(self, source: str) -> list[tuple[str, int]]:
         return unawaited_calls(source, COROUTINES)
 
+    def wait(self) -> tuple[int | None, float] | None:
+        awaited = self.handler._awaited if hasattr(self, "handler") else None
+        # Unlike `isinstance`, this cannot run the learner's code.
+        return self.awaits.get(id(awaited)) if issubclass(type(awaited), tasks.Work) else None
+
     def report(self) -> Frame:
         self.loop.run()
         error = self.handler._error

@@ -52,6 +52,7 @@ export default defineFacade((launch) => {
   }
 
   const hostOf = (node: Node, environment: Environment): Host => ({
+    node: environment.id,
     now: environment.now,
     // Nodes' wall clocks differ, or a generator seeded with the time would give them all the same timeouts.
     epochMs: firstDayMs + Math.floor(Math.random() * dayMs),

@@ -76,6 +76,8 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
   }
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
+    // Events earn CPU time, or a flood of them would look like an endless loop.
+    this.#subject.meter.count();
     const node = this.#nodes[step.node]!;
     const turn = unchangedTurn(step, this.#happened.length, node, this.#world.slots[step.node]!.disk);
     const tear = this.#saves.end(turn);

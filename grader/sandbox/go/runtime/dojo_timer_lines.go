@@ -10,11 +10,26 @@ import (
 // A timer this short, in nanoseconds, can flood a cluster with events. Its duration most likely lacks a unit.
 const dojoHasty = 200_000
 
+// DojoWatched is set in a life that reports its lines.
+var DojoWatched bool
+
+//go:wasmimport dojo timed
+func dojoTimed(line int32, nanos float64)
+
 // dojoNoteTimer keeps the line that sets a hasty timer. A flood is too long to be played again and watched.
 func dojoNoteTimer(t *timer, when int64) {
 	t.dojoHastyLine = 0
-	if when-dojoNanos < dojoHasty {
-		t.dojoHastyLine = DojoLine()
+	t.dojoSpentFor = 0
+	nanos := when - dojoNanos
+	if nanos >= dojoHasty && !DojoWatched {
+		return
+	}
+	line := DojoLine()
+	if nanos < dojoHasty {
+		t.dojoHastyLine = line
+	}
+	if DojoWatched {
+		dojoTimed(line, float64(nanos))
 	}
 }
 

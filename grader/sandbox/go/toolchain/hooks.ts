@@ -26,6 +26,9 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
       'func chansend(c *hchan, ep unsafe.Pointer, block bool, callerpc uintptr) bool {',
       'if block { DojoContend(callerpc) }',
     ),
+    followed('elemsize uint16', 'dojoWasRead bool'),
+    after('func send(c *hchan, sg *sudog, ep unsafe.Pointer, unlockf func(), skip int) {', 'c.dojoWasRead = true'),
+    after('func recv(c *hchan, sg *sudog, ep unsafe.Pointer, unlockf func(), skip int) {', 'c.dojoWasRead = true'),
   ],
   'runtime/lock_wasip1.go': [after('func beforeIdle(int64, int64) (*g, bool) {', 'if true { return dojoIdle() }')],
   'runtime/mem_wasm.go': [
@@ -43,6 +46,7 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
   ],
   'runtime/proc.go': [
     after('func doInit1(t *initTask) {', 'if dojoDefer(t) { return }'),
+    followed('mp.waitunlockf = unlockf', 'gp.waitsince = dojoNanos'),
     after('func runqput(pp *p, gp *g, next bool) {', 'if dojoQueue(gp) { return }'),
     after('func runqget(pp *p) (gp *g, inheritTime bool) {', 'if gp = dojoDequeue(); gp != nil { return gp, false }'),
   ],
@@ -55,7 +59,8 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
   ],
   'runtime/stack.go': [after('if newsize > maxstacksize || newsize > maxstackceiling {', 'dojoOverflow(gp)')],
   'runtime/time.go': [
-    after('type timer struct {', 'dojoHastyLine int32'),
+    after('type timer struct {', 'dojoHastyLine int32; dojoSpentFor uint64'),
+    after('func stopTimer(t *timeTimer) bool {', 'if true { return dojoStopTimer(&t.timer) }'),
     followed('gp.sleepWhen = when', 'dojoNoteTimer(t, when)'),
     followed('t.trace("new")', 'dojoNoteTimer(&t.timer, when)'),
     after('func resetTimer(t *timeTimer, when, period int64) bool {', 'dojoNoteTimer(&t.timer, when)'),

@@ -2,9 +2,12 @@
 import type { Channel, Collapse, Frame, Listener } from '#contract/judge/program-protocol.ts';
 import type { OpenCompiled } from '../../admitted-program.ts';
 import { ownName } from '../own-name.ts';
+import { HastyTimers } from './hasty-timers.ts';
 import type { Instance } from './instance.ts';
 import { type Instances, startInstances } from './instances.ts';
 import { Reader, Writer } from './slots.ts';
+import { stuckIn } from './stuck.ts';
+import { type Wait, waitsIn } from './waits.ts';
 
 /** As many frames as runtime/dojo_lines.go reads. */
 Error.stackTraceLimit = 48;
@@ -13,6 +16,7 @@ const closed = { thrown: new Error('This life has ended') };
 
 const openTransport: OpenCompiled = ({ bytes, limits }) => {
   const writer = new Writer();
+  const hastyTimers = new HastyTimers();
   let collapse: Collapse | undefined;
   let instances: Instances;
   let imports = 0;
@@ -54,6 +58,7 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
         throw thrown;
       }
     };
+    let homes: Map<unknown, Wait> | undefined;
     const channel: Channel = {
       turn(event) {
         if (end) throw end.thrown;
@@ -63,6 +68,18 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
         } catch (thrown) {
           end = { thrown };
           throw thrown;
+        }
+      },
+      blocked() {
+        if (end) return undefined;
+        try {
+          const now = waitsIn(instance.waits());
+          homes ??= new Map();
+          for (const wait of now.waits) if (!homes.has(wait.goroutine)) homes.set(wait.goroutine, wait);
+          return stuckIn(now, homes);
+        } catch (thrown) {
+          end = { thrown };
+          return undefined;
         }
       },
       close() {
@@ -80,9 +97,11 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
     load() {
       const module = new WebAssembly.Module(bytes);
       imports = WebAssembly.Module.imports(module).length;
-      instances = startInstances({ module, reader: new Reader(), writer, outOfMemory });
+      const timed = (line: number, nanos: number): void => hastyTimers.note(line, nanos);
+      instances = startInstances({ module, reader: new Reader(), writer, outOfMemory, timed });
       return undefined;
     },
+    remarks: () => hastyTimers.remarks(),
     open: channelTo,
     restart: () => open.forEach((channel) => channel.close()),
     collapse: () => collapse,

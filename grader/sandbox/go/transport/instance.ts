@@ -8,6 +8,7 @@ interface Exports {
   memory: WebAssembly.Memory;
   _initialize(): void;
   turn(slots: number): void;
+  waits(): void;
   layout(): void;
   function(index: number): void;
 }
@@ -19,9 +20,12 @@ export interface Shared {
   writer: Writer;
   /** Must throw. */
   outOfMemory(): never;
+  /** A watched life has set a timer. */
+  timed(line: number, nanos: number): void;
 }
 
 const lineUnitsMax = 16_384;
+const answersMax = 100;
 const ignore: Listener = () => undefined;
 
 export class Instance {
@@ -34,7 +38,7 @@ export class Instance {
   #dying = false;
   #unprinted = '';
 
-  constructor({ module, reader, writer, outOfMemory }: Shared) {
+  constructor({ module, reader, writer, outOfMemory, timed }: Shared) {
     const dojo = {
       read: (address: number): void => writer.copyTo(this.views(), address),
       write: (address: number, slots: number): number => {
@@ -49,6 +53,7 @@ export class Instance {
       },
       died: (line: number): never => this.fail(this.#unprinted.trim().replaceAll(/\n\t?/g, '; '), line),
       starved: outOfMemory,
+      timed,
     };
     const output = { listens: () => this.#watched || this.#dying, write: (text: string) => this.#print(text) };
     const system = systemFor(module, () => this.views(), output);
@@ -76,6 +81,19 @@ export class Instance {
     this.serve((call) => void (answer = call.slice(1)), false);
     question();
     return answer;
+  }
+
+  /** Returns the values of each call with which wire/waits.go answers. The life hears none of them. */
+  waits(): Frame[] {
+    const answers: Frame[] = [];
+    const listener = this.#listener;
+    this.#listener = (call) => void (answers.length < answersMax && answers.push(call.slice(1)));
+    try {
+      this.exports.waits();
+    } finally {
+      this.#listener = listener;
+    }
+    return answers;
   }
 
   /** Ends the event with the program's error. */

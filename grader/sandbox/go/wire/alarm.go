@@ -43,10 +43,10 @@ func moveAlarm(due int64) {
 
 // blamedForAlarm returns a function with its first line, or only a statement's line, or neither.
 func blamedForAlarm() (function string, line int32) {
-	if watched && Awaited != nil {
+	if runtime.DojoWatched && Awaited != nil {
 		return "", runtime.DojoLineOf(Awaited)
 	}
-	if line = runtime.DojoHastyLine(); line > 0 || !watched {
+	if line = runtime.DojoHastyLine(); line > 0 || !runtime.DojoWatched {
 		return "", line
 	}
 	return runtime.DojoWoken()

@@ -30,10 +30,7 @@ var (
 	Awaited runtime.DojoGoroutine
 )
 
-var (
-	watched bool
-	now     int64
-)
+var now int64
 
 //go:wasmexport turn
 func turn(slots int32) {
@@ -49,7 +46,7 @@ func turn(slots int32) {
 	}
 	if event == start {
 		seed, epoch := ReadInt(), ReadFloat()
-		watched = ReadBool()
+		runtime.DojoWatched = ReadBool()
 		whole, fraction := math.Modf(epoch)
 		runtime.DojoStart(uint64(seed), int64(whole)*1e6+nanos(fraction))
 	} else if event != timer {
@@ -82,7 +79,7 @@ func OnPlaceholder(report func()) {
 
 // Here tells a watching judge which of the learner's lines makes the next call.
 func Here() {
-	if watched {
+	if runtime.DojoWatched {
 		tellLine(runtime.DojoLine())
 	}
 }

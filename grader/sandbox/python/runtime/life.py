@@ -13,6 +13,7 @@ from wire import DONE, Frame, call, calls
 
 class Life:
     __slots__ = (
+        "awaits",
         "epoch_ms",
         "generator",
         "had_effects",
@@ -32,6 +33,8 @@ class Life:
         self.generator: Random | None = None
         self.lent: namespaces.Lent | None = None
         self.timers: dict[int, Callable[[], object]] = {}
+        self.awaits: dict[int, tuple[int | None, float]] = {}
+        """In a watched life, where and when each task was last awaited, by its id."""
         self.last_timer = self.numbers_copied = 0
 
     def on_start(self, seed: int, epoch_ms: float, watched: bool) -> Frame:
@@ -51,6 +54,10 @@ class Life:
     def remarks(self, source: str) -> list[tuple[str, int]]:
         """Sentences that may explain a failure, with their lines."""
         return []
+
+    def wait(self) -> tuple[int | None, float] | None:
+        """The line on which a handler awaits its own tasks, and since when."""
+        return None
 
     def report(self) -> Frame:
         """The call that ends an event."""

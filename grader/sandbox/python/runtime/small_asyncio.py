@@ -6,7 +6,7 @@ from types import CoroutineType
 from typing import Any
 
 from missing import lacking_attribute
-from tasks import CANCELLED, CancelledError, Future, Task, running_loop
+from tasks import CANCELLED, CancelledError, Future, Task, Work, running_loop
 
 __all__ = ["CancelledError", "Task", "TimeoutError", "create_task", "gather", "shield", "sleep", "wait_for"]
 
@@ -68,7 +68,7 @@ def shield(arg: Awaitable[Any]) -> Future:
     return outer
 
 
-class _Gathering(Future):
+class _Gathering(Work):
     __slots__ = ("_cancelling", "_children")
 
     def __init__(self, children: list[Future]) -> None:

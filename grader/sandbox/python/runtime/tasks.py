@@ -9,6 +9,7 @@ from collections.abc import Callable, Coroutine, Generator
 from types import CoroutineType
 from typing import Any, NoReturn
 
+import wire
 from missing import lacking
 
 PENDING, FINISHED, CANCELLED = range(3)
@@ -135,7 +136,18 @@ for _name in (
     setattr(Future, _name, _absent(_name))
 
 
-class Task(Future):
+class Work(Future):
+    """A result that depends on the learner's own coroutines, and so may never come."""
+
+    __slots__ = ()
+
+    def __await__(self) -> Generator[Future, None, Any]:
+        if wire.watched:
+            wire.life.awaits[id(self)] = (wire.current_line(), wire.life.now)
+        return super().__await__()
+
+
+class Task(Work):
     """A coroutine that runs beside the others."""
 
     __slots__ = ("_awaited", "_coroutine", "_must_cancel", "_reason")

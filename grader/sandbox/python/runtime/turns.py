@@ -89,6 +89,10 @@ def command() -> None:
             missing.forget()
     elif name == "missed":
         calls.extend(missing.frames())
+    elif name == "wait":
+        life = _lives[arguments[0]]
+        if wait := life.wait():
+            calls.append(("done", wait[0], life.now - wait[1]))
     elif name == "remarks":
         calls.extend(("remark", *remark) for remark in identity.remarks())
     elif name in ("sampler", "try"):

@@ -1,6 +1,6 @@
 /** Python's transport: all lives share one interpreter. Bundled into a script of its own, which runs in the isolate. */
-import type { LocatedRemark, Missed } from '#contract/judge/judge-session.ts';
-import type { Frame, Listener, Refusal, Value } from '#contract/judge/program-protocol.ts';
+import type { Blocked, LocatedRemark, Missed } from '#contract/judge/judge-session.ts';
+import { type Frame, type Listener, type Refusal, stuckAfterMs, type Value } from '#contract/judge/program-protocol.ts';
 import type { OpenTransport } from '../../admitted-program.ts';
 import { readImage } from './image.ts';
 import { runtime, startInterpreter } from './interpreter.ts';
@@ -57,6 +57,11 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
           if (!alive.has(life)) throw new Error('This life has ended');
           interpreter.enter(life, event, replays.listenerFor(life, event, listener));
         },
+        blocked() {
+          let blocked: Blocked | undefined;
+          if (alive.has(life)) command(['wait', 0, life], (call) => void (blocked ??= blockedOf(call)));
+          return blocked;
+        },
         close() {
           if (alive.delete(life)) command(['end', 0, life]);
         },
@@ -81,6 +86,11 @@ const remarkOf = ([, message, line]: Frame): LocatedRemark => ({
   message: typeof message === 'string' ? message.slice(0, 200) : '',
   ...(isPosition(line) && { line, column: 1 }),
 });
+
+const blockedOf = ([, line, waitedMs]: Frame): Blocked | undefined =>
+  isPosition(line) && typeof waitedMs === 'number' && waitedMs > stuckAfterMs
+    ? { who: 'the handler', line, doing: 'awaiting a task that never finished' }
+    : undefined;
 
 const missedOf = ([, error, line, times, effect]: Frame): Missed => ({
   error: typeof error === 'string' ? error.slice(0, 500) : '',

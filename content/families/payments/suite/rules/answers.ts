@@ -1,6 +1,6 @@
 /** Rules for the response itself: every request gets one, and its status is true. */
 import { grouped } from '#contract/text/counted.ts';
-import { finding } from '#grader/check/finding.ts';
+import { finding, omission } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import { arrived, because, clock, done, ended, errorText, name, Name, when } from '../../world/phrases.ts';
@@ -51,7 +51,7 @@ export const everyRequestAnswered = defineRule<History>({
     if (run.end.kind !== 'unanswered') return null;
     const last = run.calls.at(-1);
     const found = finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, last)}, ${answerMsMax / 60_000} minutes later; its handler ${waitText(run)}.`;
-    const told = because(found, lastCallOf(run, history));
+    const told = omission(because(found, lastCallOf(run, history)));
     return last && isEndlessSleep(last) ? { ...told, by: last } : told;
   }),
 });
@@ -66,9 +66,10 @@ function waitText({ calls }: Run): string {
     return `had made ${grouped(callsMax)} calls, which is the limit. Await each call before you make the next`;
   const pending = calls.findLast(({ settledAt }) => settledAt === null);
   if (!pending) return 'was waiting for a promise that never settles, with no calls pending';
-  const doing = typeof pending.deed === 'number' ? `in a sleep of ${clock(pending.deed)}` : 'still busy';
+  const doing =
+    typeof pending.deed === 'number' ? `still had a sleep of ${clock(pending.deed)} running` : 'was still busy';
   const slowed = `. After ${grouped(fastCallsMax)} calls, its polls took up to 10 seconds each. Use now() to end the wait`;
-  return `was ${doing}, at call number ${grouped(calls.length)}${calls.length > fastCallsMax ? slowed : ''}`;
+  return `${doing}, at call number ${grouped(calls.length)}${calls.length > fastCallsMax ? slowed : ''}`;
 }
 
 const statuses = [200, 201, 400, 402, 409, 422, 502, 503, 504];

@@ -1,4 +1,4 @@
-import { finding } from '#grader/check/finding.ts';
+import { finding, omission } from '#grader/check/finding.ts';
 import type { NodeBook } from '../books/book-entries.ts';
 import { lastSent } from './last-calls.ts';
 import { article, headed, Name, name, receives, replyTo, type Rule, sends, when } from './rule.ts';
@@ -39,7 +39,9 @@ export const everyRequestAnswered: Rule = {
       const instead = turn.sent[0] ? `no ${expected!}` : 'nothing';
       return headed(
         'A request got no answer',
-        finding`${Name(node)}, a ${node.role.toLowerCase()} in term ${node.term}, received ${article(request.message.type)} for term ${request.message.term} from ${name(sender)} ${when(turn, turn)} and did not answer it: it sent ${instead} in that event. ${lastSent(node, books)}`,
+        omission(
+          finding`${Name(node)}, a ${node.role.toLowerCase()} in term ${node.term}, received ${article(request.message.type)} for term ${request.message.term} from ${name(sender)} ${when(turn, turn)} and did not answer it: it sent ${instead} in that event. ${lastSent(node, books)}`,
+        ),
       );
     }
     return headed(

@@ -1,4 +1,4 @@
-import { finding, type Finding } from '#grader/check/finding.ts';
+import { finding, type Finding, omission } from '#grader/check/finding.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
 import { logEnd } from '../../world/node-state.ts';
 import type { NodeBook, Turn, Wait } from '../books/book-entries.ts';
@@ -41,7 +41,9 @@ export const candidacyStartsNewTerm: Rule = {
       return finding`${Name(node)} went from term ${node.term} to term ${turn.term} ${when(turn, turn)} and was a follower afterwards. A node that raises its own term must become a candidate.`;
     for (const peer of books.nodes) {
       if (peer === node || asks.some((flight) => flight.to === peer.index)) continue;
-      return finding`${Name(node)} started an election for term ${turn.term} ${when(turn, turn)} and did not ask ${name(peer)} for its vote.`;
+      return omission(
+        finding`${Name(node)} started an election for term ${turn.term} ${when(turn, turn)} and did not ask ${name(peer)} for its vote.`,
+      );
     }
     return misstatedLog(turn, asks);
   },

@@ -1,4 +1,4 @@
-import { finding, type Finding } from '#grader/check/finding.ts';
+import { finding, type Finding, omission } from '#grader/check/finding.ts';
 import type { NodeBook, Turn, Vote } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
 import { beatMaxMs } from '../books/election-timers.ts';
@@ -73,7 +73,9 @@ export const heartbeatOnWinning: Rule = {
         turn.sent.some((flight) => flight.to === peer.index && flight.message.type === 'AppendEntries')
       )
         continue;
-      return finding`${Name(turn.node)} became leader of term ${turn.term} ${when(turn, turn)} but sent no AppendEntries to ${name(peer)} in that event.`;
+      return omission(
+        finding`${Name(turn.node)} became leader of term ${turn.term} ${when(turn, turn)} but sent no AppendEntries to ${name(peer)} in that event.`,
+      );
     }
     return null;
   },
@@ -142,7 +144,7 @@ function lateBeat(node: NodeBook, peer: NodeBook, now: Turn | { at: number }, bo
     node.resumedAt > last.at ? `, counted from the end of its pause at ${milliseconds(node.resumedAt)}` : '';
   const found = finding`${Name(node)}, leader of term ${node.term}, sent AppendEntries to ${name(peer)} ${when(last)} and ${next} ${then}, ${milliseconds(now.at - last.at)} later. The maximum is ${beatMaxMs} ms${paused}.${silenceOf(node, peer, books)}`;
   const headline = beats ? 'A heartbeat came too late' : 'A leader missed a heartbeat';
-  return withLastCall(headed(headline, found), lastTimerOf(node, last.event, books));
+  return withLastCall(headed(headline, omission(found)), lastTimerOf(node, last.event, books));
 }
 
 /** Some leaders give up on a peer that leaves several heartbeats unanswered. */

@@ -1,4 +1,4 @@
-import { finding, type Finding } from '#grader/check/finding.ts';
+import { finding, type Finding, omission } from '#grader/check/finding.ts';
 import type { Network } from '#grader/sim/world/schedule.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
@@ -107,7 +107,9 @@ export class Watch {
       ? `node ${leader.id} led term ${leader.term}, but not every node followed it`
       : `there was no leader, and the term had reached ${Math.max(...connected.map(({ term }) => term))}`;
     const last = books.happened.findLast(({ node }) => connected.includes(node)) as Turn;
-    const found = finding`From ${milliseconds(this.#calmAt)} onwards, nothing failed and ${who}. After 6,000 ms, ${state}. ${Name(last.node)}’s last event was ${when(last)}.`;
+    const found = omission(
+      finding`From ${milliseconds(this.#calmAt)} onwards, nothing failed and ${who}. After 6,000 ms, ${state}. ${Name(last.node)}’s last event was ${when(last)}.`,
+    );
     const timed = withLastCall(found, lastTimerOf(last.node, last.event, books));
     const request = lastRequestOf(last.node, books);
     return request === null ? timed : { ...withLastCall(timed, request), by: timed.by ?? request.by };

@@ -1,6 +1,6 @@
 /** Rules for counting votes: a majority is necessary to lead, and enough. */
 import { takesDown } from '#contract/verdict/faults.ts';
-import { finding } from '#grader/check/finding.ts';
+import { finding, omission } from '#grader/check/finding.ts';
 import { size, type NodeBook, type Turn } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
 import { lastOf, presentLife } from './looking-back.ts';
@@ -70,7 +70,9 @@ export const wonElectionTaken: Rule = {
     if (!candidacy || turn.role === 'Leader') return null;
     const votes = size(books.grantsWith(turn)) + 1;
     if (votes < books.majority) return null;
-    return finding`${Name(turn.node)} held ${votes} of ${books.nodes.length} votes in term ${turn.term} ${when(turn, turn)}, a majority, but was not leader after that event.${secondThoughts(turn, books)}${beyondIndexes(books.nodes)}`;
+    return omission(
+      finding`${Name(turn.node)} held ${votes} of ${books.nodes.length} votes in term ${turn.term} ${when(turn, turn)}, a majority, but was not leader after that event.${secondThoughts(turn, books)}${beyondIndexes(books.nodes)}`,
+    );
   },
 };
 

@@ -2,7 +2,7 @@
  * The sentences for an election that came too soon or too late. The books know when a timer should have been reset,
  * and only the node's own calls show what it did.
  */
-import { finding, type Finding } from '#grader/check/finding.ts';
+import { finding, type Finding, omission } from '#grader/check/finding.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
 import { beatMaxMs, electionMinMs, stepDownCause } from '../books/election-timers.ts';
@@ -44,7 +44,7 @@ export function late(node: NodeBook, now: Turn | { at: number }, books: Books): 
     ? finding`${Name(node)} ${did} ${when(reset)}, ${duty}. ${resetsNothing(temptation, books)} ${when(temptation)}, which must not reset or stop the timer. It ${missed} ${then}, after ${after}.${askedAgain(node, books)}`
     : finding`${Name(node)} ${did} ${when(reset)}, ${duty}. It ${missed} ${then}, ${after} later.${askedAgain(node, books)}`;
   const headline = stands ? 'An election started too late' : 'A node did not stand for election in time';
-  return withLastCall(headed(headline, found), lastTimerOf(node, reset.event, books));
+  return withLastCall(headed(headline, omission(found)), lastTimerOf(node, reset.event, books));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { finding } from '#grader/check/finding.ts';
+import { finding, omission } from '#grader/check/finding.ts';
 import type { NodeBook, Turn } from '../books/book-entries.ts';
 import { hearsMajority } from './looking-back.ts';
 import { halfSaved, headed, anySent, article, Name, name, receives, when, type Rule } from './rule.ts';
@@ -85,7 +85,9 @@ export const higherTermAdopted: Rule = {
     if (turn.term !== message.term)
       return headed(
         'A node did not adopt a higher term',
-        finding`${Name(node)}, in term ${node.term}, received ${article(message.type)} for term ${message.term} from ${name(sender)} ${when(turn, turn)}, but was in term ${turn.term} afterwards.`,
+        omission(
+          finding`${Name(node)}, in term ${node.term}, received ${article(message.type)} for term ${message.term} from ${name(sender)} ${when(turn, turn)}, but was in term ${turn.term} afterwards.`,
+        ),
       );
     if (turn.role !== 'Follower')
       return headed(
@@ -152,6 +154,8 @@ export const candidateYields: Rule = {
     const { node, received } = turn;
     if (received === null || received.message.type !== 'AppendEntries' || node.role !== 'Candidate') return null;
     if (received.message.term !== node.term || turn.role === 'Follower') return null;
-    return finding`${Name(node)}, a candidate in term ${node.term}, received an AppendEntries for that term from ${name(books.nodes[received.from] as NodeBook)} ${when(turn, turn)} but ${roleAfter(turn)}.`;
+    return omission(
+      finding`${Name(node)}, a candidate in term ${node.term}, received an AppendEntries for that term from ${name(books.nodes[received.from] as NodeBook)} ${when(turn, turn)} but ${roleAfter(turn)}.`,
+    );
   },
 };
