@@ -19,18 +19,26 @@ const glyphs: Record<StageResult['outcome'], LucideIcon> = {
 export function StageRow({ stages }: { stages: readonly StageResult[] }) {
   // A single stage would only repeat the heading.
   if (stages.length < 2) return null;
+  const shown = shownStages(stages);
   return (
-    <ol className="stage-row" aria-label="Stages">
-      {shownStages(stages).map(({ id, title, outcome }) => {
-        const Glyph = glyphs[outcome];
-        return (
-          <li key={id} data-stage={outcome}>
-            <Glyph {...smallIcon} />
-            <span>{withCode(title)}</span> <span className="sr-only">{stageWords[outcome]}</span>
-          </li>
-        );
-      })}
-    </ol>
+    <>
+      <div className="stage-meter" aria-hidden="true">
+        {shown.map(({ id, outcome }) => (
+          <i key={id} data-stage={outcome} />
+        ))}
+      </div>
+      <ol className="stage-row" aria-label="Stages">
+        {shown.map(({ id, title, outcome }) => {
+          const Glyph = glyphs[outcome];
+          return (
+            <li key={id} data-stage={outcome}>
+              <Glyph {...smallIcon} />
+              <span>{withCode(title)}</span> <span className="sr-only">{stageWords[outcome]}</span>
+            </li>
+          );
+        })}
+      </ol>
+    </>
   );
 }
 
