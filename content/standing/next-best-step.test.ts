@@ -153,3 +153,10 @@ it('a kata’s own step is its requirement, then its explanation, then nothing',
   expect(stepAfter(pass('raft-election'))).toMatchObject({ kind: 'explain', kata: 'raft-election' });
   expect(stepAfter(pass('raft-election'), ...everySentence)).toBeUndefined();
 });
+
+it('a step about a text names its kata, because other katas’ pages show it too', () => {
+  const back = explanation('logical-clocks', { review: returned });
+  const own = explanation('raft-election', { review: { kind: 'waiting', for: 'writer' } });
+  expect(next(back).title).toBe('Revise your explanation for Lamport and vector clocks');
+  expect(next(own).title).toBe('Assess your explanation for Raft leader election');
+});

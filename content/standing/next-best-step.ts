@@ -1,6 +1,6 @@
 /** Chooses the step that advances a standing most. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { findExplanationTask } from '../catalogue.ts';
+import { findExplanationTask, findKata } from '../catalogue.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';
@@ -113,10 +113,14 @@ function assessArgument({ evidence }: RequirementStanding): NextBestStep[] {
   return [assessStep(best.argument, 'Optional: it already counts. Compare it with the key to see what it misses.')];
 }
 
+/** Names the kata too, because a step also shows on other katas' pages. */
+const textName = ({ kind, kata }: Pick<WritingItem, 'kind' | 'kata'>): string =>
+  `${kind} for ${findKata(kata)?.title ?? kata}`;
+
 const assessStep = ({ id, kind, kata }: WritingItem, text: string): NextBestStep => ({
   kind: 'assess',
   kata,
-  title: `Assess your ${kind}`,
+  title: `Assess your ${textName({ kind, kata })}`,
   text,
   act: 'Compare with the key',
   href: `/writings/${id}`,
@@ -135,7 +139,7 @@ function revise(standing: RequirementStanding): NextBestStep[] {
     .map(({ writing }) => ({
       kind: 'revise',
       kata: writing.kata,
-      title: `Revise your ${writing.kind}`,
+      title: `Revise your ${textName(writing)}`,
       text: 'It was returned. Read the feedback, then submit a revision.',
       act: 'Read feedback',
       href: hrefOf(writing),
