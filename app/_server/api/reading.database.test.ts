@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import { exportFiles } from '#contract/api/resources.ts';
-import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedAt, failedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { database } from '../database.ts';
 import { etcd, explain, pass, raft, someTerm } from '../gradebook/testing/term.ts';
 import { started, startedAt, submitted } from '../testing/attempt.ts';
@@ -96,4 +96,16 @@ it('the API hides old work and unbroken rules during a from-memory attempt', asy
   const { body } = await ask(`/submissions/${id}`);
   expect(body.verdict.rules).toMatchObject([{ id: 'shown' }]);
   expect(JSON.stringify(body)).not.toMatch(/secret|pasted/);
+});
+
+it('the API gives a verdict with its stages, lead, headline, cause and node at fault', async () => {
+  const actor = await someActor();
+  const { id } = await submitted(actor, startedAt);
+  const verdict = failedAt(1, ['harm']);
+  const lead = verdict.violations[0]!;
+  lead.cause = { invariant: 'slip', headline: 'A slip', message: 'It slipped.', causes: [0], cited: [10], line: 3 };
+  lead.counterexample.atFault = 0;
+  await database().submission.update({ where: { id }, data: { state: 'done', verdict } });
+  const { body } = await (await clientOf(actor, 'read')).ask(`/submissions/${id}`);
+  expect(body.verdict).toEqual(verdict);
 });
