@@ -6,6 +6,7 @@ import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/goo
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
 import { dailyStories } from '#content/spotting/next-stories.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import { analyse } from './analysis.ts';
 import { minuteMs } from './calendar.ts';
 import type { Step } from './learner.ts';
@@ -34,7 +35,8 @@ const asking =
     const { id: accountId, instructorId, rows, random } = learner;
     const { id: submissionId, program, createdAt } = rows.submissions.at(-1)!;
     const { cohortId } = rows.memberships.findLast((membership) => membership.accountId === accountId)!;
-    const line = (program.verdict.kind === 'failed' && program.verdict.violations[0]?.line) || 1;
+    const lead = leadOf(program.verdict);
+    const line = lead?.cause?.line ?? lead?.line ?? 1;
     const askedAt = new Date(createdAt.getTime() + minuteMs);
     const conversationId = idAt(random, askedAt);
     const say = (authorId: string, text: string, saidAt: Date) =>

@@ -1,6 +1,7 @@
 /** How a kata goes: some tries that fail, then one that passes; sometimes the time runs out first. */
 import { findKata } from '#content/catalogue.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { addCodeAttempt, type Try } from './attempt.ts';
 import { minuteMs } from './calendar.ts';
@@ -20,9 +21,14 @@ export const inOrder = (programs: readonly Program[], usedMs: number): Try[] =>
     afterMs: usedMs * (programs.length === 1 ? 1 : 0.45 + (0.55 * index) / (programs.length - 1)),
   }));
 
-/** Common mistakes come more often. */
+export const stagesHeldBy = ({ verdict }: Program): number =>
+  stagesOf(verdict).filter(({ outcome }) => outcome === 'held').length;
+
+/** Common mistakes come more often, and those of earlier stages first. */
 export const someMistakes = (random: Random, { mistakes }: Approach, count: number): Program[] =>
-  Array.from({ length: count }, () => mistakes[Math.floor(random.fraction() ** 1.7 * mistakes.length)]!);
+  Array.from({ length: count }, () => mistakes[Math.floor(random.fraction() ** 1.7 * mistakes.length)]!).sort(
+    (one, other) => stagesHeldBy(one) - stagesHeldBy(other),
+  );
 
 /** Solves a kata after `fails` tries or so. */
 export const solve =

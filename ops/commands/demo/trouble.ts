@@ -1,31 +1,30 @@
 /** How demo learners get stuck, one way per reason in content/trouble/stuck.ts, and what others are working on now. */
+import { leadOf } from '#contract/verdict/lead.ts';
 import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
-import { inOrder, limitMsOf, someMistakes } from './solving.ts';
+import { inOrder, limitMsOf, someMistakes, stagesHeldBy } from './solving.ts';
 
 const raft = 'raft-election';
 const payments = 'idempotent-payments';
 
-const rulesOf = ({ verdict }: Program): string[] =>
-  verdict.kind === 'failed' ? verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant) : [];
+const ruleShownBy = ({ verdict }: Program): string | undefined => leadOf(verdict)?.invariant;
 
-/** The mistakes that break the most commonly broken rule. */
-function alike({ mistakes }: Approach): Program[] {
-  const breaking = (rule: string): Program[] => mistakes.filter((program) => rulesOf(program).includes(rule));
-  return mistakes
-    .flatMap(rulesOf)
-    .map(breaking)
-    .reduce((most, some) => (some.length > most.length ? some : most));
-}
+const largest = (groups: readonly Program[][]): Program[] =>
+  groups.reduce((most, some) => (some.length > most.length ? some : most));
 
-/** Mistakes that each break a different rule. */
-const unlike = ({ mistakes }: Approach): Program[] =>
-  mistakes.reduce<Program[]>((chosen, program) => {
-    const taken = chosen.flatMap(rulesOf);
-    return rulesOf(program).some((rule) => taken.includes(rule)) ? chosen : [...chosen, program];
-  }, []);
+/** A learner whose stages rise is not stuck, so a stuck one's mistakes all come from one of these groups. */
+const byStage = ({ mistakes }: Approach): Program[][] => [...Map.groupBy(mistakes, stagesHeldBy).values()];
+
+const byRule = (programs: readonly Program[]): Program[][] => [...Map.groupBy(programs, ruleShownBy).values()];
+
+/** Mistakes whose verdicts open with one rule. */
+const alike = (approach: Approach): Program[] => largest(byStage(approach).flatMap(byRule));
+
+/** Mistakes whose verdicts each open with a different rule. */
+const unlike = (approach: Approach): Program[] =>
+  largest(byStage(approach).map((programs) => byRule(programs).map(([first]) => first!)));
 
 const repeated = (programs: readonly Program[], count: number): Program[] =>
   Array.from({ length: count }, (_, index) => programs[index % programs.length]!);
