@@ -1,6 +1,6 @@
 /** How far a submission got through its kata's stages. Pure. */
 import { z } from 'zod';
-import { stageResultSchema } from '#contract/verdict/verdict.ts';
+import { stageResultSchema, type StageResult } from '#contract/verdict/verdict.ts';
 
 export interface Progress {
   /** Whether nothing is wrong but stages that are not started. */
@@ -32,6 +32,10 @@ export function progressIn(column: unknown): Progress | undefined {
     }
   );
 }
+
+/** Each stage's outcome in that column, by position. */
+export const outcomesIn = (column: unknown): StageResult['outcome'][] | undefined =>
+  columnSchema.safeParse(column).data?.stages;
 
 /** The count before "stages": "2 of 4". Null if no stage holds yet, or if there is only one, as in a part. */
 export const stagesHeld = (progress: Progress | undefined): string | null =>

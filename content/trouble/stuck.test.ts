@@ -35,8 +35,8 @@ const marksOf = (work: Partial<LearnerWork>): string[] =>
   stuckOn({ left: true, katas: [], open: [], seenAt: ago(1), ...work }, now).map((stuck) => wordsOf(stuck).mark);
 
 describe('stuck learners', () => {
-  it('a learner is stuck when the last tries all break one rule, even if they break others too', () => {
-    const tries = [failed(40, 'x'), failed(30, 'a', 'b'), failed(20, 'b'), failed(10, 'c', 'b'), failed(5, 'b', 'c')];
+  it('a learner is stuck when the last verdicts all open with one rule, even if they break others too', () => {
+    const tries = [failed(40, 'x'), failed(30, 'b', 'a'), failed(20, 'b'), failed(10, 'b', 'c'), failed(5, 'b', 'c')];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, same rule']);
     const [stuck] = stuckOn({ left: true, katas: [raft(tries)], open: [], seenAt: ago(1) }, now);
     expect(wordsOf(stuck!).why).toBe('Raft leader election: each of the last 4 tries broke “b”.');
@@ -116,6 +116,16 @@ describe('learners who are not stuck', () => {
 
   it('a learner is not stuck when they begin again and climb the same stages', () => {
     const tries = [3, 3, 1, 1, 2, 2, 3].map((held) => staged(held));
+    expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
+  });
+
+  it('a learner is not stuck while their stages rise, even on one rule or for the second time', () => {
+    const tries = [0, 0, 1, 1, 2, 2, 3, 0, 1, 1, 2, 2, 3].map((held) => staged(held, 'a', 4));
+    for (const count of tries.keys()) expect(marksOf({ katas: [raft(tries.slice(0, count + 1))] })).toEqual([]);
+  });
+
+  it('a learner is not stuck on a rule that their verdicts have only listed so far', () => {
+    const tries = [failed(40, 'a', 'z'), failed(30, 'b', 'z'), failed(20, 'c', 'z'), failed(10, 'z')];
     expect(marksOf({ katas: [raft(tries)] })).toEqual([]);
   });
 

@@ -2,7 +2,7 @@
  * Decides from a learner's work whether they need an instructor, and why. Pure. Every threshold is defined here, and
  * the pages show them.
  */
-import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { findKata } from '../catalogue.ts';
 import type { Progress } from './progress.ts';
 
@@ -10,7 +10,7 @@ const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
 
 export const stuckThresholds = {
-  /** Judged submissions in a row that break the same rule or end the same way. */
+  /** Judged submissions in a row that open with the same rule or end the same way, and get no stage further. */
   sameRuleTries: 4,
   /** Judged submissions in a row that fail on any rule, and get no stage further. */
   failedTries: 6,
@@ -33,10 +33,13 @@ export const isSetAside = (triedAt: Date, now: Date): boolean =>
 /** A judged submission. Callers leave out internal errors, which aren't the learner's fault. */
 export interface Try {
   outcome: Exclude<Verdict['kind'], 'internal-error'>;
-  /** Ids of the rules it broke, worst first. */
+  /** Ids of the rules it broke. Its verdict opens with the first. */
   rules: readonly string[];
-  /** Absent if its verdict has no stages, or is a whole pass. */
+  /** Both are absent if its verdict has no stages, or is a whole pass. */
   progress?: Progress | undefined;
+  stages?: readonly Pick<StageResult, 'id' | 'outcome'>[] | undefined;
+  /** Set if only a part of the kata was judged. */
+  isPart?: true;
 }
 
 /** An unfinished try is no pass, but no failure either. */
@@ -76,7 +79,7 @@ export interface LearnerWork {
 export type Stuck =
   | { kind: 'time'; kata: string; leftMs: number }
   /**
-   * `rule` is the one that all the last tries broke. It is null if they broke no rule but all ended with the same
+   * `rule` is the one that the last verdicts all open with. It is null if they broke no rule but all ended with the same
    * `outcome`.
    */
   | { kind: 'same-rule'; kata: string; tries: number; rule: string | null; outcome: Try['outcome'] }
@@ -107,19 +110,19 @@ function runningOut({ kata, startedAt, deadlineAt }: OpenAttempt, katas: readonl
 }
 
 /** The tries since the last pass. */
-export const sincePass = (tries: readonly Try[]): readonly Try[] =>
+const sincePass = (tries: readonly Try[]): readonly Try[] =>
   tries.slice(tries.findLastIndex(({ outcome }) => outcome === 'passed') + 1);
 
 /** Reports at most one reason, the most specific. */
 function gettingNowhere({ kata, tries }: KataWork): Stuck[] {
-  const unpassed = sincePass(tries);
-  const last = unpassed.at(-1);
+  const level = sinceAdvance(sincePass(tries));
+  const last = level.at(-1);
   if (last === undefined) return [];
-  const worst = ruleBrokenLongest(lastFailures(unpassed), last);
-  if (worst.tries >= stuckThresholds.sameRuleTries)
-    return [{ kind: 'same-rule', kata, outcome: last.outcome, ...worst }];
-  const level = sinceAdvance(unpassed);
   const failed = lastFailures(level);
+  // A verdict shows one mistake. The other rules that it lists may belong to stages that are still to come.
+  const alike = countBack(failed, ({ outcome, rules }) => outcome === last.outcome && rules[0] === last.rules[0]);
+  if (alike >= stuckThresholds.sameRuleTries)
+    return [{ kind: 'same-rule', kata, outcome: last.outcome, rule: last.rules[0] ?? null, tries: alike }];
   const rules = new Set(failed.flatMap((one) => one.rules)).size;
   if (failed.length >= stuckThresholds.failedTries) return [{ kind: 'failures', kata, tries: failed.length, rules }];
   return level.length >= stuckThresholds.sameStageTries
@@ -131,26 +134,25 @@ function gettingNowhere({ kata, tries }: KataWork): Stuck[] {
 const lastFailures = (tries: readonly Try[]): readonly Try[] => tries.slice(tries.length - countBack(tries, isFailure));
 
 /**
- * The tries from the last one in which more stages held than in any before it. If even fewer stages are started
- * than once held, the learner has begun again, and the earlier best no longer applies.
+ * The tries from the last advance: a rise to a number of stages that have not held since the advance before. So a second
+ * climb advances, but going back and forth does not. If fewer stages are started than held then, the learner has
+ * begun again.
  */
 function sinceAdvance(tries: readonly Try[]): readonly Try[] {
-  let [from, best] = [0, 0];
+  let from = 0;
+  let seen = new Set([0]);
+  let previous = 0;
   for (const [index, { progress }] of tries.entries()) {
     if (progress === undefined) continue;
-    if (progress.held > best || progress.started < best) [from, best] = [index, progress.held];
+    const { held, started } = progress;
+    if ((held > previous && !seen.has(held)) || started < Math.max(...seen)) {
+      from = index;
+      seen = new Set();
+    }
+    seen.add(held);
+    previous = held;
   }
   return tries.slice(from);
-}
-
-/**
- * Picks, among the rules that the last try broke, the one with the longest unbroken run of failures. Ties go to the
- * worst rule.
- */
-function ruleBrokenLongest(failed: readonly Try[], last: Try): { rule: string | null; tries: number } {
-  const alike = last.rules.map((rule) => ({ rule, tries: countBack(failed, ({ rules }) => rules.includes(rule)) }));
-  if (alike.length > 0) return alike.reduce((most, one) => (one.tries > most.tries ? one : most));
-  return { rule: null, tries: countBack(failed, ({ outcome }) => outcome === last.outcome) };
 }
 
 /** Counts the consecutive matching tries at the end of the list. */

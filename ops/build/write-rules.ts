@@ -1,12 +1,13 @@
 /**
- * Copies every open kata's rule descriptions into content/generated/rules.json, which the site reads with
- * content/kata-files/read-rules.ts. Its argument is the folder that stands in for content/generated meanwhile.
+ * Copies every open kata's rule descriptions and stages into content/generated, where the site reads them through
+ * content/kata-files. Its argument is the folder that stands in for content/generated meanwhile.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { judgedKatas } from '#content/catalogue.ts';
 import { rulesSchema, type RuleWords } from '#content/kata-files/read-rules.ts';
+import { stageNamesSchema } from '#content/kata-files/read-stages.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { root } from './root.ts';
 import { writeKataLists } from './write-kata-lists.ts';
@@ -26,14 +27,17 @@ const describedIn = (exported: unknown[]) => exported.flatMap((value) => describ
 /** A suite lists ids, and static checks list the rules themselves. */
 const ruleId = z.union([z.string(), z.object({ id: z.string() }).transform(({ id }) => id)]);
 const listed = z.object({ default: z.object({ rules: z.array(ruleId) }) });
+const staged = z.object({ default: z.object({ stages: stageNamesSchema.default([]) }) });
 
 await runCommand(async () => {
   // A kata that is still coming may have an unfinished suite, which must not stop the site from starting.
   const katas = judgedKatas.map(({ slug }) => slug);
   const rules = await Promise.all(katas.map(async (kata) => [kata, await rulesOf(kata)] as const));
+  const stages = await Promise.all(katas.map(async (kata) => [kata, await stagesOf(kata)] as const));
   const folder = process.argv[2]!;
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'rules.json'), JSON.stringify(rulesSchema.parse(Object.fromEntries(rules))));
+  writeFileSync(join(folder, 'stages.json'), JSON.stringify(Object.fromEntries(stages)));
   writeKataLists(folder);
 });
 
@@ -54,6 +58,10 @@ async function rulesOf(kata: string): Promise<RuleWords[]> {
       throw new OperatorError(`${kata}: rule ${id} is not exported. Export it by name from a file in the suite.`);
     return { ...rule, bonus: bonuses.includes(id) };
   });
+}
+
+async function stagesOf(kata: string): Promise<z.infer<typeof stageNamesSchema>> {
+  return staged.parse(await load(suiteFile(kata, 'index.ts'))).default.stages;
 }
 
 function modulesIn(folder: string): string[] {

@@ -35,4 +35,6 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261229052000_rejudging': 'Notes when a submission that got an internal error is judged again.',
   '20261229052600_usernames': 'Lets a roster keep each person’s username on the learning platform.',
   '20261229052700_submission_unsaved': 'Lets a worker estimate how much of a submission was pasted.',
+  '20261229230000_verdict_outline':
+    'Rewrites every submission to derive its stages’ ids and the rule that its verdict opens with.',
 };

@@ -78,7 +78,7 @@ it('a filtered board passes its filter on to a learner’s page', async () => {
 });
 
 it('an instructor sees who needs them, whose time ends first, and which rule to show', () => {
-  expect(board.each('h3')).toEqual(['Asking for help 1', 'Stuck now 1', 'Not started 1', 'Not joined 1']);
+  expect(board.each('h3')).toEqual(['Asking for help 1', 'Stuck now 1', 'Not started 1', 'Not joined 1', 'Raft']);
   expect(board.each('li').filter((line) => /^(Ben|Cy|At most)/.test(line))).toEqual([
     'Ben3 min agoRaft: “Why?”',
     'Cy5 min agoRaft leader election: each of the last 4 tries broke “At most one leader per term”.',

@@ -1,6 +1,7 @@
 /** An instructor's overview of a cohort, as plain values that a page can pass to the browser. */
 import type { Lateness } from '#content/course/credit.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
+import type { StageReached } from '#content/trouble/stage-reached.ts';
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
 
 /** If there is no room for all of its columns, the board shows the variants apart. */
@@ -13,6 +14,10 @@ export interface BoardColumn {
   /** The requirement's or the variant's whole title. */
   hint: string;
   set: ColumnSet;
+  /** Null for the explanations. */
+  kata: string | null;
+  /** The titles of its kata's stages, in order. Empty for written work. */
+  stages: readonly string[];
   /** False for a variant that is shown, but that nobody needs in order to be complete. */
   counts: boolean;
   due: BoardDue | null;
@@ -38,8 +43,8 @@ export interface BoardCell {
   bestMs: number | null;
   /** The number of judged submissions and submitted texts. */
   tries: number;
-  /** How many of the kata's stages hold in the latest try since a pass: "2 of 4". Null if none do. */
-  stages: string | null;
+  /** Among its column's `stages`. */
+  stage: StageReached;
   /** Whether the fastest one's text arrived in a single paste. */
   pasted: boolean;
   lateness: Lateness;

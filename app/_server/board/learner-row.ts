@@ -5,16 +5,18 @@ import { duePartsOf, latenessOf, totalOf, type Due } from '#content/course/credi
 import type { Measured } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
+import type { KataStages } from '#content/kata-files/read-stages.ts';
 import { isWhole } from '#content/standing/evidence.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
-import { stagesHeld } from '#content/trouble/progress.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
+import { stageReached, type StageReached } from '#content/trouble/stage-reached.ts';
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
-import { sincePass, type Stuck } from '#content/trouble/stuck.ts';
+import type { Stuck } from '#content/trouble/stuck.ts';
 import type { BoardCell, BoardWork } from './board.ts';
 
 export interface RowTerms {
   syllabus: Syllabus;
+  stages: KataStages;
   dueOf: (kata: string) => Due;
   /** Says why the learner is stuck. */
   wordsOf: (stuck: Stuck) => StuckWords;
@@ -22,12 +24,15 @@ export interface RowTerms {
   nowMs: number;
 }
 
-export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: RowTerms): BoardWork {
+export function workOf(learner: Measured, { syllabus, stages, dueOf, wordsOf, nowMs }: RowTerms): BoardWork {
   const forPoints = hasPoints(syllabus.course);
   const { credits } = learner;
   const cells = learner.standings.map((standing): BoardCell => {
     const kata = kataOf(standing.requirement);
-    const cell = { ...cellOf(standing, triesAt(kata, learner), learner.work) };
+    const cell = {
+      ...cellOf(standing, triesAt(kata, learner), learner.work),
+      stage: stageIn(standing, learner, stages),
+    };
     const credit = credits.find((one) => one.kata === kata);
     if (credit === undefined) return cell;
     cell.lateness = latenessOf(duePartsOf(credit, syllabus.course), dueOf(credit.kata), nowMs);
@@ -44,10 +49,22 @@ export function workOf(learner: Measured, { syllabus, dueOf, wordsOf, nowMs }: R
   };
 }
 
+/** Once a requirement is met, practising its kata again moves nobody back. */
+export function stageIn(
+  { requirement, state }: RequirementStanding,
+  learner: Measured,
+  stages: KataStages,
+): StageReached {
+  const kata = kataOf(requirement);
+  const today = kata && stages.get(kata);
+  if (!today) return null;
+  return state === 'met' ? 'passed' : stageReached(triesAt(kata, learner), today);
+}
+
 type Tries = readonly TryInLanguage[];
 type Work = Measured['work'];
 
-const cellOf = remembered((standing: RequirementStanding, tries: Tries, work: Work): BoardCell => {
+const cellOf = remembered((standing: RequirementStanding, tries: Tries, work: Work): Omit<BoardCell, 'stage'> => {
   const { state, have, need, evidence } = standing;
   const best = evidence[0]?.counting.kind === 'counts' && isWhole(evidence[0]) ? evidence[0] : null;
   return {
@@ -56,7 +73,6 @@ const cellOf = remembered((standing: RequirementStanding, tries: Tries, work: Wo
     need,
     bestMs: best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null,
     tries: textsFor(standing, work) ?? tries.length,
-    stages: stagesHeld(sincePass(tries).findLast(({ progress }) => progress)?.progress),
     pasted: best?.kind === 'attempt' && isPasted(best.submission.pastedPercent),
     lateness: 'not-late',
   };

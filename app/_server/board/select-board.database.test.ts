@@ -210,7 +210,7 @@ describe('a cohort’s dashboard', () => {
         data: {
           ...{ accountId: learner.id, kata: 'raft-election', attemptId, language: 'typescript', source: bytes({}) },
           ...{ state: 'done', createdAt: new Date(startedAt.getTime() + (minute + 20) * minuteMs) },
-          verdict: { kind: 'failed', violations: [violation(rules[minute % 2]!), violation(rules[2]!)] },
+          verdict: { kind: 'failed', violations: [violation(rules[2]!), violation(rules[minute % 2]!)] },
         },
       });
     const again = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;

@@ -3,6 +3,8 @@ import { variants } from '#content/catalogue.ts';
 import { hasPoints } from '#content/course/course.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
+import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
+import { commonestLanguage } from '#content/trouble/rule-language.ts';
 import { stuckWords } from '#content/trouble/stuck-words.ts';
 import { now } from '#domain/clock.ts';
 import { momentOf } from '../cohort/moment-of.ts';
@@ -55,10 +57,14 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
   ]);
   const atWork = new Set(open.map(({ accountId }) => accountId));
   const measured = new Map([...facts].map(([id, activity]) => [id, syllabus.measure(activity)]));
+  const stages = await readStages((kata) =>
+    commonestLanguage([...measured.values()].flatMap((learner) => triesAt(kata, learner).at(-1)?.language ?? [])),
+  );
   const [nameOf, nowMs] = [quoted(titleOf), now().getTime()];
   const workOfLearner = (id: string, learner: Measured) =>
     workOf(learner, {
       syllabus,
+      stages,
       nowMs,
       dueOf: (kata) => syllabus.course.dueOf(id, kata),
       wordsOf: (stuck) =>
@@ -70,7 +76,7 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
       return { id, name, atWork: atWork.has(id), work: learner ? workOfLearner(id, learner) : null };
     })
     .toSorted((one, other) => byName.compare(one.name, other.name));
-  const table = { isStandard: syllabus.isStandard, columns: columnsOf(syllabus, syllabus.course.zone), rows };
+  const table = { isStandard: syllabus.isStandard, columns: columnsOf(syllabus, syllabus.course.zone, stages), rows };
   return { table, syllabus, measured: [...measured.values()], titleOf };
 }
 
@@ -86,7 +92,11 @@ function hasBegun({ columns, rows }: BoardTable, { course, unopened }: CohortSyl
 const columnsMax = 5;
 
 /** In the order of a learner's `standings` (content/course/measure.ts). `zone` is the one that the dates are in. */
-export function columnsOf({ course, requirements, optional }: Syllabus, zone: string): BoardColumn[] {
+export function columnsOf(
+  { course, requirements, optional }: Syllabus,
+  zone: string,
+  stages: KataStages,
+): BoardColumn[] {
   const all = [...requirements, ...optional];
   return all.map((requirement, index) => {
     const kata = kataOf(requirement);
@@ -96,6 +106,8 @@ export function columnsOf({ course, requirements, optional }: Syllabus, zone: st
       ...requirement.column,
       hint: requirement.title,
       set: isApart ? 'variants' : 'standard',
+      kata,
+      stages: stages.get(kata ?? '')?.map(({ title }) => title) ?? [],
       counts: index < requirements.length,
       due: set?.due ? { wall: set.due, atMs: momentOf(set.due, zone, 'due') } : null,
       points: set && hasPoints(course) ? set.points : null,

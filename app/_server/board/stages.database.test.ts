@@ -25,7 +25,7 @@ const minute = (count: number): Date => new Date(Date.UTC(2026, 2, 10, 12, count
 
 const stagesWith = (held: number, of = 4): StageResult[] =>
   Array.from({ length: of }, (_, index) => ({
-    id: `stage-${index}`,
+    id: ['process', 'simulate', 'concurrent-pairs', 'verify'][index]!,
     title: `Stage ${index}`,
     outcome: index < held ? 'held' : 'not-started',
   }));
@@ -45,14 +45,14 @@ const standIn = (held: number): object => ({
 const partPassed = { ...passedWith([ruleThat('held', early)]), part: 'process', stages: stagesWith(1, 1) };
 
 /** A cohort whose only learner got these verdicts in one attempt, one a minute. */
-async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' = 'timed') {
+async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' = 'timed', language = 'typescript') {
   const [instructor, learner] = [await someActor(), await someActor()];
   const learns = { accountId: learner.id, role: 'learner', sharesSince: minute(0) } as const;
   const memberships = { create: [{ accountId: instructor.id, role: 'instructor' } as const, learns] };
   const cohort = await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } });
   const times = { startedAt: minute(0), deadlineAt: minute(20), endedAt: minute(15) };
   const attempt = await someAttempt(database(), learner.id, { kata, mode, end: 'handed_in', ...times });
-  const work = { accountId: learner.id, attemptId: attempt.id, kata, language: 'typescript', source: Buffer.from('') };
+  const work = { accountId: learner.id, attemptId: attempt.id, kata, language, source: Buffer.from('') };
   await database().submission.createMany({
     data: verdicts.map((verdict, index) => ({ ...work, verdict, state: 'done', createdAt: minute(index + 1) })),
   });
@@ -79,10 +79,10 @@ describe.each([
   it('the board shows a learner’s stage, and does not call them stuck while they advance', async () => {
     const { board, work, sheet, history, timeline } = await after([0, 0, 1, 1, 1, 2, 2].map(verdictAt));
     expect(work.stuck).toEqual([]);
-    expect(work.cells.flatMap(({ stages }) => stages ?? [])).toEqual(['2 of 4']);
+    expect(work.cells.flatMap(({ stage }) => stage ?? [])).toEqual([2]);
     expect(board.rules).toEqual([]);
     expect(sheet.work).toMatchObject({ stuck: [], trouble: null });
-    expect(sheet.attempts[0]!.submissions.at(-1)).toMatchObject({ rules: [], progress: { held: 2, stages: 4 } });
+    expect(sheet.attempts[0]!.submissions.at(-1)).toMatchObject({ rules: [], stage: 'concurrentPairs' });
     expect([history.outcome, timeline.last]).toEqual(['right-so-far', 'right-so-far']);
   });
 
@@ -104,7 +104,7 @@ it('a verdict that skips stages fixes a rule only if it judged that rule', async
 
 it('a pass of a part sets no time, and meets only half of the requirement', async () => {
   const { instructor, board, work, sheet, timeline } = await after([partPassed], 'from_memory');
-  expect(work.cells[0]).toMatchObject({ state: 'partly', have: 1, bestMs: null, stages: null });
+  expect(work.cells[0]).toMatchObject({ state: 'partly', have: 1, bestMs: null, stage: 1 });
   expect(board.times[0]).toMatchObject({ kata, timesMs: [], medianMs: null });
   expect(timeline.passed?.covers).toBe('Covers the clock rules only');
   const name = await selectOptionalSubmissionName(instructor, sheet.attempts[0]!.submissions[0]!.id);
@@ -113,12 +113,18 @@ it('a pass of a part sets no time, and meets only half of the requirement', asyn
 });
 
 it('pages name a rule by its title, and exports by its id', async () => {
-  const { title } = (await findRule(kata, early))!;
+  const { title, headline } = (await findRule(kata, early))!;
   const { board, work, sheet, exported } = await after(Array.from({ length: 4 }, () => failedWith([], [early, late])));
   const broke = 'Lamport and vector clocks: each of the last 4 tries broke';
   expect(work.stuck[0]!.why).toBe(`${broke} “${title.replaceAll('`', '')}”.`);
   expect(board.rules.map((rule) => rule.title)).toEqual(['A rule of verify', title]);
   expect(sheet.work!.trouble).toMatchObject({ rule: early, ruleTitle: title });
-  expect(sheet.attempts[0]!.submissions[0]!.headline).toBe(title);
+  expect(sheet.attempts[0]!.submissions[0]!.headline).toBe(headline);
   expect(exported.stuck[0]!.why).toBe(`${broke} ${early}.`);
+});
+
+it('pages name a stage in the learners’ language', async () => {
+  const { board, sheet } = await after([unfinished(2)], 'timed', 'python');
+  expect(board.columns[0]!.stages[2]).toBe('concurrent_pairs');
+  expect(sheet.work!.stages).toEqual([{ kata, title: 'concurrent_pairs', number: 3, of: 4 }]);
 });

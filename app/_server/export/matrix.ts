@@ -66,7 +66,7 @@ export const matrix: Table<Work> = {
     const facts = await listLearnerFacts(learners.map(({ id }) => id));
     const at = now();
     const dueOf = () => ({ dueMs: null, excused: false });
-    const terms = { syllabus, dueOf, wordsOf: exportedStuckWords, nowMs: at.getTime() };
+    const terms = { syllabus, stages: new Map(), dueOf, wordsOf: exportedStuckWords, nowMs: at.getTime() };
     return new Map([...facts].map(([id, activity]) => [id, [workOf(measure(activity, syllabus, [], at), terms)]]));
   },
 };

@@ -2,8 +2,7 @@
  * The context of a learner's attempts: who granted them time, which hints they opened, when they last saved, and which
  * rules they broke.
  */
-import { rulesIn } from '#content/trouble/broken-rules.ts';
-import { progressIn } from '#content/trouble/progress.ts';
+import { tryIn } from '#content/trouble/stored-try.ts';
 import type { Try } from '#content/trouble/stuck.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
@@ -52,12 +51,10 @@ export async function readAround(accountId: string): Promise<(attempt: string) =
 }
 
 /** The rules that each submission broke and how far it got, by submission id. Reads no verdicts. */
-export async function readResults(accountId: string): Promise<Map<string, Pick<Try, 'rules' | 'progress'>>> {
+export async function readResults(accountId: string): Promise<Map<string, Omit<Try, 'outcome'>>> {
   const rows = await database().submission.findMany({
     where: { accountId },
-    select: { id: true, brokenRules: true, progress: true },
+    select: { id: true, brokenRules: true, progress: true, outline: true, judgedPart: true },
   });
-  return new Map(
-    rows.map((row) => [row.id, { rules: rulesIn(row.brokenRules ?? ''), progress: progressIn(row.progress) }]),
-  );
+  return new Map(rows.map((row) => [row.id, tryIn(row)]));
 }

@@ -56,7 +56,7 @@ beforeAll(async () => {
     database().submission.create({
       data: { accountId, attemptId, ...solution, verdict, state: 'done', createdAt: minute(at) },
     });
-  await submit(first.id, 10, failed('no-panic', rule));
+  await submit(first.id, 10, failed(rule, 'no-panic'));
   await submit(first.id, 20, failed(rule));
   await submit(second.id, 40, failed(rule));
   await submit(second.id, 50, failed(rule, 'no-panic'));

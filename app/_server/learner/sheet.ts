@@ -1,12 +1,17 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
+import type { Measured } from '#content/course/measure.ts';
+import { kataOf } from '#content/course/syllabus.ts';
+import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import { stageAt } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
+import { stageIn } from '../board/learner-row.ts';
 import { readSyllabus } from '../board/syllabus.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import type { Student } from '../gradebook/gradebook.ts';
@@ -23,7 +28,18 @@ import { maySeeOldWork } from '../visibility/policy.ts';
 import { readAround, readResults, type Around } from './around.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
-export type SheetSubmission = SubmissionItem & Pick<Try, 'rules' | 'progress'>;
+export interface SheetSubmission extends SubmissionItem, Pick<Try, 'rules'> {
+  /** The title of the stage that it reached. Absent for a whole pass, and if its verdict does not tell. */
+  stage?: string | undefined;
+}
+
+/** The stage that a learner has reached in a kata. `number` counts from 1. */
+export interface KataStage {
+  kata: string;
+  title: string;
+  number: number;
+  of: number;
+}
 
 /** An attempt with everything that belongs to it. Each list is oldest first. */
 export interface SheetAttempt extends AttemptItem, Around {
@@ -36,6 +52,8 @@ interface Work {
   standing: Standing;
   /** Null if the cohort's course is just the standard. */
   course: LearnerGrades | null;
+  /** As on the board, without the katas that they have passed. */
+  stages: readonly KataStage[];
   /** The most urgent first. */
   stuck: readonly StuckWords[];
   trouble: Trouble | null;
@@ -72,9 +90,9 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const work = forCohort(own);
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
-  const submissions = seen.flatMap((item): SheetSubmission[] =>
-    item.kind === 'submission' ? [{ ...item, rules: [], ...results.get(item.id) }] : [],
-  );
+  const submitted = seen.filter((item) => item.kind === 'submission');
+  const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);
+  const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
   const writings = seen.flatMap((item) => (item.kind === 'submission' || !reads ? [] : item));
   const sheet = attempts
     .filter((attempt) => isSeen(attempt.kata, attempt.id))
@@ -87,14 +105,30 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     .toReversed();
   const rest = { entry, titles, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
-  const [course, stuck, allScores] = await Promise.all([
+  const [course, { measured, ...stuck }, allScores] = await Promise.all([
     selectLearnerGrades(place, work),
     selectStuck(place, submissions),
     selectScores(place),
   ]);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
-  return { ...rest, attempts: sheet, work: { standing: standingOf(work), course, scores, ...stuck } };
+  const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
+  return { ...rest, attempts: sheet, work: { standing: standingOf(work), course, stages, scores, ...stuck } };
 }
+
+function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: KataStages): SheetSubmission {
+  const stages = today.get(item.kata) ?? [];
+  const index = stageAt(result, stages);
+  return { ...item, rules: result.rules, stage: index === null ? undefined : stages[index]!.title };
+}
+
+const stagesOf = (learner: Measured, today: KataStages): KataStage[] =>
+  learner.standings.flatMap((standing) => {
+    const kata = kataOf(standing.requirement);
+    const index = stageIn(standing, learner, today);
+    if (kata === null || typeof index !== 'number') return [];
+    const stages = today.get(kata)!;
+    return { kata, title: stages[index]!.title, number: index + 1, of: stages.length };
+  });
 
 /** Reduces an attempt to what every learner shares: that it is open, and until when. */
 const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
@@ -108,19 +142,20 @@ const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
 async function selectStuck(
   { id, cohort }: LearnerPlace,
   tries: readonly SheetSubmission[],
-): Promise<Pick<Work, 'stuck' | 'trouble'>> {
+): Promise<Pick<Work, 'stuck' | 'trouble'> & { measured: Measured }> {
   const [facts, syllabus, titleIn] = await Promise.all([
     listLearnerFacts([id]),
     readSyllabus(cohort.id),
     readRuleTitles(),
   ]);
-  const { stuck } = syllabus.measure(facts.get(id)!);
+  const measured = syllabus.measure(facts.get(id)!);
   const counted = tries.filter(({ language }) => syllabus.course.languages?.includes(language) ?? true);
   const titleOf: TitleOfRule = (kata, rule) =>
     titleIn(kata, rule, counted.findLast((one) => one.kata === kata)?.language);
-  const failed = failedTryOf(stuck, counted);
+  const failed = failedTryOf(measured.stuck, counted);
   return {
-    stuck: stuck.map((reason) => stuckWords(reason, quoted(titleOf))),
+    measured,
+    stuck: measured.stuck.map((reason) => stuckWords(reason, quoted(titleOf))),
     trouble: failed && (await selectTrouble(failed, titleOf)),
   };
 }

@@ -22,7 +22,7 @@ export interface Trouble extends FailedTry {
   /** The rule's title, with code in backticks. Null if there is no rule. */
   ruleTitle: string | null;
   source: string;
-  /** The source line, from 1. Null if the judge reported none. */
+  /** The source line, from 1: the cause's, if the verdict names one. Null if the judge reported none. */
   line: number | null;
   shown:
     | { kind: 'violation'; violation: Violation }
@@ -43,7 +43,7 @@ export function failedTryOf(stuck: readonly Stuck[], tries: readonly Try[]): Fai
     const judged = tries.filter(({ kata, outcome }) => kata === reason.kata && isVerdict(outcome));
     const last = judged.at(-1);
     if (last === undefined || !isVerdict(last.outcome) || last.outcome === 'passed' || last.unfinished) continue;
-    const rule = reason.kind === 'same-rule' ? reason.rule : (last.rules[0] ?? null);
+    const rule = last.rules[0] ?? null;
     const alike = judged.filter(({ rules, outcome, unfinished }) =>
       rule === null ? outcome === last.outcome && !unfinished : rules.includes(rule),
     );
@@ -69,7 +69,7 @@ function whatWentWrong(verdict: Verdict, rule: string | null): Pick<Trouble, 'li
   switch (verdict.kind) {
     case 'failed': {
       const violation = verdict.violations.find(({ invariant }) => invariant === rule) ?? verdict.violations[0]!;
-      return { line: violation.line ?? null, shown: { kind: 'violation', violation } };
+      return { line: (violation.cause ?? violation).line ?? null, shown: { kind: 'violation', violation } };
     }
     case 'crashed':
       return ending(verdict.error, verdict.line, verdict.counterexample);

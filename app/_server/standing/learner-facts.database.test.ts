@@ -86,6 +86,30 @@ it('the board tells apart tries that differ only in broken rules, stages or rule
   ]);
 });
 
+it('the board tells apart tries that differ only in their stages’ ids or the rule that they open with', async () => {
+  const failed = (id: string, first: object, second: object) => ({
+    kind: 'failed',
+    violations: [
+      { ...violation('a'), ...first },
+      { ...violation('b'), ...second },
+    ],
+    stages: [{ id, outcome: 'broken' }],
+  });
+  const { facts } = await learnerWith([
+    failed('x', {}, {}),
+    failed('y', {}, {}),
+    failed('x', {}, { harm: true }),
+    failed('x', { lead: true }, { harm: true }),
+  ]);
+  const { tries } = (await facts()).katas[0]!;
+  expect(tries.map(({ rules, stages }) => [stages![0]!.id, rules].join())).toEqual([
+    'x,a,b',
+    'y,a,b',
+    'x,b,a',
+    'x,a,b',
+  ]);
+});
+
 it('a recent save to an earlier attempt counts as activity', async () => {
   const { accountId, facts } = await learnerWith([]);
   const { id: attemptId } = await database().attempt.findFirstOrThrow({ where: { accountId } });

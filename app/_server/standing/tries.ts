@@ -1,8 +1,7 @@
 /** Reads every judged submission of many learners, from one index. Checks no policy. */
 import type { Tried } from '#content/course/measure.ts';
-import { rulesIn } from '#content/trouble/broken-rules.ts';
-import { progressIn } from '#content/trouble/progress.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
+import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { dateOf, ms, uuids } from '../bulk-sql.ts';
@@ -13,7 +12,7 @@ interface Row {
   kata: string;
   triedMs: number;
   passedMs: number | null;
-  /** Each try's `resultHash`, with commas between. */
+  /** Each try's hash, with commas between. */
   hashes: string;
 }
 
@@ -24,12 +23,14 @@ interface Row {
 let known = new Map<string, TryInLanguage>();
 const knownMax = 50_000;
 
+const tryHash = Prisma.sql`"resultHash" || "outlineHash"`;
+
 const readRows = rowsByLearner<Row>(
   (ids) => Prisma.sql`
     select "accountId", own.* from unnest(${ids}) as learner ("accountId"), lateral (
       select kata, ${ms('max("createdAt")')} as "triedMs",
         ${ms(`max("createdAt") filter (where outcome = 'passed')`)} as "passedMs",
-        string_agg("resultHash", ',' order by "createdAt", id) as hashes
+        string_agg(${tryHash}, ',' order by "createdAt", id) as hashes
       from "Submission"
       where "accountId" = learner."accountId" and outcome <> 'internal-error'
       group by kata) as own`,
@@ -71,26 +72,23 @@ const triedOf = ({ kata, triedMs, passedMs, hashes }: Row, results: typeof known
     .filter((result) => result !== undefined),
 });
 
-interface ResultRow {
+interface ResultRow extends TryColumns {
   hash: string;
   language: string;
   outcome: TryInLanguage['outcome'];
-  brokenRules: string;
-  progress: unknown;
 }
 
 async function readResults(ids: readonly string[], hashes: string[]): Promise<[string, TryInLanguage][]> {
   const rows = await database().$queryRaw<ResultRow[]>`
-    select "resultHash" as hash, language, outcome, "brokenRules", progress from "Submission"
+    select ${tryHash} as hash, language, outcome, "brokenRules", progress, outline, "judgedPart" from "Submission"
     where id in (
       select (array_agg(id))[1] from "Submission"
-      where "accountId" = any(${uuids(ids)}) and "resultHash" = any(${hashes}::text[]) group by "resultHash")`;
-  return rows.map(({ hash, language, outcome, brokenRules, progress }) => [
+      where "accountId" = any(${uuids(ids)}) and ${tryHash} = any(${hashes}::text[]) group by ${tryHash})`;
+  return rows.map(({ hash, language, outcome, ...columns }) => [
     hash,
     {
-      outcome: brokenRules === '' ? outcome : 'failed',
-      rules: rulesIn(brokenRules),
-      progress: progressIn(progress),
+      outcome: columns.brokenRules === '' ? outcome : 'failed',
+      ...tryIn(columns),
       language: languageSchema.parse(language),
     },
   ]);

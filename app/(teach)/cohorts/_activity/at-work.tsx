@@ -14,6 +14,8 @@ export interface AtWorkEntry {
   /** The kata's title, or the incident's for an analysis. */
   title: string;
   mode: Mode;
+  /** The stage that the board shows for this learner and kata. */
+  stage: string | null;
   /** ms since 1970; null in practice. */
   deadlineMs: number | null;
   minutesGranted: number;
@@ -31,7 +33,7 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
     <>
       <ul className="lines">
         {(all ? entries : entries.slice(0, firstEntries)).map(
-          ({ attempt, name, title, mode, deadlineMs, minutesGranted }) => (
+          ({ attempt, name, title, mode, stage, deadlineMs, minutesGranted }) => (
             <li key={attempt} className="items-center" data-attempt={attempt}>
               <span className="min-w-0 grow">
                 <b className="block truncate">
@@ -39,6 +41,7 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
                 </b>
                 <span className="block text-12 text-ink-2">
                   {title}, {modeNames[mode].toLowerCase()}
+                  {stage !== null && `, reached “${stage}”`}
                   {minutesGranted > 0 && `, ${minutesGranted} min added`}
                 </span>
               </span>

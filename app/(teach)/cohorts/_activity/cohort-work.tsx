@@ -1,17 +1,19 @@
 /**
- * The panel beside a cohort's board: who is stuck, who is working now, which rules get broken, and how long each kata
- * takes.
+ * The panel beside a cohort's board: who is stuck, who is working now, how far they are, which rules get broken, and
+ * how long each kata takes.
  */
 import { findKata } from '#content/catalogue.ts';
 import type { AtWork as OpenAttempt } from '#server/board/at-work.ts';
 import type { Board } from '#server/board/board.ts';
 import type { CohortDetail } from '#server/cohort/queries.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
+import { stageTitle } from '../_board/cell-words.ts';
 import { AtWork } from './at-work.tsx';
 import { BrokenRules } from './broken-rules.tsx';
 import { NeedsYou } from './needs-you.tsx';
 import { needsOf } from './needs.ts';
 import type { Side } from './select-side.ts';
+import { StageCounts } from './stage-counts.tsx';
 import { TimesStrip } from './times-strip.tsx';
 
 interface CohortWorkProps {
@@ -30,7 +32,10 @@ export function CohortWork({ cohort: { id, members }, board, side, nowMs }: Coho
   // The earliest deadline comes first.
   const byDeadline = atWork.toSorted((one, other) => timeOf(one) - timeOf(other));
   const entries = byDeadline.map(({ accountId, kata, incident, deadlineAt, attempt, mode, minutesGranted }) => ({
-    ...{ attempt, mode, minutesGranted },
+    attempt,
+    mode,
+    minutesGranted,
+    stage: stageOn(board, accountId, kata),
     name: nameOf.get(accountId) ?? '',
     title: incident === null ? (findKata(kata)?.title ?? kata) : incidentName(incident, titles),
     deadlineMs: deadlineAt?.getTime() ?? null,
@@ -51,6 +56,10 @@ export function CohortWork({ cohort: { id, members }, board, side, nowMs }: Coho
         <AtWork entries={entries} serverMs={nowMs} />
       </section>
       <section className="cohort-now">
+        <SideHead title="Stages" note="learners at each" />
+        <StageCounts columns={board.columns} rows={board.rows} />
+      </section>
+      <section className="cohort-now">
         <SideHead title="Rules to show in class" note="still break it, tries to fix" />
         <BrokenRules cohort={id} rules={board.rules.slice(0, commonRules)} />
       </section>
@@ -60,6 +69,12 @@ export function CohortWork({ cohort: { id, members }, board, side, nowMs }: Coho
       </section>
     </>
   );
+}
+
+function stageOn({ columns, rows }: Board, learner: string, kata: string): string | null {
+  const index = columns.findIndex((column) => column.kata === kata);
+  const cell = rows.find(({ id }) => id === learner)?.work?.cells[index];
+  return cell ? stageTitle(cell, columns[index]!) : null;
 }
 
 const timeOf = ({ deadlineAt }: OpenAttempt): number => deadlineAt?.getTime() ?? Number.MAX_SAFE_INTEGER;

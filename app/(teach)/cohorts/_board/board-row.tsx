@@ -7,7 +7,7 @@ import { Tip } from '#ui/controls/tip.tsx';
 import { RequirementRing } from '#ui/standing/ring.tsx';
 import type { ShownColumn } from './board-view.ts';
 import { CellGlyph } from './cell-glyph.tsx';
-import { agoText, cellWords, lateWords, lineWords } from './cell-words.ts';
+import { agoText, cellWords, lateWords, lineWords, stageTitle } from './cell-words.ts';
 
 /** What all rows have in common. */
 export interface RowLayout {
@@ -113,6 +113,7 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
 function RequirementCell({ cell, column }: { cell: BoardCell; column: ShownColumn }) {
   const { figure, aside, spoken } = cellWords(cell, column.counts);
   const { state, lateness, pasted } = cell;
+  const stage = stageTitle(cell, column);
   const tone = lateness === 'overdue' ? 'board-late' : state === 'open' ? 'text-ink-3' : undefined;
   return (
     <td className="board-cell" data-stop={column.id} tabIndex={-1}>
@@ -123,7 +124,11 @@ function RequirementCell({ cell, column }: { cell: BoardCell; column: ShownColum
           <small className={`${lateness === 'late' ? 'board-late' : ''} ${figure === '' ? 'ml-0' : ''}`}>{aside}</small>
         )}
       </span>
-      <span className="sr-only">{spoken}</span>
+      <span className="sr-only">
+        {spoken}
+        {stage !== null && ', at stage '}
+      </span>
+      {stage !== null && <span className="board-stage">{stage}</span>}
     </td>
   );
 }

@@ -11,7 +11,7 @@ const cell = (over: Partial<BoardCell> = {}): BoardCell => ({
   have: 0,
   need: 1,
   bestMs: null,
-  stages: null,
+  stage: null,
   tries: 0,
   pasted: false,
   lateness: 'not-late',
@@ -40,12 +40,12 @@ const learner = (
 const stuck = [{ mark: '4 tries, same rule', why: 'Each of the last 4 tries broke one-leader.' }];
 const rows: BoardRow[] = [
   learner('Aiko', { state: 'met', bestMs: 900 }),
-  learner('Ben', { tries: 4, lateness: 'overdue', stages: '1 of 4' }, { stuck, seenMs: 9 }),
+  learner('Ben', { tries: 4, lateness: 'overdue', stage: 0 }, { stuck, seenMs: 9 }),
   learner('Clara', { state: 'met', bestMs: 500 }, { seenMs: null }),
   { id: 'Dan', name: 'Dan', atWork: false, work: null },
   learner('Novák', { state: 'in-review' }, {}, { state: 'met', lateness: 'excused', pasted: true }),
 ];
-const columns = columnsOf(syllabusOf(courseOf({ languages: [], incidents: [], assignments: [] })), 'UTC');
+const columns = columnsOf(syllabusOf(courseOf({ languages: [], incidents: [], assignments: [] })), 'UTC', new Map());
 const names = (query: string, table = { columns, rows }) =>
   rowsOf(table, viewOf(new URLSearchParams(query))).map(({ name }) => name);
 

@@ -116,8 +116,10 @@ function rankOf({ work }: BoardRow, by: string, index: number): readonly number[
   if (by === 'met') return [-(work.points ?? 0), -work.met];
   if (by === 'seen') return [work.seenMs === null ? 0 : -work.seenMs];
   const cell = work.cells[index];
-  return cell ? [stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, -cell.tries] : [];
+  return cell ? [stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, stageRank(cell), -cell.tries] : [];
 }
+
+const stageRank = ({ stage }: BoardCell): number => (stage === 'passed' ? -Infinity : -(stage ?? -1));
 
 function compare(one: readonly number[], other: readonly number[]): number {
   const at = one.findIndex((value, index) => value !== other[index]);

@@ -8,7 +8,7 @@ const blank: BoardCell = {
   need: 2,
   bestMs: null,
   tries: 0,
-  stages: null,
+  stage: null,
   pasted: false,
   lateness: 'not-late',
 };
@@ -29,12 +29,6 @@ describe('a cell', () => {
     expect(words({ state: 'met', have: 2, tries: 2 })).toMatchObject({ figure: '2 of 2', aside: '×2' });
     expect(words({ state: 'in-review', have: 1 }).spoken).toBe('in review, 1 of 2');
     expect(words({ state: 'in-review', tries: 1 }).figure).toBe('0 of 2');
-  });
-
-  it('a cell shows how many stages hold until a pass counts', () => {
-    const staged = { tries: 3, stages: '2 of 4' };
-    expect(words(staged)).toEqual({ figure: '2 of 4', aside: 'stages', spoken: 'not met, 2 of 4 stages, 3 tries' });
-    expect(words({ ...staged, state: 'partly', have: 1 }).figure).toBe('1 of 2');
   });
 
   it('a cell falls back on the number of tries, and is empty without any', () => {
@@ -79,12 +73,12 @@ it('the board says roughly when a learner was last seen', () => {
   expect(agoText(null, 0)).toBe('');
 });
 
-it('on a phone, a learner’s row spells out a variant’s time or tries, and a kata’s stages', () => {
+it('on a phone, a learner’s row spells out a variant’s time or tries, and a kata’s stage', () => {
   const cell: BoardCell = { ...blank, need: 1 };
   const cells: BoardCell[] = [cell, { ...cell, tries: 3 }, { ...cell, state: 'met', have: 1, bestMs: 664_000 }];
-  const etcd = { title: 'etcd', set: 'variants' } as const;
-  const clocks = { title: 'Clocks', set: 'standard' } as const;
+  const etcd = { title: 'etcd', set: 'variants', stages: [] } as const;
+  const clocks = { title: 'Clocks', set: 'standard', stages: ['Process', 'simulate'] } as const;
   expect(cells.map((one) => lineWords(one, etcd))).toEqual(['', ', etcd: 3 tries', ', etcd: 11:04']);
   expect(cells.map((one) => lineWords(one, clocks))).toEqual(['', '', '']);
-  expect(lineWords({ ...cell, stages: '2 of 4' }, clocks)).toBe(', Clocks at 2 of 4 stages');
+  expect(lineWords({ ...cell, stage: 1 }, clocks)).toBe(', Clocks at “simulate”');
 });

@@ -22,9 +22,9 @@ const latenessWords: Record<Lateness, string> = {
 };
 
 export interface CellWords {
-  /** The fastest time, the progress, the stages that hold, or the number of tries. Empty if nothing was done. */
+  /** The fastest time, the progress, or the number of tries. Empty if nothing was done. */
   figure: string;
-  /** In small print after the figure: its lateness, "stages" if it counts those, or else its tries, as "×3". */
+  /** In small print after the figure: its lateness, or else its tries, as "×3". */
   aside: string;
   /** The whole cell, for screen readers and as a tooltip. */
   spoken: string;
@@ -32,23 +32,16 @@ export interface CellWords {
 
 /** `counts`: its column is a requirement. */
 export function cellWords(cell: BoardCell, counts = true): CellWords {
-  const { state, have, need, bestMs, tries, stages, pasted, lateness } = cell;
+  const { state, have, need, bestMs, tries, pasted, lateness } = cell;
   const triesText = tries === 0 ? '' : `${tries} ${tries === 1 ? 'try' : 'tries'}`;
-  const staged = state === 'open' && stages !== null;
   // The kata's own work is done, and its points wait for the explanation.
   const unexplained = state !== 'met' && have >= need;
   const timed = have >= need && bestMs !== null;
-  const progress = timed
-    ? clockText(bestMs)
-    : staged
-      ? stages
-      : state === 'open' && have === 0
-        ? ''
-        : `${have} of ${need}`;
+  const progress = timed ? clockText(bestMs) : state === 'open' && have === 0 ? '' : `${have} of ${need}`;
   const spoken = [
     stateWord(state, counts),
     latenessWords[lateness],
-    staged ? `${stages} stages` : progress,
+    progress,
     triesText,
     pasted && progress !== '' ? 'pasted' : '',
     unexplained ? (state === 'in-review' ? 'explanation in review' : 'explanation missing') : '',
@@ -60,12 +53,20 @@ export function cellWords(cell: BoardCell, counts = true): CellWords {
   if (lateness === 'late') return words(timed ? progress : '', 'late');
   if (lateness === 'excused') return words('', 'excused');
   if (unexplained && state === 'partly') return words('to explain', '');
-  return progress === '' ? words(triesText, '') : words(progress, staged ? 'stages' : times);
+  return progress === '' ? words(triesText, '') : words(progress, times);
 }
 
+/** The title of the stage that the learner has reached. Null after a pass, and if it is not known. */
+export const stageTitle = ({ stage }: BoardCell, { stages }: Pick<BoardColumn, 'stages'>): string | null =>
+  typeof stage === 'number' ? stages[stage]! : null;
+
 /** What a phone's line says in place of a cell. Its ring shows the requirements' states, but not the variants'. */
-export function lineWords(cell: BoardCell, { title, set }: Pick<BoardColumn, 'title' | 'set'>): string {
-  if (cell.state === 'open' && cell.stages !== null) return `, ${title} at ${cell.stages} stages`;
+export function lineWords(
+  cell: BoardCell,
+  { title, set, stages }: Pick<BoardColumn, 'title' | 'set' | 'stages'>,
+): string {
+  const stage = stageTitle(cell, { stages });
+  if (stage !== null) return `, ${title} at “${stage}”`;
   const { figure } = cellWords({ ...cell, lateness: 'not-late' });
   return set === 'variants' && figure !== '' ? `, ${title}: ${figure}` : '';
 }

@@ -7,14 +7,14 @@ import type { BoardCell, BoardRow, BoardWork } from '#server/board/board.ts';
 const states = ['open', 'partly', 'in-review', 'met'] as const;
 const latenesses = ['not-late', 'overdue', 'late', 'excused'] as const;
 
-/** Zero stands for null and false, except in `bestMs`, where it is a time. */
+/** Zero stands for false. */
 type Cell = [
   state: number,
   have: number,
   need: number,
   bestMs: number | null,
   tries: number,
-  stages: string | 0,
+  stage: BoardCell['stage'],
   pasted: number,
   lateness: number,
 ];
@@ -37,24 +37,24 @@ function unpackRow([id, name, atWork, work]: Row): BoardRow {
   return { id, name, atWork: atWork === 1, work: { cells: cells.map(unpackCell), met, points, seenMs, stuck } };
 }
 
-const packCell = ({ state, have, need, bestMs, tries, stages, pasted, lateness }: BoardCell): Cell => [
+const packCell = ({ state, have, need, bestMs, tries, stage, pasted, lateness }: BoardCell): Cell => [
   states.indexOf(state),
   have,
   need,
   bestMs,
   tries,
-  stages ?? 0,
+  stage,
   Number(pasted),
   latenesses.indexOf(lateness),
 ];
 
-const unpackCell = ([state, have, need, bestMs, tries, stages, pasted, lateness]: Cell): BoardCell => ({
+const unpackCell = ([state, have, need, bestMs, tries, stage, pasted, lateness]: Cell): BoardCell => ({
   state: states[state]!,
   have,
   need,
   bestMs,
   tries,
-  stages: stages || null,
+  stage,
   pasted: pasted === 1,
   lateness: latenesses[lateness]!,
 });

@@ -17,6 +17,7 @@ import { HelpPanel } from './help-panel.tsx';
 import { LearnerHead } from './learner-head.tsx';
 import { NotShared } from './not-shared.tsx';
 import { openAttempts } from './open-attempts.ts';
+import { StagesPanel } from './stages-panel.tsx';
 import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
 import { TroubleView } from './trouble/trouble-view.tsx';
@@ -74,6 +75,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
       {work && (
         <aside className="learner-side" aria-label="Standing, written work and help">
           <ConversationsPanel place={place} />
+          <StagesPanel stages={work.stages} />
           {work.course && <CoursePanel place={place} course={work.course} nowMs={time.getTime()} />}
           <StandingPanel standing={work.standing} titles={titles} besideCourse={work.course !== null} />
           <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />

@@ -26,11 +26,11 @@ export function RowOutcome({ outcome, open }: { outcome: LineOutcome; open: bool
           <span className="sr-only"> broken{open && ' so far'}</span>
         </Status>
       );
-    case 'stages': {
-      const { tone, glyph } = outcomes['right-so-far'];
+    case 'stage': {
+      const { tone, glyph } = outcomes[outcome.broken ? 'failed' : 'right-so-far'];
       return (
         <Status tone={tone} glyph={glyph} small>
-          {outcome.held} stages
+          {outcome.broken ? 'At' : 'Next:'} “{outcome.title}”
         </Status>
       );
     }

@@ -47,7 +47,12 @@ describe('an attempt', () => {
     expect(marks[0]!.name).toMatch(/: passed, the clock rules only/);
   });
 
-  it('a failed attempt says how many rules its last submission broke', () => {
+  it('a failed attempt names the stage that its last submission reached', () => {
+    const submissions = [{ ...submission(10, 'failed', ['a', 'b']), stage: 'Restarts' }];
+    expect(line({ submissions }).outcome).toEqual({ kind: 'stage', title: 'Restarts', broken: true });
+  });
+
+  it('a failed attempt without stages says how many rules its last submission broke', () => {
     expect(
       line({ submissions: [submission(10, 'failed', ['a']), submission(20, 'failed', ['a', 'b'])] }).outcome,
     ).toEqual({ kind: 'rules', count: 2 });
@@ -68,12 +73,11 @@ describe('an attempt', () => {
 });
 
 it('a submission with a right first stage and nothing else is no failure', () => {
-  const progress = { unfinished: true, stages: 4, started: 1, held: 1, heldRules: [] };
   const { marks, outcome } = line({
-    submissions: [{ ...submission(5, 'crashed'), unfinished: 'right-so-far', progress }],
+    submissions: [{ ...submission(5, 'crashed'), unfinished: 'right-so-far', stage: 'simulate' }],
   });
-  expect(marks).toMatchObject([{ kind: 'undecided', name: 'Submission 1, after 5:00: right so far, 1 of 4 stages' }]);
-  expect(outcome).toEqual({ kind: 'stages', held: '1 of 4' });
+  expect(marks).toMatchObject([{ kind: 'undecided', name: 'Submission 1, after 5:00: right so far, at “simulate”' }]);
+  expect(outcome).toEqual({ kind: 'stage', title: 'simulate', broken: false });
 });
 
 it('an attempt that submitted only the starter is unfinished', () => {

@@ -4,7 +4,6 @@ import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { WritingItem } from '#content/standing/work.ts';
-import { stagesHeld } from '#content/trouble/progress.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import type { SheetAttempt, SheetSubmission } from '#server/learner/sheet.ts';
@@ -26,10 +25,10 @@ export interface LineMark {
 
 export type LineOutcome =
   | { kind: 'attempt'; outcome: AttemptOutcome }
-  /** How many rules the last submission broke. */
+  /** How many rules the last submission broke, if its stage is not known. */
   | { kind: 'rules'; count: number }
-  /** How many stages hold in the last submission, which is unfinished: "2 of 4". */
-  | { kind: 'stages'; held: string }
+  /** The stage that the last submission reached. It is `broken`, or else not started. */
+  | { kind: 'stage'; title: string; broken: boolean }
   | { kind: 'prose'; review: WritingItem['review']['kind'] };
 
 export interface AttemptLine extends LineAttempt {
@@ -86,9 +85,9 @@ function outcomeOfLine(
   if (prose && writing) return { kind: 'prose', review: writing.review.kind };
   const last = submissions.at(-1);
   if (!pass && !isGivenUp({ mode, end }) && last) {
+    if (last.stage && last.unfinished !== 'not-started')
+      return { kind: 'stage', title: last.stage, broken: !last.unfinished };
     if (last.rules.length > 0) return { kind: 'rules', count: last.rules.length };
-    const held = last.unfinished && stagesHeld(last.progress);
-    if (held) return { kind: 'stages', held };
   }
   const state =
     end === null
@@ -112,16 +111,12 @@ function submissionMark(submission: SheetSubmission, index: number): LineMark {
   };
 }
 
-function resultWords({ outcome, unfinished, headline, progress, part, pastedPercent }: SheetSubmission): string {
+function resultWords({ outcome, unfinished, headline, stage, part, pastedPercent }: SheetSubmission): string {
   const word = outcomes[unfinished ?? outcome].word.toLowerCase();
-  if (unfinished) {
-    const held = stagesHeld(progress);
-    return held === null ? word : `${word}, ${held} stages`;
-  }
   if (outcome === 'passed')
     return [word, part && partOnly(part), arrivalWord(pastedPercent)].filter(Boolean).join(', ');
-  if (outcome === 'failed' && headline) return headline.replaceAll('`', '');
-  return word;
+  const result = outcome === 'failed' && !unfinished && headline ? headline.replaceAll('`', '') : word;
+  return stage ? `${result}, at “${stage}”` : result;
 }
 
 const reviewed: Record<WritingItem['review']['kind'], string> = {

@@ -21,13 +21,20 @@ export function TroubleView({ trouble, cohort }: TroubleViewProps) {
   const { kata, submission, rule, ruleTitle, alike, judged, source, line, shown } = trouble;
   const title = findKata(kata)?.title ?? kata;
   const counterexample = shown.kind === 'violation' ? shown.violation.counterexample : shown.counterexample;
+  const violation = shown.kind === 'violation' ? shown.violation : undefined;
+  const within = (violation?.cause ?? violation)?.within;
   const code = (
     <>
       {shown.kind === 'ending' && <p className="explain whitespace-pre-wrap">{visibleText(shown.text)}</p>}
+      {violation?.cause && (
+        <p className="mt-3 text-13 wrap-anywhere">
+          <b>Cause:</b> <WithCode>{visibleText(violation.cause.message)}</WithCode>
+        </p>
+      )}
       {line !== null && <Excerpt line={line} lines={excerptOf(source, line)} broke={rule !== null} />}
-      {line === null && shown.kind === 'violation' && shown.violation.within && (
+      {line === null && within && (
         <p className="mt-3 text-13 wrap-anywhere text-ink-2">
-          The code broke the rule in <code translate="no">{visibleText(shown.violation.within)}</code>.
+          The code broke the rule in <code translate="no">{visibleText(within)}</code>.
         </p>
       )}
       <p className="mt-3 flex flex-wrap gap-2 print:hidden">

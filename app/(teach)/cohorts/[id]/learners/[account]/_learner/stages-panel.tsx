@@ -1,0 +1,26 @@
+/** The stage that a learner has reached in each kata that they are still building. */
+import { findKata } from '#content/catalogue.ts';
+import type { KataStage } from '#server/learner/sheet.ts';
+
+export function StagesPanel({ stages }: { stages: readonly KataStage[] }) {
+  if (stages.length === 0) return null;
+  return (
+    <section aria-labelledby="stages">
+      <h2 id="stages" className="side-head">
+        Stage reached
+      </h2>
+      <ul className="lines text-13">
+        {stages.map(({ kata, title, number, of }) => (
+          <li key={kata}>
+            <span className="grow">
+              {findKata(kata)?.shortTitle ?? kata}: <b>{title}</b>
+            </span>
+            <span className="shrink-0 text-ink-3">
+              stage {number} of {of}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,32 @@
+/** Reads each kata's stages, for instructors. Server only. ops/build/write-rules.ts copies them out of the suites. */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { Language } from '#contract/language/languages.ts';
+import { translate } from '#contract/language/vocabulary.ts';
+import { stageResultSchema } from '#contract/verdict/verdict.ts';
+import { readVocabulary } from './read-vocabulary.ts';
+
+export const stageNamesSchema = z.array(stageResultSchema.pick({ id: true, title: true }));
+type StageNames = z.infer<typeof stageNamesSchema>;
+
+/** By kata, in the order in which a learner builds them. Titles are plain text. */
+export type KataStages = ReadonlyMap<string, StageNames>;
+
+/** `languageOf` chooses the names in a kata's titles. Without a language, they keep the suite's own. */
+export async function readStages(languageOf?: (kata: string) => Language | undefined): Promise<KataStages> {
+  const text = await readFile(join(process.cwd(), 'content', 'generated', 'stages.json'), 'utf8');
+  const katas = Object.entries(z.record(z.string(), stageNamesSchema).parse(JSON.parse(text)));
+  return new Map(katas.map(([kata, stages]) => [kata, worded(kata, stages, languageOf?.(kata))]));
+}
+
+function worded(kata: string, stages: StageNames, language: Language | undefined): StageNames {
+  // Rewording reads two tables from disk, and only names in code differ.
+  if (!stages.some(({ title }) => title.includes('`'))) return stages;
+  const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', kata);
+  const vocabulary = language && readVocabulary(folder, language, 'verdicts');
+  return stages.map(({ id, title }) => ({
+    id,
+    title: (vocabulary ? translate(title, vocabulary) : title).replaceAll('`', ''),
+  }));
+}
