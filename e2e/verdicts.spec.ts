@@ -149,7 +149,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
     await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
     await expect(workbench.verdict.getByRole('listitem').first()).toContainText(headline!);
     await workbench.verdict.getByRole('link', { name: 'view' }).first().click();
-    await expect(page).toHaveTitle(/^Failed: submission 3 of attempt 1 · Lamport and vector clocks/);
+    await expect(page).toHaveTitle(/^2 of 4 stages hold: submission 3 of attempt 1 · Lamport and vector clocks/);
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByText('Both clocks start at zero')).toBeVisible();
     const printed = page.getByRole('region', { name: 'Source' }).locator('.source-box:visible');
@@ -231,11 +231,11 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
   const { source, killedBy } = mutant('live-vector-in-stamps.ts');
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { name: 'Failed' })).toBeVisible();
+    await expect(verdict.getByRole('heading', { name: '2 of 4 stages hold' })).toBeVisible();
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/changed/);
     await expect(verdict).toContainText('the same object had changed after its event');
     await expect(verdict.getByRole('img').first()).toBeVisible();
-    await expect(page).toHaveTitle('Failed · Lamport and vector clocks · Quorum Dojo');
+    await expect(page).toHaveTitle('2 of 4 stages hold · Lamport and vector clocks · Quorum Dojo');
     const estimated = { accountId: account.id, pastedPercent: { not: null } };
     expect(await database.submission.count({ where: estimated }), 'The worker has estimated the pasting').toBe(1);
   });
@@ -254,7 +254,9 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
     await page.getByRole('link', { name: 'Katas' }).click();
     await expect(page).toHaveTitle('Katas · Quorum Dojo');
     const recent = page.getByRole('region', { name: 'Recent' });
-    await expect(recent.getByRole('listitem')).toHaveText([/Failed.*changed.*2 submissions, passed earlier/]);
+    await expect(recent.getByRole('listitem')).toHaveText([
+      /2 of 4 stages hold.*changed.*2 submissions, passed earlier/,
+    ]);
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,
     );

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mutantOf, mutantsOf } from '#content/testing/mutants.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import { type Verdict, verdictSchema, violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { root } from '../build/root.ts';
@@ -101,9 +102,9 @@ describe('the grade command', () => {
       const saved = await file(`${kata}.json`, JSON.stringify(verdict));
 
       const again = await verdictFor('--replay', saved, wrong);
-      const found = violationsOf(verdict)[0]!;
+      const { stage: _stage, lead: _lead, ...found } = leadOf(verdict)!;
       expect(again.kind).toBe('failed');
-      expect(violationsOf(again)[0]).toEqual({
+      expect(violationsOf(again).find(({ invariant }) => invariant === found.invariant)).toMatchObject({
         ...found,
         counterexample: { ...found.counterexample, shrunkFrom: expect.any(Number) },
       });
