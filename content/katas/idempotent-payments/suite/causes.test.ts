@@ -66,6 +66,11 @@ test.each([
   expect(lead.message).toContain(`call was get, which found request A’s ${found}.`);
 });
 
+test('a handler that fails without a key hears that the key was missing', async () => {
+  const { message } = await leadWith(['if (!key)', 'if (!key.length)']);
+  expect(message).toContain('Request A, which had no Idempotency-Key, got no response');
+});
+
 test('a wrong 422 names the write that dropped the hash, and the picture has both hashes', async () => {
   const { message, line, counterexample } = await leadWith(['response });', "response, requestHash: '' });"]);
   expect(message).toContain('had replaced the record with one that lacks its hash, "13577401…"');

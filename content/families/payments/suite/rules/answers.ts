@@ -31,12 +31,13 @@ export const neverRejects = defineRule<History>({
   check: ofAnyRun((run) => {
     if (run.end.kind !== 'rejected') return null;
     const last = run.calls.findLast(({ settledIn }) => settledIn >= 0 && settledIn < run.endedIn);
+    const keyless = run.plan.key ? '' : ', which had no Idempotency-Key,';
     if (!last)
-      return finding`${Name(run)} got no response: its handler rejected ${ended(run)} with ${errorText(run.end.error)}.`;
+      return finding`${Name(run)}${keyless} got no response: its handler rejected ${ended(run)} with ${errorText(run.end.error)}.`;
     // If the handler let a call's error escape, blame that call: it is the one to catch.
     const hasFailed = last.outcome?.kind !== 'answered';
     const by = hasFailed ? last : run;
-    return finding`${Name(run)} got no response: after ${last.name} ${hasFailed ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${errorText(run.end.error)}.`;
+    return finding`${Name(run)}${keyless} got no response: after ${last.name} ${hasFailed ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${errorText(run.end.error)}.`;
   }),
 });
 

@@ -26,8 +26,11 @@ export function wayPast(first: Run, charge: Call, history: History): Finding | n
   const what = `${name(first)}’s ${write.leaves}`;
   if (look.effectIn! < write.effectIn!)
     return finding`${Name(run)} had last looked at that store key ${done(look)}, before ${what} was there.`;
-  if (write.after!.expiresAt <= look.effectAt!)
-    return finding`${Name(first)} had written its ${write.leaves!} ${done(write)} ${lifeText(write)}.`;
+  const { expiresAt } = write.after!;
+  if (expiresAt <= look.effectAt!) {
+    const timed = writes.find(({ after }) => after!.expiresAt === expiresAt)!;
+    return finding`${Name(first)} had written its ${timed.leaves!} ${done(timed)} ${lifeText(timed)}.`;
+  }
   const change = calls.find((call) => call.wrote && call.before === write.after && isEarlier(call));
   if (change) {
     const whose = change.request === first.index ? `its own ${write.leaves}` : what;
