@@ -23,7 +23,7 @@ function resultText(call: Call, history: History): string {
   const outcome = call.outcome!;
   if (outcome.kind === 'misused') return 'did not fit the contract';
   if (outcome.kind === 'failed' && (call.faulted || !refused)) return `failed with ${outcome.code}`;
-  if (verb !== 'read' && !refused)
+  if (outcome.kind === 'answered' && verb !== 'read' && !refused)
     return verb === 'charge' || outcome.json === undefined ? 'succeeded' : successText(call, outcome.json, history);
   const write = writerOf(seen, history);
   const found = write ? entryText(write, call, history) : 'nothing';
