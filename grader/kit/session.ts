@@ -114,8 +114,10 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (outcome.kind === 'crashed') return;
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
-      const events = outcome.told(finding)?.length ?? played;
       const stage = stageOf(stages, play, id, finding);
+      // A later stage's breach is never shown, and telling it is dear.
+      if (stage > (failures.get(id)?.stage ?? stage)) continue;
+      const events = outcome.told(finding)?.length ?? played;
       const breach = { play, seed, finding, observed: outcome.observed, events, stage };
       noteBreach(failures, id, breach, outcome, breachesKept * effort);
       if (bonus.has(id) || firstFailure !== undefined) continue;

@@ -26,7 +26,7 @@ export interface Broken {
   shortest: Breach[];
 }
 
-/** Records another schedule that broke a rule. Keeps at most `keptMax` per rule, the shortest. */
+/** Records another schedule that broke a rule, in no later stage. Keeps at most `keptMax` per rule, the shortest. */
 export function noteBreach(
   broken: Map<string, Broken>,
   rule: string,
@@ -44,7 +44,6 @@ export function noteBreach(
     });
     return;
   }
-  if (stage > known.stage) return;
   const { shortest } = known;
   const at = shortest.findIndex((other) => other.events > breach.events);
   if (at === -1) shortest.push(breach);
