@@ -25,6 +25,7 @@ describe('a violation’s place in the source', () => {
     ],
     ['the second of two', 'raft-election', 'grant-sent-twice', /^environment\.send\(from, \{ type: 'RequestVoteReply'/],
     ['what is saved', 'raft-election', 'old-vote-saved-with-the-new-term', /^this\.env\.disk\.save\(/],
+    ['a late heartbeat', 'raft-election', 'heartbeats-100-ms-apart', /environment\.setTimer\(/],
     ['a charge', 'idempotent-payments', 'amount-in-units', /charges\.create\(\{ amount: amount \/ 100/],
     ['a deletion', 'idempotent-payments', 'cleans-up-after-itself', /store\.delete\(key\)/],
     ['the last one of a loop without end @slow', 'idempotent-payments', 'polls-for-ever', /store\.get\(key\)/],
@@ -44,9 +45,6 @@ describe('a violation’s place in the source', () => {
   });
 });
 
-test.each([
-  ['something was not done in time', 'raft-election', 'heartbeats-100-ms-apart'],
-  ['one event hands out what another changes', 'logical-clocks', 'live-vector-in-messages'],
-])('a violation names no line or function if %s', async (_, kata, mutant) => {
-  expect(await placeOf(kata, mutant)).toEqual({});
+test('a violation names no line or function if one event hands out what another changes', async () => {
+  expect(await placeOf('logical-clocks', 'live-vector-in-messages')).toEqual({});
 });
