@@ -12,6 +12,7 @@ test('Run shows fifty events and their concurrent pairs, repeatedly, and submits
   await page.keyboard.press(`Control+'`);
   const report = await workbench.expectRun('ran');
   await expect(report.getByRole('heading', { level: 2 })).toHaveText('The clocks rose from each cause to its effect');
+  await expect(report.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });
   await expect(report.locator('figure [data-event]')).toHaveCount(50);
   await report.getByText(/^\d+ concurrent pairs returned by your code$/).click();
   expect(await report.getByRole('option').count()).toBeGreaterThan(50);

@@ -35,6 +35,7 @@ function headOf(report: RunReport) {
 
 export function RunView({ report, createdAt, edited, stepThrough, ...links }: RunViewProps) {
   const { tone, glyph, word } = headOf(report);
+  const stages = stagesOf(report);
   return (
     <div data-run={report.kind}>
       <div className="verdict-head">
@@ -48,7 +49,8 @@ export function RunView({ report, createdAt, edited, stepThrough, ...links }: Ru
           {edited > 0 && `; ${counted(edited, 'line')} edited since`}
         </p>
       </div>
-      <StageRow stages={stagesOf(report)} />
+      {/* A row of stages that are all started would look like a row that holds. */}
+      {stages.some(({ outcome }) => outcome === 'not-started') && <StageRow stages={stages} />}
       {report.kind === 'ran' ? (
         <Ran report={report} stepThrough={stepThrough} {...links} />
       ) : isUnfinished(report) ? (

@@ -45,6 +45,9 @@ export function ConcurrentPairs({ trace, pairs, onPoint }: ConcurrentPairsProps)
         <ChevronRight {...smallIcon} />
         {counted(pairs.length, 'concurrent pair')} returned by your code
       </summary>
+      <p className="min-h-16 text-13 text-ink-2" role="status">
+        {pointed ? pairInWords(trace, direct, ...pointed) : 'Point at a pair to see whether it really is concurrent.'}
+      </p>
       {pairs.length > 0 && (
         <div
           className="pairs font-mono"
@@ -75,9 +78,6 @@ export function ConcurrentPairs({ trace, pairs, onPoint }: ConcurrentPairsProps)
       {pairs.length > shownMax && (
         <p className="text-12 text-ink-3">and {counted(pairs.length - shownMax, 'more pair')}</p>
       )}
-      <p className="my-2 min-h-15 text-13 text-ink-2" role="status">
-        {pointed ? pairInWords(trace, direct, ...pointed) : 'Point at a pair to see whether it really is concurrent.'}
-      </p>
     </details>
   );
 }

@@ -59,6 +59,8 @@ function leadersIn(turns: readonly TurnOf[]): RunSummary {
       whyNobodyLed(turns.slice(crash.event), first.term),
     );
   const heir = second.node.id;
+  if (second.event < crash.event)
+    return summarised('short', `${leader} led, but another election followed at once`, won(first), won(second));
   const rival = turns.slice(second.event).find(({ election, term }) => election && term > second.term);
   if (rival) {
     const challenge = finding`Nothing else failed, yet node ${rival.node.id} started another election ${when(rival)}.`;

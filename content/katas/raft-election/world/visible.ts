@@ -15,6 +15,8 @@ import { readTurn, unchangedTurn } from './turns.ts';
 
 const ids = [0, 1, 2];
 const endAt = 1_200;
+/** Long enough for the first heartbeats and their replies, whose lines would leave no room to label the crash. */
+const leadsMs = 25;
 const leaderDownMs = 400;
 
 export const shownWorld = (seed: number): WorldSchedule<RaftDisk> => ({
@@ -101,11 +103,11 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
   scripted(): void {}
   moment(): void {}
 
-  /** Crashes the first leader just after its win, unless it could not come back before the end. */
+  /** Crashes the first leader soon after its win, unless it could not come back before the end. */
   #stopLeader(win: TurnOf): void {
     this.#hadLeader = true;
-    if (win.at + leaderDownMs >= endAt) return;
-    const at = win.at + 0.001;
+    const at = Math.ceil(win.at) + leadsMs;
+    if (at + leaderDownMs >= endAt) return;
     for (const fault of lasting({ kind: 'crash', at, node: win.node.index }, at + leaderDownMs))
       this.#world.inject(fault);
   }

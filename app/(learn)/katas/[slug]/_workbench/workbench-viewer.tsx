@@ -63,5 +63,6 @@ function VerdictViewer({ viewed, asks, ...frame }: Framed<'verdict'> & { asks: b
 }
 
 function RunViewer({ viewed: { kata, execution, rule }, ...frame }: Framed<'run'>) {
-  return <Viewer execution={execution} kata={kata} rule={rule} suite={null} at={null} path={null} {...frame} />;
+  const at = execution.kind === 'run' && execution.summary.outcome !== 'harm' ? 0 : null;
+  return <Viewer execution={execution} kata={kata} rule={rule} suite={null} at={at} path={null} {...frame} />;
 }

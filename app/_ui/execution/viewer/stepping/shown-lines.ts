@@ -20,7 +20,8 @@ export interface Story {
 
 export function storyOf(shown: Shown): Story {
   const { trace } = shown;
-  const cited = citedBy(shown);
+  // A run cites events even if nothing broke, and they have no causes worth showing.
+  const cited = shown.violatedAt === undefined ? [] : citedBy(shown);
   const past = cited.length === 0 ? new Set<number>() : pastOf(causality(trace), cited);
   return { shown, past: new Set([...past, ...cited]), calls: wordsOf(trace).calls?.rows(trace) ?? null };
 }
