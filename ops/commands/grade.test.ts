@@ -106,7 +106,6 @@ describe('the grade command', () => {
       expect(again.kind).toBe('failed');
       expect(violationsOf(again).find(({ invariant }) => invariant === found.invariant)).toMatchObject({
         ...found,
-        stage: undefined,
         counterexample: { ...found.counterexample, shrunkFrom: expect.any(Number) },
       });
 
