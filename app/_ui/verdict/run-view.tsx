@@ -24,7 +24,7 @@ export interface RunViewProps extends LineLinks {
   createdAt: number;
   edited: number;
   /** The button that opens the viewer. */
-  stepThrough: ReactNode;
+  stepThrough?: ReactNode;
 }
 
 function headOf(report: RunReport) {

@@ -18,12 +18,7 @@ const sceneOf = (rule: string, state: TraceEvent['state']): Scene => ({
 });
 
 const allWordsOf = (scene: Scene) =>
-  JSON.stringify([
-    words.tell!(scene).event!(0),
-    words.tableNote!(scene),
-    words.table!(scene, false),
-    words.state!(scene)(0),
-  ]);
+  JSON.stringify([words.tell!(scene).event!(0), words.tableNote!(scene), words.table!(scene), words.state!(scene)(0)]);
 
 test.each([
   ['is marked', sceneOf('pairs-in-order-once', { ...wrong, corrupted: true })],
@@ -32,7 +27,7 @@ test.each([
   expect(allWordsOf(scene)).not.toMatch(/should be|expected|your code|broken/i);
   expect(words.tableNote!(scene)).toMatch(/^The judge corrupted/);
   expect(words.tell!(scene).event!(0).label).toEqual(['[0]', 'corrupted by judge']);
-  expect(words.table!(scene, false).columns.map(({ head }) => head)).not.toContain('Corrupted');
+  expect(words.table!(scene).columns.map(({ head }) => head)).not.toContain('Corrupted');
 });
 
 test('the learner’s own wrong stamp appears beside the expected one', () => {

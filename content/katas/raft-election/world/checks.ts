@@ -47,7 +47,7 @@ function twoLeaders(events: readonly NodeEvent[], { ids, when }: Setting): Found
     const first = leaders.get(termOf(event)) ?? event;
     leaders.set(termOf(event), first);
     if (first.node === event.node) continue;
-    return finding`Node ${ids[first.node]} won term ${termOf(first)}${when(first)}, and node ${ids[event.node]} won it again${when(event)}.`;
+    return finding`Node ${ids[first.node]!} won term ${termOf(first)}${when(first)}, and node ${ids[event.node]!} won it again${when(event)}.`;
   }
   return undefined;
 }
@@ -66,7 +66,7 @@ function twoVotes(events: readonly NodeEvent[], { ids, when }: Setting): Found {
       ballots.set(`${event.node} ${term}`, first);
       if (first.candidate === candidate) continue;
       const name = (node: number): string => (node === event.node ? 'itself' : `node ${ids[node]}`);
-      return finding`In term ${term}, node ${ids[event.node]} voted for ${name(first.candidate)}${when(first.event)}, and for ${name(candidate)}${when(event)}.`;
+      return finding`In term ${term}, node ${ids[event.node]!} voted for ${name(first.candidate)}${when(first.event)}, and for ${name(candidate)}${when(event)}.`;
     }
   return undefined;
 }
@@ -80,7 +80,7 @@ function fallenTerm(events: readonly NodeEvent[], { ids, when }: Setting): Found
     const last = (event.kind === 'restart' ? told : held)[node];
     if (last && termOf(event) < termOf(last)) {
       const back = event.kind === 'restart' ? 'restarted' : 'back';
-      return finding`Node ${ids[node]} was in term ${termOf(last)}${when(last)}, and ${back} in term ${termOf(event)}${when(event)}.`;
+      return finding`Node ${ids[node]!} was in term ${termOf(last)}${when(last)}, and ${back} in term ${termOf(event)}${when(event)}.`;
     }
     held[node] = event;
     if (event.sent.length > 0) told[node] = event;
@@ -91,14 +91,14 @@ function fallenTerm(events: readonly NodeEvent[], { ids, when }: Setting): Found
 function minorityLeader(events: readonly NodeEvent[], { ids, when }: Setting): Found {
   const event = events.find((one) => wins(one) && one.after.voters.length * 2 <= ids.length);
   if (!event) return undefined;
-  return finding`Node ${ids[event.node]} became leader of term ${termOf(event)}${when(event)}, with votes from only ${event.after.voters.length} of ${ids.length} nodes.`;
+  return finding`Node ${ids[event.node]!} became leader of term ${termOf(event)}${when(event)}, with votes from only ${event.after.voters.length} of ${ids.length} nodes.`;
 }
 
 function staleLeader(events: readonly NodeEvent[], { ids, disks, when }: Setting): Found {
   const aheadOf = ({ node }: NodeEvent): number => disks.filter((disk) => isAhead(disk, disks[node]!)).length;
   const event = events.find((one) => wins(one) && aheadOf(one) * 2 > ids.length);
   if (!event) return undefined;
-  return finding`Node ${ids[event.node]} became leader${when(event)}, although ${aheadOf(event)} of ${ids.length} nodes have a newer log. It would overwrite their entries.`;
+  return finding`Node ${ids[event.node]!} became leader${when(event)}, although ${aheadOf(event)} of ${ids.length} nodes have a newer log. It would overwrite their entries.`;
 }
 
 function isAhead(one: RaftDisk | null, other: RaftDisk | null): boolean {
