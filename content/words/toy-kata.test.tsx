@@ -66,7 +66,9 @@ afterAll(() => {
 /** The rows of the table in a kata's verdict, each as its cells' texts. */
 function tableOf(kata: string): string[][] {
   const links = { submission: '', lineNow: () => null, onReveal: () => undefined };
-  const markup = renderToStaticMarkup(<ViolationView title="A rule" kata={kata} violation={violation} {...links} />);
+  const markup = renderToStaticMarkup(
+    <ViolationView headline="A rule" stepThrough={null} kata={kata} violation={violation} {...links} />,
+  );
   const cellsOf = (row: string) =>
     [...row.matchAll(/<t[hd].*?<\/t[hd]>/g)].map(([cell]) => cell.replace(/<[^>]+>/g, ''));
   return [...markup.matchAll(/<tr.*?<\/tr>/g)].map(([row]) => cellsOf(row));
