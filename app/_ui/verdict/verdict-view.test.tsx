@@ -146,7 +146,10 @@ it.each<Verdict>([
 
 it('an untouched starter shows as not started, in a verdict and in a run', () => {
   const untouched = { ...unfinished, stages: stages('not-started') };
-  for (const view of [viewOf(untouched), <RunView key="run" report={{ ...untouched, console: '' }} {...links} />]) {
+  for (const view of [
+    viewOf(untouched),
+    <RunView key="run" stepThrough={null} report={{ ...untouched, console: '' }} {...links} />,
+  ]) {
     expect(textOf(view)).toMatch(/^ Not started .*Process and verify are not started\./);
     expect(renderToStaticMarkup(view)).not.toMatch(/shu|Not for pages/);
   }
