@@ -69,7 +69,9 @@ export function handlerStages(
       whole: true,
       rules: own.handler ?? [],
       ...(staticRules && { staticRules }),
-      brings: (schedule) => hasTroubleOf('handler', schedule) || schedule.requests.some(followsExpiry),
+      // Names that clash may belong to a lock or a note of failure, which no single earlier stage brings.
+      brings: (schedule, scenario) =>
+        scenario === 'neighbours' || hasTroubleOf('handler', schedule) || schedule.requests.some(followsExpiry),
     },
   ];
 }

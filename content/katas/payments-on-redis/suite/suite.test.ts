@@ -13,7 +13,7 @@ testVariant({
     'stores-over-any-value': 'A failover undid 1 write at 8 ms. Request B stored its success',
     'answer-removes-the-ttl': 'had left the record without a time to live',
     'leaves-an-uncertain-claim': 'set failed at 8 ms, although it had taken effect',
-    'lock-name-is-a-valid-key': 'both used the store key "order-81:lock"',
+    'lock-name-is-a-valid-key': 'both used the store key "order-90:lock"',
     'week-in-the-downstream-key': 'The first request arrived on 2028-08-23.',
   },
   changes: {
