@@ -111,8 +111,12 @@ function* shownViolations(options: Concluding, { tally, failures }: Found): Step
 
   const shrinking = shrinkingOf(options);
   const told: Told[] = [];
-  for (const { invariant, bonus } of shown)
-    told.push(yield* violationOf(shrinking, invariant, failures.get(invariant)!, bonus));
+  for (const { invariant, bonus, stage } of shown) {
+    const breaches = failures.get(invariant)!;
+    // A later stage's counterexample lies in the fold, and gets the full effort once the learner has come that far.
+    const shortest = stage === lead?.stage ? breaches.shortest : breaches.shortest.slice(0, effort);
+    told.push(yield* violationOf(shrinking, invariant, { ...breaches, shortest }, bonus));
+  }
   const violations: LocatedViolation[] = [];
   for (const [index, rule] of shown.entries())
     violations.push({ ...(yield* located(shrinking, told[index]!)), ...rule, ...(rule === lead && { lead: true }) });

@@ -50,7 +50,7 @@ export function* violationOf(shrinking: Shrinking, rule: string, broken: Broken,
   function* attempt(play: Play, seed: number): Steps<Smaller<Finding> | undefined> {
     if (shrinking.stageOf(play) > broken.stage) return undefined;
     const before = budget.log.events;
-    const outcome = yield* playOnce(shrinking, play, seed, budget.log);
+    const outcome = yield* playOnce(shrinking, play, seed, budget.log, rule);
     const finding = outcome.kind === 'played' ? outcome.findings.get(rule) : undefined;
     if (outcome.kind !== 'played' || finding === undefined) return undefined;
     if (shrinking.stageOf(play, rule, finding) > broken.stage) return undefined;

@@ -15,10 +15,16 @@ interface Played {
  * Reseeds the program's virtual randomness and dates, then plays the schedule, so that earlier schedules cannot affect
  * it.
  */
-export function playOnce({ program, subject }: Played, play: Play, seed: number, log: Log): Steps<Outcome> {
+export function playOnce(
+  { program, subject }: Played,
+  play: Play,
+  seed: number,
+  log: Log,
+  only?: string,
+): Steps<Outcome> {
   program.reseed(play.programSeed ?? seed);
   subject.meter.begin();
-  return play.attempt(subject, log);
+  return play.attempt(subject, log, only);
 }
 
 /**

@@ -110,7 +110,8 @@ export interface Play {
   plan: { id: string; play: unknown };
   schedule: unknown;
   programSeed?: number | undefined;
-  attempt(subject: Subject, log: Log): Steps<Outcome>;
+  /** Checks every rule, or `only` this one. */
+  attempt(subject: Subject, log: Log, only?: string): Steps<Outcome>;
   smaller(shown: Shown<unknown>): Iterable<Play>;
   shorter(shown: Shown<unknown>): Iterable<Play>;
   asData(): ScheduleEntry[];
@@ -134,7 +135,7 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
     plan,
     schedule,
     programSeed: plan.programSeed?.(schedule),
-    attempt: (subject, log) => attempt(plan, schedule, subject, log),
+    attempt: (subject, log, only) => attempt(plan, schedule, subject, log, only),
     *smaller(shown) {
       for (const smaller of plan.smaller(schedule, shown as Shown<Observed>)) yield bind(smaller);
     },
@@ -169,6 +170,7 @@ function* attempt<Schedule, Observed>(
   schedule: Schedule,
   subject: Subject,
   log: Log,
+  only: string | undefined,
 ): Steps<Outcome> {
   let observed: Observed;
   try {
@@ -185,6 +187,7 @@ function* attempt<Schedule, Observed>(
   });
   const findings = new Map<string, Finding>();
   for (const rule of plan.rules) {
+    if (only !== undefined && rule.id !== only) continue;
     const found = rule.check(observed);
     if (found) findings.set(rule.id, completed(found, rule));
   }
