@@ -43,6 +43,12 @@ describe('stuck learners', () => {
     expect(marksOf({ katas: [raft(tries.slice(2))] })).toEqual([]);
   });
 
+  it('a learner stays stuck on a rule when an upgrade gives their verdicts stages', () => {
+    const older = [50, 40, 30].map((at) => failed(at, 'a'));
+    expect(marksOf({ katas: [raft([...older, staged(2, 'a', 4)])] })).toEqual(['4 tries, same rule']);
+    expect(marksOf({ katas: [raft([...older, ...older, staged(2, 'b', 4)])] })).toEqual([]);
+  });
+
   it('a learner is stuck when four tries in a row hit a runtime error', () => {
     const tries = [failed(50, 'a'), ...[40, 30, 20, 10].map((at) => ended(at, 'crashed'))];
     expect(marksOf({ katas: [raft(tries)] })).toEqual(['4 tries, an error each time']);

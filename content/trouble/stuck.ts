@@ -142,10 +142,13 @@ function sinceAdvance(tries: readonly Try[]): readonly Try[] {
   let from = 0;
   let seen = new Set([0]);
   let previous = 0;
-  for (const [index, { progress }] of tries.entries()) {
+  for (const [index, { progress, rules }] of tries.entries()) {
     if (progress === undefined) continue;
     const { held, started } = progress;
-    if ((held > previous && !seen.has(held)) || started < Math.max(...seen)) {
+    // An older verdict has no stages. If it opens with the same rule, they may all have held already.
+    const before = tries[index - 1];
+    const repeatsOlder = rules.length > 0 && !before?.progress && before?.rules[0] === rules[0];
+    if ((held > previous && !repeatsOlder && !seen.has(held)) || started < Math.max(...seen)) {
       from = index;
       seen = new Set();
     }
