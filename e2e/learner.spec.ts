@@ -31,7 +31,7 @@ test('an instructor opens the submission that a learner is stuck on, then the ne
   await page.keyboard.press('End');
   await expect(marks.last()).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('Term and vote are on disk');
+  await expect(page.getByRole('region', { name: 'Verdict' })).toContainText('while its disk still said term 0');
   await expect(page.getByRole('region', { name: 'Source' })).toContainText('try 5');
   await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Ada Learner' }).click();
 
