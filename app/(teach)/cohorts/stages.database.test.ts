@@ -90,3 +90,14 @@ it('a learner’s page names no stage of a kata that its reader is doing from me
   await someAttempt(database(), colleague.id, { kata: raft, mode: 'from_memory', limitSeconds: 7200, deadlineAt });
   expect((await readBen(colleague)).text).not.toContain('Restarts');
 });
+
+it('the board says that all stages hold after a pass in practice', async () => {
+  const { id: accountId } = await term.member('Hal');
+  const { id: attemptId } = await someAttempt(database(), accountId, { kata: raft });
+  const program = { kata: raft, language: 'typescript', source: Buffer.from('') };
+  await database().submission.create({
+    data: { ...program, accountId, attemptId, state: 'done', verdict: { kind: 'passed' } },
+  });
+  const page = await readThen(CohortPage, term.instructor, { params: { id: term.cohortId } });
+  expect(page.each('tr').filter((row) => row.includes('All stages hold'))).toEqual([expect.stringMatching(/^Hal /)]);
+});

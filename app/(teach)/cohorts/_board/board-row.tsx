@@ -129,6 +129,7 @@ function RequirementCell({ cell, column }: { cell: BoardCell; column: ShownColum
         {stage !== null && ', at stage '}
       </span>
       {stage !== null && <span className="board-stage">{stage}</span>}
+      {state === 'open' && cell.stage === 'passed' && <span className="board-stage">All stages hold</span>}
     </td>
   );
 }
