@@ -1,7 +1,10 @@
 /** Checks the line or function that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
 import { describe, expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
 import { byDepth } from '#contract/testing/depth.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
+import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from './sandbox/testing/shared-judge.ts';
 
 /** The text of the line that the verdict blames for the mutant's rule, and the function. */
@@ -47,4 +50,21 @@ describe('a violation’s place in the source', () => {
 
 test('a violation names no line or function if one event hands out what another changes', async () => {
   expect(await placeOf('logical-clocks', 'live-vector-in-messages')).toEqual({});
+});
+
+test('a cause has a line even if only its function is known', async () => {
+  const kata = 'raft-election';
+  const { language, source } = await mutantOf(kata, 'duplicate-votes-counted');
+  const cause = leadOf(await judge.grade({ kata, language, source }))?.cause;
+  expect(source.split('\n')[cause!.line! - 1]).toBe('  receive(from, message) {');
+});
+
+test('an early expiry is blamed on the write that set it, not on one that kept it', async () => {
+  const kata = 'payments-on-redis';
+  const source = solutionsOf(kata)
+    .find(({ file }) => file === 'plain.js')!
+    .source.replace('86_400_000', '86_400');
+  const verdict = await judge.grade({ kata, language: 'javascript', source, schedules: 100 });
+  const early = violationsOf(verdict).find(({ invariant }) => invariant === 'keys-live-24-hours');
+  expect(source.split('\n')[early!.line! - 1]).toContain('redis.set(key, claim');
 });

@@ -81,7 +81,8 @@ function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: Sou
 function inOwnLines({ cause, counterexample, ...violation }: LocatedViolation, positions: SourcePositions): Violation {
   return {
     ...inOwnPlace(violation, positions),
-    ...(cause && { cause: inOwnPlace(cause, positions) }),
+    // A learner starts mending at the cause, so it gets a line even if only its function is known.
+    ...(cause && { cause: { ...(!positions.startOf && lineOf(cause, positions)), ...inOwnPlace(cause, positions) } }),
     counterexample: inOwnWords(counterexample, positions),
   };
 }

@@ -41,9 +41,9 @@ export function overstays(books: Books, reign: Reign): Breach | null {
     proofTold(books, reign, proof),
     began.at > (proof.since.at + proof.until) / 2 && finding`It took the lead as late as ${duration(began.at)}.`,
     since,
-    finding`It still led ${when(late)}, and ${followText(books, reign, proof)}.`,
+    finding`The node still led ${when(late)}, and ${followText(books, reign, proof)}.`,
   );
-  return { ...told, by: since.by, atFault: run.client, cause: () => leadsOnAfterStop(books, reign, late) };
+  return { ...told, by: since.by ?? began.by, atFault: run.client, cause: () => leadsOnAfterStop(books, reign, late) };
 }
 
 /** When it did step down. If that is one proof's length after an answer, it probably counted from there. */

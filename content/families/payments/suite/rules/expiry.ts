@@ -20,8 +20,10 @@ export const keysLiveForADay = defineRule<History>({
   reached: repeated((run, first) => run.found !== null && run.arrivedAt - first.arrivedAt > dayMs - hourMs),
   check: ofAnyRun((run) => {
     const first = toRepeat(run);
-    const write = first && expiredEarly(first, run);
-    if (!write) return null;
+    const last = first && expiredEarly(first, run);
+    if (!last) return null;
+    // The last write may only have kept the expiry.
+    const write = first.calls.find(({ leaves, after }) => leaves && after?.expiresAt === last.after?.expiresAt) ?? last;
     return finding`${Name(first)} wrote its record ${done(write)} ${lifeText(write)}, so it had expired when its retry, ${name(run)}, arrived ${when(run.startedIn, run.arrivedAt, write)}. Keys must live for 24 hours (${dayMs} ms).`;
   }),
 });

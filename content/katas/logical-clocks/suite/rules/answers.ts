@@ -222,5 +222,5 @@ function notLess({ given: { stamps, truth } }: Answer, a: number, b: number): st
       : [stamps[event]!.lamport, truth.lamport[event]!];
     return given === real ? `${given}` : `${given} (corrupted from ${real})`;
   };
-  return `its ${isVector ? 'vector' : 'Lamport time'} ${valueOf(a)} is not less than ${valueOf(b)}`;
+  return `the earlier event’s ${isVector ? 'vector' : 'Lamport time'} ${valueOf(a)} is not less than ${valueOf(b)}`;
 }

@@ -149,7 +149,7 @@ export const queuedMessagesArrive = defineRule<Runs>({
     if (count('otherwise') === 0)
       return never(
         'no process ever had a local event or a send while a message was queued for it',
-        'it must be free to do any of the three',
+        'a process must be free to leave a message waiting',
       );
     if (count('crowded') === 0)
       return never(

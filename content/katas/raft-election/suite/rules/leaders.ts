@@ -47,7 +47,9 @@ export const singleLeaderPerTerm: Rule = {
     const [earlier, later] = [tally(first.votes), tally(books.votesHeld(turn))];
     if (earlier !== '' && earlier === later)
       return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and so did ${name(turn.node)} ${claim}. Each had only ${first.votes} of ${books.nodes.length} votes.`;
-    return finding`${Name(other)} became leader of term ${claimed} ${when(first)}${earlier}, and so did ${name(turn.node)} ${claim}${later}.`;
+    if (earlier !== '')
+      return finding`${Name(other)} became leader of term ${claimed} ${when(first)}${earlier}. ${Name(turn.node)} became its leader too ${claim}${later}.`;
+    return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and so did ${name(turn.node)} ${claim}${later}.`;
   },
 };
 
