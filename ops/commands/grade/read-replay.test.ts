@@ -73,8 +73,3 @@ test.each(['', '{}', '○ Failed: 1 rule broken.', failed.slice(0, -20)])(
     expect(() => replayIn(text)).toThrow('v.json is neither a verdict nor an execution.');
   },
 );
-
-test('a replay takes the counterexample that its verdict opens with', () => {
-  const violations = [violation('first', 5), { ...violation('second', 6), lead: true }];
-  expect(replayIn(verdict({ kind: 'failed', violations }))).toMatchObject({ invariant: 'second', seed: 6 });
-});

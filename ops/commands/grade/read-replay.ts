@@ -12,15 +12,13 @@ export interface Saved {
   suite: string;
   /** The verdict's seed, which an exported execution lacks. */
   seed?: number;
-  /** The one marked `lead`, then the worst first. */
+  /** Worst first. */
   replays: Replay[];
 }
 
 const replaysOf = (verdict: Verdict): object[] => [
   ...(verdict.kind === 'crashed' && verdict.counterexample ? [verdict.counterexample] : []),
-  ...violationsOf(verdict)
-    .toSorted((a, b) => Number(!a.lead) - Number(!b.lead))
-    .map(({ invariant, counterexample }) => ({ ...counterexample, invariant })),
+  ...violationsOf(verdict).map(({ invariant, counterexample }) => ({ ...counterexample, invariant })),
 ];
 
 const savedOf = ({ kata, part, suite }: Pick<Saved, 'kata' | 'part' | 'suite'>, candidates: object[]): Saved => ({
