@@ -12,6 +12,7 @@ import { violationsShown } from '#contract/verdict/violations.ts';
 import { atOnce, type Steps } from '../check/steps.ts';
 import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
+import { stageBehindCrash } from './crash-stage.ts';
 import { eventBudget, seededMin } from './event-limits.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
@@ -67,19 +68,21 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const full = (): boolean =>
     failures.size >= effort * violationsShown && (harms.size === 0 || [...harms].some((id) => failures.has(id)));
 
+  const searchEnd = (): number => Math.max(firstFailure ?? 0, directed) + effort * schedulesAfterFailure;
+
   /** Whether the search for broken rules is over. */
   const searched = (): boolean => {
     if (crashed) return true;
     if (firstFailure === undefined) return budgeted && next >= compulsory && log.events >= eventBudget;
     if (log.events - eventsAtFailure >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
     if (next < directed) return false;
-    return full() || next >= Math.max(firstFailure, directed) + effort * schedulesAfterFailure;
+    return full() || next >= searchEnd();
   };
 
-  /** The stages before the first broken one get all their directed schedules, so that they can hold. */
+  /** The stages before the first broken one get the same schedules, however badly a later one fails. */
   const finished = (staging: StageSheet): boolean => {
     if (reached || next >= schedules) return true;
-    return searched() && (next >= directed || staging.firstBroken() === 0);
+    return searched() && (next >= searchEnd() || staging.firstBroken() === 0);
   };
 
   const isWanted = ({ play }: Scheduled, staging: StageSheet): boolean =>
@@ -106,7 +109,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (next <= compulsory && log.events > ceiling) reached = { ceiling, per: 'verdict', busiest };
     sheet.note(outcome);
     const brokenBefore = staging.firstBroken();
-    staging.note(play, outcome);
+    if (outcome.kind === 'played') staging.note(play, outcome.findings);
+    else if (replayed || stageOf(stages, play) >= brokenBefore) staging.noteCrash(play);
+    else staging.noteCrash(play, yield* stageBehindCrash(options, { play, seed }));
     // The verdict is about the first broken stage. Within one stage, a crash after a broken rule is probably its
     // consequence, and says less.
     if (staging.firstBroken() < brokenBefore)

@@ -6,7 +6,7 @@
  */
 import type { SessionStage } from '#contract/judge/judge-session.ts';
 import type { Finding } from '../check/finding.ts';
-import type { Outcome, Play, Scenario } from './scenario/scenario.ts';
+import type { Play, Scenario } from './scenario/scenario.ts';
 import type { WorldStage } from './world/started.ts';
 
 /** A stage, with what judges it. */
@@ -42,7 +42,12 @@ export function checkStages(stages: readonly Stage[], scenarios: readonly Scenar
 }
 
 /** The index of the stage that a schedule belongs to, or its breach of a rule. Without stages it is 0. */
-export function stageOf(stages: readonly Stage[], { plan, schedule }: Play, rule = '', finding?: Finding): number {
+export function stageOf(
+  stages: readonly Stage[],
+  { plan, schedule }: Play,
+  rule = '',
+  finding?: Pick<Finding, 'stage'>,
+): number {
   const first = stages.findIndex((stage) => plays(stage, plan));
   const last = stages.findLastIndex(
     (stage) => plays(stage, plan) && (stage.rules?.includes(rule) || stage.brings?.(schedule, plan.id)),
@@ -55,7 +60,9 @@ export interface StageSheet {
   /** The scenarios to leave out. */
   unplayed: ReadonlySet<Play['plan']>;
   /** Records an explored schedule. */
-  note(play: Play, outcome: Outcome): void;
+  note(play: Play, findings: ReadonlyMap<string, Finding>): void;
+  /** `stage` is an id, if the crash belongs to a later stage than its schedule. */
+  noteCrash(play: Play, stage?: string): void;
   /** The index of the first broken stage, or Infinity. */
   firstBroken(): number;
   results(): SessionStage[];
@@ -83,12 +90,13 @@ export function stageSheet(
 
   return {
     unplayed,
-    note(play, outcome) {
+    note(play, findings) {
       waiting.delete(play);
-      if (outcome.kind === 'crashed') broken.add(stageOf(stages, play));
-      else
-        for (const [id, finding] of outcome.findings)
-          if (!bonus.has(id)) broken.add(stageOf(stages, play, id, finding));
+      for (const [id, finding] of findings) if (!bonus.has(id)) broken.add(stageOf(stages, play, id, finding));
+    },
+    noteCrash(play, stage) {
+      waiting.delete(play);
+      broken.add(stageOf(stages, play, '', { stage }));
     },
     firstBroken: () => Math.min(...broken),
     results() {

@@ -60,6 +60,11 @@ export interface Plan<Schedule, Observed> {
    * learner mends the cause and expects the picture to change. Only a final counterexample is asked.
    */
   causeOf?(observed: Observed, ruleId: string, findings: ReadonlyMap<string, Finding>): BrokenRule | null;
+  /**
+   * If a schedule also runs the code of later stages: that schedule without them, one more at a time from the last. A
+   * crash belongs to the stage whose removal ends it.
+   */
+  without?(schedule: Schedule): [stage: string, Schedule][];
   /** Smaller schedules that might fail in the same way, boldest first. */
   smaller(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
   /** Schedules that are no smaller, but might fail in the same way in fewer events. */
@@ -112,6 +117,7 @@ export interface Play {
   programSeed?: number | undefined;
   /** Checks every rule, or `only` this one. */
   attempt(subject: Subject, log: Log, only?: string): Steps<Outcome>;
+  without(): [stage: string, Play][];
   smaller(shown: Shown<unknown>): Iterable<Play>;
   shorter(shown: Shown<unknown>): Iterable<Play>;
   asData(): ScheduleEntry[];
@@ -136,6 +142,7 @@ export function scenario<Schedule, Observed>(plan: Plan<Schedule, Observed>): Sc
     schedule,
     programSeed: plan.programSeed?.(schedule),
     attempt: (subject, log, only) => attempt(plan, schedule, subject, log, only),
+    without: () => plan.without?.(schedule).map(([stage, plainer]) => [stage, bind(plainer)]) ?? [],
     *smaller(shown) {
       for (const smaller of plan.smaller(schedule, shown as Shown<Observed>)) yield bind(smaller);
     },

@@ -44,6 +44,8 @@ function causeBehind({ rule, finding, turn }: Breach, observed: Observed): Breac
       const claims = cited.slice(-2);
       return (
         firstBreach(observed, usurping, (one) => claims.includes(one)) ??
+        // Several nodes may have voted twice, and the cause must name the same one as the harm.
+        firstBreach(observed, [oneVotePerTerm], (one) => cited.slice(0, -2).includes(one)) ??
         firstBreach(observed, [oneVotePerTerm], (one) =>
           claims.some((claim) => one.event < claim.event && elects(one, claim)),
         )

@@ -32,7 +32,7 @@ import { seededCluster, seededNode } from './schedules/seeded.ts';
 import { shorterSchedules, type Broken } from './schedules/shorter.ts';
 import { smallerSchedules } from './schedules/smaller.ts';
 import { twoLeaders } from './schedules/two-leaders.ts';
-import { stageNeeded, stages } from './stages.ts';
+import { stageNeeded, stages, withoutLaterStages } from './stages.ts';
 
 /**
  * A verdict lists causes before consequences: rules about one node's event come first, rules about the cluster last.
@@ -105,6 +105,7 @@ const plan = {
   share: 50,
   rules: judgedRules,
   causeOf,
+  without: withoutLaterStages,
   programSeed: programSeedOf,
   play(schedule: RaftSchedule, subject: Subject, log: Log): Observed | Steps<Observed> {
     const player = subject.sights === null ? usual : new Player(rules, subject.sights);

@@ -6,10 +6,10 @@ import { solutionsOf } from '#content/testing/solutions.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { chooseLead, leadOf } from '#contract/verdict/lead.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { builtUp, judged } from './testing/built-up.ts';
+import { builtUp, concluded, judged } from './testing/built-up.ts';
 
 const held = (source: string, options = { seed: 1, effort: 0 }): number | undefined =>
-  judged(source, options).stages?.filter(({ outcome }) => outcome === 'held').length;
+  concluded(source, options).stages?.filter(({ outcome }) => outcome === 'held').length;
 
 function leadIn(source: string) {
   const { violations, stages } = judged(source);
@@ -35,6 +35,9 @@ describe('stages', { timeout: 60_000 }, () => {
     ['neither saves nor loads', 3, builtUp(3, neverLoads)],
     ['loads no log', 4, builtUp(4, ['saved?.log ?? []', '[]'])],
     ['compares logs, but misstates its own', 4, builtUp(5, ['...this.logEnd()', 'lastLogIndex: 0, lastLogTerm: 0'])],
+    ['throws on reading its log', 4, builtUp(5, ['this.log.at(-1)?.term', '(this.log[0] && this.log[99].term)'])],
+    ['throws on reading its disk', 3, builtUp(5, ['environment.disk.load()', 'JSON.parse(environment.disk.load())'])],
+    ['throws once it is deposed', 2, builtUp(5, ["'Leader') this.wait();", "'Leader') this.wiat();"])],
     ['counts every vote that arrives', 2, builtUp(5, ...countsReplies, countsOldVotes)],
     [
       'never saves, and stops its heartbeats after 5 s',
@@ -43,6 +46,11 @@ describe('stages', { timeout: 60_000 }, () => {
     ],
   ])('a node that %s holds %i stages', (_, count, source) => {
     for (const seed of byDepth([1], [1, 2, 3, 4])) expect(held(source, { seed, effort: byDepth(0, 1) })).toBe(count);
+  });
+
+  test('a missing disk does not hide a vote for an older term', () => {
+    const source = builtUp(3, neverLoads, ['voteGranted = current &&', 'voteGranted =']);
+    expect(held(source, { seed: 1, effort: 1 })).toBe(2);
   });
 
   test.each(solutionsOf('raft-election').filter(({ source }) => !/Promise/.test(source)))(
@@ -63,6 +71,11 @@ describe('causes, in a node with several mistakes', { timeout: 60_000 }, () => {
   ])('two leaders have their own cause if it %s', (_, source, invariant) => {
     const harm = judged(source).violations.find(({ harm }) => harm);
     expect(harm).toMatchObject({ headline: 'Two leaders in one term', cause: { invariant } });
+  });
+
+  test('the harm and its cause name the same voter', () => {
+    const lead = leadIn(builtUp(3, neverLoads, ['[null, from].includes(this.votedFor)', 'true']));
+    expect(lead?.cause?.message.split(' voted')[0]).toBe(lead?.message.split(' voted twice')[0]);
   });
 
   test('a leader that does not last is blamed for its missing heartbeats', () => {

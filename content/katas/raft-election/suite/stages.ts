@@ -13,7 +13,7 @@ import { upToDate } from './rules/rule.ts';
 import { durableBeforeSend, olderTermRefused } from './rules/terms.ts';
 import { savedVoteIsOfSavedTerm, voteNeedsUpToDateLog } from './rules/votes.ts';
 import { gentle } from './schedules/directed-clusters.ts';
-import type { RaftSchedule } from './schedules/schedule.ts';
+import { type RaftSchedule, withWorld } from './schedules/schedule.ts';
 
 const diskRules = [durableBeforeSend.id, savedVoteIsOfSavedTerm.id];
 
@@ -54,6 +54,20 @@ function isAboutLogs(schedule: RaftSchedule): boolean {
     !needsAnotherElection(schedule) &&
     !hasBadNetwork(schedule)
   );
+}
+
+/** See `Plan.without`. */
+export function withoutLaterStages(schedule: RaftSchedule): [stage: string, RaftSchedule][] {
+  const { disks, faults } = schedule.world;
+  const withoutLogs = withWorld(schedule, { disks: disks.map((disk) => disk && { ...disk, log: [] }) });
+  const withoutDisks = {
+    ...withWorld(schedule, { disks: disks.map(() => null), faults: faults.filter(({ kind }) => kind !== 'restart') }),
+    triggers: schedule.triggers.filter(({ then }) => then !== 'crash'),
+  };
+  return [
+    ['logs', withoutLogs],
+    ['restarts', withoutDisks],
+  ];
 }
 
 /**

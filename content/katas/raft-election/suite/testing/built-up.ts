@@ -92,10 +92,15 @@ export const builtUp = (count: number, ...mistakes: Edit[]): string =>
   [...steps.slice(0, count), mistakes].reduce((source, edits) => applied(edits, source), starter);
 
 /** Plays every directed schedule and a few seeded ones. An effort of 0 spares the shrinking. */
-export function judged(source: string, { seed = 1, effort = 1 } = {}) {
+export function concluded(source: string, { seed = 1, effort = 1 } = {}) {
   const session = suite.open(inProcessProgram(source), { seed, effort, schedules: suite.directed + 60 });
   session.explore(Infinity);
-  const result = session.conclude();
+  return session.conclude();
+}
+
+/** The same for a node that must not throw. */
+export function judged(source: string, options?: { seed?: number; effort?: number }) {
+  const result = concluded(source, options);
   if (result.kind !== 'explored') throw new Error(`crashed: ${result.error}`);
   return result;
 }
