@@ -15,7 +15,7 @@ import { selectLearnerWork, selectStanding } from './work.ts';
 withServerDatabase();
 
 /** The tests' verdicts store no titles, so they get today's. */
-const ruleTitle = (await findRule('logical-clocks', 'stamps-never-change'))!.title;
+const ruleHeadline = (await findRule('logical-clocks', 'stamps-never-change'))!.headline;
 
 const minuteMs = 60_000;
 const monday = new Date(Date.UTC(2026, 10, 23, 9));
@@ -150,7 +150,7 @@ describe('a learner’s work', () => {
     });
     await addSubmission(actor, attempt, later(3), null);
     expect((await selectLearnerWork(actor)).work).toMatchObject([
-      { outcome: 'failed', headline: ruleTitle, bonus: [] },
+      { outcome: 'failed', headline: ruleHeadline, bonus: [] },
       { outcome: 'crashed', headline: 'TypeError: x' },
       { outcome: 'queued', headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] },
     ]);
@@ -177,7 +177,7 @@ describe('a learner’s work', () => {
       stages,
     });
     const [harmful, unfinished] = (await selectLearnerWork(actor)).work;
-    expect(harmful).toMatchObject({ headline: 'Money moves once' });
+    expect(harmful).toMatchObject({ headline: 'Broke “Money moves once”' });
     expect(harmful).not.toHaveProperty('unfinished');
     expect(unfinished).toMatchObject({ unfinished: 'right-so-far', headline: 'The table is not started.' });
   });
@@ -200,9 +200,9 @@ describe('a learner’s work', () => {
     await addSubmission(actor, open, later(6), failed);
     const headlines = async () =>
       (await selectLearnerWork(actor)).work.map((item) => item.kind === 'submission' && item.headline);
-    expect(await headlines()).toEqual([null, ruleTitle]);
+    expect(await headlines()).toEqual([null, ruleHeadline]);
     await database().attempt.update({ where: { id: open.id }, data: { endedAt: later(20), end: 'expired' } });
-    expect(await headlines()).toEqual([ruleTitle, ruleTitle]);
+    expect(await headlines()).toEqual([ruleHeadline, ruleHeadline]);
   });
 });
 

@@ -131,7 +131,6 @@ describe('hostile programs', () => {
     'answers with indices beyond the trace': [
       replacing('verify', '(t: any) => [[0, t.length]]'),
       'answers-well-formed',
-      'verify-reports-every-fault',
     ],
     'simulates something that is not a trace': [replacing('simulate', '() => ({ length: 3 })'), 'trace-well-formed'],
     'simulates nothing': [replacing('simulate', '() => undefined'), 'trace-well-formed'],

@@ -297,7 +297,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     if (this.#happened.length === 0 || this.#brokenAt !== Infinity) return;
     const books = this.#books;
     if (this.#calm === null) return this.#overdue({ at, books });
-    // Nodes that misstate or misjudge their logs may elect nobody, whatever the network does.
+    // Nodes that misstate or misjudge their logs may elect nobody, even on a calm network.
     const hasLogs = books.nodes.some(({ lastLogIndex }) => lastLogIndex > 0);
     if (hasLogs && [...this.#findings.values()].some(({ stage }) => stage === 'logs')) return;
     const missed = this.#calm.missed(at);
