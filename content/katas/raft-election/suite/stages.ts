@@ -9,13 +9,12 @@ import { isStart } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from '../world/protocol.ts';
 import type { Turn } from './books/book-entries.ts';
 import { electionMinMs } from './books/election-timers.ts';
+import { diskRules } from './play/can-wait.ts';
 import { upToDate } from './rules/rule.ts';
-import { durableBeforeSend, olderTermRefused } from './rules/terms.ts';
-import { savedVoteIsOfSavedTerm, voteNeedsUpToDateLog } from './rules/votes.ts';
+import { olderTermRefused } from './rules/terms.ts';
+import { voteNeedsUpToDateLog } from './rules/votes.ts';
 import { gentle } from './schedules/directed-clusters.ts';
 import { type RaftSchedule, withWorld } from './schedules/schedule.ts';
-
-const diskRules = [durableBeforeSend.id, savedVoteIsOfSavedTerm.id];
 
 export const stages: readonly Stage<RaftSchedule>[] = [
   { id: 'calm-election', title: 'A calm election' },
@@ -69,13 +68,6 @@ export function withoutLaterStages(schedule: RaftSchedule): [stage: string, Raft
     ['restarts', withoutDisks],
   ];
 }
-
-/**
- * Whether an execution goes on after this breach. A node without a disk breaks a rule with its first message, and must
- * still face the whole of the earlier stages.
- */
-export const canWait = (rule: string, { stage }: Finding): boolean =>
-  stage === 'logs' || rule === voteNeedsUpToDateLog.id || diskRules.includes(rule);
 
 /** The first stage that has all that a breach needed, if its schedule may not show that. `disks` are the first ones. */
 export function stageNeeded(

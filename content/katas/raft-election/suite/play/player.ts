@@ -25,7 +25,7 @@ import type { End, Rule } from '../rules/rule.ts';
 import { stateWellFormed } from '../rules/state.ts';
 import type { RaftSchedule } from '../schedules/schedule.ts';
 import { writtenOut } from '../schedules/written-out.ts';
-import { canWait } from '../stages.ts';
+import { canWait } from './can-wait.ts';
 import { type Broken, Calm } from './calm.ts';
 import { PeerMessages } from './peer-messages.ts';
 import { Triggers } from './triggers.ts';

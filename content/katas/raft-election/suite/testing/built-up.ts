@@ -1,10 +1,11 @@
 /** A node that grows from the real starter, as a learner's does, and a quick way to judge it. */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import suite from '../index.ts';
 
-const starter = readFileSync(new URL('../../starter.js', import.meta.url), 'utf8');
+const starter = readFileSync(join(import.meta.dirname, '../../starter.js'), 'utf8');
 
 const calmElection: Edit[] = [
   [

@@ -8,7 +8,7 @@ import type { Job, Followed, Subject } from '#ui/job/job.ts';
 import type { LineLinks } from '#ui/verdict/ending-view.tsx';
 import { JobProgress } from '#ui/verdict/job-progress.tsx';
 
-export type SubjectLinks = LineLinks & { edited: number };
+type SubjectLinks = LineLinks & { edited: number };
 export type LinksOf = (subject: Subject) => SubjectLinks;
 
 interface JobViewProps<State extends SubmissionState | RunState> {
