@@ -99,7 +99,9 @@ var glance = sync.OnceFunc(func() { println("fired", fired(after), fired(timer.C
       withRightNode(`package solution
 import ("dojo/raft"; "sync"; "time")${glances}
 type glancing struct{ raft.Node }
-func (g glancing) Receive(from int, m raft.Message) { glance(); g.Node.Receive(from, m) }
+// A message may reach a node at the very moment of its restart, when no timer is due yet.
+var born = time.Now()
+func (g glancing) Receive(from int, m raft.Message) { if time.Since(born) > 0 { glance() }; g.Node.Receive(from, m) }
 func Start(env raft.Env) raft.Node { return glancing{honest(env)} }`),
     ],
     [
