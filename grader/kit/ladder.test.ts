@@ -93,6 +93,11 @@ test('earlier stages can hold after a crash, or once the budget of a failure is 
   expect(judge(`n >= 100 ? 'a' : ''`, { suite: { eventsAfterFailure: 0 } })).toMatchObject(credited);
 });
 
+test('a later stage’s seeded schedules wait until the stages before it hold', () => {
+  expect(judge(`n === 10 ? 'a' : ''`).schedules).toBe(6);
+  expect(judge(`n === 100 ? 'a' : ''`).schedules).toBe(10);
+});
+
 test('the earlier stage decides between a crash and a broken rule', () => {
   expect(judge(`n === 100 ? n.no.such : n === 2 ? 'a' : ''`).lead?.invariant).toBe('a');
   expect(judge(`n === 100 ? 'a' : n === 2 ? n.no.such : ''`).kind).toBe('crashed');

@@ -85,8 +85,11 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     return searched() && (next >= searchEnd() || staging.firstBroken() === 0);
   };
 
-  const isWanted = ({ play }: Scheduled, staging: StageSheet): boolean =>
-    !searched() || stageOf(stages, play) < staging.firstBroken();
+  function isWanted({ play }: Scheduled, staging: StageSheet): boolean {
+    if (searched()) return stageOf(stages, play) < staging.firstBroken();
+    // A later stage's directed schedules list its broken rules. Its seeded ones can wait until the learner gets there.
+    return next < directed || firstFailure === undefined || stageOf(stages, play) <= staging.firstBroken();
+  }
 
   function* begun(): Steps<NonNullable<typeof course>> {
     if (course) return course;
