@@ -62,6 +62,8 @@ it('a stranger can neither flood a mailbox nor cancel a link', async () => {
   const { id, email } = await confirmed(await someActor());
   const links = [await fromOperator(id), ...(await asked(email))];
   await Promise.all(Array.from({ length: 6 }, () => requestPassword(database(), email)));
+  // A mail settles all requests that are older than it. Without a later one, timing would decide how many go out.
+  await inMinutes(1, () => requestPassword(database(), email));
   links.push(...(await tokens()));
   expect(await Promise.all(links.map(stateOf))).toEqual(Array(4).fill('open'));
   expect(await inMinutes(61, () => stateOf(links[1]!))).toBe('expired');
