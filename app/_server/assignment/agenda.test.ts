@@ -4,7 +4,7 @@ import { nextBestStep, stepForKata } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { accepted, attempt, explanation, submission, waiting } from '#content/testing/work-items.ts';
-import { wallAt } from '../cohort/moment-of.ts';
+import { wallAt } from '#domain/cohort/moment-of.ts';
 import { agendaOf } from './agenda.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';

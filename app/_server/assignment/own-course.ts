@@ -1,8 +1,8 @@
 /** The courses of a learner's cohorts, with their dates as instants. */
 import { courseOf, type Course } from '#content/course/course.ts';
-import { momentOf, wallAt, type DateRole } from '../cohort/moment-of.ts';
+import { momentOf, wallAt, type DateRole } from '#domain/cohort/moment-of.ts';
 import { learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
-import { storedZone } from '../cohort/time-zone.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
 import type { CohortDates, DateAt } from './next-date.ts';
 
 interface OwnTerms extends CohortDates {

@@ -5,7 +5,7 @@ import { readPoints } from '#content/course/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from '#content/course/plan.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, languageSchema } from '#contract/language/languages.ts';
-import { timeZoneSchema } from '../cohort/time-zone.ts';
+import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 
 export const plannedKatas = catalogue.filter(({ status }) => status === 'open');
 

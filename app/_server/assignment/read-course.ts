@@ -1,8 +1,8 @@
 /** Reads what a cohort's pages and its gradebook measure learners against. Checks no policy. */
 import { courseOf, type Course } from '#content/course/course.ts';
 import type { Due } from '#content/course/credit.ts';
-import { momentOf } from '../cohort/moment-of.ts';
-import { storedZone } from '../cohort/time-zone.ts';
+import { momentOf } from '#domain/cohort/moment-of.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
 import { database } from '../database.ts';
 
 export interface CohortCourse extends Course {

@@ -2,7 +2,7 @@
  * What a new cohort still needs before its first day. It is computed from the database, so nobody ticks anything off.
  */
 import { courseOf } from '#content/course/course.ts';
-import { storedZone } from '../cohort/time-zone.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
 import { database } from '../database.ts';
 import { countInvitations } from '../roster/queries.ts';
 

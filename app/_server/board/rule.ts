@@ -11,7 +11,7 @@ import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
 import { readCourse } from '../assignment/read-course.ts';
-import { uuids } from '../bulk-sql.ts';
+import { uuids } from '#domain/bulk-sql.ts';
 import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';

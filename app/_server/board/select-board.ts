@@ -7,7 +7,7 @@ import { readStages, type KataStages } from '#content/kata-files/read-stages.ts'
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
 import { stuckWords } from '#content/trouble/stuck-words.ts';
 import { now } from '#domain/clock.ts';
-import { momentOf } from '../cohort/moment-of.ts';
+import { momentOf } from '#domain/cohort/moment-of.ts';
 import { selectOptionalCohort, byName } from '../cohort/queries.ts';
 import type { Actor } from '../session/actor.ts';
 import { listLearnerFacts } from '../standing/learner-facts.ts';

@@ -5,7 +5,7 @@ import { measure, type Activity, type Measured } from '#content/course/measure.t
 import { syllabusOf, type Syllabus } from '#content/course/syllabus.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse, type CohortCourse } from '../assignment/read-course.ts';
-import { momentOf } from '../cohort/moment-of.ts';
+import { momentOf } from '#domain/cohort/moment-of.ts';
 
 export interface CohortSyllabus extends Syllabus {
   course: CohortCourse;

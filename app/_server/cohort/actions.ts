@@ -22,7 +22,7 @@ import {
   type Appointee,
 } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
-import { timeZoneSchema } from './time-zone.ts';
+import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);

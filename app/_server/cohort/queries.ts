@@ -1,11 +1,11 @@
 /** Cohort queries for pages. */
 import { cache } from 'react';
-import { ms } from '../bulk-sql.ts';
+import { ms } from '#domain/bulk-sql.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { mayManageCohort, type Role } from './policy.ts';
-import { storedZone } from './time-zone.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
 
 export type CohortRow = {
   id: string;

@@ -4,7 +4,7 @@
  */
 import { totalOf, type Lateness } from '#content/course/credit.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
-import { wallAt } from '../cohort/moment-of.ts';
+import { wallAt } from '#domain/cohort/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
 import { titleOf, type Grade } from './grade.ts';

@@ -6,7 +6,7 @@ import type { AttemptItem, ReviewState, WorkItem } from '#content/standing/work.
 import type { OpenAttempt } from '#content/trouble/stuck.ts';
 import { isAtWork, usedMs } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
-import { dateOf } from '../bulk-sql.ts';
+import { dateOf } from '#domain/bulk-sql.ts';
 import {
   readActivity,
   readPasses,

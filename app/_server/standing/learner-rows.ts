@@ -4,7 +4,7 @@
  */
 import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { ms, uuids } from '../bulk-sql.ts';
+import { ms, uuids } from '#domain/bulk-sql.ts';
 import { database } from '../database.ts';
 import { rowsByLearner } from './rows-by-learner.ts';
 

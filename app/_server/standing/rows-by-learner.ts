@@ -4,7 +4,7 @@
  * knows its earlier results.
  */
 import type { Prisma } from '#prisma/generated/client.ts';
-import { uuids } from '../bulk-sql.ts';
+import { uuids } from '#domain/bulk-sql.ts';
 import { database } from '../database.ts';
 
 /** By account id: a text that changes whenever one of the learner's attempts, submissions, texts or reviews does. */

@@ -4,7 +4,7 @@ import type { TryInLanguage } from '#content/trouble/rule-language.ts';
 import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { dateOf, ms, uuids } from '../bulk-sql.ts';
+import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
 import { database } from '../database.ts';
 import { rowsByLearner, type Versions } from './rows-by-learner.ts';
 

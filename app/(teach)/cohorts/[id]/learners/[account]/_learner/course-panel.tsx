@@ -4,7 +4,7 @@ import type { RequirementState } from '#content/standing/standing.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
-import { wallAt } from '#server/cohort/moment-of.ts';
+import { wallAt } from '#domain/cohort/moment-of.ts';
 import { titleOf, type Grade } from '#server/gradebook/grade.ts';
 import type { LearnerGrades } from '#server/gradebook/learner-grades.ts';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
