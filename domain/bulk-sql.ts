@@ -1,6 +1,9 @@
 /** Cheaper ways to pass hundreds of values through Prisma, which converts each one several times over. */
 import { Prisma } from '#prisma/generated/client.ts';
 
+/** A client or a transaction. */
+export type Reading = Pick<Prisma.TransactionClient, '$queryRaw'>;
+
 /** Selects a timestamp as ms since 1970. `moment` is SQL, never input. */
 export const ms = (moment: string): Prisma.Sql => Prisma.raw(`round(date_part('epoch', ${moment}) * 1000)`);
 

@@ -11,6 +11,8 @@ export interface SetKata {
   /** Whether learners must wait for `opens` before they start an attempt. */
   locked: boolean;
   points: number;
+  /** Whether stages earn a share of the points (shares.ts). */
+  partial: boolean;
 }
 
 export interface Course {
@@ -20,34 +22,41 @@ export interface Course {
   languages: readonly Language[] | null;
   /** Slugs of the incidents that earn points. Null for all. */
   incidents: readonly string[] | null;
+  /**
+   * For a cohort that an earlier version stored with dates and without points. Its learners heard of no date for their
+   * sentences, and a date did not make a variant a requirement.
+   */
+  datesOnly: boolean;
 }
 
 /** A cohort's columns and `Assignment` rows. An empty list restricts nothing. */
 export interface StoredCourse {
   languages: readonly string[];
   incidents: readonly string[];
+  datesOnly: boolean;
   assignments: readonly (SetKata & { isSet: boolean })[];
 }
 
 /** A kata's terms until an instructor changes them. */
-export const usualTerms = { opens: null, due: null, locked: false, points: 1 } as const satisfies Omit<SetKata, 'kata'>;
+export const usualTerms = { opens: null, due: null, locked: false, points: 1, partial: false } as const satisfies Omit<
+  SetKata,
+  'kata'
+>;
 
 /** A kata without a row is set if the completion standard requires it, so a new cohort's course is the standard. */
 export function courseOf(stored: StoredCourse): Course {
   const katas = catalogue.flatMap(({ slug: kata, required }): SetKata[] => {
     const row = stored.assignments.find((one) => one.kata === kata) ?? { ...usualTerms, isSet: required };
-    const { opens, due, locked, points } = row;
-    return row.isSet ? [{ kata, opens, due, locked, points }] : [];
+    const { opens, due, locked, points, partial } = row;
+    return row.isSet ? [{ kata, opens, due, locked, points, partial }] : [];
   });
   return {
     katas,
     languages: stored.languages.length > 0 ? languages.filter((one) => stored.languages.includes(one)) : null,
     incidents: stored.incidents.length > 0 ? stored.incidents : null,
+    datesOnly: stored.datesOnly,
   };
 }
-
-/** Whether an instructor has set points. Until then, only the gradebook mentions them. */
-export const hasPoints = ({ katas }: Course): boolean => katas.some(({ points }) => points !== usualTerms.points);
 
 /** Drops code in other languages and analyses of other incidents. */
 export const inCourse = (work: readonly WorkItem[], course: Course): WorkItem[] =>

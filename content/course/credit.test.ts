@@ -12,11 +12,12 @@ import {
   waiting,
 } from '../testing/work-items.ts';
 import { courseOf, usualTerms, type StoredCourse } from './course.ts';
-import { creditsOf, latenessOf, partsOf } from './credit.ts';
+import { creditsOf } from './credit.ts';
+import { latenessOf } from './due.ts';
 
 const [clocks, raft, etcd] = ['logical-clocks', 'raft-election', 'election-on-etcd'];
 const [payments, outage] = ['idempotent-payments', 'outage-postmortem'];
-const untouched: StoredCourse = { languages: [], incidents: [], assignments: [] };
+const untouched: StoredCourse = { languages: [], incidents: [], datesOnly: false, assignments: [] };
 const dayMs = 86_400_000;
 
 function creditFor(kata: string, work: WorkItem[], more: Partial<StoredCourse> = {}) {
@@ -38,19 +39,19 @@ test('a cohort sets the required katas until an instructor chooses others', () =
 
 test('a kata earns points only with an accepted explanation, but a variant needs none', () => {
   const pass = submission(attempt(raft, 'timed'));
-  expect(creditFor(raft, [pass]).points).toBe(0);
-  expect(creditFor(raft, [pass, explanation(raft)]).points).toBe(0);
-  expect(creditFor(raft, [explained(raft)]).points).toBe(0);
-  expect(creditFor(raft, [pass, explained(raft)])).toMatchObject({ points: 20, metMs: pass.at.getTime() });
-  expect(creditFor(etcd, [submission(attempt(etcd, 'timed'))]).points).toBe(20);
-  expect(creditFor(etcd, [submission(attempt(etcd, 'practice'))]).points).toBe(0);
+  expect(creditFor(raft, [pass]).earned).toBe(0);
+  expect(creditFor(raft, [pass, explanation(raft)]).earned).toBe(0);
+  expect(creditFor(raft, [explained(raft)]).earned).toBe(0);
+  expect(creditFor(raft, [pass, explained(raft)])).toMatchObject({ earned: 20, metMs: pass.at.getTime() });
+  expect(creditFor(etcd, [submission(attempt(etcd, 'timed'))]).earned).toBe(20);
+  expect(creditFor(etcd, [submission(attempt(etcd, 'practice'))]).earned).toBe(0);
 });
 
 test('only the cohort’s languages earn points, even within one attempt', () => {
   const sitting = attempt(raft, 'timed');
   const [first, second] = [submission(sitting), submission(sitting, { language: 'python', at: into(sitting, 30) })];
   const python = { languages: ['python'] };
-  expect(creditFor(raft, [first, explained(raft)], python).points).toBe(0);
+  expect(creditFor(raft, [first, explained(raft)], python).earned).toBe(0);
   expect(creditFor(raft, [first, second, explained(raft)], python).metMs).toBe(second.at.getTime());
 });
 
@@ -83,8 +84,8 @@ test('a learner who submitted in time is not late, even if the review is pending
   const revised = explanation(raft, { review: accepted, at: new Date(dueMs + 9 * dayMs) });
   const first = explanation(raft, { at: pass.at });
   for (const texts of [[first], [{ ...first, review: returned }], [{ ...first, review: returned }, revised]]) {
-    const parts = partsOf(creditFor(raft, [pass, ...texts]));
-    expect(latenessOf(parts, { dueMs, excused: false }, dueMs + 30 * dayMs)).toBe('not-late');
+    const { submittedMs } = creditFor(raft, [pass, ...texts]);
+    expect(latenessOf(submittedMs, { dueMs, movedMinutes: 0, excused: false }, dueMs + 30 * dayMs)).toBe('not-late');
   }
 });
 
@@ -92,7 +93,7 @@ test('a learner stays late after the work is done, until an instructor excuses i
   const pass = submission(attempt(raft, 'timed'));
   const dueMs = pass.at.getTime() - dayMs;
   const lateness = (work: WorkItem[], nowMs: number, excused = false) =>
-    latenessOf(partsOf(creditFor(raft, work)), { dueMs, excused }, nowMs);
+    latenessOf(creditFor(raft, work).submittedMs, { dueMs, movedMinutes: 0, excused }, nowMs);
   expect(lateness([explained(raft)], dueMs + 59_999)).toBe('not-late');
   expect(lateness([explained(raft)], dueMs + 60_000)).toBe('overdue');
   expect(lateness([explained(raft), pass], dueMs + 30 * dayMs)).toBe('late');
@@ -103,8 +104,8 @@ test('a learner with two analyses in time does not become late when a later one 
   for (const review of [waiting, returned])
     for (const later of ['b', 'c']) {
       const inTime = [explained(outage), analysed('a'), analysed('b', review)];
-      const due = { dueMs: inTime[2]!.at.getTime(), excused: false };
+      const due = { dueMs: inTime[2]!.at.getTime(), movedMinutes: 0, excused: false };
       const credit = creditFor(outage, [...inTime, analysed(later)]);
-      expect([credit.points, latenessOf(partsOf(credit), due, Infinity)]).toEqual([20, 'not-late']);
+      expect([credit.earned, latenessOf(credit.submittedMs, due, Infinity)]).toEqual([20, 'not-late']);
     }
 });

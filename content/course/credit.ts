@@ -1,59 +1,61 @@
-/** What a learner has earned in a course, and whether they were late. Pure. */
+/** What a learner's work earns in a course: the part of a grade that needs neither an instructor nor a clock. Pure. */
 import { findKata } from '../catalogue.ts';
 import type { WorkItem } from '../standing/work.ts';
-import { hasPoints, inCourse, type Course } from './course.ts';
-import { sentenceOf, workOf, type Submitted } from './submitted.ts';
+import { inCourse, type Course } from './course.ts';
+import type { Missing } from './missing-words.ts';
+import { missingOf } from './missing.ts';
+import { roundPoints } from './points.ts';
+import { fractionOf, sharesOf, type Shares } from './shares.ts';
+import { sentenceOf, submittedMsOf, workOf, type Parts } from './submitted.ts';
 
 export interface Credit {
   kata: string;
-  /** The kata's requirement, or one pass of a variant. */
-  work: Submitted;
-  /** Null if the kata asks for none. */
-  sentence: Submitted | null;
+  /** What the kata is worth. */
+  outOf: number;
+  /** What the work earns by itself. */
+  earned: number;
+  /**
+   * `in-review` and `returned`: everything was submitted, but a text is not accepted. `no-sentence`: only the kata's
+   * sentence is missing.
+   */
+  state: 'met' | 'in-review' | 'returned' | 'no-sentence' | 'open';
+  /** Empty once it is met. */
+  missing: readonly Missing[];
+  /** Null without partial credit. */
+  shares: Shares | null;
   /** When all of the work had been submitted, in ms since 1970. Null until all of it is accepted. */
   metMs: number | null;
-  /** All of the kata's points, or none. */
-  points: number;
+  /** When all that the due time covers was submitted, accepted or not. Null while some is missing. */
+  submittedMs: number | null;
 }
 
-/** One credit per set kata. `all` must be as a cohort counts them (standing/cohort-count.ts). */
+/** One credit per set kata. `all` must be as the cohort counts them. Only grade.ts calls this. */
 export function creditsOf(all: readonly WorkItem[], course: Course): Credit[] {
   const counted = inCourse(all, course);
-  return course.katas.map(({ kata, points }) => {
-    const { requirement, explanation } = findKata(kata)!;
-    const work = workOf(counted, kata, requirement?.demand ?? 'pass');
-    const sentence = explanation ? sentenceOf(counted, kata) : null;
-    const lastMs = Math.max(...partsOf({ work, sentence }).map((part) => (part.kind === 'met' ? part.atMs : Infinity)));
-    const met = lastMs < Infinity;
-    return { kata, work, sentence, metMs: met ? lastMs : null, points: met ? points : 0 };
+  return course.katas.map(({ kata: slug, points, partial }) => {
+    const kata = findKata(slug)!;
+    const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
+    const parts = { work, sentence: kata.explanation ? sentenceOf(counted, slug) : null };
+    const state = stateOf(parts);
+    const shares = partial ? sharesOf(counted, kata, parts) : null;
+    const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
+    const coveredMs = course.datesOnly ? submittedMsOf(work) : lastMs;
+    return {
+      kata: slug,
+      outOf: points,
+      earned: state === 'met' ? points : roundPoints(points * (shares ? fractionOf(shares) : 0)),
+      state,
+      missing: missingOf(counted, kata, parts),
+      shares,
+      metMs: state === 'met' ? lastMs : null,
+      submittedMs: coveredMs < Infinity ? coveredMs : null,
+    };
   });
 }
 
-export const totalOf = (katas: readonly { points: number }[]): number =>
-  katas.reduce((sum, { points }) => sum + points, 0);
-
-export const partsOf = ({ work, sentence }: Pick<Credit, 'work' | 'sentence'>): Submitted[] =>
-  sentence === null ? [work] : [work, sentence];
-
-/** The parts that a due date covers. Learners hear of no date for the sentence until their course has points. */
-export const duePartsOf = (credit: Credit, course: Course): Submitted[] =>
-  hasPoints(course) ? partsOf(credit) : [credit.work];
-
-/** `overdue`: some work is still missing. `late`: all of it was submitted, but some after the due date. */
-export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
-
-export interface Due {
-  /** ms since 1970. Null if the kata has no due date. */
-  dueMs: number | null;
-  excused: boolean;
-}
-
-/** A due date names a minute, and work submitted during that minute is in time: 23:59 means "before midnight". */
-const dueMinuteMs = 60_000;
-
-export function latenessOf(parts: readonly Submitted[], { dueMs, excused }: Due, nowMs: number): Lateness {
-  const lastMs = Math.max(...parts.map((part) => (part.kind === 'open' ? nowMs : part.atMs)));
-  if (dueMs === null || lastMs < dueMs + dueMinuteMs) return 'not-late';
-  if (excused) return 'excused';
-  return parts.some(({ kind }) => kind === 'open') ? 'overdue' : 'late';
+function stateOf({ work, sentence }: Parts): Credit['state'] {
+  if (work.kind === 'open') return 'open';
+  if (sentence?.kind === 'open') return 'no-sentence';
+  if (work.kind === 'returned' || sentence?.kind === 'returned') return 'returned';
+  return work.kind === 'in-review' || sentence?.kind === 'in-review' ? 'in-review' : 'met';
 }

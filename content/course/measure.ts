@@ -8,7 +8,7 @@ import type { WorkItem } from '../standing/work.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
 import { inCourse, type Course } from './course.ts';
-import { creditsOf, type Credit } from './credit.ts';
+import type { Grade } from './grade.ts';
 import { remembered } from './remembered.ts';
 import { kataOf, type Syllabus } from './syllabus.ts';
 
@@ -24,6 +24,8 @@ export interface Tried {
 
 /** What a learner has done and is doing. */
 export interface Activity {
+  /** One per set kata. */
+  grades: readonly Grade[];
   /** Their passes with a clock and their texts, as a cohort counts them. */
   work: readonly WorkItem[];
   katas: readonly Tried[];
@@ -36,7 +38,6 @@ export interface Activity {
 export interface Measured extends Activity {
   /** One for each of the syllabus's requirements, and then one for each optional variant. */
   standings: readonly RequirementStanding[];
-  credits: readonly Credit[];
   /** The most urgent first. */
   stuck: readonly Stuck[];
 }
@@ -45,7 +46,7 @@ export interface Measured extends Activity {
 export function measure(activity: Activity, syllabus: Syllabus, locked: readonly string[], at: Date): Measured {
   const { course, isStandard, requirements } = syllabus;
   const belongs = ({ kata }: { kata: string }): boolean => isStandard || course.katas.some((set) => set.kata === kata);
-  const { work, standings, credits } = assess(activity.work, syllabus);
+  const { work, standings } = assess(activity.work, syllabus);
   const counted = standings.slice(0, requirements.length);
   const isDone = ({ kata, triedAt }: Tried): boolean => {
     const own = counted.find(({ requirement }) => kataOf(requirement) === kata);
@@ -63,7 +64,7 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
     open,
     seenAt,
     standings,
-    credits,
+    grades: activity.grades,
     stuck: stuckOn({ left, katas: katas.map((tried) => ({ ...tried, done: isDone(tried) })), open, seenAt }, at),
   };
 }
@@ -72,7 +73,7 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
 const assess = remembered((all: readonly WorkItem[], { course, requirements, optional }: Syllabus) => {
   const work = inCourse(all, course);
   const standings = [...requirements, ...optional].map((requirement) => standingOn(requirement, work, catalogue));
-  return { work, standings, credits: creditsOf(work, course) };
+  return { work, standings };
 });
 
 /** Drops the tries in other languages than the course's. Null if none remain. */

@@ -15,10 +15,11 @@ export interface KataTerms extends KataDates {
   /** A kata that is not set keeps its other terms, but they have no effect. */
   isSet: boolean;
   points: number;
+  partial: boolean;
   locked: boolean;
 }
 
-const termNames = ['isSet', 'points', 'opens', 'due', 'locked'] as const;
+const termNames = ['isSet', 'points', 'partial', 'opens', 'due', 'locked'] as const;
 
 export interface Plan {
   zone: string;

@@ -7,11 +7,19 @@ import type { KataRequirement } from '../kata-definition/requirement.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, explanationsOf, isWhole } from '../standing/evidence.ts';
 import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
-import type { WorkItem, WritingItem } from '../standing/work.ts';
+import type { AttemptItem, WorkItem, WritingItem } from '../standing/work.ts';
 
 export type Submitted =
   /** `in-review`: a review could make it `met`. `returned`: the learner must revise a text first. In ms since 1970. */
   { kind: 'met' | 'in-review' | 'returned'; atMs: number } | { kind: 'open' };
+
+/** What a kata asks for. */
+export interface Parts {
+  /** The kata's requirement, or one pass of a variant. */
+  work: Submitted;
+  /** Null if the kata asks for none. */
+  sentence: Submitted | null;
+}
 
 type Work = readonly WorkItem[];
 
@@ -20,6 +28,8 @@ const never = Infinity;
 
 const submitted = (atMs: number, kind: Exclude<Submitted['kind'], 'open'> = 'met'): Submitted =>
   atMs < never ? { kind, atMs } : { kind: 'open' };
+
+export const submittedMsOf = (part: Submitted): number => (part.kind === 'open' ? never : part.atMs);
 
 /** How far the reviews have got with texts of which `need` must be accepted. */
 function reviewed(evidence: readonly Evidence[], need: number) {
@@ -41,8 +51,11 @@ export function workOf(work: Work, kata: string, demand: KataRequirement['demand
       const rememberedMs = Math.min(...passes.filter(({ attempt }) => attempt.mode === 'from-memory').map(passedMs));
       return submitted(Math.max(wholeMs, rememberedMs, second(passes.map(passedMs))));
     }
-    case 'pass-with-argument':
-      return submitted(Math.min(...passes.map((pass) => Math.max(passedMs(pass), arguedMs(work, pass)))));
+    case 'pass-with-argument': {
+      const argued = passes.map((pass) => ({ pass, argument: argumentOf(work, pass.attempt) }));
+      const atMs = Math.min(...argued.map(({ pass, argument }) => Math.max(passedMs(pass), submittedMsOf(argument))));
+      return submitted(atMs, argued.some(({ argument }) => argument.kind === 'met') ? 'met' : 'returned');
+    }
   }
 }
 
@@ -65,16 +78,15 @@ function twoAnalyses(work: Work, kata: string): Submitted {
   return submitted(second(perIncident.map(firstMs)), reviewed(evidence, 2));
 }
 
-const arguedMs = (work: Work, { attempt }: AttemptEvidence): number =>
-  earliestMs(
-    work.filter(
-      (one) =>
-        one.kind === 'argument' &&
-        one.attempt?.id === attempt.id &&
-        one.words >= argumentLeastWords &&
-        arrivedInTime(attempt.deadlineAt, one.at),
-    ),
-  );
+/** An argument needs no acceptance, but the cohort's return holds until a new version arrives, however late. */
+export function argumentOf(work: Work, attempt: AttemptItem): Submitted {
+  const versions = textsOf(work, 'argument')
+    .filter((text) => text.attempt?.id === attempt.id && text.words >= argumentLeastWords)
+    .toSorted((one, other) => one.at.getTime() - other.at.getTime());
+  const atMs = earliestMs(versions.filter(({ at }) => arrivedInTime(attempt.deadlineAt, at)));
+  const review = versions.at(-1)?.review;
+  return submitted(atMs, review?.kind === 'returned' && review.byCohort ? 'returned' : 'met');
+}
 
 const textsOf = (work: Work, kind: WritingItem['kind']): WritingItem[] =>
   work.filter((item): item is WritingItem => item.kind === kind);

@@ -4,7 +4,7 @@ import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import { requiredKatas } from '../standing/required-katas.ts';
 import { standard } from '../standing/standard.ts';
-import { hasPoints, type Course, type SetKata } from './course.ts';
+import { usualTerms, type Course, type SetKata } from './course.ts';
 
 export interface Syllabus {
   course: Course;
@@ -32,9 +32,9 @@ export function syllabusOf(course: Course): Syllabus {
 
 /** Cohorts could give a variant a date before they could set katas, and that never made it a requirement. */
 function isStandard(course: Course): boolean {
-  const isOnlyDated = ({ opens, due, locked }: SetKata): boolean => (opens ?? due) !== null && !locked;
+  const isOnlyDated = ({ opens, due, locked, points }: SetKata): boolean =>
+    course.datesOnly && points === usualTerms.points && (opens ?? due) !== null && !locked;
   return (
-    !hasPoints(course) &&
     requiredKatas.every((slug) => course.katas.some(({ kata }) => kata === slug)) &&
     course.katas.every((set) => requiredKatas.includes(set.kata) || isOnlyDated(set))
   );

@@ -23,6 +23,8 @@ export interface Kata {
   invitation?: string;
   /** The time limit of a timed attempt. */
   limitMinutes: number;
+  /** The ids of its suite's stages, in order. Partial credit rests on them, so a change here changes grades. */
+  stages?: readonly string[];
   /** Empty if learners submit only prose. */
   languages: readonly Language[];
   /** The prose that an attempt submits with the code, or instead of it. */

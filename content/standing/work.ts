@@ -37,6 +37,8 @@ export interface SubmissionItem {
   unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
   /** "2 of 5 stages hold", which pages show in place of "Failed". */
   headway?: string;
+  /** How many of today's stages held, up to the first that did not. Absent if it passed, or none did. */
+  held?: number;
   /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */
   headline: string | null;
   /** Schedules explored. */
@@ -65,7 +67,14 @@ export type ReviewState =
   | { kind: 'waiting'; for: Reviewer['kind']; selfAssessed?: true }
   /** `laterReturn`: an instructor has returned it since its writer accepted it. Only cohorts count that. */
   | ({ kind: 'accepted'; laterReturn?: Assessed } & Assessed)
-  | ({ kind: 'returned' } & Assessed);
+  /** `byCohort`: the cohort that is counting has returned it. */
+  | ({ kind: 'returned'; byCohort?: true } & Assessed);
+
+export interface InstructorReview extends Assessed {
+  outcome: 'accepted' | 'returned';
+  /** The cohorts whose points it decides. One from an earlier version may have none. */
+  cohortIds: readonly string[];
+}
 
 /** Submitted prose. Each revision is an item of its own. */
 export interface WritingItem {
@@ -83,6 +92,8 @@ export interface WritingItem {
   sentence: string | null;
   /** The latest review's state, except that a return does not undo the writer's own acceptance. */
   review: ReviewState;
+  /** Oldest first. Each cohort picks its own from them. */
+  reviews: readonly InstructorReview[];
 }
 
 export type WorkItem = SubmissionItem | WritingItem;

@@ -74,6 +74,7 @@ function writing(kind: WritingItem['kind'], kata: string, of: AttemptItem | null
     words: 600,
     sentence: null,
     review: waiting,
+    reviews: [],
     ...more,
   } satisfies WritingItem;
 }

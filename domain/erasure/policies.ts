@@ -108,7 +108,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     deleted('Invitation.accountId', isTheirInvitation, 'Roster entries'),
     own('Identity', 'Links to single sign-on'),
     own('PersonalToken', 'API tokens'),
-    ...['Excuse', 'Session', 'PasswordLink', 'Mail', 'ErasureRequest'].map((table) => own(table)),
+    ...['Adjustment', 'Excuse', 'Session', 'PasswordLink', 'Mail', 'ErasureRequest'].map((table) => own(table)),
     ...['Run', 'Inspection', 'JudgingShare', 'QuotaUse'].map((table) => own(table)),
 
     // What other people rest on.

@@ -6,8 +6,8 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { end } from '#server/attempt/end.ts';
 import { database } from '#server/database.ts';
-import { readPasses } from '#server/standing/learner-rows.ts';
-import { readVersions } from '#server/standing/rows-by-learner.ts';
+import { readPasses } from '#domain/grade/work-rows.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { selectStanding } from '#server/standing/work.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import {
@@ -58,7 +58,8 @@ async function withInternalError() {
 it('a submission that got an internal error passes after the deadline, and counts as punctual', async () => {
   const { actor, id, row } = await withInternalError();
   await expireAt(closed, id);
-  const cohortsPasses = async () => (await readPasses(await readVersions([actor.id]))).get(actor.id);
+  const cohortsPasses = async () =>
+    (await readPasses(database(), await readVersions(database(), [actor.id]))).get(actor.id);
   expect(await cohortsPasses()).toEqual([]);
 
   await Promise.all([rejudgeAt(muchLater), rejudgeAt(muchLater)]);

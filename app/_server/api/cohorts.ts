@@ -1,5 +1,5 @@
 /** The operations about cohorts. */
-import { totalOf } from '#content/course/credit.ts';
+import { totalOf } from '#content/course/points.ts';
 import { pageOf } from '#contract/api/paging.ts';
 import * as cohorts from '../cohort/queries.ts';
 import { downloadOf } from '../export/exported-file.ts';

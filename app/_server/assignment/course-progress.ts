@@ -1,7 +1,7 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
 import { catalogue } from '#content/catalogue.ts';
-import { hasPoints } from '#content/course/course.ts';
-import { creditsOf, duePartsOf, latenessOf, partsOf, totalOf, type Credit } from '#content/course/credit.ts';
+import { gradesOf, type Grade } from '#content/course/grade.ts';
+import { totalOf } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -37,25 +37,25 @@ export interface CourseProgress {
   dates: Readonly<Record<string, NextDate>>;
   /** Whether several cohorts have dates. */
   mixed: boolean;
-  /** One per cohort that has set points. */
+  /** One per cohort. */
   scores: readonly Score[];
 }
 
-/** `work` must be as a cohort counts them. `katas` have the languages on offer. */
+/** `katas` have the languages on offer. */
 export function courseProgressOf(
   courses: readonly OwnCourse[],
   work: readonly WorkItem[],
   nowMs: number,
   katas: readonly Kata[] = catalogue,
 ): CourseProgress {
-  const credited = courses.map((course) => ({ course, credits: creditsOf(work, course) }));
-  const dated = credited.map(({ course, credits }) => credits.flatMap((one) => datedWork(course, one, nowMs)));
+  const graded = courses.map((course) => ({ course, grades: gradesOf(work, course, course.enrolment, nowMs) }));
+  const dated = graded.map(({ course, grades }) => grades.flatMap((one) => datedWork(course, one)));
   const dates = [...Map.groupBy(dated.flat(), ({ kata }) => kata)].flatMap(([kata, all]) => {
     const date = nextDateOf(all, lockedUntil(courses, kata, nowMs), nowMs);
     return date === null ? [] : [[kata, date] as const];
   });
   const set = catalogue.map(({ slug }) => slug).filter((slug) => setting(courses, slug).length > 0);
-  const scores = credited.flatMap(({ course, credits }) => (hasPoints(course) ? scoreOf(course, credits) : []));
+  const scores = graded.map(({ course, grades }) => scoreOf(course, grades));
   const narrowed = courses.length > 0 && catalogue.some(({ slug, required }) => required && !set.includes(slug));
   return {
     set,
@@ -68,21 +68,20 @@ export function courseProgressOf(
 }
 
 /** Empty if the cohort gives the kata no date. */
-function datedWork(course: OwnCourse, credit: Credit, nowMs: number): (DatedWork & { kata: string })[] {
-  const { opens, due, excused } = course.terms.get(credit.kata)!;
-  if (opens === null && due === null) return [];
-  const parts = duePartsOf(credit, course);
-  const lateness = latenessOf(parts, { dueMs: due?.atMs ?? null, excused }, nowMs);
-  return [{ kata: credit.kata, opens, due, owed: parts.some(({ kind }) => kind === 'open'), lateness }];
+function datedWork(course: OwnCourse, { kata, submittedMs, lateness }: Grade): (DatedWork & { kata: string })[] {
+  const { opens, due } = course.terms.get(kata)!;
+  return opens === null && due === null ? [] : [{ kata, opens, due, owed: submittedMs === null, lateness }];
 }
 
-function scoreOf(course: OwnCourse, credits: readonly Credit[]): Score {
-  const katas = course.katas.map(({ kata, points }, index) => ({ kata, points, state: stateOf(credits[index]!) }));
-  return { cohort: course.cohort, earned: totalOf(credits), possible: totalOf(katas), katas };
+function scoreOf(course: OwnCourse, grades: readonly Grade[]): Score {
+  const katas = grades.map(({ kata, outOf, state }) => ({ kata, points: outOf, state: states[state] }));
+  return { cohort: course.cohort, earned: totalOf(grades), possible: totalOf(katas), katas };
 }
 
-function stateOf(credit: Credit): KataPoints['state'] {
-  if (credit.metMs !== null) return 'earned';
-  if (credit.work.kind === 'open') return 'open';
-  return partsOf(credit).some(({ kind }) => kind === 'open') ? 'unexplained' : 'unaccepted';
-}
+const states: Record<Grade['state'], KataPoints['state']> = {
+  met: 'earned',
+  'in-review': 'unaccepted',
+  returned: 'unaccepted',
+  'no-sentence': 'unexplained',
+  open: 'open',
+};

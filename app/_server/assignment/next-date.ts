@@ -1,5 +1,5 @@
 /** Picks the date of a kata that matters to a learner now. Pure. */
-import type { Lateness } from '#content/course/credit.ts';
+import type { Lateness } from '#content/course/due.ts';
 import type { KataDates } from '#content/course/plan.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 

@@ -1,39 +1,40 @@
 /** The courses of a learner's cohorts, with their dates as instants. */
-import { courseOf, type Course } from '#content/course/course.ts';
-import { momentOf, wallAt, type DateRole } from '#domain/cohort/moment-of.ts';
+import { dueOf, type DatedCourse } from '#content/course/due.ts';
+import type { Enrolment } from '#content/course/enrolment.ts';
+import { momentOf, wallAt } from '#domain/cohort/moment-of.ts';
+import { datedCourseOf } from '#domain/grade/read-course.ts';
+import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
 import { learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
-import { storedZone } from '#domain/cohort/time-zone.ts';
 import type { CohortDates, DateAt } from './next-date.ts';
 
+/** Its due time is the learner's own. */
 interface OwnTerms extends CohortDates {
   locked: boolean;
-  /** Whether an instructor has excused this learner's lateness. */
-  excused: boolean;
 }
 
-export interface OwnCourse extends Course {
+export interface OwnCourse extends DatedCourse {
   /** The cohort's name. */
   cohort: string;
+  enrolment: Enrolment;
   /** By slug, for the set katas. */
   terms: ReadonlyMap<string, OwnTerms>;
 }
 
 /** One per open cohort in which the user is a learner. No other cohort asks anything of them. */
 export const ownCoursesOf = (memberships: readonly OwnMembership[]): OwnCourse[] =>
-  memberships.filter(learnsIn).map((membership) => {
-    const course = courseOf(membership);
-    const terms = course.katas.map(({ kata, opens, due, locked }) => {
-      const dates = { opens: dateAt(opens, 'opens', membership), due: dateAt(due, 'due', membership) };
-      return [kata, { ...dates, locked, excused: membership.excused.includes(kata) }] as const;
-    });
-    return { ...course, cohort: membership.name, terms: new Map(terms) };
-  });
+  memberships.filter(learnsIn).map(ownCourseOf);
 
-function dateAt(wall: string | null, role: DateRole, { name, timeZone }: OwnMembership): DateAt | null {
-  if (wall === null) return null;
-  const zone = storedZone(timeZone);
-  const atMs = momentOf(wall, zone, role);
-  return { atMs, wall: wallAt(atMs, zone), zone, cohort: name };
+function ownCourseOf(membership: OwnMembership): OwnCourse {
+  const course = datedCourseOf(membership);
+  const { zone } = course;
+  const enrolment = enrolmentsOf(membership.id, zone, [membership])[0]!;
+  const dateAt = (atMs: number | null): DateAt | null =>
+    atMs === null ? null : { atMs, wall: wallAt(atMs, zone), zone, cohort: membership.name };
+  const terms = course.katas.map(({ kata, opens, locked }) => {
+    const opensMs = opens === null ? null : momentOf(opens, zone, 'opens');
+    return [kata, { opens: dateAt(opensMs), due: dateAt(dueOf(kata, course, enrolment).dueMs), locked }] as const;
+  });
+  return { ...course, cohort: membership.name, enrolment, terms: new Map(terms) };
 }
 
 /** The courses that set a kata. */

@@ -26,12 +26,12 @@ export interface StoredPlan {
 export async function readPlan(reading: Prisma.TransactionClient, actor: Actor, cohortId: string): Promise<StoredPlan> {
   const stored = await reading.cohort.findUniqueOrThrow({
     where: { id: cohortId },
-    select: { timeZone: true, languages: true, incidents: true, assignments: true },
+    select: { timeZone: true, languages: true, incidents: true, datesOnly: true, assignments: true },
   });
   const termsOf = (kata: Kata): KataTerms => {
-    const { isSet, points, opens, due, locked } =
+    const { isSet, points, partial, opens, due, locked } =
       stored.assignments.find((row) => row.kata === kata.slug) ?? firstTermsOf(kata);
-    return { isSet, points, opens, due, locked };
+    return { isSet, points, partial, opens, due, locked };
   };
   const chosen = courseOf(stored).languages;
   // A language that is no longer offered stays listed while it earns points, so that no save drops it unseen.

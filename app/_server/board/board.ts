@@ -1,5 +1,5 @@
 /** An instructor's overview of a cohort, as plain values that a page can pass to the browser. */
-import type { Lateness } from '#content/course/credit.ts';
+import type { Lateness } from '#content/course/due.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import type { StageReached } from '#content/trouble/stage-reached.ts';
 import type { StuckWords } from '#content/trouble/stuck-words.ts';

@@ -22,7 +22,7 @@ export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
   const [{ timeZone, ...stored }, invitations, attempt] = await Promise.all([
     database().cohort.findUniqueOrThrow({
       where: { id: cohortId },
-      select: { timeZone: true, languages: true, incidents: true, assignments: true },
+      select: { timeZone: true, languages: true, incidents: true, datesOnly: true, assignments: true },
     }),
     countInvitations(cohortId),
     database().attempt.findFirst({
@@ -32,6 +32,8 @@ export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
   ]);
   const { katas } = courseOf(stored);
   const dated = katas.filter(({ opens, due }) => opens !== null || due !== null).length;
-  const course = Object.values(stored).some(({ length }) => length > 0) ? { katas: katas.length, dated } : null;
+  const course = [stored.languages, stored.incidents, stored.assignments].some(({ length }) => length > 0)
+    ? { katas: katas.length, dated }
+    : null;
   return { timeZone: storedZone(timeZone), course, ...invitations, tried: attempt !== null };
 }

@@ -1,7 +1,6 @@
-/** A learner's row on a cohort's board. Points and lateness come from the same credits as the gradebook's. Pure. */
+/** A learner's row on a cohort's board. Points and lateness come from the same grades as the gradebook's. Pure. */
 import { isPasted } from '#content/attempt/arrival.ts';
-import { hasPoints } from '#content/course/course.ts';
-import { duePartsOf, latenessOf, totalOf, type Due } from '#content/course/credit.ts';
+import { totalOf } from '#content/course/points.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
@@ -17,33 +16,29 @@ import type { BoardCell, BoardWork } from './board.ts';
 export interface RowTerms {
   syllabus: Syllabus;
   stages: KataStages;
-  dueOf: (kata: string) => Due;
   /** Says why the learner is stuck. */
   wordsOf: (stuck: Stuck) => StuckWords;
-  /** It decides what is overdue. */
-  nowMs: number;
 }
 
-export function workOf(learner: Measured, { syllabus, stages, dueOf, wordsOf, nowMs }: RowTerms): BoardWork {
-  const forPoints = hasPoints(syllabus.course);
-  const { credits } = learner;
+export function workOf(learner: Measured, { syllabus, stages, wordsOf }: RowTerms): BoardWork {
+  const { grades } = learner;
   const cells = learner.standings.map((standing): BoardCell => {
     const kata = kataOf(standing.requirement);
     const cell = {
       ...cellOf(standing, triesAt(kata, learner), learner.work),
       stage: stageIn(standing, learner, stages),
     };
-    const credit = credits.find((one) => one.kata === kata);
-    if (credit === undefined) return cell;
-    cell.lateness = latenessOf(duePartsOf(credit, syllabus.course), dueOf(credit.kata), nowMs);
-    if (forPoints && cell.state === 'met' && credit.metMs === null)
-      cell.state = credit.sentence?.kind === 'in-review' ? 'in-review' : 'partly';
+    const grade = grades.find((one) => one.kata === kata);
+    if (grade === undefined) return cell;
+    cell.lateness = grade.lateness;
+    if (cell.state === 'met' && grade.state !== 'met')
+      cell.state = grade.state === 'in-review' ? 'in-review' : 'partly';
     return cell;
   });
   return {
     cells,
     met: cells.slice(0, syllabus.requirements.length).filter(({ state }) => state === 'met').length,
-    points: forPoints ? totalOf(credits) : null,
+    points: totalOf(grades),
     seenMs: learner.seenAt?.getTime() ?? null,
     stuck: learner.stuck.map(wordsOf),
   };

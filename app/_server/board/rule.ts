@@ -10,12 +10,12 @@ import { clearestOf } from '#content/trouble/clearest.ts';
 import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
-import { readCourse } from '../assignment/read-course.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
-import { readVersions } from '../standing/rows-by-learner.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readTries } from '../standing/tries.ts';
 import { brokenIn } from './broken-rules.ts';
 
@@ -42,8 +42,11 @@ export async function selectOptionalRule(
   if (kata === undefined || rule === undefined) return null;
   const cohort = await selectManagedCohort(actor, asked.id);
   if (cohort === null) return null;
-  const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(cohort.id)]);
-  const versions = await readVersions(sharing.map(({ id }) => id));
+  const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(database(), cohort.id)]);
+  const versions = await readVersions(
+    database(),
+    sharing.map(({ id }) => id),
+  );
   const rows = [...(await readTries(versions))].flatMap(([accountId, katas]) => {
     const tried = katas.find((one) => one.kata === kata.slug);
     const counted = tried && triedIn(course, tried);

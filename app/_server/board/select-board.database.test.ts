@@ -74,7 +74,9 @@ describe('a cohort’s dashboard', () => {
   it('the board matches the cohort’s count on the learner’s home page, with the fastest time that counts', async () => {
     let met = 0;
     for (const learner of learners) {
-      const { requirements } = standingOf(forCohort((await selectLearnerWork(learner)).work));
+      const { requirements } = standingOf(
+        forCohort((await selectLearnerWork(learner)).work, { cohortId, joinedMs: 0, leftMs: null }),
+      );
       const own = requirements.map(({ state, have, need, evidence }) => {
         const times = evidence.flatMap((one) =>
           one.counting.kind !== 'counts' || one.kind === 'explanation'

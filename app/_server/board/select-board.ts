@@ -1,6 +1,5 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
 import { variants } from '#content/catalogue.ts';
-import { hasPoints } from '#content/course/course.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
 import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
@@ -50,7 +49,10 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
   if (cohort === null || cohort.archived) return null;
   const learners = cohort.members.filter(({ role, removed }) => role === 'learner' && !removed);
   const [facts, open, syllabus, titleOf] = await Promise.all([
-    listLearnerFacts(learners.filter(({ shares }) => shares).map(({ id }) => id)),
+    listLearnerFacts(
+      cohortId,
+      learners.filter(({ shares }) => shares).map(({ id }) => id),
+    ),
     listAtWork(actor, cohortId),
     readSyllabus(cohortId),
     readRuleTitles(),
@@ -60,20 +62,18 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
   const stages = await readStages((kata) =>
     commonestLanguage([...measured.values()].flatMap((learner) => triesAt(kata, learner).at(-1)?.language ?? [])),
   );
-  const [nameOf, nowMs] = [quoted(titleOf), now().getTime()];
-  const workOfLearner = (id: string, learner: Measured) =>
+  const nameOf = quoted(titleOf);
+  const workOfLearner = (learner: Measured) =>
     workOf(learner, {
       syllabus,
       stages,
-      nowMs,
-      dueOf: (kata) => syllabus.course.dueOf(id, kata),
       wordsOf: (stuck) =>
         stuckWords(stuck, (kata, rule) => nameOf(kata, rule, triesAt(kata, learner).at(-1)?.language)),
     });
   const rows = learners
     .map(({ id, name }): BoardRow => {
       const learner = measured.get(id);
-      return { id, name, atWork: atWork.has(id), work: learner ? workOfLearner(id, learner) : null };
+      return { id, name, atWork: atWork.has(id), work: learner ? workOfLearner(learner) : null };
     })
     .toSorted((one, other) => byName.compare(one.name, other.name));
   const table = { isStandard: syllabus.isStandard, columns: columnsOf(syllabus, syllabus.course.zone, stages), rows };
@@ -110,7 +110,7 @@ export function columnsOf(
       stages: stages.get(kata ?? '')?.map(({ title }) => title) ?? [],
       counts: index < requirements.length,
       due: set?.due ? { wall: set.due, atMs: momentOf(set.due, zone, 'due') } : null,
-      points: set && hasPoints(course) ? set.points : null,
+      points: set?.points ?? null,
     };
   });
 }

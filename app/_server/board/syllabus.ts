@@ -1,14 +1,16 @@
 /** Reads what a cohort's pages measure its learners against. Checks no policy. */
 import { cache } from 'react';
-import type { Course } from '#content/course/course.ts';
+import type { DatedCourse } from '#content/course/due.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { database } from '../database.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
 import { syllabusOf, type Syllabus } from '#content/course/syllabus.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse, type CohortCourse } from '../assignment/read-course.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { momentOf } from '#domain/cohort/moment-of.ts';
 
 export interface CohortSyllabus extends Syllabus {
-  course: CohortCourse;
+  course: DatedCourse;
   /** The set katas whose opening date is still ahead. */
   unopened: readonly string[];
   measure: (activity: Activity) => Measured;
@@ -16,7 +18,7 @@ export interface CohortSyllabus extends Syllabus {
 
 /** Read once per page. Throws if the cohort does not exist. */
 export const readSyllabus = cache(async (cohortId: string): Promise<CohortSyllabus> => {
-  const course = await readCourse(cohortId);
+  const course = await readCourse(database(), cohortId);
   const [syllabus, at] = [sameSyllabusOf(course), now()];
   const ahead = course.katas.filter(({ opens }) => opens && momentOf(opens, course.zone, 'opens') > at.getTime());
   const locked = ahead.flatMap((set) => (set.locked ? set.kata : []));
@@ -28,13 +30,5 @@ export const readSyllabus = cache(async (cohortId: string): Promise<CohortSyllab
   };
 });
 
-const syllabuses = new Map<string, Syllabus>();
-const syllabusesMax = 1000;
-
-/** Equal courses get the same object, so that `measure` can reuse its results for learners whose work is unchanged. */
-function sameSyllabusOf({ katas, languages, incidents }: Course): Syllabus {
-  const course = { katas, languages, incidents };
-  const key = JSON.stringify(course);
-  if (syllabuses.size > syllabusesMax) syllabuses.clear();
-  return syllabuses.get(key) ?? syllabuses.set(key, syllabusOf(course)).get(key)!;
-}
+/** An unchanged course keeps its object, so that `measure` can reuse its results. */
+const sameSyllabusOf = remembered(syllabusOf);

@@ -1,6 +1,7 @@
 /** The cohorts that a user is in. A page asks several questions about them, which one statement answers. */
 import { cache } from 'react';
-import type { StoredCourse } from '#content/course/course.ts';
+import { courseColumns, type CourseRow } from '#domain/grade/read-course.ts';
+import { enrolmentColumns, enrolmentTables, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
 import type { Prisma, CohortRole } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
@@ -9,20 +10,15 @@ export interface StoredNotice {
   noticeAt: Date | null;
 }
 
-export interface OwnMembership extends StoredCourse, StoredNotice {
+export interface OwnMembership extends CourseRow, EnrolmentRow, StoredNotice {
   /** The cohort's id. */
   id: string;
   name: string;
-  timeZone: string;
   archived: boolean;
   role: CohortRole;
   /** Whether the user has agreed or declined to share their work. */
   answeredSharing: boolean;
-  extraPercent: number;
-  extraMinutes: number;
   extraById: string | null;
-  /** The katas for which an instructor has excused the user's lateness. */
-  excused: readonly string[];
 }
 
 /** In the order of the cohorts' names, and without those that the user has left. */
@@ -30,12 +26,10 @@ export const readMemberships = (
   reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
   accountId: string,
 ): Promise<OwnMembership[]> => reading.$queryRaw<OwnMembership[]>`
-  select c.id, c.name, c."timeZone", c."closedAt" is not null as archived, m.role::text,
+  select c.id, c.name, c."closedAt" is not null as archived, m.role::text,
     (m."sharesSince" is not null or m."declinedAt" is not null) as "answeredSharing",
-    m."extraPercent", m."extraMinutes", m."extraById", c.languages, c.incidents, c.notice, c."noticeAt",
-    array(select kata from "Excuse" e where e."cohortId" = c.id and e."accountId" = m."accountId") as excused,
-    (select coalesce(json_agg(a order by kata), '[]') from "Assignment" a where "cohortId" = c.id) as assignments
-  from "Membership" m join "Cohort" c on c.id = m."cohortId"
+    m."extraById", c.notice, c."noticeAt", ${courseColumns}, ${enrolmentColumns}
+  from ${enrolmentTables} join "Cohort" c on c.id = m."cohortId"
   where m."accountId" = ${accountId}::uuid and m."leftAt" is null
   order by c.name, c.id`;
 

@@ -12,7 +12,7 @@ import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { secondsOf, type Cell, type Table } from './table.ts';
 
 /** The matrix measures the completion standard and every variant, regardless of what a cohort has set. */
-const syllabus = syllabusOf(courseOf({ languages: [], incidents: [], assignments: [] }));
+const syllabus = syllabusOf(courseOf({ languages: [], incidents: [], datesOnly: false, assignments: [] }));
 
 /** For requirement 2, these are named `requirement_2_state` and so on. */
 const requirementColumns = {
@@ -62,11 +62,16 @@ export const matrix: Table<Work> = {
       ),
     ),
   },
-  async read(learners) {
-    const facts = await listLearnerFacts(learners.map(({ id }) => id));
+  async read(learners, cohortId) {
+    const facts = await listLearnerFacts(
+      cohortId,
+      learners.map(({ id }) => id),
+    );
     const at = now();
-    const dueOf = () => ({ dueMs: null, excused: false });
-    const terms = { syllabus, stages: new Map(), dueOf, wordsOf: exportedStuckWords, nowMs: at.getTime() };
-    return new Map([...facts].map(([id, activity]) => [id, [workOf(measure(activity, syllabus, [], at), terms)]]));
+    const terms = { syllabus, stages: new Map(), wordsOf: exportedStuckWords };
+    // The standard knows nothing of the course's grades.
+    return new Map(
+      [...facts].map(([id, activity]) => [id, [workOf(measure({ ...activity, grades: [] }, syllabus, [], at), terms)]]),
+    );
   },
 };

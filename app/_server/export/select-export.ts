@@ -30,7 +30,7 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
   // Each table knows its own row type, and nothing here inspects the rows.
   const table = tables[what as keyof typeof tables] as Table<unknown>;
   const { type, write } = formats[form as keyof typeof formats];
-  const text = write(columnNames(table), rowsOf(table, learners));
+  const text = write(columnNames(table), rowsOf(table, learners, cohortId));
   return { name: fileNameOf(cohort.name, file), type, body: streamOf(text) };
 }
 

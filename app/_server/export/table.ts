@@ -11,7 +11,7 @@ export type Cell = string | number | boolean | Date | null;
 export interface Table<Work> {
   columns: Readonly<Record<string, (work: Work) => Cell>>;
   /** Reads these learners' work by account id, in row order. */
-  read(learners: readonly Member[]): Promise<ReadonlyMap<string, readonly Work[]>>;
+  read(learners: readonly Member[], cohortId: string): Promise<ReadonlyMap<string, readonly Work[]>>;
 }
 
 /** The first columns of every table. */
@@ -34,12 +34,19 @@ export const columnNames = ({ columns }: Pick<Table<never>, 'columns'>): string[
 ];
 
 /** Yields the rows in batches. Reads work only for those `learners` who share it. */
-export async function* rowsOf<Work>(table: Table<Work>, learners: readonly Member[]): AsyncGenerator<Cell[][]> {
+export async function* rowsOf<Work>(
+  table: Table<Work>,
+  learners: readonly Member[],
+  cohortId: string,
+): AsyncGenerator<Cell[][]> {
   const columns = Object.values(table.columns);
   const empty = columns.map(() => null);
   for (let start = 0; start < learners.length; start += batchLearners) {
     const batch = learners.slice(start, start + batchLearners);
-    const work = await table.read(batch.filter(({ shares }) => shares));
+    const work = await table.read(
+      batch.filter(({ shares }) => shares),
+      cohortId,
+    );
     yield batch.flatMap((learner) => {
       const cells = Object.values(learnerColumns).map((cellOf) => cellOf(learner));
       if (!learner.shares) return [[...cells, ...empty]];

@@ -1,7 +1,7 @@
 /** A cohort's gradebook, before it is laid out as a file. */
 import type { SetKata } from '#content/course/course.ts';
 import { findClashes, type Clash } from './clashes.ts';
-import type { Grade } from './grade.ts';
+import type { Grade } from '#content/course/grade.ts';
 
 export interface Gradebook {
   katas: readonly SetKata[];

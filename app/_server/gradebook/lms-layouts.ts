@@ -8,7 +8,7 @@
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
 import { findClashes } from './clashes.ts';
-import { titleOf, type Grade } from './grade.ts';
+import { titleOf, type Grade } from '#content/course/grade.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
 
 type ScoredRow = GradedRow & { scores: (number | null)[] };

@@ -2,12 +2,13 @@
  * The plain gradebook's columns, for the CSV file and the workbook. As in every export, a column keeps its name and its
  * meaning.
  */
-import { totalOf, type Lateness } from '#content/course/credit.ts';
+import { totalOf } from '#content/course/points.ts';
+import type { Lateness } from '#content/course/due.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
 import { wallAt } from '#domain/cohort/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
-import { titleOf, type Grade } from './grade.ts';
+import { titleOf, type Grade } from '#content/course/grade.ts';
 import { awaitsReview, isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
 
 /** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */

@@ -1,15 +1,14 @@
 /** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
 import { now } from '#domain/clock.ts';
-import { readCourse } from '../assignment/read-course.ts';
+import { readGrades } from '#domain/grade/read-grades.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
 import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
 import { formats } from '../export/formats.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
-import { listLearnerFacts } from '../standing/learner-facts.ts';
-import { gradesOf } from './grade.ts';
-import type { Gradebook } from './gradebook.ts';
+import { database } from '../database.ts';
+import type { Gradebook, GradebookRow } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { plainCsv } from './plain.ts';
 import { listStudents, type Enrolled } from './students.ts';
@@ -29,17 +28,16 @@ export async function selectGradebook(
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null) return refused(missing.cohort);
   if (cohort.archived) return archived;
-  const [course, students] = await Promise.all([
-    readCourse(cohortId),
-    listStudents(cohortId, cohort.members).then(choose),
-  ]);
-  const facts = await listLearnerFacts(students.flatMap((one) => ('accountId' in one ? one.accountId : [])));
+  const students = choose(await listStudents(cohortId, cohort.members));
+  const ids = students.flatMap((one) => ('accountId' in one ? one.accountId : []));
+  const { course, learners } = await readGrades(database(), cohortId, ids);
   const atMs = now().getTime();
-  const rows = students.map((one) =>
-    'accountId' in one
-      ? { ...one, grades: gradesOf(one.accountId, facts.get(one.accountId)!.work, course, atMs) }
-      : one,
-  );
+  const rows = students.map((one): GradebookRow => {
+    if ('ungraded' in one) return one;
+    const learner = learners.get(one.accountId);
+    // They may have left between the two reads.
+    return learner ? { ...one, grades: learner.grades } : { ...one, ungraded: 'left' };
+  });
   return { kind: 'found', cohortName: cohort.name, gradebook: { katas: course.katas, zone: course.zone, atMs, rows } };
 }
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { creditsOf } from '#content/course/credit.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { readCourse } from '../assignment/read-course.ts';
+import { readGrades } from '#domain/grade/read-grades.ts';
 import { start } from '../attempt/start.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
@@ -80,11 +79,11 @@ it('a withdrawn incident takes no new attempts, but earns points until it is unt
   });
   await reviewed(instructor, await received(learner, await drafted(learner, github!)), 'accepted');
   const work = async () =>
-    creditsOf((await selectLearnerWork(learner)).work, await readCourse(cohort)).find((one) => one.kata === kata)?.work;
+    (await readGrades(database(), cohort)).learners.get(learner.id)!.grades.find((one) => one.kata === kata);
   await choose(instructor, { cohort, tick: [], untick: others.slice(1) });
-  expect(await work()).toMatchObject({ kind: 'met' });
+  expect(await work()).toMatchObject({ missing: ['sentence'] });
   await choose(instructor, { cohort, tick: [], untick: [slug] });
-  expect(await work()).toEqual({ kind: 'open' });
+  expect(await work()).toMatchObject({ missing: ['second-analysis', 'sentence'] });
   expect(await listWithoutPoints(learner, slug)).toEqual(['Platform team']);
   expect((await selectStanding(learner)).requirements[3]).toMatchObject({ have: 2 });
 });

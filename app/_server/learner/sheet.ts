@@ -87,7 +87,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     selectRosterEntry(place.cohort.id, id),
     selectIncidentTitles(actor, place.cohort.id),
   ]);
-  const work = forCohort(own);
+  const work = forCohort(own, { cohortId: place.cohort.id, joinedMs: place.joinedAt.getTime(), leftMs: null });
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
   const submitted = seen.filter((item) => item.kind === 'submission');
@@ -106,7 +106,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const rest = { entry, titles, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
   const [course, { measured, ...stuck }, allScores] = await Promise.all([
-    selectLearnerGrades(place, work),
+    selectLearnerGrades(place),
     selectStuck(place, submissions),
     selectScores(place),
   ]);
@@ -144,7 +144,7 @@ async function selectStuck(
   tries: readonly SheetSubmission[],
 ): Promise<Pick<Work, 'stuck' | 'trouble'> & { measured: Measured }> {
   const [facts, syllabus, titleIn] = await Promise.all([
-    listLearnerFacts([id]),
+    listLearnerFacts(cohort.id, [id]),
     readSyllabus(cohort.id),
     readRuleTitles(),
   ]);

@@ -10,7 +10,7 @@ import { selectLearnerSheet } from '../learner/sheet.ts';
 import { ownLists } from '../own-data/lists.ts';
 import { cohortOf, learnerIn } from '../review/testing/classroom.ts';
 import type { Actor } from '../session/actor.ts';
-import { readActivity } from '../standing/learner-rows.ts';
+import { readActivity } from '../standing/activity-rows.ts';
 import { selectStanding } from '../standing/work.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { selectCohortWins } from './cohort-wins.ts';

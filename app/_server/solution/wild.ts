@@ -3,7 +3,7 @@ import { wild } from '#content/generated/wild.ts';
 import type { WildMistake } from '#content/kata-definition/kata.ts';
 import { brokenRulesOf } from '#content/trouble/broken-rules.ts';
 import { database } from '../database.ts';
-import { readVersions } from '../standing/rows-by-learner.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readTries } from '../standing/tries.ts';
 
 export interface RuleInTheWild {
@@ -21,7 +21,9 @@ const wildByKata = new Map<string, readonly WildMistake[]>(wild);
 export async function listWild(accountId: string, kata: string): Promise<RuleInTheWild[]> {
   const known = wildByKata.get(kata);
   if (known === undefined) return [];
-  const tried = (await readTries(await readVersions([accountId]))).get(accountId)!.find((one) => one.kata === kata);
+  const tried = (await readTries(await readVersions(database(), [accountId])))
+    .get(accountId)!
+    .find((one) => one.kata === kata);
   const required = brokenRulesOf(tried?.tries ?? []).map(({ rule }) => rule);
   const broken = [...required, ...(await listMissedBonuses(accountId, kata))];
   const byRule = Map.groupBy(known, ({ rules }) => broken.find((rule) => rules.includes(rule)));

@@ -12,6 +12,8 @@ const later = (minutes: number) => new Date(now.getTime() + minutes * minuteMs);
 
 async function learnerWith(verdicts: object[]) {
   const { id: accountId } = await someActor();
+  const memberships = { create: { accountId, role: 'learner', sharesSince: now } } as const;
+  const cohort = await database().cohort.create({ data: { name: 'Spring', joinCode: accountId, memberships } });
   const times = { startedAt: now, deadlineAt: later(60) };
   const { id: attemptId } = await database().attempt.create({
     data: { accountId, kata, mode: 'timed', number: 1, contentHash: '', ...times },
@@ -19,7 +21,7 @@ async function learnerWith(verdicts: object[]) {
   const own = { accountId, kata, attemptId, language: 'typescript', source: bytes({}), state: 'done' } as const;
   const data = verdicts.map((verdict, index) => ({ ...own, verdict, createdAt: later(index) }));
   await database().submission.createMany({ data });
-  return { accountId, facts: async () => (await listLearnerFacts([accountId])).get(accountId)! };
+  return { accountId, facts: async () => (await listLearnerFacts(cohort.id, [accountId])).get(accountId)! };
 }
 
 it('the board reuses an unchanged learner’s work, and sees a regrade, an attempt’s end and a deletion', async () => {

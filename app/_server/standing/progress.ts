@@ -39,9 +39,9 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
     listOwnMemberships(actor.id).then(ownCoursesOf),
   ]);
   const names = courses.map(({ cohort }) => cohort);
-  const counted = names.length > 0 ? forCohort(read.work) : read.work;
+  const counted = courses[0] ? forCohort(read.work, courses[0].enrolment) : read.work;
   const cohort = names.length > 0 ? { names, standing: standingOf(counted, katas) } : null;
-  const course = courseProgressOf(courses, counted, at.getTime(), katas);
+  const course = courseProgressOf(courses, read.work, at.getTime(), katas);
   const agenda = agendaOf(courses, course, counted, katas);
   return { read, katas, standing: standingOf(read.work, katas), cohort, course, agenda };
 }

@@ -6,7 +6,7 @@ import { languageSchema } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
 import { database } from '../database.ts';
-import { rowsByLearner, type Versions } from './rows-by-learner.ts';
+import { rowsByLearner, type Versions } from '#domain/grade/rows-by-learner.ts';
 
 interface Row {
   kata: string;
@@ -42,7 +42,7 @@ const resolved = new WeakMap<readonly Row[], readonly Tried[]>();
  * By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures.
  */
 export async function readTries(versions: Versions): Promise<Map<string, readonly Tried[]>> {
-  const rows = await readRows(versions);
+  const rows = await readRows(database(), versions);
   if (known.size > knownMax) known = new Map();
   const results = known;
   const fresh = [...rows].filter(([, own]) => !resolved.has(own));

@@ -1,4 +1,6 @@
 /** Reads the work behind a learner's standing and repetition, in a few queries and without any source or trace. */
+import { findKata } from '#content/catalogue.ts';
+import { heldStages } from '#content/course/shares.ts';
 import type { RuleWords } from '#content/kata-files/read-rules.ts';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { standingOf } from '#content/standing/standard.ts';
@@ -88,11 +90,13 @@ function submissionItem(
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
   const { shown, headway, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, lead }, rules);
+  const held = outcome === null ? 0 : heldStages(findKata(row.kata), stages ?? []);
   return {
     kind: 'submission',
     ...row,
     ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
     ...(headway && { headway }),
+    ...(held > 0 && { held }),
     headline: hidden ? null : (summary ?? row.headline),
     attempt,
     usedMs: usedMs(attempt, row.at),
@@ -104,7 +108,7 @@ type WritingRow = Omit<Writing, 'by' | 'text'> & {
   text: Uint8Array | null;
   /** The cohort whose own incident it analyses, and which alone reviews it. */
   setBy: string | null;
-  reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
+  reviews: (Omit<ReviewSummary, 'at'> & { at: string; cohortIds: string[] })[];
 };
 
 const readWritings = (accountId: string): Promise<WritingRow[]> =>
@@ -113,7 +117,7 @@ const readWritings = (accountId: string): Promise<WritingRow[]> =>
       case when kind = 'explanation' then text end as text,
       case when incident like 'own-%' then (select "cohortId" from "OwnIncident" own where 'own-' || own.id = w.incident) end as "setBy",
       (select coalesce(json_agg(json_build_object('id', r.id, 'outcome', outcome, 'selfAssessed', "selfAssessed",
-          'reasons', reasons, 'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
+          'cohortIds', "cohortIds", 'reasons', reasons, 'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
         from "Review" r left join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
     from "Writing" w
     where "accountId" = ${accountId}::uuid
@@ -133,7 +137,22 @@ function writingItem(
   const { id, kind, kata, incident, words, createdAt: at } = row;
   const sentence = row.text === null || hiding.has(kata) ? null : sentenceOf(row.text);
   const used = attempt && usedMs(attempt, at);
-  return { kind, id, kata, incident, attempt, at, usedMs: used, words, sentence, review: reviewOf(row, inCohort) };
+  const reviews = row.reviews
+    .filter(({ selfAssessed }) => !selfAssessed)
+    .map((one) => ({ ...assessed({ ...one, at: new Date(one.at) }), outcome: one.outcome, cohortIds: one.cohortIds }));
+  return {
+    kind,
+    id,
+    kata,
+    incident,
+    attempt,
+    at,
+    usedMs: used,
+    words,
+    sentence,
+    review: reviewOf(row, inCohort),
+    reviews,
+  };
 }
 
 function reviewOf(row: WritingRow, inCohort: boolean): WritingItem['review'] {

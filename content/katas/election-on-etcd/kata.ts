@@ -7,6 +7,7 @@ export const kata: Kata = {
   shortTitle: 'etcd',
   summary: 'Lead while you hold a lease, and step down before it runs out.',
   limitMinutes: 30,
+  stages: ['leader', 'hand-over', 'departures', 'outages', 'anything'],
   languages: ['typescript', 'javascript'],
   status: 'open',
   source: 'etcd’s API reference: leases, transactions and watches',

@@ -7,6 +7,7 @@ export const kata: Kata = {
   shortTitle: 'ZooKeeper',
   summary: 'Queue up with ephemeral nodes, and lead only while your session lives.',
   limitMinutes: 30,
+  stages: ['leader', 'hand-over', 'departures', 'outages', 'anything'],
   languages: ['typescript', 'javascript'],
   status: 'open',
   source: 'ZooKeeper’s programmer’s guide and its election recipe',

@@ -8,6 +8,7 @@ export const kata: Kata = {
   shortTitle: 'Payments',
   summary: 'Move money once, however often the request arrives.',
   limitMinutes: 30,
+  stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler', 'table', 'failure-modes'],
   languages: ['typescript', 'javascript', 'python', 'go'],
   prose: 'argument',
   status: 'open',

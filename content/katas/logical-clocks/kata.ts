@@ -7,6 +7,7 @@ export const kata: Kata = {
   summary: 'Order events by cause, and tell “before” from “at the same time”.',
   invitation: 'Start with logical clocks',
   limitMinutes: 20,
+  stages: ['process', 'simulate', 'concurrent-pairs', 'verify'],
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'Lamport 1978; Fidge 1988; Mattern 1988',

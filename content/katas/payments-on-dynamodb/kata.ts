@@ -7,6 +7,7 @@ export const kata: Kata = {
   shortTitle: 'DynamoDB',
   summary: 'Move money once, despite stale reads and writes that arrive twice.',
   limitMinutes: 30,
+  stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler'],
   languages: ['typescript', 'javascript'],
   status: 'open',
   source: 'DynamoDB’s developer guide: conditions, reads and time to live',

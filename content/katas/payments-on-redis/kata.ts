@@ -7,6 +7,7 @@ export const kata: Kata = {
   shortTitle: 'Redis',
   summary: 'Move money once, even if a failover loses your claim.',
   limitMinutes: 30,
+  stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler'],
   languages: ['typescript', 'javascript'],
   status: 'open',
   source: 'Redis’s documentation: SET, DELEX and replication',

@@ -6,6 +6,7 @@ export const kata: Kata = {
   shortTitle: 'Raft',
   summary: 'Elect one leader per term, despite crashes, partitions and duplicates.',
   limitMinutes: 60,
+  stages: ['calm-election', 'crashed-leader', 'bad-network', 'restarts', 'logs'],
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'Raft, Figure 2 and §5.2',

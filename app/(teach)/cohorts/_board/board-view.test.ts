@@ -45,7 +45,11 @@ const rows: BoardRow[] = [
   { id: 'Dan', name: 'Dan', atWork: false, work: null },
   learner('Novák', { state: 'in-review' }, {}, { state: 'met', lateness: 'excused', pasted: true }),
 ];
-const columns = columnsOf(syllabusOf(courseOf({ languages: [], incidents: [], assignments: [] })), 'UTC', new Map());
+const columns = columnsOf(
+  syllabusOf(courseOf({ languages: [], incidents: [], datesOnly: false, assignments: [] })),
+  'UTC',
+  new Map(),
+);
 const names = (query: string, table = { columns, rows }) =>
   rowsOf(table, viewOf(new URLSearchParams(query))).map(({ name }) => name);
 

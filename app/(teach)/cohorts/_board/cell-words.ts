@@ -1,5 +1,5 @@
 /** The text of the cells on a cohort's board. Pure. */
-import type { Lateness } from '#content/course/credit.ts';
+import type { Lateness } from '#content/course/due.ts';
 import type { BoardCell, BoardColumn } from '#server/board/board.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 

@@ -10,6 +10,15 @@ export function someCourse(
   more: Partial<OwnMembership> = {},
 ): OwnCourse {
   const assignments = Object.entries(katas).map(([kata, terms]) => ({ kata, ...usualTerms, isSet: true, ...terms }));
-  const cohort = { name: 'Spring', timeZone: 'UTC', archived: false, languages: [], incidents: [], assignments };
-  return ownCoursesOf([{ ...cohort, role: 'learner', excused: [], ...more } as OwnMembership])[0]!;
+  const cohort = {
+    name: 'Spring',
+    timeZone: 'UTC',
+    archived: false,
+    languages: [],
+    incidents: [],
+    datesOnly: false,
+    assignments,
+  };
+  const member = { id: 'spring', role: 'learner', joinedMs: 0, leftMs: null, extraPercent: 0, extraMinutes: 0 };
+  return ownCoursesOf([{ ...cohort, ...member, ...more } as OwnMembership])[0]!;
 }

@@ -1,19 +1,42 @@
 /** A small gradebook with every kind of row, for tests of its files. */
 import { usualTerms } from '#content/course/course.ts';
-import type { Grade } from '../grade.ts';
+import type { Grade } from '#content/course/grade.ts';
 import type { Gradebook, GradebookRow, Student } from '../gradebook.ts';
 
 const [raft, etcd] = ['raft-election', 'election-on-etcd'];
 const dueMs = Date.parse('2026-10-25T22:59Z');
 
 export const grade = (kata: string, more: Partial<Grade> = {}): Grade => ({
-  ...{ kata, points: 0, state: 'open', metMs: null, submittedMs: null },
-  ...{ dueMs, excused: false, lateness: 'overdue', ...more },
+  kata,
+  outOf: kata === raft ? 20 : 5,
+  points: 0,
+  earned: 0,
+  state: 'open',
+  missing: ['pass'],
+  shares: null,
+  adjusted: 'no',
+  adjustments: [],
+  metMs: null,
+  submittedMs: null,
+  dueMs,
+  movedMinutes: 0,
+  excused: false,
+  lateness: 'overdue',
+  ...more,
 });
 
 function met(kata: string, points: number, at: string, lateness: Grade['lateness']): Grade {
   const ms = Date.parse(at);
-  return grade(kata, { points, state: 'met', metMs: ms, submittedMs: ms, lateness, excused: lateness === 'excused' });
+  return grade(kata, {
+    points,
+    earned: points,
+    state: 'met',
+    missing: [],
+    metMs: ms,
+    submittedMs: ms,
+    lateness,
+    excused: lateness === 'excused',
+  });
 }
 
 const student = (studentId: string | null, name: string, email: string): Student => ({

@@ -32,6 +32,7 @@ export function planOf(fields: Fields, katas: readonly { slug: string }[]): Omit
   const termsOf = (kata: string): KataTerms => ({
     isSet: fields[`set:${kata}`] === 'on',
     points: readPoints(fields[`points:${kata}`]!),
+    partial: fields[`partial:${kata}`] === 'on',
     opens: wallOf(fields, 'opens', kata),
     due: wallOf(fields, 'due', kata),
     locked: fields[`locked:${kata}`] === 'on',

@@ -1,11 +1,11 @@
 /** A learner's points, dates and lateness in each kata that their cohort has set. */
-import { totalOf } from '#content/course/credit.ts';
+import { totalOf } from '#content/course/points.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import { wallAt } from '#domain/cohort/moment-of.ts';
-import { titleOf, type Grade } from '#server/gradebook/grade.ts';
+import { titleOf, type Grade } from '#content/course/grade.ts';
 import type { LearnerGrades } from '#server/gradebook/learner-grades.ts';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 import { ExcuseButton } from './excuse-button.tsx';

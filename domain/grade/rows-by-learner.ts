@@ -4,8 +4,7 @@
  * knows its earlier results.
  */
 import type { Prisma } from '#prisma/generated/client.ts';
-import { uuids } from '#domain/bulk-sql.ts';
-import { database } from '../database.ts';
+import { uuids, type Reading } from '../bulk-sql.ts';
 
 /** By account id: a text that changes whenever one of the learner's attempts, submissions, texts or reviews does. */
 export type Versions = ReadonlyMap<string, string>;
@@ -15,8 +14,8 @@ export type Versions = ReadonlyMap<string, string>;
  * too many for that, but a judged one changes only with its `Regrade`, so their number and the unjudged ones will do.
  * An internal error counts as unjudged while it has a try left.
  */
-export async function readVersions(ids: readonly string[]): Promise<Versions> {
-  const [{ versions }] = await database().$queryRaw<[{ versions: string | null }]>`
+export async function readVersions(reading: Reading, ids: readonly string[]): Promise<Versions> {
+  const [{ versions }] = await reading.$queryRaw<[{ versions: string | null }]>`
     with learner as materialized (select unnest(${uuids(ids)}) as id)
     select json_object_agg(id, concat((select count(*) from "Submission" where "accountId" = learner.id), written))::text as versions
     from learner left join (
@@ -45,11 +44,11 @@ const learnersMax = 4000;
  */
 export function rowsByLearner<Row>(query: (ids: Prisma.Sql) => Prisma.Sql) {
   const held = new Map<string, Held<Row>>();
-  return async (versions: Versions): Promise<Map<string, readonly Row[]>> => {
+  return async (reading: Reading, versions: Versions): Promise<Map<string, readonly Row[]>> => {
     // Another request may replace an entry while this one waits.
     const own = new Map([...versions.keys()].map((id) => [id, held.get(id)]));
     const changed = [...versions].filter(([id, version]) => own.get(id)?.version !== version);
-    const found = await database().$queryRaw<{ id: string; rows: string }[]>`
+    const found = await reading.$queryRaw<{ id: string; rows: string }[]>`
       select "accountId" as id, json_agg(found)::text as rows
       from (${query(uuids(changed.map(([id]) => id)))}) as found group by 1`;
     const texts = new Map(found.map(({ id, rows }) => [id, rows]));

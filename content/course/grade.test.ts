@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { usualTerms } from '#content/course/course.ts';
-import type { ReviewState, WorkItem } from '#content/standing/work.ts';
+import type { ReviewState, WorkItem } from '../standing/work.ts';
 import {
   accepted,
   analysis,
@@ -11,19 +10,16 @@ import {
   returned,
   submission,
   waiting,
-} from '#content/testing/work-items.ts';
-import { gradesOf } from './grade.ts';
+} from '../testing/work-items.ts';
+import { gradeIn } from '../testing/grade-in.ts';
 
 const kata = 'idempotent-payments';
 const sitting = attempt(kata, 'timed');
 const work = [submission(sitting), argument(sitting)];
 const [explainedAt, dueMs] = [into(sitting, 40), into(sitting, 60).getTime()];
 
-function gradeFor(work: WorkItem[], points = 30, set = kata) {
-  const katas = [{ ...usualTerms, kata: set, points }];
-  const course = { katas, languages: null, incidents: null, zone: 'UTC', dueOf: () => ({ dueMs, excused: false }) };
-  return gradesOf('ada', work, course, into(sitting, 600).getTime())[0];
-}
+const gradeFor = (work: WorkItem[], set = kata, datesOnly = false) =>
+  gradeIn(set, work, { points: 30, dueMs, datesOnly, nowMs: into(sitting, 600).getTime() });
 
 test('a grade says why its points are withheld', () => {
   const missing = { points: 0, metMs: null, submittedMs: null, lateness: 'overdue' };
@@ -41,8 +37,8 @@ test('a review decides the points, but not when the work was submitted', () => {
   expect(gradeFor([...work, { ...sentence, review: accepted }])).toMatchObject({ ...submitted, points: 30 });
 });
 
-test('a missing explanation makes nobody late until an instructor sets points', () => {
-  expect(gradeFor(work, usualTerms.points)).toMatchObject({ state: 'no-sentence', points: 0, lateness: 'not-late' });
+test('a missing explanation makes nobody late in a cohort that had only dates at the upgrade', () => {
+  expect(gradeFor(work, kata, true)).toMatchObject({ state: 'no-sentence', points: 0, lateness: 'not-late' });
 });
 
 test('a kata is in review only if a review could earn its points', () => {
@@ -50,7 +46,7 @@ test('a kata is in review only if a review could earn its points', () => {
   const analysed = (incident: string, review: ReviewState, mode: 'timed' | 'practice' = 'timed') =>
     analysis(attempt(outage, mode, { incident }), { review });
   const stateWith = (sentence: ReviewState, ...analyses: WorkItem[]) =>
-    gradeFor([explanation(outage, { review: sentence }), analysed('a', accepted), ...analyses], 30, outage)!.state;
+    gradeFor([explanation(outage, { review: sentence }), analysed('a', accepted), ...analyses], outage).state;
   expect(stateWith(accepted, analysed('b', returned), analysed('c', waiting))).toBe('in-review');
   expect(stateWith(accepted, analysed('b', returned), analysed('c', waiting, 'practice'))).toBe('returned');
   expect(stateWith(accepted, analysed('b', returned), analysed('a', waiting))).toBe('returned');

@@ -1,0 +1,42 @@
+/** A learner's grade in each set kata. Every page, file, command and API answer takes it from here. Pure. */
+import { findKata } from '../catalogue.ts';
+import { forCohort, type Stay } from '../standing/cohort-count.ts';
+import type { WorkItem } from '../standing/work.ts';
+import { creditsOf, type Credit } from './credit.ts';
+import { dueOf, latenessOf, type DatedCourse, type Due, type Lateness } from './due.ts';
+import type { Adjustment, Enrolment } from './enrolment.ts';
+import { remembered } from './remembered.ts';
+
+/** The points, and what they rest on. */
+export interface Grade extends Credit, Due {
+  /** What an instructor has set, or else what the work earns. */
+  points: number;
+  /** Whether an instructor has set them. `overtaken`: the work has since come to earn more, but they stand. */
+  adjusted: 'no' | 'yes' | 'overtaken';
+  /** Oldest first. The latest points and the latest due time count. */
+  adjustments: readonly Adjustment[];
+  lateness: Lateness;
+}
+
+/** One grade per set kata, in the course's order. `work` is the learner's own: this picks what the cohort counts. */
+export function gradesOf(work: readonly WorkItem[], course: DatedCourse, learner: Enrolment, nowMs: number): Grade[] {
+  return credited(countedIn(work, learner), course).map((credit) => {
+    const adjustments = learner.adjustments.filter(({ kata }) => kata === credit.kata);
+    const set = adjustments.findLast(({ points }) => points !== null);
+    const due = dueOf(credit.kata, course, learner);
+    const points = set?.points ?? credit.earned;
+    const adjusted = set === undefined ? 'no' : credit.earned > Math.max(set.earned, points) ? 'overtaken' : 'yes';
+    return { points, adjusted, adjustments, lateness: latenessOf(credit.submittedMs, due, nowMs), ...due, ...credit };
+  });
+}
+
+const credited = remembered(creditsOf);
+const counted = remembered((work: readonly WorkItem[], cohortId: string, joinedMs: number, leftMs: number | null) =>
+  forCohort(work, { cohortId, joinedMs, leftMs }),
+);
+
+/** As `forCohort`, but unchanged work gives the same array again. */
+export const countedIn = (work: readonly WorkItem[], { cohortId, joinedMs, leftMs }: Stay): readonly WorkItem[] =>
+  counted(work, cohortId, joinedMs, leftMs);
+
+export const titleOf = ({ kata }: { kata: string }): string => findKata(kata)!.title;

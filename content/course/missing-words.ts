@@ -1,0 +1,21 @@
+/** Names what a grade still lacks, alike for learners and instructors. Pure, and shared with the browser. */
+
+const phrases = {
+  pass: 'a timed pass',
+  'from-memory': 'a pass from memory',
+  argument: 'an argument in the attempt that passes',
+  'new-argument': 'a revised argument',
+  analyses: 'timed analyses of two incidents',
+  'second-analysis': 'a timed analysis of another incident',
+  'new-analysis': 'a revised analysis',
+  sentence: 'the one-sentence explanation',
+  'new-sentence': 'a revised explanation',
+  review: 'an instructor’s review',
+} as const;
+
+export type Missing = keyof typeof phrases;
+
+const withAnd = new Intl.ListFormat('en-GB');
+
+/** "a timed pass and the one-sentence explanation". */
+export const missingWords = (missing: readonly Missing[]): string => withAnd.format(missing.map((one) => phrases[one]));

@@ -1,0 +1,7 @@
+/** Points have two decimal places. Pure, and shared with the browser. */
+
+export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
+
+/** The sum of the figures as they are shown. */
+export const totalOf = (katas: readonly { points: number }[]): number =>
+  roundPoints(katas.reduce((sum, { points }) => sum + points, 0));

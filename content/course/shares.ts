@@ -1,0 +1,60 @@
+/** Partial credit: an equal share for each stage, and one more for all else that a kata asks for. Pure. */
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
+import type { Kata } from '../kata-definition/kata.ts';
+import type { AttemptItem, SubmissionItem, WorkItem } from '../standing/work.ts';
+import { argumentOf, type Parts } from './submitted.ts';
+
+export interface Shares {
+  /** `held` of the kata's `stages` earn a share each. */
+  held: number;
+  stages: number;
+  /** The share for required writing and repeated passes. Null if the kata asks for neither. */
+  rest: 'earned' | 'open' | null;
+  /** The id of the submission in which they held. Null if none did. */
+  submission: string | null;
+}
+
+export const fractionOf = ({ held, stages, rest }: Shares): number =>
+  (held + Number(rest === 'earned')) / (stages + Number(rest !== null));
+
+/**
+ * For a verdict that did not pass, and so cannot have every stage's share. Stages count by id: an older verdict that
+ * lacks today's first stage holds none until `regrade` supplies them.
+ */
+export function heldStages(kata: Kata | undefined, results: readonly { id: string; outcome: string }[]): number {
+  const earning = kata?.stages?.slice(0, -1) ?? [];
+  const first = earning.findIndex((id) => !results.some((result) => result.id === id && result.outcome === 'held'));
+  return first === -1 ? earning.length : first;
+}
+
+/**
+ * Those of the best whole submission within a time limit, or of the earliest among equals. Giving its attempt up takes
+ * nothing back. Null for a kata without stages.
+ */
+export function sharesOf(work: readonly WorkItem[], kata: Kata, parts: Parts): Shares | null {
+  const stages = kata.stages?.length ?? 0;
+  if (stages === 0) return null;
+  const submissions = work
+    .filter((item) => item.kind === 'submission')
+    .filter((item) => item.kata === kata.slug && canEarn(item))
+    .toSorted((one, other) => one.at.getTime() - other.at.getTime());
+  let best: Shares = { held: 0, stages, rest: restOf(work, kata, parts, null), submission: null };
+  for (const { id, outcome, attempt, held = 0 } of submissions) {
+    const rest = restOf(work, kata, parts, attempt);
+    const shares = { held: outcome === 'passed' ? stages : held, stages, rest, submission: id };
+    if (shares.held > 0 && fractionOf(shares) > fractionOf(best)) best = shares;
+  }
+  return best;
+}
+
+const canEarn = ({ part, attempt, at }: SubmissionItem): boolean =>
+  part === null && attempt.mode !== 'practice' && arrivedInTime(attempt.deadlineAt, at);
+
+/** An argument is about its own attempt's code, so it counts only beside that. */
+function restOf(work: readonly WorkItem[], kata: Kata, parts: Parts, attempt: AttemptItem | null): Shares['rest'] {
+  const demand = kata.requirement?.demand ?? 'pass';
+  if (parts.sentence !== null && parts.sentence.kind !== 'met') return 'open';
+  if (demand === 'pass') return parts.sentence && 'earned';
+  const asked = demand === 'pass-with-argument' ? attempt && argumentOf(work, attempt) : parts.work;
+  return asked?.kind === 'met' ? 'earned' : 'open';
+}

@@ -1,0 +1,113 @@
+/** Reads the work behind many learners' grades, in a fixed number of queries. Checks no policy. */
+import { findKata } from '#content/catalogue.ts';
+import type { Course } from '#content/course/course.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { heldStages } from '#content/course/shares.ts';
+import type { AttemptItem, InstructorReview, ReviewState, SubmissionItem, WorkItem } from '#content/standing/work.ts';
+import { usedMs } from '../attempt/state.ts';
+import { dateOf, type Reading } from '../bulk-sql.ts';
+import type { Versions } from './rows-by-learner.ts';
+import {
+  readFailures,
+  readPasses,
+  readWritings,
+  type AttemptColumns,
+  type FailureRow,
+  type PassRow,
+  type ReviewRow,
+  type WritingRow,
+} from './work-rows.ts';
+
+/** By account id: their passes with a clock, their texts, and their failures if the course gives partial credit. */
+export async function readWork(
+  reading: Reading,
+  versions: Versions,
+  course: Course,
+): Promise<Map<string, readonly WorkItem[]>> {
+  const [passes, writings, failures] = await Promise.all([
+    readPasses(reading, versions),
+    readWritings(reading, versions),
+    course.katas.some(({ partial }) => partial) ? readFailures(reading, versions) : null,
+  ]);
+  return new Map([...passes].map(([id, own]) => [id, workOf(own, writings.get(id)!, failures?.get(id))]));
+}
+
+const workOf = remembered(
+  (passes: readonly PassRow[], writings: readonly WritingRow[], failures: readonly FailureRow[] | undefined) => [
+    ...passes.map(passItem),
+    ...(failures ?? []).map(failureItem),
+    ...writings.map(writingItem),
+  ],
+);
+
+function attemptItem(row: AttemptColumns): AttemptItem {
+  const { attemptId: id, kata, incident, mode, number, end } = row;
+  const [startedAt, deadlineAt, endedAt] = [new Date(row.startedMs), dateOf(row.deadlineMs), dateOf(row.endedMs)];
+  return { id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end };
+}
+
+/** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
+function passItem(row: PassRow): SubmissionItem {
+  const { id, kata, language, pastedPercent, part } = row;
+  const [at, attempt] = [new Date(row.atMs), attemptItem(row)];
+  return {
+    kind: 'submission',
+    id,
+    kata,
+    language,
+    pastedPercent,
+    part,
+    outcome: 'passed',
+    at,
+    attempt,
+    usedMs: usedMs(attempt, at),
+    headline: null,
+    schedules: 0,
+    suite: '',
+    traceHash: '',
+    bonus: [],
+  };
+}
+
+function failureItem(row: FailureRow): SubmissionItem {
+  const results = row.stages.map((id, index) => ({ id, outcome: row.outcomes[index]! }));
+  return { ...passItem(row), outcome: row.outcome, held: heldStages(findKata(row.kata), results) };
+}
+
+function writingItem(row: WritingRow): WorkItem {
+  const { kind, id, kata, incident, words } = row;
+  const at = new Date(row.atMs);
+  const attempt = row.attemptId === null ? null : attemptItem(row);
+  const used = attempt && usedMs(attempt, at);
+  const reviews = row.reviews?.filter(({ selfAssessed }) => !selfAssessed).map(instructorReview) ?? [];
+  return {
+    kind,
+    id,
+    kata,
+    incident,
+    words,
+    at,
+    attempt,
+    usedMs: used,
+    sentence: null,
+    review: beforeReviews(row),
+    reviews,
+  };
+}
+
+/** The instructor's name is not read and stays empty. */
+const instructorReview = ({ outcome, cohortIds, atMs }: ReviewRow): InstructorReview => ({
+  outcome,
+  cohortIds,
+  at: new Date(atMs),
+  by: { kind: 'instructor', name: '' },
+});
+
+/** Its state without the instructors' reviews, among which each cohort picks for itself. */
+function beforeReviews({ complete, reviews }: WritingRow): ReviewState {
+  if (!complete) return { kind: 'incomplete' };
+  const own = reviews?.findLast(({ selfAssessed }) => selfAssessed);
+  return own
+    ? { kind: own.outcome, at: new Date(own.atMs), by: { kind: 'writer' } }
+    : { kind: 'waiting', for: 'instructor' };
+}
