@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Adjustment, Enrolment } from './enrolment.ts';
 import type { ReviewState, WorkItem } from '../standing/work.ts';
 import {
   accepted,
@@ -52,4 +53,48 @@ test('a kata is in review only if a review could earn its points', () => {
   expect(stateWith(accepted, analysed('b', returned), analysed('a', waiting))).toBe('returned');
   expect(stateWith(returned, analysed('b', accepted), analysed('c', waiting))).toBe('returned');
   expect(stateWith(waiting, analysed('b', returned))).toBe('returned');
+});
+
+const redis = 'payments-on-redis';
+const pass = submission(attempt(redis, 'timed'));
+const minuteMs = 60_000;
+const adjustment = (more: Partial<Adjustment>): Adjustment => ({
+  id: '',
+  kata: redis,
+  points: null,
+  dueMs: null,
+  reason: 'An appeal.',
+  atMs: 0,
+  earned: 0,
+  ...more,
+});
+
+test('the latest adjusted points stand, and the grade says when later work earns more', () => {
+  const adjustments = [adjustment({ points: 3 }), adjustment({ points: 7.5 }), adjustment({ dueMs })];
+  expect(gradeIn(redis, [], { adjustments })).toMatchObject({ points: 7.5, earned: 0, adjusted: 'yes', dueMs });
+  expect(gradeIn(redis, [pass], { adjustments })).toMatchObject({ points: 7.5, earned: 20, adjusted: 'overtaken' });
+  const copied = [adjustment({ points: 0, earned: 20 })];
+  expect(gradeIn(redis, [pass], { adjustments: copied })).toMatchObject({ points: 0, adjusted: 'yes' });
+  expect(gradeIn(kata, [], { adjustments })).toMatchObject({ points: 0, adjusted: 'no', dueMs: null });
+});
+
+test('a personal due time, extra time and granted minutes each keep a learner in time', () => {
+  const early = pass.at.getTime() - 15 * minuteMs;
+  const latenessWith = (terms: Partial<Enrolment>) => gradeIn(redis, [pass], { dueMs: early, ...terms }).lateness;
+  const grant = (minutes: number) => ({ kata: redis, minutes, atMs: 5 });
+  expect(latenessWith({})).toBe('late');
+  expect(latenessWith({ adjustments: [adjustment({ dueMs: pass.at.getTime() })] })).toBe('not-late');
+  expect(latenessWith({ extra: { percent: 50, minutes: 0 } })).toBe('not-late');
+  expect(latenessWith({ granted: [grant(15)] })).toBe('not-late');
+  // Neither starting again nor last year's minutes move the time.
+  expect(latenessWith({ extra: { percent: 0, minutes: 14 }, granted: [grant(14), grant(14)] })).toBe('late');
+  expect(latenessWith({ granted: [grant(15)], joinedMs: 6 })).toBe('late');
+});
+
+test('a grade lists what is missing', () => {
+  const clocks = 'logical-clocks';
+  expect(gradeFor([]).missing).toEqual(['pass', 'argument', 'sentence']);
+  expect(gradeFor([submission(sitting), explanation(kata)]).missing).toEqual(['argument', 'review']);
+  expect(gradeFor([submission(attempt(clocks, 'timed'))], clocks).missing).toEqual(['from-memory', 'sentence']);
+  expect(gradeFor([pass], redis).missing).toEqual([]);
 });
