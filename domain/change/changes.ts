@@ -1,6 +1,6 @@
 /**
  * The change log's entries: one kind for each thing that an operator or instructor can do to someone else's account or
- * work.
+ * work, and for a learner's leaving and rejoining.
  */
 import { z } from 'zod';
 
@@ -38,6 +38,8 @@ export const changeDetails = {
   'instructor-left': nothing,
   'instructor-dismissed': nothing,
   'learner-dismissed': nothing,
+  'learner-left': nothing,
+  'learner-rejoined': nothing,
   /** `unlisted`: people of an earlier roster that this one lacks. */
   'roster-imported': z.object({ added: z.int(), updated: z.int(), unlisted: z.int() }),
   'invitation-corrected': z.object({ from: z.string(), to: z.string() }),

@@ -55,6 +55,10 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return 'Removed an instructor';
     case 'learner-dismissed':
       return 'Removed a learner';
+    case 'learner-left':
+      return 'Left the cohort';
+    case 'learner-rejoined':
+      return 'Rejoined the cohort as a learner';
     case 'roster-imported':
       return `Imported a roster: ${detail.added} added, ${detail.updated} updated, ${detail.unlisted} no longer listed`;
     case 'invitation-corrected':

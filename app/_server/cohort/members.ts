@@ -28,19 +28,29 @@ export async function joinCohort(actor: Actor, typed: string): Promise<CohortDon
   return { kind: 'done', name: cohort.name };
 }
 
-/** Adds a learner who shares their work: every page that offers to join lists what is shared. */
+/** Adds a learner on today's terms, which every page that offers to join states. */
 export async function addLearner(
   transaction: Prisma.TransactionClient,
   cohortId: string,
   { id: accountId }: Pick<Actor, 'id'>,
 ): Promise<void> {
-  const sharesSince = now();
-  await transaction.membership.upsert({
-    where: { cohortId_accountId: { cohortId, accountId } },
-    create: { cohortId, accountId, role: 'learner', joinedAt: sharesSince, sharesSince },
-    // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
-    update: { role: 'learner', leftAt: null, sharesSince, declinedAt: null },
+  const at = now();
+  const place = { role: 'learner', sharesSince: at, gradesStaySince: at } as const;
+  // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
+  const rejoined = await transaction.membership.updateMany({
+    where: { cohortId, accountId, leftAt: { not: null } },
+    data: { ...place, leftAt: null, declinedAt: null, gradesDeclinedAt: null },
   });
+  if (rejoined.count > 0) {
+    const kept = { by: accountId, cohort: cohortId, about: accountId };
+    await keepChange(transaction, { kind: 'learner-rejoined', detail: {}, ...kept });
+  } else {
+    // Two tabs may join at once.
+    await transaction.membership.createMany({
+      data: { cohortId, accountId, joinedAt: at, ...place },
+      skipDuplicates: true,
+    });
+  }
   await tell(transaction, { kind: 'cohort', id: cohortId });
 }
 
@@ -99,16 +109,24 @@ async function findCandidate(actor: Actor, cohortId: string, email: string): Pro
   return decision.kind === 'denied' ? refused(decision.message) : { kind: 'done', account };
 }
 
-/** Removes the actor as a learner. Reviews of the work they submitted in the cohort are kept. */
-export async function leaveCohort(actor: Actor, cohortId: string): Promise<CohortDone> {
-  const { count } = await database().membership.updateMany({
-    where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },
-    data: { leftAt: now() },
+/** Removes the actor as a learner. Their terms decide what stays with the cohort (sharing.ts). */
+export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone> =>
+  database().$transaction(async (transaction) => {
+    const { count } = await transaction.membership.updateMany({
+      where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },
+      data: { leftAt: now() },
+    });
+    if (count === 0) return refused('You aren’t in this cohort.');
+    await keepChange(transaction, {
+      kind: 'learner-left',
+      detail: {},
+      by: actor.id,
+      cohort: cohortId,
+      about: actor.id,
+    });
+    await tell(transaction, { kind: 'cohort', id: cohortId });
+    return { kind: 'done' };
   });
-  if (count === 0) return refused('You aren’t in this cohort.');
-  await tell(database(), { kind: 'cohort', id: cohortId });
-  return { kind: 'done' };
-}
 
 /** Stops instructing a cohort. */
 export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>

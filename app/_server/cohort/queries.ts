@@ -21,6 +21,8 @@ export type CohortRow = {
 
 export type CohortDetail = CohortRow & {
   members: Member[];
+  /** The learners who left or were dismissed, and whose grades stay. */
+  former: (Member & { leftAt: Date })[];
 };
 
 export type Member = {
@@ -34,7 +36,11 @@ export type Member = {
   removed: boolean;
   /** Whether this learner has agreed to let the cohort's managers see their work. */
   shares: boolean;
+  /** Whether they have also agreed that their grades and graded work stay with the cohort. */
+  gradesStay: boolean;
 };
+
+type MemberRow = Omit<Member, 'joinedAt'> & { joinedMs: number; leftMs: number | null };
 
 const present = { leftAt: null };
 
@@ -71,16 +77,20 @@ export const selectOptionalCohort = cache(async (actor: Actor, id: string): Prom
   if (!isUuid(id)) return null;
   const [cohort] = await listCohorts(actor, id);
   if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
-  const members = await database().$queryRaw<(Omit<Member, 'joinedAt'> & { joinedMs: number })[]>`
+  const rows = await database().$queryRaw<MemberRow[]>`
     select a.id, a.name, a.email, m.role::text, ${ms('m."joinedAt"')} as "joinedMs", a."removedAt" is not null as removed,
-      m.role = 'learner' and m."sharesSince" is not null as shares
+      m.role = 'learner' and m."sharesSince" is not null as shares,
+      m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", ${ms('m."leftAt"')} as "leftMs"
     from "Membership" m join "Account" a on a.id = m."accountId"
-    where m."cohortId" = ${id}::uuid and m."leftAt" is null
+    where m."cohortId" = ${id}::uuid and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null)
     order by m.role desc, m."joinedAt", a.id`;
-  return {
-    ...cohort,
-    members: members.map(({ joinedMs, ...member }) => ({ ...member, joinedAt: new Date(joinedMs) })),
-  };
+  const detail: CohortDetail = { ...cohort, members: [], former: [] };
+  for (const { joinedMs, leftMs, ...row } of rows) {
+    const member = { ...row, joinedAt: new Date(joinedMs) };
+    if (leftMs === null) detail.members.push(member);
+    else detail.former.push({ ...member, leftAt: new Date(leftMs) });
+  }
+  return detail;
 });
 
 export const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });

@@ -27,6 +27,8 @@ export interface Student {
   offRoster: boolean;
   /** Whether any import has listed them. If not, only they vouch for their address. */
   invited: boolean;
+  /** Whether they left or were dismissed. Their grades stay, unless they were on the earlier terms. */
+  left: boolean;
 }
 
 /** Why someone has no grades. That is not the same as having no points. */

@@ -28,7 +28,7 @@ export async function selectGradebook(
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null) return refused(missing.cohort);
   if (cohort.archived) return archived;
-  const students = choose(await listStudents(cohortId, cohort.members));
+  const students = choose(await listStudents(cohort));
   const ids = students.flatMap((one) => ('accountId' in one ? one.accountId : []));
   const { course, learners } = await readGrades(database(), cohortId, ids);
   const atMs = now().getTime();

@@ -1,6 +1,6 @@
-/** Decides who has a row in a gradebook: the cohort's learners, and everyone else whom its roster lists. */
+/** Decides who has a row in a gradebook: learners, former learners whose grades stay, and the rest of the roster. */
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
-import type { Member } from '../cohort/queries.ts';
+import type { CohortDetail } from '../cohort/queries.ts';
 import { database } from '../database.ts';
 import type { Student, Ungraded } from './gradebook.ts';
 
@@ -12,7 +12,7 @@ const inOrder = [{ unlistedAt: { sort: 'desc', nulls: 'first' } }, { invitedAt: 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
 /** Lists them by name, without instructors and removed accounts. Checks no policy. */
-export async function listStudents(cohortId: string, members: readonly Member[]): Promise<Enrolled[]> {
+export async function listStudents({ id: cohortId, members, former }: CohortDetail): Promise<Enrolled[]> {
   const invitations = await database().invitation.findMany({
     where: { cohortId, OR: [{ accountId: null }, { account: { removedAt: null } }] },
     select: {
@@ -28,7 +28,9 @@ export async function listStudents(cohortId: string, members: readonly Member[])
     orderBy: [...inOrder],
   });
   const byAccount = Map.groupBy(invitations, ({ accountId }) => accountId);
-  const present = members
+  const known = [...members, ...former];
+  const formerIds = new Set(former.map(({ id }) => id));
+  const learners = known
     .filter(({ role, removed }) => role === 'learner' && !removed)
     .map(({ id, name, email, shares }): Enrolled => {
       const invited = byAccount.get(id)?.[0];
@@ -42,12 +44,13 @@ export async function listStudents(cohortId: string, members: readonly Member[])
         email: invited?.email ?? email,
         offRoster: invitations.length > 0 && invited?.unlistedAt !== null,
         invited: invited !== undefined,
+        left: formerIds.has(id),
         ...(shares ? { accountId: id } : { ungraded: 'not shared' }),
       };
     });
-  const memberIds = new Set<string | null>(members.map(({ id }) => id));
+  const knownIds = new Set<string | null>(known.map(({ id }) => id));
   const absent = [...byAccount]
-    .flatMap(([accountId, own]) => (memberIds.has(accountId) ? [] : accountId === null ? own : own[0]!))
+    .flatMap(([accountId, own]) => (knownIds.has(accountId) ? [] : accountId === null ? own : own[0]!))
     .filter(({ unlistedAt }) => unlistedAt === null)
     .map(({ id, accountId, studentId, username, section, name, email }): Enrolled => ({
       id: accountId ?? id,
@@ -58,9 +61,10 @@ export async function listStudents(cohortId: string, members: readonly Member[])
       email,
       offRoster: false,
       invited: true,
+      left: accountId !== null,
       ungraded: accountId === null ? 'not joined' : 'left',
     }));
-  return [...present, ...absent].toSorted(
+  return [...learners, ...absent].toSorted(
     (one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email),
   );
 }

@@ -47,6 +47,7 @@ const student = (studentId: string | null, name: string, email: string): Student
   email,
   section: studentId && '01',
   offRoster: studentId === null,
+  left: false,
   invited: studentId !== null,
 });
 
