@@ -20,11 +20,7 @@ export async function instructsLearner(actor: Actor, accountId: string): Promise
   return actor.id !== accountId && (await instructsIn(actor, cohorts, database()));
 }
 
-export const instructsIn = async (
-  actor: Actor,
-  cohorts: readonly { cohortId: string }[],
-  from: Source,
-): Promise<boolean> =>
+const instructsIn = async (actor: Actor, cohorts: readonly { cohortId: string }[], from: Source): Promise<boolean> =>
   cohorts.length > 0 &&
   (await from.membership.count({
     where: {

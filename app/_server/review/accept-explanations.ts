@@ -1,10 +1,7 @@
 /** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
 import { z } from 'zod';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
-import { keepChanges } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { queueReviewNotices } from '#domain/mail/outbox.ts';
-import { tellAll } from '#domain/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { isOfCohort } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
@@ -13,6 +10,7 @@ import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
 import { mayReview } from '../writing/policy.ts';
 import { changeSince, type ChangeSince } from '../writing/state.ts';
+import { announceReviews } from './announce.ts';
 import { readExplanations, type Explanation } from './explanation-versions.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -48,8 +46,8 @@ const accept = (actor: Actor, { shown }: z.infer<typeof schema>): Promise<PageAc
     return { kind: 'done', accepted: accepted.length, passedOver, unavailable: seen.size - reviewable.length };
   });
 
-/** `cohort`: the one whose change log gets the review. */
-type Reviewable = Explanation & { cohort: string };
+/** `cohortIds`: the cohorts whose points the review decides. */
+type Reviewable = Explanation & { cohortIds: string[] };
 
 /** Takes the same locks as a single review. Their order keeps two overlapping pages from waiting for each other. */
 async function lockReviewable(transaction: Transaction, actor: Actor, ids: string[]): Promise<Reviewable[]> {
@@ -62,12 +60,11 @@ async function lockReviewable(transaction: Transaction, actor: Actor, ids: strin
       role: 'learner',
       cohort: { archivedAt: null, memberships: { some: { accountId: actor.id, role: 'instructor', leftAt: null } } },
     },
-    orderBy: [{ leftAt: { sort: 'desc', nulls: 'first' } }, { joinedAt: 'desc' }],
   });
   return texts.flatMap((text) => {
-    const taught = memberships.find((each) => each.accountId === text.accountId && isOfCohort(each, text));
-    const decision = mayReview(actor, text, { instructs: taught !== undefined });
-    return taught && decision.kind === 'allowed' ? { ...text, cohort: taught.cohortId } : [];
+    const taught = memberships.filter((each) => each.accountId === text.accountId && isOfCohort(each, text));
+    const decision = mayReview(actor, text, { instructs: taught.length > 0 });
+    return decision.kind === 'allowed' ? { ...text, cohortIds: taught.map(({ cohortId }) => cohortId) } : [];
   });
 }
 
@@ -82,24 +79,7 @@ function obstacleTo(text: Explanation, seen: string | null): PassedOver | null {
 async function record(transaction: Transaction, actor: Actor, texts: readonly Reviewable[]): Promise<void> {
   const outcome = 'accepted';
   const review = { reviewerId: actor.id, selfAssessed: false, marks: {}, remarks: [], reasons: '', createdAt: now() };
-  await transaction.review.createMany({ data: texts.map(({ id }) => ({ ...review, outcome, writingId: id })) });
-  await keepChanges(
-    transaction,
-    texts.map(({ id, kata, accountId, cohort }) => ({
-      kind: 'text-reviewed',
-      detail: { kata, writing: id, outcome },
-      by: actor.id,
-      about: accountId,
-      cohort,
-    })),
-  );
-  await queueReviewNotices(
-    transaction,
-    actor.id,
-    texts.map(({ id }) => id),
-  );
-  await tellAll(
-    transaction,
-    texts.map(({ id }) => ({ kind: 'writing', id })),
-  );
+  const data = texts.map(({ id, cohortIds }) => ({ ...review, outcome, writingId: id, cohortIds }) as const);
+  await transaction.review.createMany({ data });
+  await announceReviews(transaction, actor, outcome, texts);
 }

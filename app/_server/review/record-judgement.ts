@@ -30,7 +30,7 @@ interface Procedure {
   /** Names the standalone draft that holds the actor's unsent marks. */
   draft: (transaction: Transaction) => Promise<Parameters<typeof standaloneRevision>[2]>;
   conclude: (rubric: Rubric) => Conclusion;
-  announce?: (transaction: Transaction, writing: JudgedWriting) => Promise<void>;
+  announce?: (transaction: Transaction, writing: JudgedWriting, cohortIds: string[]) => Promise<void>;
 }
 
 /** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than `revision`. */
@@ -42,7 +42,8 @@ export const recordJudgement = (
   database().$transaction(async (transaction) => {
     const writing = await lockWriting(transaction, actor, id);
     if (writing === null) return refused(missing.writing);
-    const decision = may(writing, await standpointOf(actor, writing, transaction));
+    const { cohortIds, ...standpoint } = await standpointOf(actor, writing, transaction);
+    const decision = may(writing, standpoint);
     if (decision.kind === 'denied') return refused(decision.message);
     const text = await draft(transaction);
     if ((await standaloneRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
@@ -50,10 +51,10 @@ export const recordJudgement = (
     if (conclusion.kind === 'refused') return conclusion;
 
     const { outcome, remarks, reasons } = conclusion;
-    const judgement = { selfAssessed, outcome, marks: knownMarks(marks, writing.rubric), remarks, reasons };
+    const judgement = { selfAssessed, cohortIds, outcome, marks: knownMarks(marks, writing.rubric), remarks, reasons };
     await transaction.review.create({ data: { writingId: id, reviewerId: actor.id, ...judgement, createdAt: now() } });
     await dropStandaloneDraft(transaction, actor.id, text);
-    await announce?.(transaction, writing);
+    await announce?.(transaction, writing, cohortIds);
     return { kind: 'recorded', outcome };
   });
 

@@ -3,11 +3,7 @@ import { z } from 'zod';
 import { assess, marksSchema, type Rubric } from '#content/prose/rubric.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { queueReviewNotices } from '#domain/mail/outbox.ts';
-import { tell } from '#domain/queue.ts';
-import { cohortBetween } from '../cohort/roles.ts';
 import { refused, missing } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
@@ -15,6 +11,7 @@ import { nextReview } from '../writing/judgement.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
 import { revisionField } from '../writing/standalone-drafts.ts';
 import { remarksSchema, changeSince } from '../writing/state.ts';
+import { announceReviews } from './announce.ts';
 import { recordJudgement, type Reviewed, type Conclusion, type JudgedWriting } from './record-judgement.ts';
 
 const reviewSchema = z.object({
@@ -42,13 +39,8 @@ const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
     },
     draft: (transaction) => nextReview(transaction, actor.id, given.writing),
     conclude: (rubric) => concludeReview(rubric, given),
-    async announce(transaction, { id, kata, accountId }) {
-      const cohort = await cohortBetween(transaction, actor.id, accountId);
-      const detail = { kata, writing: id, outcome: given.outcome };
-      await keepChange(transaction, { kind: 'text-reviewed', detail, by: actor.id, about: accountId, cohort });
-      await queueReviewNotices(transaction, actor.id, [id]);
-      await tell(transaction, { kind: 'writing', id });
-    },
+    announce: (transaction, writing, cohortIds) =>
+      announceReviews(transaction, actor, given.outcome, [{ ...writing, cohortIds }]),
   });
 
 /** An instructor may not overrule a review that they have not seen, or review an outdated version. */

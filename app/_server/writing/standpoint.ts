@@ -2,7 +2,6 @@
 import { ownIdOf } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { instructsIn } from '../cohort/roles.ts';
 import { isOfCohort } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
@@ -20,11 +19,18 @@ type Judged = {
 type Source = Pick<Prisma.TransactionClient, 'membership' | 'attempt'>;
 
 /** The actor's relationship to a text's writer. Inside a transaction, pass it as `from`. */
-export async function standpointOf(actor: Actor, writing: Judged, from: Source = database()): Promise<Standpoint> {
-  const cohorts = await listCohortsOf(writing, from);
+export async function standpointOf(
+  actor: Actor,
+  writing: Judged,
+  from: Source = database(),
+): Promise<Standpoint & { cohortIds: string[] }> {
+  const cohorts = (await listCohortsOf(writing, from)).map(({ cohortId }) => cohortId);
   const attemptOpen = await isAttemptOpen(writing, from);
-  const instructs = actor.id !== writing.accountId && (await instructsIn(actor, cohorts, from));
-  return { writerInCohort: cohorts.length > 0, instructs, attemptOpen };
+  const taught = await from.membership.findMany({
+    where: { accountId: actor.id, role: 'instructor', leftAt: null, cohortId: { in: cohorts } },
+  });
+  const cohortIds = taught.map(({ cohortId }) => cohortId);
+  return { writerInCohort: cohorts.length > 0, instructs: cohortIds.length > 0, attemptOpen, cohortIds };
 }
 
 /** The open cohorts whose instructors review a text. Only the cohort that set an own incident has its key. */
