@@ -1,0 +1,48 @@
+/** Puts names to changes of points, and groups them so that an instructor can read a large cohort's. Checks no policy. */
+import { titleOf } from '#content/course/grade.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { uuids, type Reading } from '../bulk-sql.ts';
+import type { PointChange } from './point-changes.ts';
+
+export interface NamedLearner {
+  id: string;
+  /** Safe to show as it is. */
+  name: string;
+  left: boolean;
+}
+
+/** The learners whose points in one kata change in the same way, by name. */
+export interface ChangeGroup {
+  title: string;
+  from: number;
+  to: number;
+  learners: readonly NamedLearner[];
+}
+
+const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
+
+/** The largest loss comes first. Removed accounts are left out, as in the gradebook. */
+export async function nameChanges(
+  reading: Reading,
+  cohortId: string,
+  changes: readonly PointChange[],
+): Promise<ChangeGroup[]> {
+  if (changes.length === 0) return [];
+  const byAccount = Map.groupBy(changes, ({ accountId }) => accountId);
+  const rows = await reading.$queryRaw<NamedLearner[]>`
+    select a.id, a.name, m."leftAt" is not null as "left" from "Membership" m join "Account" a on a.id = m."accountId"
+    where m."cohortId" = ${cohortId}::uuid and a.id = any(${uuids([...byAccount.keys()])}) and a."removedAt" is null
+    order by a.id`;
+  const named = rows
+    .map((row) => ({ ...row, name: visibleText(row.name) }))
+    .toSorted((one, other) => byName.compare(one.name, other.name))
+    .flatMap((learner) => byAccount.get(learner.id)!.map((change) => ({ ...change, learner })));
+  return [...Map.groupBy(named, ({ kata, from, to }) => `${kata} ${from} ${to}`).values()]
+    .map((alike): ChangeGroup => {
+      const first = alike[0]!;
+      return { title: titleOf(first), from: first.from, to: first.to, learners: alike.map(({ learner }) => learner) };
+    })
+    .toSorted((one, other) => gainOf(one) - gainOf(other) || byName.compare(one.title, other.title));
+}
+
+const gainOf = ({ from, to }: ChangeGroup): number => to - from;
