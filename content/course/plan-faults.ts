@@ -3,7 +3,7 @@ import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { KataDates, KataTerms, Plan } from './plan.ts';
 
-export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf'>;
+export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf' | 'stages'>;
 
 const pointsMax = 1000;
 
@@ -44,7 +44,9 @@ function faultsOfKata(kata: PlannedKata, terms: KataTerms, earning: readonly Lan
     );
     add('set', `${title} needs ${names}. Tick such a language, or untick the kata.`);
   }
-  if (Number.isNaN(terms.points)) add('points', `${title}: enter points as a whole number from 0 to 1,000.`);
+  if (Number.isNaN(terms.points))
+    add('points', `${title}: enter points as a whole number from 0 to 1,000, without decimals.`);
+  if (terms.partial && !kata.stages?.length) add('partial', `${title} has no stages, so it can’t give partial credit.`);
   if (terms.locked && terms.opens === null)
     add('opens-day', `${title} is locked, but has no opening date. Enter one, or untick the lock.`);
   if (isOutOfOrder(terms)) add('due-day', `${title} is due before it opens. Change one of the two dates.`);

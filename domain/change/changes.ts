@@ -64,6 +64,7 @@ export const changeDetails = {
   'kata-unset': z.object({ kata: z.string() }),
   'kata-locked': z.object({ kata: z.string() }),
   'kata-unlocked': z.object({ kata: z.string() }),
+  'partial-credit-set': z.object({ kata: z.string(), partial: z.boolean() }),
   'points-set': z.object({ kata: z.string(), from: z.int(), to: z.int() }),
   /** Empty for every language. */
   'languages-set': z.object({ languages: z.array(z.string()) }),

@@ -28,15 +28,30 @@ export interface CohortGrades {
 
 /** `among` narrows the learners to some accounts. Inside a transaction, it sees that transaction's changes. */
 export async function readGrades(reading: Reading, cohortId: string, among?: readonly string[]): Promise<CohortGrades> {
-  const course = await readCourse(reading, cohortId);
-  const enrolments = await readEnrolments(reading, { id: cohortId, zone: course.zone }, among);
+  const [grades] = await readGradesUnder(reading, cohortId, [await readCourse(reading, cohortId)], among);
+  return grades!;
+}
+
+/**
+ * Grades one reading of the work under each course, so that a verdict which arrives meanwhile makes no difference
+ * between them. Personal due times are in the first course's zone.
+ */
+export async function readGradesUnder(
+  reading: Reading,
+  cohortId: string,
+  courses: readonly [DatedCourse, ...DatedCourse[]],
+  among?: readonly string[],
+): Promise<CohortGrades[]> {
+  const enrolments = await readEnrolments(reading, { id: cohortId, zone: courses[0].zone }, among);
   const versions = await readVersions(reading, [...enrolments.keys()]);
-  const work = await readWork(reading, versions, course);
+  const work = await readWork(reading, versions, { ...courses[0], katas: courses.flatMap(({ katas }) => katas) });
   const nowMs = now().getTime();
-  const learners = [...enrolments].map(([id, enrolment]) => {
-    const own = work.get(id)!;
-    const grades = gradesOf(own, course, enrolment, nowMs);
-    return [id, { grades, work: countedIn(own, enrolment), leftMs: enrolment.leftMs }] as const;
+  return courses.map((course) => {
+    const learners = [...enrolments].map(([id, enrolment]) => {
+      const own = work.get(id)!;
+      const grades = gradesOf(own, course, enrolment, nowMs);
+      return [id, { grades, work: countedIn(own, enrolment), leftMs: enrolment.leftMs }] as const;
+    });
+    return { course, learners: new Map(learners), versions };
   });
-  return { course, learners: new Map(learners), versions };
 }

@@ -95,6 +95,8 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Locked ${kataTitle(detail.kata)} until it opens`;
     case 'kata-unlocked':
       return `Unlocked ${kataTitle(detail.kata)}`;
+    case 'partial-credit-set':
+      return `Turned partial credit ${detail.partial ? 'on' : 'off'} for ${kataTitle(detail.kata)}`;
     case 'points-set':
       return `Changed ${kataTitle(detail.kata)} from ${counted(detail.from, 'point')} to ${counted(detail.to, 'point')}`;
     case 'languages-set':

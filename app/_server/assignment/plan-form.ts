@@ -6,6 +6,7 @@ import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, languageSchema } from '#contract/language/languages.ts';
 import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
+import { confirmationSchema } from './preview.ts';
 
 export const plannedKatas = catalogue.filter(({ status }) => status === 'open');
 
@@ -23,6 +24,7 @@ const termsSchema = z.object({
   due: wallSchema.nullable(),
   isSet: z.boolean().optional(),
   points: z.int().optional(),
+  partial: z.boolean().optional(),
   locked: z.boolean().optional(),
 });
 /** The plan that the form was filled from. */
@@ -36,6 +38,8 @@ export interface PlanChange {
   cohort: string;
   seen: PartialPlan;
   mine: PartialPlan;
+  /** That of the preview which the instructor has confirmed. */
+  confirmation?: string;
 }
 
 type Fields = Readonly<Record<string, string>>;
@@ -43,14 +47,17 @@ type Refuse = (field: string, message: string) => void;
 
 /**
  * Fields `cohort`, `seen` (JSON), `zone` as it was typed, and for each kata `opens-day:SLUG`, `opens-time:SLUG`,
- * `due-day:SLUG`, `due-time:SLUG`. Older forms lack `points:SLUG` and the ticks `set:SLUG`, `locked:SLUG` and
- * `language:ID`, so a tick is sent as `on` or `off`, and a missing one changes nothing.
+ * `due-day:SLUG`, `due-time:SLUG`. Older forms lack `points:SLUG` and the ticks `set:SLUG`, `partial:SLUG`,
+ * `locked:SLUG` and `language:ID`, so a tick is sent as `on` or `off`, and a missing one changes nothing. A save that
+ * moves points also needs `confirmation`.
  */
 export const planFormSchema = z.record(z.string(), z.string()).transform((fields, context): PlanChange => {
   const refuse: Refuse = (field, message) => context.addIssue({ code: 'custom', path: [field], message });
   const cohort = z.uuid().safeParse(fields['cohort']);
   const seen = seenSchema.safeParse(readJson(fields['seen']));
-  if (!cohort.success || !seen.success) refuse('cohort', 'This page is out of date. Reload it, then try again.');
+  const confirmation = confirmationSchema.safeParse(fields['confirmation']);
+  if (!cohort.success || !seen.success || !confirmation.success)
+    refuse('cohort', 'This page is out of date. Reload it, then try again.');
   const named = timeZoneSchema.safeParse(fields['zone'] ?? '');
   if (!named.success) refuse('zone', named.error.issues[0]!.message);
   const katas = plannedKatas.map((kata) => {
@@ -59,7 +66,7 @@ export const planFormSchema = z.record(z.string(), z.string()).transform((fields
     return [kata.slug, { ...dates, ...implied, ...readTerms(fields, kata) }] as const;
   });
   const mine = { zone: named.data!, ...readLanguages(fields), katas: Object.fromEntries(katas) };
-  return { cohort: cohort.data!, seen: seen.data!, mine };
+  return { cohort: cohort.data!, seen: seen.data!, mine, confirmation: confirmation.data };
 });
 
 function readDates(fields: Fields, { slug, title }: Kata, refuse: Refuse): KataDates {
@@ -81,10 +88,13 @@ function impliedByDates({ required }: Kata, dates: KataDates, seen?: KataDates):
 }
 
 function readTerms(fields: Fields, { slug }: Kata): Partial<KataTerms> {
-  const [set, points, locked] = ['set', 'points', 'locked'].map((name) => fields[`${name}:${slug}`]);
+  const [set, points, partial, locked] = ['set', 'points', 'partial', 'locked'].map(
+    (name) => fields[`${name}:${slug}`],
+  );
   return {
     ...(set !== undefined && { isSet: set === 'on' }),
     ...(points !== undefined && { points: readPoints(points) }),
+    ...(partial !== undefined && { partial: partial === 'on' }),
     ...(locked !== undefined && { locked: locked === 'on' }),
   };
 }

@@ -108,7 +108,14 @@ describe('the form', () => {
     await save({ ...unticked('set', raft), 'language:javascript': 'on' });
     expect(await save({})).toBe('No changes to save.');
     const opens = '2027-02-01T09:00';
-    expect((await saved()).katas[raft]).toEqual({ isSet: false, points: 25, opens, due: null, locked: true });
+    expect((await saved()).katas[raft]).toEqual({
+      isSet: false,
+      points: 25,
+      partial: false,
+      opens,
+      due: null,
+      locked: true,
+    });
     expect((await stored()).languages).toEqual([]);
     expect((await changesOf(id)).map(({ kind, detail }) => [kind, detail])).toEqual([
       ['languages-set', { languages: ['typescript', 'python'] }],
@@ -120,17 +127,34 @@ describe('the form', () => {
     ]);
   });
 
+  it('the course form logs partial credit, and neither a colleague’s form nor an older one unticks it', async () => {
+    const { id, post, save, saved } = await someForm();
+    const seen = await saved();
+    await save({ [`partial:${raft}`]: 'on' });
+    await save({ [`points:${raft}`]: '30' }, seen);
+    const older = {
+      zone: 'UTC',
+      katas: { [raft]: { opens: null, due: null, isSet: true, points: 30, locked: false } },
+    };
+    await post(older, { zone: 'UTC', [`set:${raft}`]: 'on', [`points:${raft}`]: '12' });
+    expect((await saved()).katas[raft]).toMatchObject({ points: 12, partial: true });
+    await save({ [`partial:${raft}`]: 'off' });
+    const logged = (await changesOf(id)).filter(({ kind }) => kind === 'partial-credit-set');
+    expect(logged.map(({ detail }) => detail)).toEqual([true, false].map((partial) => ({ kata: raft, partial })));
+  });
+
   it('the course form refuses an invalid course, and saves none of it', async () => {
     const { save, stored } = await someForm();
     const refusals: [Record<string, string>, string][] = [
       [unticked('set', 'logical-clocks', raft, 'idempotent-payments', 'outage-postmortem'), 'No kata is set.'],
       [unticked('language', 'typescript', 'javascript', 'python'), 'No language earns points.'],
+      [{ 'partial:outage-postmortem': 'on' }, 'Outage postmortem has no stages'],
       [{ [`locked:${raft}`]: 'on' }, 'Raft leader election is locked, but has no opening date.'],
       [{ [`opens-day:${raft}`]: '2027-02-12', [`due-day:${raft}`]: '2027-02-11' }, 'is due before it opens.'],
       [{ [`set:${etcd}`]: 'on', ...unticked('language', 'typescript', 'javascript') }, 'TypeScript or JavaScript.'],
-      ...['', '-1', '2.5', '1001', '1e2', 'ten'].map((text): [Record<string, string>, string] => [
+      ...['', '-1', '2.5', '7,5', '1001', '1e2', 'ten'].map((text): [Record<string, string>, string] => [
         { [`points:${raft}`]: text },
-        'a whole number from 0 to 1,000.',
+        'a whole number from 0 to 1,000, without decimals.',
       ]),
     ];
     for (const [edits, words] of refusals) expect(await save(edits)).toContain(words);

@@ -4,10 +4,10 @@ import { faultsOf } from '#content/course/plan-faults.ts';
 import { completed, mergePlans, type Conflict } from '#content/course/plan.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { database } from '../database.ts';
 import { refused, missing } from '../refusal.ts';
 import type { Outcome } from '../request/form-action.ts';
 import type { Actor } from '../session/actor.ts';
+import { changeCourse, type Unconfirmed } from './change-course.ts';
 import { plannedKatas, type PlanChange } from './plan-form.ts';
 import { readPlan } from './select-plan.ts';
 import { writePlan } from './write-plan.ts';
@@ -16,12 +16,10 @@ import { writePlan } from './write-plan.ts';
  * Saves all changes or none. Other people's changes since `seen` are kept. If both changed the same value, it refuses
  * and asks the instructor first.
  */
-export async function setPlan(actor: Actor, change: PlanChange): Promise<Outcome> {
+export async function setPlan(actor: Actor, change: PlanChange): Promise<Outcome | Unconfirmed> {
   const id = change.cohort;
   if ((await selectManagedCohort(actor, id)) === null) return refused(missing.cohort);
-  return database().$transaction(async (transaction) => {
-    // The lock serialises saves, so the second sees the first one's changes.
-    await transaction.$queryRaw`select id from "Cohort" where id = ${id}::uuid for update`;
+  return changeCourse(change, async (transaction): Promise<Outcome> => {
     const stored = await readPlan(transaction, actor, id);
     const current = stored.plan;
     const seen = completed(change.seen, current);

@@ -40,10 +40,12 @@ export async function writePlan(
   return changes.length > 0;
 }
 
-function changesOf(kata: string, before: KataTerms, { isSet, points, opens, due, locked }: KataTerms): ChangeOf[] {
+function changesOf(kata: string, before: KataTerms, after: KataTerms): ChangeOf[] {
+  const { isSet, points, partial, opens, due, locked } = after;
   const changes: ChangeOf[] = [];
   if (isSet !== before.isSet) changes.push({ kind: isSet ? 'kata-set' : 'kata-unset', detail: { kata } });
   if (points !== before.points) changes.push({ kind: 'points-set', detail: { kata, from: before.points, to: points } });
+  if (partial !== before.partial) changes.push({ kind: 'partial-credit-set', detail: { kata, partial } });
   if (opens !== before.opens || due !== before.due)
     changes.push(
       opens === null && due === null

@@ -3,19 +3,20 @@ import { z } from 'zod';
 import { offersEnough, tooFewTicked } from '#content/course/incident-choice.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
+import { changeCourse, type Unconfirmed } from '../assignment/change-course.ts';
+import { confirmationSchema } from '../assignment/preview.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { database } from '../database.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
-import { lockChoices } from './select-choice.ts';
+import { readChoices } from './select-choice.ts';
 
 const slugs = z.array(z.string().max(fieldLimits.incident)).max(200);
 
 /** The page sends only what its user changed, so it cannot untick an incident that a colleague has just added. */
-const choiceSchema = z.object({ cohort: z.uuid(), tick: slugs, untick: slugs });
+const choiceSchema = z.object({ cohort: z.uuid(), tick: slugs, untick: slugs, confirmation: confirmationSchema });
 
-export type Chosen = { kind: 'done' } | Refused;
+export type Chosen = { kind: 'done' } | Refused | Unconfirmed;
 
 export const choose = (actor: Actor | null, given: unknown): Promise<Chosen> =>
   answerJson(
@@ -29,9 +30,12 @@ export const choose = (actor: Actor | null, given: unknown): Promise<Chosen> =>
     given,
   );
 
-const saveChoice = (actor: Actor, { cohort, tick, untick }: z.infer<typeof choiceSchema>): Promise<Chosen> =>
-  database().$transaction(async (transaction) => {
-    const choices = await lockChoices(transaction, cohort);
+const saveChoice = (
+  actor: Actor,
+  { cohort, tick, untick, confirmation }: z.infer<typeof choiceSchema>,
+): Promise<Chosen> =>
+  changeCourse({ cohort, confirmation }, async (transaction): Promise<Chosen> => {
+    const choices = await readChoices(transaction, cohort);
     if (![...tick, ...untick].every((slug) => choices.some((choice) => choice.slug === slug)))
       return refused(missing.incident);
     const ticked = choices.filter(({ slug, ticked }) => (ticked || tick.includes(slug)) && !untick.includes(slug));

@@ -9,12 +9,12 @@ import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { changeCourse } from '../assignment/change-course.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { database } from '../database.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
-import { lockChoices } from './select-choice.ts';
+import { readChoices } from './select-choice.ts';
 import { fieldsOf, versionOf } from './select-own.ts';
 
 const saveSchema = z.object({
@@ -36,8 +36,8 @@ export const saveOwn = (actor: Actor | null, given: unknown): Promise<OwnSaved> 
       schema: saveSchema,
       find: { subject: (actor, { cohort }) => selectManagedCohort(actor, cohort), orSay: missing.cohort },
       act: (actor, { cohort, edited, fields }) =>
-        database().$transaction(async (transaction) => {
-          const choices = await lockChoices(transaction, cohort);
+        changeCourse({ cohort }, async (transaction) => {
+          const choices = await readChoices(transaction, cohort);
           const saving = { by: actor.id, cohort, fields };
           if (edited !== null) return edit(transaction, saving, edited);
           // Another try after a lost answer. A second copy could never be deleted.

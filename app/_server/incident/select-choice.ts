@@ -14,7 +14,7 @@ export interface IncidentChoice extends Choosable {
 }
 
 /** The cohort's own incidents, oldest first, then the catalogue's. Checks no policy. */
-async function readChoices(
+export async function readChoices(
   from: Pick<Prisma.TransactionClient, 'cohort'>,
   cohortId: string,
 ): Promise<IncidentChoice[]> {
@@ -29,12 +29,6 @@ async function readChoices(
     ...ownIncidents.map(({ withdrawnAt, ...own }) => ({ slug: ownSlug(own.id), withdrawn: withdrawnAt !== null, own })),
     ...incidents.map(({ slug }) => ({ slug, withdrawn: false, own: null })),
   ].map((choice) => ({ ...choice, ticked: isTicked(stored, choice.slug) }));
-}
-
-/** Serialises changes to a cohort's incidents, so that each sees the one before. */
-export async function lockChoices(transaction: Prisma.TransactionClient, cohortId: string): Promise<IncidentChoice[]> {
-  await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for no key update`;
-  return readChoices(transaction, cohortId);
 }
 
 export interface CohortIncidents {

@@ -2,11 +2,11 @@
 import { offersEnough } from '#content/course/incident-choice.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { database } from '../database.ts';
+import { changeCourse } from '../assignment/change-course.ts';
 import { missing, refused } from '../refusal.ts';
 import type { Outcome } from '../request/form-action.ts';
 import type { Actor } from '../session/actor.ts';
-import { lockChoices } from './select-choice.ts';
+import { readChoices } from './select-choice.ts';
 import { selectOptionalEdited } from './select-own.ts';
 
 export async function setWithdrawn(actor: Actor, id: string, withdrawn: boolean): Promise<Outcome> {
@@ -14,8 +14,8 @@ export async function setWithdrawn(actor: Actor, id: string, withdrawn: boolean)
   if (incident === null) return refused(missing.incident);
   const { cohortId: cohort, fields } = incident;
   const done = { kind: 'done', message: withdrawn ? 'Withdrawn.' : 'Learners can start it again.' } as const;
-  return database().$transaction(async (transaction) => {
-    const choices = await lockChoices(transaction, cohort);
+  return changeCourse({ cohort }, async (transaction) => {
+    const choices = await readChoices(transaction, cohort);
     if (choices.some((choice) => choice.own?.id === id && choice.withdrawn === withdrawn)) return done;
     if (withdrawn && !offersEnough(choices.filter(({ own, ticked }) => ticked && own?.id !== id)))
       return refused('Tick another incident first. Learners need two that they can start.');

@@ -14,6 +14,7 @@ export function fieldsOf({ zone, katas, languages: earning }: Plan): Fields {
   const terms = Object.entries(katas).flatMap(([kata, own]): [string, string][] => [
     [`set:${kata}`, tickOf(own.isSet)],
     [`points:${kata}`, String(own.points)],
+    [`partial:${kata}`, tickOf(own.partial)],
     [`locked:${kata}`, tickOf(own.locked)],
     ...dateRoles.flatMap((role): [string, string][] => {
       const wall = own[role];

@@ -1,0 +1,47 @@
+/** The one way to change a cohort's course or its incidents, so that nobody's points change unannounced. */
+import { readCourse } from '#domain/grade/read-course.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
+import { refused, type Refused } from '../refusal.ts';
+import { previewUnlessConfirmed, type Preview } from './preview.ts';
+
+/** Nothing was stored. The same save goes through if it carries the preview's `confirmation`. */
+export type Unconfirmed = Refused & { preview: Preview };
+
+/** Prisma rolls a transaction back only if it throws. */
+class RolledBack extends Error {
+  readonly preview: Preview;
+
+  constructor(preview: Preview) {
+    super('Nothing was saved, because this would change learners’ points. Confirm it first.');
+    this.preview = preview;
+  }
+}
+
+/** A process that has not yet read a large cohort's work may need more than Prisma's 5 s on a busy server. */
+const timeoutMs = 60_000;
+
+/** Runs `write` under the cohort's lock, so that each save sees the one before. Checks no policy but the archive's. */
+export async function changeCourse<Answer>(
+  { cohort, confirmation }: { cohort: string; confirmation?: string },
+  write: (transaction: Prisma.TransactionClient) => Promise<Answer>,
+): Promise<Answer | Refused | Unconfirmed> {
+  const change = async (transaction: Prisma.TransactionClient): Promise<Answer | Refused> => {
+    // `for update` would also hold up every new row that refers to the cohort.
+    const [{ archived }] = await transaction.$queryRaw<[{ archived: boolean }]>`
+      select "closedAt" is not null as archived from "Cohort" where id = ${cohort}::uuid for no key update`;
+    if (archived) return refused('This cohort is archived. Restore it first.');
+    const before = await readCourse(transaction, cohort);
+    const answer = await write(transaction);
+    const after = await readCourse(transaction, cohort);
+    const preview = await previewUnlessConfirmed(transaction, { cohort, before, after }, confirmation);
+    if (preview !== null) throw new RolledBack(preview);
+    return answer;
+  };
+  try {
+    return await database().$transaction(change, { timeout: timeoutMs });
+  } catch (error) {
+    if (error instanceof RolledBack) return { ...refused(error.message), preview: error.preview };
+    throw error;
+  }
+}
