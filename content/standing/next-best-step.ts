@@ -147,9 +147,10 @@ function revise(standing: RequirementStanding): NextBestStep[] {
 }
 
 const proseOf = (evidence: RequirementStanding['evidence']) =>
-  evidence.flatMap((one) =>
-    one.kind !== 'attempt' && one.writing ? [{ counting: one.counting, writing: one.writing }] : [],
-  );
+  evidence.flatMap((one) => {
+    const writing = one.kind === 'attempt' ? one.argument : one.writing;
+    return writing ? [{ counting: one.counting, writing }] : [];
+  });
 
 const hrefOf = ({ kind, id, kata }: { kind: string; id: string; kata: string }): string =>
   kind === 'explanation' ? `/explanations/${kata}` : `/writings/${id}`;
@@ -182,7 +183,8 @@ function begin(standing: RequirementStanding, katas: readonly Kata[]): NextBestS
   const about = { kind: 'begin', kata: kata.slug, title: kata.title, text: missing } as const;
   if (kata.languages.length === 0) return [{ ...about, act: 'Choose an incident', href: `/katas/${kata.slug}` }];
   const mode = modeOf(standing);
-  const text = mode === 'practice' ? `${missing} You can practise first, without a clock.` : missing;
+  const practice = `You can practise first, ${standing.clock ? 'but practice earns no points' : 'without a clock'}.`;
+  const text = mode === 'practice' ? `${missing} ${practice}` : missing;
   return [{ ...about, text, ...wayInto(kata, mode) }];
 }
 
@@ -196,12 +198,12 @@ export const wayInto = ({ slug, limitMinutes }: Kata, mode: Mode): Pick<NextBest
   href: `/katas/${slug}?start=${mode}`,
 });
 
-/** Practice until a first pass in any mode. After that, the mode in which the requirement still needs a pass. */
-function modeOf({ requirement, evidence }: RequirementStanding): Mode {
+/** Practice until a first pass, or until points are nearly due. After that, the mode that the requirement still needs. */
+function modeOf({ requirement, evidence, clock }: RequirementStanding): Mode {
   const passes = evidence
     .filter((one) => one.kind === 'attempt')
     .filter(({ attempt, submission }) => submission.outcome === 'passed' && !isGivenUp(attempt));
-  if (passes.length === 0) return 'practice';
+  if (passes.length === 0 && clock !== 'urgent') return 'practice';
   const modes = passes.filter(({ counting }) => counting.kind === 'counts').map(({ attempt }) => attempt.mode);
   const needsMemory = requirement.demand === 'two-passes-one-from-memory' && !modes.includes('from-memory');
   return needsMemory && modes.length > 0 ? 'from-memory' : 'timed';

@@ -65,6 +65,8 @@ export interface RequirementStanding {
   evidence: readonly Evidence[];
   /** One sentence on the work that is left. Null once the requirement is met. */
   missing: string | null;
+  /** Set by a course whose points depend on an attempt with a clock. `urgent`: they are nearly due. */
+  clock?: 'needed' | 'urgent';
 }
 
 export interface Distinction {

@@ -78,9 +78,43 @@ it('the home page lists a course’s katas first, with their points and dates', 
     /Your cohort: \u2068Autumn\u2069 .*Your course 3 of 43 points .*Not part of your course .*Outage postmortem/,
   );
   expect(home.rowOf(clocks)).toMatch(/10 points Late ?was due/);
-  expect(home.rowOf('Raft')).toMatch(/25 points once you explain it in one sentence .*etcd .*3 points earned/);
+  expect(home.rowOf('Raft')).toMatch(
+    /0 of 25 points Still missing: the one-sentence explanation.*etcd .*3 of 3 points/,
+  );
   expect(home.rowOf('Idempotent payments API')).toContain('5 points Locked until');
   expect(home.text).not.toMatch(/Share your work|Optional|A cohort counts/);
+});
+
+it('a default cohort’s home keeps one list, and adds only its points', async () => {
+  const home = await readHome(await learnerIn(await cohortOf()));
+  expect(home.text).toContain('Your course 0 of 4 points');
+  expect(home.text.match(/1 point/g)).toHaveLength(4);
+  expect(home.text.match(/Optional/g)).toHaveLength(4);
+  expect(home.text).not.toMatch(/Not part of|Still missing/);
+});
+
+it('the home page gives the reasons for adjustments, except during an attempt from memory', async () => {
+  const cohortId = await cohortOf();
+  const learner = await learnerIn(cohortId);
+  const about = { cohortId, accountId: learner.id, kata: 'logical-clocks', earned: 0 };
+  await database().adjustment.createMany({
+    data: [
+      { ...about, points: 0, reason: 'Replaced', createdAt: new Date(1) },
+      { ...about, points: 0.75, reason: 'Only the merge was wrong', createdAt: new Date(2) },
+      { ...about, due: '2999-01-01T09:00', reason: 'Ill', createdAt: new Date(3) },
+    ],
+  });
+  const home = await readHome(learner);
+  expect(home.text).toContain('Your course 0.75 of 4 points');
+  expect(home.rowOf(clocks)).toMatch(
+    /0.75 of 1 point .*further work doesn’t change them. Reason: “Only the merge was wrong” Your own due time is .*09:00.*Reason: “Ill”/,
+  );
+  expect(home.text).not.toContain('Replaced');
+
+  await startClock(learner, 'logical-clocks', 'from_memory');
+  const hidden = (await readHome(learner)).rowOf(clocks);
+  expect(hidden).toContain('An instructor set your points');
+  expect(hidden).not.toContain('Reason');
 });
 
 it('a learner who finished alone gets a record, and sees that a new cohort counts less', async () => {

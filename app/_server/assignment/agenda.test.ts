@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { catalogue, findKata } from '#content/catalogue.ts';
 import { nextBestStep, stepForKata } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
-import type { WorkItem } from '#content/standing/work.ts';
-import { accepted, attempt, explanation, submission, waiting } from '#content/testing/work-items.ts';
+import type { InstructorReview, WorkItem } from '#content/standing/work.ts';
+import { accepted, argument, attempt, explanation, submission, waiting } from '#content/testing/work-items.ts';
 import { wallAt } from '#domain/cohort/moment-of.ts';
 import { agendaOf } from './agenda.ts';
 import { courseProgressOf } from './course-progress.ts';
@@ -22,8 +22,15 @@ const done = [pass, { ...sentence, review: accepted }];
 const daysOn = (days: number) => pass.at.getTime() + days * 86_400_000;
 const wall = (days: number) => wallAt(daysOn(days), 'UTC');
 
+const reviewIn = (cohort: string, outcome: InstructorReview['outcome']): InstructorReview => ({
+  outcome,
+  cohortIds: [cohort],
+  at: pass.at,
+  by: { kind: 'instructor', name: 'Ada' },
+});
+
 function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
-  const course = courseProgressOf(courses, work, nowMs);
+  const course = courseProgressOf(courses, { work, attempts: [] }, nowMs);
   const { requirements, katas } = agendaOf(courses, course, work, catalogue);
   return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };
 }
@@ -31,17 +38,20 @@ function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
 test('a cohort with default settings requires the completion standard', () => {
   for (const work of [[], [pass], done])
     expect(see([someCourse()], work)).toMatchObject({
-      ...{ tailored: false, scores: [], date: undefined },
-      ...{ requirements: requirementsOf(work), katas: catalogue },
+      narrowed: false,
+      scores: [{ possible: 4 }],
+      date: undefined,
+      requirements: requirementsOf(work),
+      katas: catalogue,
     });
 });
 
 describe('the next step', () => {
-  test('a variant that only has a date is never the next step', () => {
-    const dated = see([someCourse({ [etcd]: { due: wall(1) } })]);
-    expect(dated.requirements).toEqual(requirementsOf([]));
+  test('a variant that an earlier version only dated is never the next step', () => {
+    const dated = see([someCourse({ [etcd]: { due: wall(1) } }, { datesOnly: true })]);
+    expect(dated.requirements).toMatchObject(requirementsOf([]));
     expect([dated.step.kata, dated.dates[etcd]?.kind]).toEqual([clocks, 'due']);
-    expect(see([someCourse({ [etcd]: { due: wall(1), points: 5 } })]).step.kata).toBe(etcd);
+    expect(see([someCourse({ [etcd]: { due: wall(1) } })]).step.kata).toBe(etcd);
   });
 
   test('next steps cover the set katas, sentences and variants before the rest of the standard', () => {
@@ -56,9 +66,44 @@ describe('the next step', () => {
   });
 
   test('the next step asks again for a pass in a language that earns points, and says why', () => {
-    const python = someCourse(others, { languages: ['python'] });
+    const python = someCourse(others, { name: 'Evening', languages: ['python'] });
     for (const courses of [[python], [someCourse(others), python]])
       expect(see(courses, done).step).toMatchObject({ kata: raft, text: expect.stringContaining('Only Python earns') });
+  });
+
+  test('a sentence that one cohort returned is the next step, although another accepted it', () => {
+    const courses = [someCourse(), someCourse({}, { name: 'Evening' })];
+    const reviews = [reviewIn('Evening', 'returned'), reviewIn('Spring', 'accepted')];
+    const work = [pass, { ...sentence, review: accepted, reviews }];
+    for (const both of [courses, courses.toReversed()])
+      expect(see(both, work).step).toMatchObject({ kind: 'revise', href: `/explanations/${raft}` });
+    expect(see([someCourse()], work).step.kind).toBe('begin');
+  });
+
+  test('an argument is the next step while the cohort’s return withholds its points', () => {
+    const paid = submission(attempt(payments, 'timed'));
+    const reviews = [reviewIn('Spring', 'returned')];
+    const first = { ...argument(paid.attempt), reviews };
+    const second = argument(paid.attempt, { at: new Date(first.at.getTime() + 86_400_000) });
+    const stepAfter = (...texts: WorkItem[]) => see([someCourse()], [paid, ...texts]).step;
+    expect(stepAfter(first)).toMatchObject({ kind: 'revise', href: `/writings/${first.id}` });
+    expect(stepAfter(first, second).kind).toBe('explain');
+    expect(stepAfter(first, { ...second, reviews }).href).toBe(`/writings/${second.id}`);
+    expect(stepAfter({ ...first, reviews: [reviewIn('Evening', 'returned')] }).kind).toBe('explain');
+  });
+
+  test.each([raft, etcd])('the next step passes over %s once an instructor has set its points', (kata) => {
+    const terms = { [kata]: { due: wall(1) } };
+    const adjustments = [{ id: 'a', kata, points: 0, due: null, reason: 'Copied', atMs: 0, earned: 0 }];
+    expect(see([someCourse(terms)]).step.kata).toBe(kata);
+    expect(see([someCourse(terms, { adjustments })]).step.kata).toBe(clocks);
+  });
+
+  test('the next step offers practice for no points, and the clock on the last day', () => {
+    const stepIf = (days: number, points: number) => see([someCourse({ [raft]: { due: wall(days), points } })]).step;
+    expect(stepIf(1.1, 20).text).toContain('but practice earns no points');
+    expect(stepIf(0.9, 20).href).toBe(`/katas/${raft}?start=timed`);
+    expect(stepIf(0.9, 0).text).toContain('You can practise first, without a clock.');
   });
 
   test('the next step is never a locked kata, and the learner waits once nothing else is left', () => {
@@ -72,8 +117,8 @@ describe('the next step', () => {
 });
 
 describe('a due date', () => {
-  test('a due date also covers the explanation, but only in a course with points', () => {
-    const [plain, scored] = [1, 20].map((points) => [someCourse({ [raft]: { due: wall(1), points } })]);
+  test('a due date also covers the explanation, unless an earlier version stored only dates', () => {
+    const [plain, scored] = [true, false].map((datesOnly) => [someCourse({ [raft]: { due: wall(1) } }, { datesOnly })]);
     expect([see(plain!).date, see(plain!, [pass]).date]).toEqual(['due', undefined]);
     expect([see(scored!, [pass]).date, see(scored!, [pass, sentence]).date]).toEqual(['due', undefined]);
   });
@@ -98,9 +143,9 @@ describe('a due date', () => {
 test('a learner sees what their points still need, per cohort', () => {
   const spring = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: { points: 5 } });
   const evening = someCourse({ [raft]: { points: 7 } }, { name: 'Evening', languages: ['python'] });
-  const states = [[], [pass], [pass, sentence], done].map((work) => see([spring], work).scores[0]!.katas[0]!.state);
-  expect(states).toEqual(['open', 'unexplained', 'unaccepted', 'earned']);
-  expect(see([spring, evening, someCourse()], done).scores).toMatchObject([
+  const missing = [[], [pass], [pass, sentence], done].map((work) => see([spring], work).stakes[raft]![0]!.missing);
+  expect(missing).toEqual([['pass', 'sentence'], ['sentence'], ['review'], []]);
+  expect(see([spring, evening], done).scores).toMatchObject([
     { cohort: 'Spring', earned: 20, possible: 25 },
     { cohort: 'Evening', earned: 0, possible: 10 },
   ]);

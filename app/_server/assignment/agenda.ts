@@ -1,16 +1,18 @@
 /** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
+import { countedIn } from '#content/course/grade.ts';
+import type { Stake } from './stake.ts';
 import { inCourse } from '#content/course/course.ts';
 import { kataOf, onePass, syllabusOf } from '#content/course/syllabus.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
-import type { RequirementStanding } from '#content/standing/standing.ts';
-import type { WorkItem } from '#content/standing/work.ts';
+import type { Evidence, RequirementStanding } from '#content/standing/standing.ts';
+import type { WorkItem, WritingItem } from '#content/standing/work.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
 import { inOrderOfDates } from './next-date.ts';
-import { setting, type OwnCourse } from './own-course.ts';
+import type { OwnCourse } from './own-course.ts';
 
 export interface Agenda {
   /** The standard's requirements and the variants that a course still asks for, in the order in which they are due. */
@@ -19,35 +21,86 @@ export interface Agenda {
   katas: readonly Kata[];
 }
 
-/** `work` must be as the learner's cohorts count them. Work that meets their count also meets the standard. */
+/** A cohort that sets a kata, and the learner's work as it counts it. */
+interface Asker {
+  course: OwnCourse;
+  stake: Stake;
+  counted: readonly WorkItem[];
+}
+
+/** Cohorts may count a text differently. Work stays on the agenda while any of them, or the standard, lacks it. */
 export function agendaOf(
   courses: readonly OwnCourse[],
-  { set, dates }: CourseProgress,
+  { stakes, dates }: CourseProgress,
   work: readonly WorkItem[],
   katas: readonly Kata[],
 ): Agenda {
+  const askersOf = (kata: string): Asker[] =>
+    stakes[kata]!.filter(followsWork).map((stake) => {
+      const course = courses.find(({ enrolment }) => enrolment.cohortId === stake.cohortId)!;
+      return { course, stake, counted: inCourse(countedIn(work, course.enrolment), course) };
+    });
   const measure = (requirement: Requirement): RequirementStanding => {
-    const kata = katas.find(({ slug }) => slug === requirement.katas[0])!;
-    // Every course counts an explanation alike.
-    const strict = requirement.demand === 'explanations' ? [] : setting(courses, kata.slug);
-    const all = strict.map((course) =>
-      withCondition(standingOn(requirement, inCourse(work, course), katas), conditionOf(course, kata)),
-    );
-    return all.find(isOwed) ?? all.find(isUnmet) ?? all[0] ?? standingOn(requirement, work, katas);
+    if (requirement.demand === 'explanations') {
+      const sentences = requirement.katas.flatMap((kata) => {
+        const counts = [...askersOf(kata).map(({ counted }) => counted), work];
+        const all = counts.map((counted) => standingOn({ ...requirement, katas: [kata] }, counted, katas));
+        return counts[all.indexOf(strictest(all))]!.filter((item) => item.kata === kata);
+      });
+      return standingOn(requirement, sentences, katas);
+    }
+    const askers = askersOf(requirement.katas[0]!);
+    const inCohorts = askers.map((asker) => standingIn(asker, requirement, katas));
+    return withPoints(strictest([...inCohorts, standingOn(requirement, work, katas)]), askers);
   };
-  const asked = courses.flatMap((course) => syllabusOf(course).requirements.map(kataOf));
-  const extras = katas.filter(({ slug, required }) => !required && asked.includes(slug)).map(onePass);
+  const isAsked = (kata: string): boolean =>
+    askersOf(kata).some(({ course }) => syllabusOf(course).requirements.map(kataOf).includes(kata));
+  const extras = katas.filter(({ slug, required }) => !required && isAsked(slug)).map(onePass);
   return {
     requirements: inOrderOfDates([...standard.map(measure), ...extras.map(measure).filter(isUnmet)], dates),
     katas: katas.map((kata) => ({
       ...kata,
-      required: courses.length > 0 ? set.includes(kata.slug) : kata.required,
+      required: courses.length > 0 ? stakes[kata.slug]!.some(followsWork) : kata.required,
       status: dates[kata.slug]?.kind === 'locked' ? 'coming' : kata.status,
     })),
   };
 }
 
+/** A course asks for no more work on a kata once an instructor has set its points. */
+const followsWork = ({ adjustedPoints }: Stake): boolean => adjustedPoints === null;
+
 const isUnmet = ({ state }: RequirementStanding): boolean => state !== 'met';
+
+const strictest = (all: readonly RequirementStanding[]): RequirementStanding =>
+  all.find(isOwed) ?? all.find(isUnmet) ?? all[0]!;
+
+function standingIn(
+  { course, stake, counted }: Asker,
+  requirement: Requirement,
+  katas: readonly Kata[],
+): RequirementStanding {
+  const standing = standingOn(requirement, counted, katas);
+  if (stake.missing.includes('new-argument')) return withReturnedArgument(standing, counted);
+  const kata = katas.find(({ slug }) => slug === stake.kata)!;
+  return withCondition(standing, conditionOf(course, kata));
+}
+
+/** The standard takes any argument, but a cohort's return withholds its points. `work` is oldest first. */
+function withReturnedArgument(standing: RequirementStanding, work: readonly WorkItem[]): RequirementStanding {
+  const evidence = standing.evidence.map((one): Evidence => {
+    if (one.kind !== 'attempt' || one.counting.kind !== 'counts') return one;
+    const argument = work.findLast(
+      (item): item is WritingItem => item.kind === 'argument' && item.attempt?.id === one.attempt.id,
+    )!;
+    return { ...one, argument, counting: { kind: 'does-not-count', why: 'returned' } };
+  });
+  return { ...standing, state: 'partly', have: standing.need - 1, evidence, missing: 'Revise your argument.' };
+}
+
+function withPoints(standing: RequirementStanding, askers: readonly Asker[]): RequirementStanding {
+  const clock = (['urgent', 'needed'] as const).find((one) => askers.some(({ stake }) => stake.clock === one));
+  return clock ? { ...standing, clock } : standing;
+}
 
 /** Tells a learner why work that meets the standard may not be enough. Null if the course takes any. */
 function conditionOf(course: OwnCourse, kata: Kata): string | null {

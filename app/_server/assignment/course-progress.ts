@@ -1,36 +1,28 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
+import { stakeOf, type Stake } from './stake.ts';
 import { catalogue } from '#content/catalogue.ts';
 import { gradesOf, type Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { WorkItem } from '#content/standing/work.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { bestLanguages } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
 import { setting, type OwnCourse } from './own-course.ts';
 
-export interface KataPoints {
-  kata: string;
-  /** What the kata is worth. */
-  points: number;
-  /** `unaccepted`: all is submitted, but a text awaits review or was returned. `unexplained`: the sentence is missing. */
-  state: 'earned' | 'unaccepted' | 'unexplained' | 'open';
-}
-
 export interface Score {
   /** The cohort's name. */
   cohort: string;
   earned: number;
   possible: number;
-  katas: readonly KataPoints[];
 }
 
 export interface CourseProgress {
   /** The slugs of the katas that any of the cohorts sets. */
   set: readonly string[];
-  /** Whether the cohorts leave out a required kata or give points. Otherwise their course reads as the standard. */
-  tailored: boolean;
+  /** Whether the cohorts leave out a kata that the standard requires. */
+  narrowed: boolean;
   /** By slug: the languages in which to do each kata. */
   languages: Readonly<Record<string, readonly Language[]>>;
   /** By slug, for the katas with a date that concerns the learner. */
@@ -39,12 +31,14 @@ export interface CourseProgress {
   mixed: boolean;
   /** One per cohort. */
   scores: readonly Score[];
+  /** By slug, for every kata: one per cohort that sets it. */
+  stakes: Readonly<Record<string, readonly Stake[]>>;
 }
 
 /** `katas` have the languages on offer. */
 export function courseProgressOf(
   courses: readonly OwnCourse[],
-  work: readonly WorkItem[],
+  { work, attempts }: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
   nowMs: number,
   katas: readonly Kata[] = catalogue,
 ): CourseProgress {
@@ -57,13 +51,16 @@ export function courseProgressOf(
   const set = catalogue.map(({ slug }) => slug).filter((slug) => setting(courses, slug).length > 0);
   const scores = graded.map(({ course, grades }) => scoreOf(course, grades));
   const narrowed = courses.length > 0 && catalogue.some(({ slug, required }) => required && !set.includes(slug));
+  const reader = { inSeveral: courses.length > 1, attempts, nowMs };
+  const stakes = graded.flatMap(({ course, grades }) => grades.map((grade) => stakeOf(grade, course, reader)));
   return {
     set,
-    tailored: narrowed || scores.length > 0,
+    narrowed,
     languages: Object.fromEntries(katas.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
     mixed: dated.filter(({ length }) => length > 0).length > 1,
     scores,
+    stakes: Object.fromEntries(catalogue.map(({ slug }) => [slug, stakes.filter(({ kata }) => kata === slug)])),
   };
 }
 
@@ -73,15 +70,8 @@ function datedWork(course: OwnCourse, { kata, submittedMs, lateness }: Grade): (
   return opens === null && due === null ? [] : [{ kata, opens, due, owed: submittedMs === null, lateness }];
 }
 
-function scoreOf(course: OwnCourse, grades: readonly Grade[]): Score {
-  const katas = grades.map(({ kata, outOf, state }) => ({ kata, points: outOf, state: states[state] }));
-  return { cohort: course.cohort, earned: totalOf(grades), possible: totalOf(katas), katas };
-}
-
-const states: Record<Grade['state'], KataPoints['state']> = {
-  met: 'earned',
-  'in-review': 'unaccepted',
-  returned: 'unaccepted',
-  'no-sentence': 'unexplained',
-  open: 'open',
-};
+const scoreOf = (course: OwnCourse, grades: readonly Grade[]): Score => ({
+  cohort: course.cohort,
+  earned: totalOf(grades),
+  possible: totalOf(course.katas),
+});

@@ -138,14 +138,14 @@ describe('work that a learner assessed before joining', () => {
     const { cohort, learner } = await joinedComplete();
     expect(await selectProgress(learner)).toMatchObject({
       standing: { met: 5 },
-      cohort: { names: ['Autumn'], standing: { met: 3, waiting: 6 } },
+      cohorts: [{ name: 'Autumn', standing: { met: 3, waiting: 6 } }],
     });
     expect((await selectNextStep(learner)).title).toBe('Your part is done');
     await leaveCohort(learner, cohort.id);
-    expect([(await selectProgress(learner)).cohort, await cohort.queue()]).toEqual([null, []]);
+    expect([(await selectProgress(learner)).cohorts, await cohort.queue()]).toEqual([[], []]);
     await cohort.join(learner);
     await archiveCohort(cohort.instructor, cohort.id, true);
-    expect([(await selectProgress(learner)).cohort, await cohort.queue()]).toEqual([null, []]);
+    expect([(await selectProgress(learner)).cohorts, await cohort.queue()]).toEqual([[], []]);
   });
 });
 
@@ -228,7 +228,7 @@ it('a member gains nothing by leaving, assessing their own sentence and rejoinin
   expect((await cohort.work()).cells[4]).toMatchObject({ state: 'in-review', have: 0 });
   expect(await cohort.queue()).toEqual([writing]);
   const differs = async () =>
-    countsLess((await selectProgress(learner)).cohort!.standing, await selectStanding(learner));
+    countsLess((await selectProgress(learner)).cohorts[0]!.standing, await selectStanding(learner));
   expect(await differs()).toBe(true);
   await cohort.review(writing, 'accepted');
   expect(await differs()).toBe(false);
@@ -265,7 +265,7 @@ it('the latest review by any instructor counts in each of a learner’s cohorts'
   const [first] = sentences as [string];
   const spring = await someCohort('Spring');
   await spring.join(learner);
-  expect((await selectProgress(learner)).cohort?.names).toEqual(['Autumn', 'Spring']);
+  expect((await selectProgress(learner)).cohorts.map(({ name }) => name)).toEqual(['Autumn', 'Spring']);
   const counted = async () => [(await autumn.work()).cells[4]!.have, (await spring.work()).cells[4]!.have];
   await autumn.review(first, 'accepted');
   expect(await counted()).toEqual([1, 1]);

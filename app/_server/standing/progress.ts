@@ -1,6 +1,6 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their courses. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { forCohort } from '#content/standing/cohort-count.ts';
+import { countedIn } from '#content/course/grade.ts';
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
@@ -14,9 +14,9 @@ import { selectOwnKatas } from '../extra-time/queries.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectLearnerWork, type LearnerWork } from './work.ts';
 
-/** The standing that a learner's cohorts count. It is the same in all of them. */
+/** The standing that one of a learner's cohorts counts. */
 export interface CohortStanding {
-  names: readonly string[];
+  name: string;
   standing: Standing;
 }
 
@@ -25,8 +25,7 @@ export interface Progress {
   /** The catalogue, with this learner's own limits and the languages on offer. */
   katas: readonly Kata[];
   standing: Standing;
-  /** Null outside a cohort. */
-  cohort: CohortStanding | null;
+  cohorts: readonly CohortStanding[];
   course: CourseProgress;
   agenda: Agenda;
 }
@@ -38,12 +37,13 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
     selectOwnKatas(actor).then((own) => own.map((kata) => asOffered(actor, kata))),
     listOwnMemberships(actor.id).then(ownCoursesOf),
   ]);
-  const names = courses.map(({ cohort }) => cohort);
-  const counted = courses[0] ? forCohort(read.work, courses[0].enrolment) : read.work;
-  const cohort = names.length > 0 ? { names, standing: standingOf(counted, katas) } : null;
-  const course = courseProgressOf(courses, read.work, at.getTime(), katas);
-  const agenda = agendaOf(courses, course, counted, katas);
-  return { read, katas, standing: standingOf(read.work, katas), cohort, course, agenda };
+  const cohorts = courses.map(({ cohort, enrolment }) => ({
+    name: cohort,
+    standing: standingOf(countedIn(read.work, enrolment), katas),
+  }));
+  const course = courseProgressOf(courses, read, at.getTime(), katas);
+  const agenda = agendaOf(courses, course, read.work, katas);
+  return { read, katas, standing: standingOf(read.work, katas), cohorts, course, agenda };
 }
 
 /** The step that the home page would suggest. */

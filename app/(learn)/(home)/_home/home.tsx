@@ -38,7 +38,7 @@ export async function Home() {
         aside={
           <>
             <ShareQuestion cohort={unanswered} />
-            <StandingPanel standing={standing} cohort={home.cohort} record={home.record} />
+            <StandingPanel standing={standing} stricter={home.stricter} record={home.record} />
             <Recent work={recent} />
           </>
         }

@@ -1,4 +1,6 @@
-/** The katas' rows: in one list, or the course's first if the learner's cohorts have one of their own. */
+/** The katas' rows: in one list, or the course's first if it leaves out a required kata. */
+import { StakeChanges } from '#app/(learn)/_course/stake-changes.tsx';
+import { isWorthShowing } from '#server/assignment/stake.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, numberOf, variantsOf } from '#content/kata-definition/variants.ts';
 import { KataDate } from './kata/kata-date.tsx';
@@ -8,8 +10,8 @@ import type { Home } from './load-home.ts';
 
 export function KataLists({ home }: { home: Home }) {
   const { katas, course, cohorts } = home;
-  if (!course.tailored) return <List home={home} katas={katas} />;
-  const set = katas.filter(({ slug }) => course.set.includes(slug));
+  if (cohorts.length === 0) return <List home={home} katas={katas} />;
+  const set = course.narrowed ? katas.filter(({ slug }) => course.set.includes(slug)) : katas;
   const others = katas.filter((kata) => !set.includes(kata));
   const yours = cohorts.length > 1 ? 'courses' : 'course';
   return (
@@ -56,18 +58,22 @@ function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
   );
 }
 
-function rowOf({ summaries, steps, course, cohorts }: Home, kata: Kata): Row {
+function rowOf({ summaries, steps, course }: Home, kata: Kata): Row {
   const { slug } = kata;
-  const [date, isSet] = [course.dates[slug], course.set.includes(slug)];
-  const terms = (date !== undefined || (isSet && course.scores.length > 0)) && (
+  const date = course.dates[slug];
+  const stakes = course.stakes[slug]!;
+  const terms = stakes.length > 0 && (
     <>
-      {course.scores.map((score, index) => (
-        <Points key={index} score={score} kata={slug} named={cohorts.length > 1} />
+      {stakes.filter(isWorthShowing).map((stake) => (
+        <Points key={stake.cohortId} stake={stake} />
       ))}
       {date && <KataDate date={date} mixed={course.mixed} />}
+      {stakes.map((stake) => (
+        <StakeChanges key={stake.cohortId} stake={stake} />
+      ))}
     </>
   );
-  const optional = !kata.required && !isSet && !course.tailored;
+  const optional = !kata.required && stakes.length === 0 && !course.narrowed;
   return {
     kata,
     summary: summaries[slug]!,

@@ -27,8 +27,8 @@ export interface Home {
   standing: Standing;
   /** The names of the learner's cohorts. */
   cohorts: readonly string[];
-  /** Null unless the learner's cohorts count less than `standing`. */
-  cohort: CohortStanding | null;
+  /** The cohorts that count less than `standing`. */
+  stricter: readonly CohortStanding[];
   next: NextStep;
   /** Null until every requirement is met. `second` is set if Fluent still needs another kind of pass of the kata. */
   repetition: { kata: Kata; dueAt: number; second: SecondWay | null } | null;
@@ -44,7 +44,7 @@ export interface Home {
 
 export async function loadHome(actor: Actor): Promise<Home> {
   const at = now();
-  const [{ read, katas, standing, cohort, course, agenda }, own] = await Promise.all([
+  const [{ read, katas, standing, cohorts, course, agenda }, own] = await Promise.all([
     selectProgress(actor, at),
     selectOwnRecord(actor),
   ]);
@@ -59,8 +59,8 @@ export async function loadHome(actor: Actor): Promise<Home> {
     ...{ katas, summaries, standing, next, record, course },
     steps: Object.fromEntries(katas.map(({ slug }) => [slug, stepForKata(agenda.requirements, agenda.katas, slug)])),
     repetition: due && { ...due, second: secondWayFor(read.work, due.kata, agenda.katas) },
-    cohorts: cohort?.names ?? [],
-    cohort: cohort && countsLess(cohort.standing, standing) ? cohort : null,
+    cohorts: cohorts.map(({ name }) => name),
+    stricter: cohorts.filter((cohort) => countsLess(cohort.standing, standing)),
     violation: mend?.outcome === 'failed' && !mend.unfinished ? await firstViolation(actor, mend.id) : null,
     recent: read.work.toReversed(),
     now: at,

@@ -9,13 +9,13 @@ import { listedNames } from '#ui/text/listed-names.ts';
 
 interface StandingPanelProps {
   standing: Standing;
-  /** Null unless its count differs. */
-  cohort: CohortStanding | null;
+  /** The cohorts that count less. */
+  stricter: readonly CohortStanding[];
   /** The token of the learner's record of completion. */
   record: string | null;
 }
 
-export function StandingPanel({ standing, cohort, record }: StandingPanelProps) {
+export function StandingPanel({ standing, stricter, record }: StandingPanelProps) {
   const { met, waiting, requirements } = standing;
   return (
     <section aria-labelledby="standing">
@@ -56,26 +56,28 @@ export function StandingPanel({ standing, cohort, record }: StandingPanelProps) 
           </li>
         ))}
       </ul>
-      {cohort && <CohortCount {...cohort} />}
+      {stricter.map((cohort, index) => (
+        <CohortCount key={index} {...cohort} />
+      ))}
     </section>
   );
 }
 
 /** The cohort's count of met requirements, for a learner whose own standing counts more. */
-function CohortCount({ names, standing: { met, waiting, requirements } }: CohortStanding) {
+function CohortCount({ name, standing: { met, waiting, requirements } }: CohortStanding) {
   const returned = requirements
     .filter(({ state }) => state !== 'met')
     .flatMap(({ evidence }) => evidence)
     .filter(({ counting }) => counting.kind === 'does-not-count' && counting.why === 'returned').length;
   return (
-    <p className="border-t border-line pt-3 text-13 wrap-anywhere text-ink-2">
+    <p className="border-t border-line pt-3 not-last:pb-3 text-13 wrap-anywhere text-ink-2">
       <span className="block text-14 text-ink">
         <b>
           {met} of {requirements.length}
         </b>{' '}
-        in {listedNames(names)}
+        in {listedNames([name])}
       </span>
-      A cohort counts self-assessed work once an instructor accepts it.
+      A cohort counts written work once an instructor accepts it.
       {waiting > 0 && ` ${counted(waiting, 'text')} ${waiting === 1 ? 'is' : 'are'} awaiting review.`}
       {returned > 0 && ` ${counted(returned, 'text')} ${returned === 1 ? 'needs' : 'need'} a new version.`}
     </p>

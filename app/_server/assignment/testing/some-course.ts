@@ -4,7 +4,7 @@ import type { KataTerms } from '#content/course/plan.ts';
 import type { OwnMembership } from '#server/cohort/own-memberships.ts';
 import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
 
-/** `katas` holds the terms that an instructor has changed, by slug. Dates are in UTC. */
+/** `katas` holds the terms that an instructor has changed, by slug. Dates are in UTC, and the id is the name. */
 export function someCourse(
   katas: Record<string, Partial<KataTerms>> = {},
   more: Partial<OwnMembership> = {},
@@ -19,6 +19,13 @@ export function someCourse(
     datesOnly: false,
     assignments,
   };
-  const member = { id: 'spring', role: 'learner', joinedMs: 0, leftMs: null, extraPercent: 0, extraMinutes: 0 };
+  const member = {
+    id: more.name ?? cohort.name,
+    role: 'learner',
+    joinedMs: 0,
+    leftMs: null,
+    extraPercent: 0,
+    extraMinutes: 0,
+  };
   return ownCoursesOf([{ ...cohort, ...member, ...more } as OwnMembership])[0]!;
 }

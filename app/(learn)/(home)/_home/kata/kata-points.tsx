@@ -1,32 +1,29 @@
-/** A learner's points: for one kata, and in all. `named`: they are in several cohorts, so the points say in which. */
+/** A learner's points in one cohort: for one kata, and in all. */
+import { inCohort, isUnscored, outlookWords, pointsWords } from '#app/(learn)/_course/stake-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import type { KataPoints, Score } from '#server/assignment/course-progress.ts';
+import type { Score } from '#server/assignment/course-progress.ts';
+import type { Stake } from '#server/assignment/stake.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 
-const conditions: Record<KataPoints['state'], string> = {
-  earned: ' earned',
-  unaccepted: ' once an instructor accepts your written work',
-  unexplained: ' once you explain it in one sentence',
-  open: '',
-};
-
-/** Shows nothing if the cohort has not set the kata. */
-export function Points({ score, kata, named }: { score: Score; kata: string; named: boolean }) {
-  const own = score.katas.find((one) => one.kata === kata);
-  if (own === undefined) return null;
-  const words = counted(own.points, 'point') + conditions[own.state];
+/** The row's button already says how to begin, so a kata without a score gives only its worth. */
+export function Points({ stake }: { stake: Stake }) {
+  const words = pointsWords(stake);
+  const outlook = isUnscored(stake) ? '' : outlookWords(stake);
   return (
-    <p className="flex min-w-0 flex-wrap items-center gap-x-1.5 text-13" data-points={own.state}>
-      {own.state === 'earned' ? <Held small>{words}</Held> : words}
-      {named && <span className="text-12 wrap-anywhere text-ink-3">in {listedNames([score.cohort])}</span>}
+    <p className="flex min-w-0 flex-wrap items-center gap-x-1.5 text-13" data-points={stake.points}>
+      {stake.points >= stake.outOf ? <Held small>{words}</Held> : words}
+      {stake.cohort !== null && <span className="text-12 wrap-anywhere text-ink-3">{inCohort(stake)}</span>}
+      {outlook && <span className="text-ink-3"> {outlook}</span>}
     </p>
   );
 }
 
-export const Total = ({ score: { cohort, earned, possible }, named }: { score: Score; named: boolean }) => (
-  <p className="wrap-anywhere text-ink-2">
-    <b className="text-ink">{grouped(earned)}</b> of {counted(possible, 'point')}
-    {named && ` in ${listedNames([cohort])}`}
-  </p>
-);
+/** `named`: the learner is in several cohorts. */
+export const Total = ({ score: { cohort, earned, possible }, named }: { score: Score; named: boolean }) =>
+  (possible > 0 || earned > 0) && (
+    <p className="wrap-anywhere text-ink-2">
+      <b className="text-ink">{grouped(earned)}</b> of {counted(possible, 'point')}
+      {named && ` in ${listedNames([cohort])}`}
+    </p>
+  );

@@ -105,7 +105,9 @@ function Progress({ kata, summary, needed, terms, nested }: Row & { nested?: boo
         {open ? <ProgressCell summary={summary} needed={needed} /> : <span className="text-ink-3">Coming</span>}
       </div>
       {open && <Way kata={kata} summary={summary} needed={needed} />}
-      {terms && <div className="col-[2/-1] mt-1.5 flex flex-wrap gap-x-5 gap-y-1 max-wide:mt-0">{terms}</div>}
+      {terms && (
+        <div className="col-[2/-1] mt-1.5 flex flex-wrap gap-x-5 gap-y-1 empty:hidden max-wide:mt-0">{terms}</div>
+      )}
     </>
   );
 }

@@ -15,7 +15,7 @@ import { stepsAfterPass } from './after-pass.ts';
 export function NextSteps({ progress: { agenda, course }, kata }: { progress: Progress; kata: string }) {
   const { requirements, katas } = agenda;
   const steps = stepsAfterPass(requirements, katas, kata);
-  const beyondStandard = course.tailored || steps.some(({ standing }) => standing.requirement.number === 0);
+  const beyondStandard = course.narrowed || steps.some(({ standing }) => standing.requirement.number === 0);
   const title = beyondStandard ? 'What comes next' : steps.length > 0 ? 'What the standard asks next' : 'The standard';
   return (
     <section aria-labelledby="asks" className="mt-6">

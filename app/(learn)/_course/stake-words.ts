@@ -1,0 +1,34 @@
+/** Tells a learner what their points are, and what the rest depend on. Pure. */
+import { missingWords } from '#content/course/missing-words.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import type { Stake } from '#server/assignment/stake.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
+
+/** Whether the kata still needs an attempt, and neither work nor an instructor has given it a score. */
+export const isUnscored = ({ points, state, adjustedPoints }: Stake): boolean =>
+  points === 0 && state === 'open' && adjustedPoints === null;
+
+/** "12.5 of 20 points". */
+export const scoreWords = ({ points, outOf }: Stake): string => `${grouped(points)} of ${counted(outOf, 'point')}`;
+
+/** "20 points" at first, because "0 of 20" would read as a mark. */
+export const pointsWords = (stake: Stake): string =>
+  isUnscored(stake) ? counted(stake.outOf, 'point') : scoreWords(stake);
+
+/** " in Spring". Empty for a learner with one cohort. */
+export const inCohort = ({ cohort }: Stake): string => (cohort === null ? '' : ` in ${listedNames([cohort])}`);
+
+/** What the remaining points depend on. Empty if nothing can change them. */
+export function outlookWords({ outOf, missing, shares, adjustedPoints }: Stake): string {
+  if (adjustedPoints !== null || missing.length === 0) return '';
+  const only = missing.length === 1 ? missing[0] : null;
+  if (only === 'review') return 'An instructor has yet to review your written work.';
+  if (only === 'pass' && shares === null) return `Only a timed pass earns ${outOf === 1 ? 'it' : 'them'}.`;
+  return `${sharesWords(shares)} Still missing: ${missingWords(missing)}.`.trim();
+}
+
+function sharesWords(shares: Stake['shares']): string {
+  if (shares === null || shares.held === shares.stages) return '';
+  if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that doesn’t hold.';
+  return `You have the ${shares.held === 1 ? 'share' : 'shares'} for ${shares.held} of ${shares.stages} stages.`;
+}
