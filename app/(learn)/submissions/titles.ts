@@ -6,6 +6,7 @@ import { findKata } from '#content/catalogue.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { SubmissionName } from '#server/history/names.ts';
+import type { SubmissionDetail } from '#server/submission/queries.ts';
 import { outcomes } from '#ui/signs/status.tsx';
 
 const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;
@@ -29,6 +30,12 @@ export function comparisonTitle(left: SubmissionName | null, right: SubmissionNa
       : `${place(left)} and ${place(right)}`;
   return titled(`Compare ${sides}`, right);
 }
+
+/** The breadcrumb of a submission's attempt, if the reader can open that page. */
+export const attemptCrumbs = ({ kata, attempt, learner }: SubmissionDetail): { title: string; href: string }[] =>
+  learner?.left
+    ? []
+    : [{ title: `${findKata(kata)?.title ?? kata}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` }];
 
 /** `execution`: what the viewer shows, such as a rule's id. */
 export const executionTitle = (execution: string, name: SubmissionName | null): string =>

@@ -1,7 +1,6 @@
 /** Reads submissions through the pages' queries, which apply sharing and hiding. */
 import { findKata } from '#content/catalogue.ts';
 import { pageOf } from '#contract/api/paging.ts';
-import { seesWorkOf } from '../cohort/sharing.ts';
 import { missing } from '../refusal.ts';
 import { publicUrl } from '../settings.ts';
 import * as queries from '../submission/queries.ts';
@@ -19,7 +18,7 @@ export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query)
   if (!isInScope(bearer, account))
     return failure('wrong-scope', 'Other people’s work needs a token with the scope “read”. Create one in Settings.');
   // An empty list would pass for "has submitted nothing".
-  if (account !== actor.id && !(await seesWorkOf(actor, account)))
+  if ((await queries.whereSeen(actor, account)) === null)
     return failure('not-found', 'No learner with this id shares their work with you.');
   if (kata !== undefined && findKata(kata) === undefined) return failure('not-found', missing.kata);
   const [ms, id] = cursor?.split('_') ?? [];

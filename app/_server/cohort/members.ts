@@ -109,7 +109,7 @@ async function findCandidate(actor: Actor, cohortId: string, email: string): Pro
   return decision.kind === 'denied' ? refused(decision.message) : { kind: 'done', account };
 }
 
-/** Removes the actor as a learner. Their terms decide what stays with the cohort (sharing.ts). */
+/** Removes the actor as a learner. Their terms decide what stays with the cohort (kept-work.ts). */
 export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   database().$transaction(async (transaction) => {
     const { count } = await transaction.membership.updateMany({

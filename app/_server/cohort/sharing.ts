@@ -1,4 +1,5 @@
-/** Decides whose work an instructor sees: only what the learners agreed to share. */
+/** Decides whose work an instructor sees: only what the learners agreed to share. kept-work.ts covers leavers. */
+import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 
@@ -13,11 +14,19 @@ export const sharing = {
   cohort: { archivedAt: null },
 } as const;
 
+/** Matches the open cohorts that the actor manages. */
+export const managedBy = (actor: Actor): Prisma.CohortWhereInput => ({
+  archivedAt: null,
+  ...(!actor.operator && { memberships: { some: { accountId: actor.id, role: 'instructor', leftAt: null } } }),
+});
+
 /** A learner whose work this actor sees, and the cohort in which they share it. */
 export interface WorkOwner {
   id: string;
   name: string;
   cohort: { id: string; name: string };
+  /** Whether they have left it, so that their attempts' pages are closed to the actor. */
+  left: boolean;
 }
 
 /**
@@ -26,13 +35,12 @@ export interface WorkOwner {
  */
 export async function selectWorkOwner(actor: Actor, accountId: string): Promise<WorkOwner | null> {
   if (actor.id === accountId) return null;
-  const instructs = { memberships: { some: { accountId: actor.id, role: 'instructor', leftAt: null } } } as const;
   const found = await database().membership.findFirst({
-    where: { ...sharing, accountId, cohort: { ...sharing.cohort, ...(actor.operator ? {} : instructs) } },
+    where: { ...sharing, accountId, cohort: managedBy(actor) },
     orderBy: { joinedAt: 'desc' },
     select: { account: { select: { name: true } }, cohort: { select: { id: true, name: true } } },
   });
-  return found && { id: accountId, name: found.account.name, cohort: found.cohort };
+  return found && { id: accountId, name: found.account.name, cohort: found.cohort, left: false };
 }
 
 /**

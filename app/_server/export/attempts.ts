@@ -1,8 +1,9 @@
-/** The export of attempts and their results. */
+/** The export of attempts and their results. A former learner's attempts appear as they stood when the learner left. */
 import type { AttemptItem } from '#content/standing/work.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '../database.ts';
+import { joinShown } from './shown-work.ts';
 import { secondsOf, type Table } from './table.ts';
 
 type Row = AttemptItem & {
@@ -64,24 +65,32 @@ export const attempts: Table<Row> = {
     /** `process` if the pass covers only that part of the kata, as in clocks from memory. Empty for a whole pass. */
     passed_part: ({ part }) => part,
   },
-  async read(learners) {
+  async read(learners, cohortId) {
     const rows = await database().$queryRaw<Row[]>`
-      select a."accountId", a.id, a.kata, a.incident, a.mode::text as mode, a.number, a."startedAt", a."deadlineAt",
-        a."endedAt", a."end"::text as "end",
-        (select coalesce(sum(minutes), 0)::int from "Grant" where "attemptId" = a.id) as "grantedMinutes",
-        (select count(*)::int from "HintUse" where "attemptId" = a.id) as hints,
+      select a."accountId", a.id, a.kata, a.incident, a.mode::text as mode, a.number, a."startedAt",
+        a."deadlineAt" - make_interval(mins => g."laterMinutes") as "deadlineAt", g."grantedMinutes",
+        case when a."endedAt" < until then a."endedAt" end as "endedAt",
+        case when a."endedAt" < until then a."end"::text end as "end",
+        (select count(*)::int from "HintUse" where "attemptId" = a.id and "openedAt" < until) as hints,
         s.submissions, s."passedAt", s."pastedPercent",
         (select verdict->>'part' from "Submission" where id = s.passed and a.mode = 'from-memory') as part,
         w.words, r.outcome::text as review, r.name as reviewer, r."createdAt" as "reviewedAt"
       from "Attempt" a
+      ${await joinShown(learners, cohortId)}
+      cross join lateral (
+        select coalesce(sum(minutes) filter (where "grantedAt" < until), 0)::int as "grantedMinutes",
+          coalesce(sum(minutes) filter (where "grantedAt" >= until), 0)::int as "laterMinutes"
+        from "Grant" where "attemptId" = a.id
+      ) g
       cross join lateral (
         select count(*)::int as submissions, min("createdAt") filter (where outcome = 'passed') as "passedAt",
           (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,
           (array_agg("pastedPercent" order by "createdAt", id) filter (where outcome = 'passed'))[1] as "pastedPercent"
-        from "Submission" where "attemptId" = a.id
+        from "Submission" where "attemptId" = a.id and "createdAt" >= since and "createdAt" < until
       ) s
       left join lateral (
-        select id, kind, words from "Writing" where "attemptId" = a.id order by "createdAt" desc, id desc limit 1
+        select id, kind, words from "Writing" where "attemptId" = a.id and "createdAt" >= since and "createdAt" < until
+        order by "createdAt" desc, id desc limit 1
       ) w on true
       left join lateral (
         select outcome, coalesce(name, ${erasedName}) as name, "Review"."createdAt"
@@ -89,7 +98,7 @@ export const attempts: Table<Row> = {
         where "writingId" = w.id and not ("selfAssessed" and outcome = 'accepted' and w.kind <> 'argument')
         order by "Review"."createdAt" desc, "Review".id desc limit 1
       ) r on true
-      where a."accountId" = any(${learners.map(({ id }) => id)}::uuid[])
+      where not "hasLeft" or s.submissions > 0 or w.id is not null
       order by a."startedAt", a.id`;
     return Map.groupBy(rows, ({ accountId }) => accountId);
   },

@@ -22,7 +22,9 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
   const [, what, form] = fileName.exec(file) ?? [];
   const cohort = what === undefined ? null : await selectOptionalCohort(actor, cohortId);
   if (cohort === null) return null;
-  const learners = cohort.members
+  // The matrix measures every kata and says when a learner was last seen, which a former learner no longer shares.
+  const former = what === 'matrix' || cohort.archived ? [] : cohort.former;
+  const learners = [...cohort.members, ...former]
     .filter(({ role, removed }) => role === 'learner' && !removed)
     // Nobody sees the work of an archived cohort.
     .map((learner) => ({ ...learner, shares: learner.shares && !cohort.archived }))

@@ -3,6 +3,7 @@ import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
 import { rulesIn } from '#content/trouble/broken-rules.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { database } from '../database.ts';
+import { joinShown } from './shown-work.ts';
 import { secondsOf, type Table } from './table.ts';
 
 type Row = Pick<AttemptItem, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
@@ -45,13 +46,14 @@ export const submissions: Table<Row> = {
     /** `process` if only that part of the kata was judged, as in clocks from memory. Otherwise empty. */
     part: ({ part }) => part,
   },
-  async read(learners) {
+  async read(learners, cohortId) {
     const rows = await database().$queryRaw<Row[]>`
       select s."accountId", s.id, s."attemptId", s.kata, a.mode::text as mode, a.number, a."startedAt", a."deadlineAt",
         s.language, s."createdAt" as at, s.by::text as by, coalesce(s.outcome, s.state::text) as outcome,
         s."brokenRules", s."pastedPercent", s."judgedAt", case when a.mode = 'from-memory' then s.verdict->>'part' end as part
       from "Submission" s join "Attempt" a on a.id = s."attemptId"
-      where s."accountId" = any(${learners.map(({ id }) => id)}::uuid[])
+      ${await joinShown(learners, cohortId)}
+      where s."createdAt" >= since and s."createdAt" < until
       order by s."createdAt", s.id`;
     return Map.groupBy(rows, ({ accountId }) => accountId);
   },

@@ -50,7 +50,9 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
       from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
       left join lateral jsonb_to_record(s.verdict) as v(part text, unfinished boolean, stages jsonb) on true
       where s.id = ${id}::uuid`,
-    selectWorkOwner(actor, sight.owner),
+    sight.owner === actor.id
+      ? null
+      : database().account.findUnique({ where: { id: sight.owner }, select: { name: true } }),
   ]);
   if (!row) return null;
   const { outcome: kind, unfinished, stages, ...place } = row;

@@ -7,12 +7,13 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import type { AttemptItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import type { AttemptItem, SubmissionItem, WorkItem, WritingItem } from '#content/standing/work.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
 import { stageIn } from '../board/learner-row.ts';
 import { readSyllabus } from '../board/syllabus.ts';
+import { isKept } from '../cohort/kept-work.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
@@ -25,6 +26,7 @@ import { selectLearnerWork } from '../standing/work.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeOldWork } from '../visibility/policy.ts';
+import { listAbsences, type Absence } from './absences.ts';
 import { readAround, readResults, type Around } from './around.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
@@ -61,6 +63,13 @@ interface Work {
   scores: readonly KataScores[];
 }
 
+/** What stays of a former learner, besides their texts. */
+export interface KeptWork {
+  course: LearnerGrades | null;
+  /** Newest first. */
+  submissions: readonly SubmissionItem[];
+}
+
 export interface LearnerSheet {
   /** Null if they are not on the cohort's roster. */
   entry: Pick<Student, 'studentId' | 'section'> | null;
@@ -70,6 +79,9 @@ export interface LearnerSheet {
   writings: readonly WritingItem[];
   /** Null if the learner does not share their work. */
   work: Work | null;
+  /** Null for a member. A former learner has this, and neither `attempts` nor `work`. */
+  kept: KeptWork | null;
+  absences: readonly Absence[];
   /** The slugs of katas for which the viewer has a from-memory attempt open. The sheet omits those katas. */
   hidden: readonly string[];
   /** Only this cohort's, even for a reader who knows another's: the sheet is what this cohort sees. */
@@ -78,18 +90,25 @@ export interface LearnerSheet {
 
 /** `place` must come from selectOptionalPlace, which checks the policy. */
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
-  const { id, shares, reads } = place;
+  const { id, shares, reads, joinedAt, leftAt } = place;
   const hidings = await listHidings(actor);
-  const [{ attempts, work: own }, around, results, entry, titles] = await Promise.all([
+  const [{ attempts, work: own }, around, results, entry, titles, absences] = await Promise.all([
     selectLearnerWork(place, hidings),
     readAround(id),
     readResults(id),
     selectRosterEntry(place.cohort.id, id),
     selectIncidentTitles(actor, place.cohort.id),
+    listAbsences(place),
   ]);
-  const work = forCohort(own, { cohortId: place.cohort.id, joinedMs: place.joinedAt.getTime(), leftMs: null });
+  const work = forCohort(own, {
+    cohortId: place.cohort.id,
+    joinedMs: joinedAt.getTime(),
+    leftMs: leftAt?.getTime() ?? null,
+  });
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
+  const about = { entry, titles, absences, hidden: hidings.map(({ kata }) => kata) };
+  if (leftAt !== null) return { ...about, attempts: [], work: null, ...(await selectKept(place, leftAt, seen)) };
   const submitted = seen.filter((item) => item.kind === 'submission');
   const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
@@ -103,7 +122,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
       writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
     }))
     .toReversed();
-  const rest = { entry, titles, writings: writings.toReversed(), hidden: hidings.map(({ kata }) => kata) };
+  const rest = { ...about, writings: writings.toReversed(), kept: null };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
   const [course, { measured, ...stuck }, allScores] = await Promise.all([
     selectLearnerGrades(place),
@@ -113,6 +132,20 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const scores = allScores.filter(({ kata }) => isSeen(kata));
   const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
   return { ...rest, attempts: sheet, work: { standing: standingOf(work), course, stages, scores, ...stuck } };
+}
+
+async function selectKept(
+  place: LearnerPlace,
+  leftAt: Date,
+  work: readonly WorkItem[],
+): Promise<Pick<LearnerSheet, 'kept' | 'writings'>> {
+  const course = await selectLearnerGrades(place);
+  const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt: place.joinedAt, leftAt };
+  const items = work.filter(({ kata, at }) => isKept(stay, { kata, createdAt: at })).toReversed();
+  return {
+    kept: { course, submissions: items.filter((item) => item.kind === 'submission') },
+    writings: items.filter((item) => item.kind !== 'submission'),
+  };
 }
 
 function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: KataStages): SheetSubmission {

@@ -1,4 +1,5 @@
 /** Finds the code that an argument argues about. */
+import { isKept, listKept } from '../cohort/kept-work.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
@@ -17,14 +18,20 @@ export async function selectArgumentCode(
   { kind, attemptId }: Pick<WritingRow, 'kind' | 'attemptId'>,
 ): Promise<ArgumentCode | null> {
   if (kind !== 'argument' || attemptId === null) return null;
-  const { accountId, submissions } = await database().attempt.findUniqueOrThrow({
+  const { accountId, submissions: all } = await database().attempt.findUniqueOrThrow({
     where: { id: attemptId },
     select: {
       accountId: true,
-      submissions: { select: { id: true, outcome: true }, orderBy: [{ createdAt: 'desc' }, { id: 'desc' }] },
+      submissions: {
+        select: { id: true, outcome: true, kata: true, createdAt: true },
+        orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
+      },
     },
   });
-  if (!(await seesWorkOf(actor, accountId))) return { kind: 'not-shared' };
+  const shared = await seesWorkOf(actor, accountId);
+  const kept = shared ? [] : await listKept(actor, accountId);
+  const submissions = all.filter((one) => shared || kept.some((stay) => isKept(stay, one)));
+  if (!shared && submissions.length === 0) return { kind: 'not-shared' };
   const pass = submissions.find(({ outcome }) => outcome === 'passed');
   if (pass) return { kind: 'passed', submission: pass.id };
   return submissions[0] ? { kind: 'latest', submission: submissions[0].id } : { kind: 'none' };

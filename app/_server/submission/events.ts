@@ -4,7 +4,8 @@ import { jobKinds, type Job } from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { hasJoined } from '../announcement/audience.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { seesWorkOf } from '../cohort/sharing.ts';
+import { selectSubmitter } from '../cohort/kept-work.ts';
+import type { WorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { answerWithStream, type Streamed } from '../event-stream/answer-with-stream.ts';
 import { answerNothing } from '../request/answers.ts';
@@ -13,7 +14,7 @@ import type { Session } from '../session/session-token.ts';
 import { isUuid } from '../uuid.ts';
 import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { placeOf } from './line.ts';
-import { shownState, runState, type ShownRow, type RunRow } from './state.ts';
+import { shownState, runState, withoutChanges, type ShownRow, type RunRow } from './state.ts';
 
 /** Waiting pages all learn their places on the second, so that they share one read of the queue. */
 const tickMs = 1000;
@@ -108,18 +109,22 @@ async function selectJobState(session: Session, { kind, id }: Job, placeSince: n
       left join "Attempt" as hiding on hiding."accountId" = ${session.accountId}::uuid and hiding.kata = job.kata
         and hiding.mode = 'from-memory' and hiding."endedAt" is null
     where job.id = ${id}::uuid and ${sessionHolds(session)}`;
-  if (row === undefined || !(row.accountId === session.accountId || (await isShared(session, row)))) return null;
+  if (row === undefined) return null;
+  const isOwn = row.accountId === session.accountId;
+  const learner = isOwn ? null : await selectLearner(session, row);
+  if (!isOwn && learner === null) return null;
   const { kata, createdAt, hidingAttempt, hiddenSince } = row;
   const hidings: Hiding[] = hidingAttempt && hiddenSince ? [{ kata, attempt: hidingAttempt, since: hiddenSince }] : [];
   const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
   if (maySeeOldWork(hidings, work).kind === 'denied') return null;
   if (row.kind === 'run') return runState(row, placeSince);
   const state = await shownState(row, hidings, placeSince);
-  return row.hasJoined && row.accountId === session.accountId ? withInstructorNotes(state, row) : state;
+  if (learner?.left) return withoutChanges(state);
+  return row.hasJoined && isOwn ? withInstructorNotes(state, row) : state;
 }
 
-async function isShared(session: Session, { kind, accountId }: Row): Promise<boolean> {
+async function selectLearner(session: Session, row: Row): Promise<WorkOwner | null> {
   // A run never counts, so it is never shared.
-  const actor = kind === 'submission' ? await actorOf(session) : null;
-  return actor !== null && seesWorkOf(actor, accountId);
+  const actor = row.kind === 'submission' ? await actorOf(session) : null;
+  return actor && selectSubmitter(actor, row);
 }

@@ -9,19 +9,22 @@ import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
-import { seesWorkOf } from '../cohort/sharing.ts';
+import { listKept, selectSubmitter, whereKept } from '../cohort/kept-work.ts';
+import { seesWorkOf, type WorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
-import { shownState } from './state.ts';
+import { shownState, withoutChanges } from './state.ts';
 import { leadColumn, summaryOf, rulesForUntitled, type Gist } from './summary.ts';
 
 export type SubmissionDetail = {
   id: string;
   /** The id of the account that owns the submission. */
   owner: string;
+  /** Null for the reader's own work. */
+  learner: WorkOwner | null;
   kata: string;
   language: Language;
   source: string;
@@ -41,16 +44,20 @@ export type { SubmissionRow };
 export async function selectOptionalSubmission(actor: Actor, id: string): Promise<SubmissionDetail | null> {
   if (!isUuid(id)) return null;
   const row = await database().submission.findUnique({ where: { id }, include: { attempt: true } });
-  if (row === null || !(await isSeen(actor, row.accountId))) return null;
+  if (row === null) return null;
+  const learner = await selectSubmitter(actor, row);
+  if (maySeeWork(actor, row, { shared: learner !== null }).kind === 'denied') return null;
   const hidings = await listHidings(actor);
   const old = maySeeOldWork(hidings, { kata: row.kata, attempt: row.attemptId });
   if (old.kind === 'denied') return null;
   const { attempt } = row;
-  const state = await shownState(row, hidings);
+  const shown = await shownState(row, hidings);
+  const state = learner?.left ? withoutChanges(shown) : shown;
   const isTaught = row.accountId === actor.id && (await listOwnCohorts(actor.id)).length > 0;
   return {
     id,
     owner: row.accountId,
+    learner,
     kata: row.kata,
     language: languageSchema.parse(row.language),
     source: decodeText(row.source),
@@ -78,7 +85,7 @@ interface Listing {
 }
 
 /**
- * Up to `limit` submissions by this actor, or by an `owner` whose work they may see. Newest first, optionally of one
+ * Up to `limit` submissions by this actor, or those of an `owner` that they may see. Newest first, optionally of one
  * kata or attempt. Reads no trace.
  */
 export async function listSubmissions(
@@ -86,7 +93,8 @@ export async function listSubmissions(
   { owner = actor.id, kata, attempt, before, limit }: Listing,
 ): Promise<SubmissionRow[]> {
   if (attempt !== undefined && !isUuid(attempt)) return [];
-  if (!(await isSeen(actor, owner))) return [];
+  const seen = await whereSeen(actor, owner);
+  if (seen === null) return [];
   // Each mention of `verdict` unpacks it again, traces and all, so it is mentioned once, and only for the listed rows.
   const rows = await database().$queryRaw<(Omit<SubmissionRow, 'shown' | 'summary'> & Gist)[]>`
     select id, kata, language, "createdAt", state::text as state, outcome,
@@ -98,7 +106,8 @@ export async function listSubmissions(
     from (
       select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent"
       from "Submission"
-      where "accountId" = ${owner}::uuid and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
+      where "accountId" = ${owner}::uuid and ${seen}
+        and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
         and (${attempt ?? null}::uuid is null or "attemptId" = ${attempt ?? null}::uuid)
         ${before ? Prisma.sql`and ("createdAt", id) < (${before.createdAt}::timestamptz, ${before.id}::uuid)` : Prisma.empty}
         and not exists (
@@ -118,5 +127,9 @@ export async function listSubmissions(
   }));
 }
 
-const isSeen = async (actor: Actor, accountId: string): Promise<boolean> =>
-  maySeeWork(actor, { accountId }, { shared: await seesWorkOf(actor, accountId) }).kind === 'allowed';
+/** Matches the owner's submissions that the actor may see. Null if the owner shows the actor no work at all. */
+export async function whereSeen(actor: Actor, owner: string): Promise<Prisma.Sql | null> {
+  if (owner === actor.id || (await seesWorkOf(actor, owner))) return Prisma.sql`true`;
+  const kept = await listKept(actor, owner);
+  return kept.length === 0 ? null : Prisma.join(kept.map(whereKept), ' or ', '(', ')');
+}

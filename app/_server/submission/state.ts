@@ -40,6 +40,10 @@ export async function shownState(
   return { ...told, explained: await explain(row, verdict) };
 }
 
+/** For a former learner's work: the previous submission may be from before they joined. */
+export const withoutChanges = (state: SubmissionState): SubmissionState =>
+  state.kind === 'done' ? { ...state, changes: undefined } : state;
+
 /** Covers only the rules that the verdict shows with a counterexample. Undefined if there are none. */
 async function explain({ kata, language }: ShownRow, verdict: Verdict): Promise<Explained | undefined> {
   const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
@@ -66,7 +70,7 @@ function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionSta
 
 /**
  * Compares a verdict with the last one that ran the rules, in the same attempt and language. Other code is no edit of
- * this, and a reader who may see one submission of an attempt may see them all.
+ * this.
  */
 async function selectChanges({ id, createdAt, language }: ShownRow, verdict: Verdict): Promise<Change[]> {
   if (stagesOf(verdict).length === 0) return [];

@@ -3,23 +3,32 @@
  * learner's other cohorts learn only that it exists, and its state.
  */
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { seesSubmitted, type Submitted } from '../cohort/kept-work.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { managesIncident } from '../incident/select-own.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 
-/** Whether sharing lets the actor read the text of someone else's attempt or writing. */
+/** Whether sharing lets the actor read the text of someone else's attempt. */
 export const readsWork = async (actor: Actor, work: { accountId: string; incident: string | null }): Promise<boolean> =>
-  (await seesWorkOf(actor, work.accountId)) &&
-  (!isOwnIncident(work.incident) || (await managesIncident(actor, work.incident)));
+  (await seesWorkOf(actor, work.accountId)) && (await knowsIncident(actor, work));
+
+/** The same for a submitted text, which may have stayed with a cohort that its writer has left. */
+export const readsWriting = async (actor: Actor, writing: Submitted & { incident: string | null }): Promise<boolean> =>
+  (await seesSubmitted(actor, writing)) && (await knowsIncident(actor, writing));
+
+const knowsIncident = async (actor: Actor, { incident }: { incident: string | null }): Promise<boolean> =>
+  !isOwnIncident(incident) || managesIncident(actor, incident);
 
 /** Whether the actor's pages list this work, although they may not read it. The id may be any string. */
 export async function isWithheld(actor: Actor, work: { attempt: string } | { writing: string }): Promise<boolean> {
   const id = 'attempt' in work ? work.attempt : work.writing;
   if (!isUuid(id)) return false;
-  const query = { where: { id }, select: { accountId: true, incident: true } } as const;
-  const row = await ('attempt' in work ? database().attempt.findUnique(query) : database().writing.findUnique(query));
-  if (row === null || !isOwnIncident(row.incident)) return false;
-  return (await seesWorkOf(actor, row.accountId)) && !(await managesIncident(actor, row.incident));
+  if ('attempt' in work) {
+    const attempt = await database().attempt.findUnique({ where: { id } });
+    return attempt !== null && !(await knowsIncident(actor, attempt)) && seesWorkOf(actor, attempt.accountId);
+  }
+  const writing = await database().writing.findUnique({ where: { id }, omit: { text: true } });
+  return writing !== null && !(await knowsIncident(actor, writing)) && seesSubmitted(actor, writing);
 }

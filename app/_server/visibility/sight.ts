@@ -2,7 +2,7 @@
  * Decides whether a page about old work may be shown. It tells missing work from temporarily hidden work, because the
  * difference matters to a learner. Another person's work counts as missing unless they share it.
  */
-import { seesWorkOf } from '../cohort/sharing.ts';
+import { seesSubmitted } from '../cohort/kept-work.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
@@ -36,10 +36,10 @@ export async function sightOfSubmission(actor: Actor, id: string): Promise<Sight
   if (!isUuid(id)) return unknown;
   const row = await database().submission.findUnique({
     where: { id },
-    select: { accountId: true, kata: true, attemptId: true },
+    select: { accountId: true, kata: true, attemptId: true, createdAt: true },
   });
   if (row === null) return unknown;
-  const seen = maySeeWork(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
+  const seen = maySeeWork(actor, row, { shared: await seesSubmitted(actor, row) });
   return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: row.attemptId });
 }
 

@@ -10,9 +10,10 @@ import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { readsWork } from '../visibility/own-incident.ts';
+import { readsWriting } from '../visibility/own-incident.ts';
 import type { Hiding } from '../visibility/policy.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
+import { seesWriting } from './sees-writing.ts';
 import { standpointOf } from './standpoint.ts';
 import { selfAcceptance, writingState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
 
@@ -41,7 +42,7 @@ export type WritingDetail = WritingRow & {
   acceptedByWriterOnly: boolean;
   /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an own incident. */
   writerSawKey: boolean;
-  /** The later version that answers this one's return. */
+  /** The later version that answers this one's return, if the actor may see it. */
   followedBy: string | null;
 };
 
@@ -53,7 +54,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     include: { ...withReviews, account: { select: { name: true } }, attempt: true },
   });
   if (row === null) return null;
-  const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWork(actor, row) };
+  const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWriting(actor, row) };
   if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
   if (row.accountId === actor.id && isHidden(row, await listHidings(actor))) return null;
   const reviews = detailsOf(row);
@@ -70,7 +71,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       createdAt: { gt: row.createdAt },
     },
     orderBy: { createdAt: 'desc' },
-    select: { id: true },
+    omit: { text: true },
   });
   const { attempt, accountId, kind, kata, incident } = row;
   const selfAssessments = await database().review.count({
@@ -106,7 +107,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       selfAcceptance(reviews) !== undefined &&
       !(state.kind === 'accepted' && !state.review.selfAssessed),
     writerSawKey: selfAssessments > 0 && !isOwnIncident(incident),
-    followedBy: follower?.id ?? null,
+    followedBy: follower && (await seesWriting(actor, follower)) ? follower.id : null,
   };
 }
 

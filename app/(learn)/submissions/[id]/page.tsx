@@ -2,7 +2,6 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { selectRuleGuide } from '#server/attempt/queries.ts';
-import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { selectDiscussion } from '#server/conversation/discussion.ts';
 import { selectOptionalSubmissionName } from '#server/history/names.ts';
 import { selectSurroundings } from '#server/history/surroundings.ts';
@@ -15,7 +14,7 @@ import { shownSource } from '#ui/history/shown-source.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../attempts/_history/page-frame.tsx';
-import { submissionTitle } from '../titles.ts';
+import { attemptCrumbs, submissionTitle } from '../titles.ts';
 import { CompareWith } from './compare-with.tsx';
 import { SubmissionFacts } from './submission-facts.tsx';
 import { SubmissionView } from './submission-view.tsx';
@@ -31,26 +30,18 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
   if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
   const submission = await selectOptionalSubmission(actor, id);
   if (submission === null) notFound();
-  const [surroundings, learner, guide, discussion] = await Promise.all([
+  const [surroundings, guide, discussion] = await Promise.all([
     selectSurroundings(actor, submission),
-    selectWorkOwner(actor, submission.owner),
     selectRuleGuide(actor, submission.kata),
     selectDiscussion(actor, id),
   ]);
-  const { kata: slug, attempt, language, createdAt, state } = submission;
+  const { kata: slug, language, createdAt, state, learner } = submission;
   const title = findKata(slug)?.title ?? slug;
   const { text, leftOut } = shownSource(submission.source);
   return (
-    <HistoryPageFrame
-      wide
-      learner={learner}
-      crumbs={[
-        { title: `${title}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` },
-        { title: 'Submission' },
-      ]}
-    >
+    <HistoryPageFrame wide learner={learner} crumbs={[...attemptCrumbs(submission), { title: 'Submission' }]}>
       <h1 className="mt-3">{title}</h1>
-      <SubmissionFacts submission={submission} surroundings={surroundings} learner={learner?.name ?? null} />
+      <SubmissionFacts submission={submission} surroundings={surroundings} />
       <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">
         {surroundings.previous && (
           <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>

@@ -14,25 +14,23 @@ import { Moment } from '#ui/time/moment.tsx';
 interface SubmissionFactsProps {
   submission: SubmissionDetail;
   surroundings: Surroundings;
-  /** The learner's name; null for the reader's own work. */
-  learner: string | null;
 }
 
-export function SubmissionFacts({ submission, surroundings, learner }: SubmissionFactsProps) {
-  const { attempt, language, createdAt, by, pastedPercent } = submission;
+export function SubmissionFacts({ submission, surroundings }: SubmissionFactsProps) {
+  const { attempt, language, createdAt, by, pastedPercent, learner } = submission;
   const { limitMs, hintsBefore, regraded } = surroundings;
   return (
     <dl className="facts mt-4">
       {learner !== null && (
         <Fact name="Learner">
-          <bdi>{visibleText(learner)}</bdi>
+          <bdi>{visibleText(learner.name)}</bdi>
         </Fact>
       )}
       <Fact name={by === 'deadline' ? 'Auto-submitted at the deadline' : 'Submitted'}>
         <Moment ms={createdAt.getTime()} />
       </Fact>
       <Fact name="Attempt">
-        <Link href={`/attempts/${attempt.id}`}>{attempt.number}</Link>
+        {learner?.left ? attempt.number : <Link href={`/attempts/${attempt.id}`}>{attempt.number}</Link>}
       </Fact>
       <Fact name="Mode">{modeNames[attempt.mode]}</Fact>
       <Fact name="Language">{languageTraits[language].name}</Fact>

@@ -5,7 +5,6 @@ import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { Crumbs, learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { comparisonTitle } from '#app/(learn)/submissions/titles.ts';
 import { findKata } from '#content/catalogue.ts';
-import { selectWorkOwner } from '#server/cohort/sharing.ts';
 import { selectOptionalSubmissionName } from '#server/history/names.ts';
 import { requireActor } from '#server/session/session.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
@@ -35,7 +34,7 @@ export default async function ComparePage({ params }: { params: Params }) {
     selectOptionalSubmission(actor, other),
   ]);
   if (left === null || right === null || left.kata !== right.kata || left.owner !== right.owner) notFound();
-  const learner = await selectWorkOwner(actor, right.owner);
+  const { learner } = right;
   const before = sideOf(left);
   const after = sideOf(right);
   const { added, removed } = compareLines(before.text, after.text);

@@ -7,13 +7,12 @@ import { notFound, redirect } from 'next/navigation';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
-import { executionTitle } from '#app/(learn)/submissions/titles.ts';
+import { attemptCrumbs, executionTitle } from '#app/(learn)/submissions/titles.ts';
 import { findKata } from '#content/catalogue.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { crashName, executionOf, sampleName } from '#contract/verdict/execution.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
-import { selectWorkOwner, type WorkOwner } from '#server/cohort/sharing.ts';
 import { selectDiscussion } from '#server/conversation/discussion.ts';
 import { selectOptionalSubmissionName } from '#server/history/names.ts';
 import { requireActor, type Actor } from '#server/session/session.ts';
@@ -62,11 +61,10 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
   // A regrade replaces the verdict with its executions, but the submission's page still has their conversations.
   if (submission && !execution && 'comments' in (await searchParams)) redirect(`/submissions/${id}`);
   if (!submission || !verdict || !execution) notFound();
-  const [rule, learner, running, discussion] = await Promise.all([
+  const [rule, running, discussion] = await Promise.all([
     execution.kind === 'violation'
       ? findRule(submission.kata, execution.violation.invariant, submission.language)
       : undefined,
-    selectWorkOwner(actor, submission.owner),
     selectRunning(actor, submission),
     selectDiscussion(actor, id),
   ]);
@@ -78,7 +76,7 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
       part={verdict.part}
       suite={verdict.suite}
       rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
-      crumbs={crumbsOf(submission, learner)}
+      crumbs={crumbsOf(submission)}
       ownCode={mayTakeOver(actor, submission).kind === 'allowed' ? { language, source } : undefined}
       running={running}
       submission={id}
@@ -92,15 +90,12 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
  * Breadcrumbs for an execution. They start at the workbench for its author, and at the learner's page for an
  * instructor.
  */
-function crumbsOf({ id, kata, attempt }: SubmissionDetail, learner: WorkOwner | null): Crumb[] {
+function crumbsOf(detail: SubmissionDetail): Crumb[] {
+  const { id, kata, learner } = detail;
   const title = findKata(kata)?.title ?? kata;
   const submission = { title: 'Submission', href: `/submissions/${id}` };
   if (!learner) return [{ title, href: `/katas/${kata}` }, submission];
-  return [
-    { title: visibleText(learner.name), href: learnerHref(learner) },
-    { title: `${title}, attempt ${attempt.number}`, href: `/attempts/${attempt.id}` },
-    submission,
-  ];
+  return [{ title: visibleText(learner.name), href: learnerHref(learner) }, ...attemptCrumbs(detail), submission];
 }
 
 /**

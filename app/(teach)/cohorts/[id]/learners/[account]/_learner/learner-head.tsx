@@ -4,6 +4,7 @@ import type { StuckWords } from '#content/trouble/stuck-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { extraWords } from '#contract/teaching/extra-time.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
+import type { Absence } from '#server/learner/absences.ts';
 import type { LearnerSheet } from '#server/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
@@ -11,15 +12,24 @@ import { Moment } from '#ui/time/moment.tsx';
 
 interface LearnerHeadProps {
   place: LearnerPlace;
-  entry: LearnerSheet['entry'];
+  sheet: Pick<LearnerSheet, 'entry' | 'absences'>;
   /** Null when learners view their own page. */
   cohortHref: string | null;
   stuck: readonly StuckWords[];
 }
 
-export function LearnerHead({ place, entry, cohortHref, stuck }: LearnerHeadProps) {
-  const { name, cohort, joinedAt, own, shares } = place;
-  const extra = extraWords(place.extra);
+/** The cohort's log has the earlier ones. */
+const absencesMax = 3;
+
+const Away = ({ absence: { leftAt, rejoinedAt } }: { absence: Absence }) => (
+  <>
+    Left {leftAt && <Moment ms={leftAt.getTime()} />} and rejoined <Moment ms={rejoinedAt.getTime()} />.{' '}
+  </>
+);
+
+export function LearnerHead({ place, sheet: { entry, absences }, cohortHref, stuck }: LearnerHeadProps) {
+  const { name, cohort, joinedAt, leftAt, own, shares, gradesStay } = place;
+  const extra = leftAt ? null : extraWords(place.extra);
   const cohortName = <bdi>{visibleText(cohort.name)}</bdi>;
   return (
     <div className="min-w-0 grow">
@@ -29,6 +39,17 @@ export function LearnerHead({ place, entry, cohortHref, stuck }: LearnerHeadProp
       <p className="mt-0.5 text-ink-2">
         {cohortHref ? <Link href={cohortHref}>{cohortName}</Link> : cohortName}, joined{' '}
         <Moment ms={joinedAt.getTime()} />.{' '}
+        {absences.length > absencesMax && `Rejoined ${absences.length} times in all. `}
+        {absences.slice(-absencesMax).map((absence) => (
+          <Away key={absence.rejoinedAt.getTime()} absence={absence} />
+        ))}
+        {leftAt && (
+          <>
+            <b className="font-medium text-ink">
+              Left <Moment ms={leftAt.getTime()} />.
+            </b>{' '}
+          </>
+        )}
         {entry?.studentId && (
           <>
             Student ID: <bdi className="wrap-anywhere">{visibleText(entry.studentId)}</bdi>.{' '}
@@ -39,13 +60,19 @@ export function LearnerHead({ place, entry, cohortHref, stuck }: LearnerHeadProp
             Section: <bdi className="wrap-anywhere">{visibleText(entry.section)}</bdi>.{' '}
           </>
         )}
-        {shares && (
+        {(shares || leftAt) && (
           <span className="whitespace-nowrap print:hidden">
             <Eye {...smallIcon} className="mr-1 ml-2 inline align-[-2px] max-wide:ml-0" />
             {own ? 'Your instructors can see this page.' : 'The learner can also see this page.'}
           </span>
         )}
       </p>
+      {shares && !gradesStay && (
+        <p className="text-13 text-ink-2">
+          On the earlier terms: these grades go if {own ? 'you' : 'they'} leave or the cohort is archived.{' '}
+          {own ? 'You' : 'They'} can accept the new terms in Settings.
+        </p>
+      )}
       <p role="status" className="text-13 text-ink-2">
         {extra !== null && `Timed attempts are extended by ${extra}.`}
       </p>

@@ -14,6 +14,7 @@ import { ConversationsPanel } from './conversations-panel.tsx';
 import { CoursePanel } from './course-panel.tsx';
 import { ExtraTime } from './extra-time.tsx';
 import { HelpPanel } from './help-panel.tsx';
+import { KeptSubmissions } from './kept-submissions.tsx';
 import { LearnerHead } from './learner-head.tsx';
 import { NotShared } from './not-shared.tsx';
 import { openAttempts } from './open-attempts.ts';
@@ -37,17 +38,17 @@ interface LearnerViewProps {
 }
 
 export async function LearnerView({ place, sheet, query, base, cohortHref, pager }: LearnerViewProps) {
-  const { attempts, writings, work, hidden, titles } = sheet;
+  const { attempts, writings, work, kept, hidden, titles } = sheet;
   const time = now();
   const open = openAttempts(attempts, work !== null, time, titles);
   const texts = <TextsPanel writings={writings} titles={titles} />;
   return (
     <main id="main" tabIndex={-1} className="page learner outline-none">
       <header className="learner-head">
-        <LearnerHead place={place} entry={sheet.entry} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
+        <LearnerHead place={place} sheet={sheet} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
         <div className="flex flex-none flex-wrap items-center gap-2 max-wide:items-end print:hidden">
           {pager}
-          {!place.own && <ExtraTime place={place} />}
+          {!place.own && !kept && <ExtraTime place={place} />}
           <PrintButton />
         </div>
       </header>
@@ -67,11 +68,19 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         {work?.trouble && <TroubleView trouble={work.trouble} cohort={place.own ? null : place.cohort.id} />}
         {work ? (
           <AttemptsSection attempts={attempts} titles={titles} query={query} base={base} now={time} />
+        ) : kept ? (
+          <KeptSubmissions kept={kept} own={place.own} />
         ) : (
           <NotShared place={place} />
         )}
-        {!work && place.reads && texts}
+        {!work && !kept && place.reads && texts}
       </div>
+      {kept && (
+        <aside className="learner-side" aria-label="Grades and written work">
+          {kept.course && <CoursePanel place={place} course={kept.course} nowMs={time.getTime()} />}
+          {texts}
+        </aside>
+      )}
       {work && (
         <aside className="learner-side" aria-label="Standing, written work and help">
           <ConversationsPanel place={place} />

@@ -1,0 +1,66 @@
+/**
+ * The work that stays with a cohort after a learner has left, if they agreed to that: what they submitted for its set
+ * katas while they were a member. An attempt's page is no part of it, because it shows drafts and later work.
+ */
+import { courseOf } from '#content/course/course.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
+import type { Actor } from '../session/actor.ts';
+import { isOfCohort, managedBy, selectWorkOwner, type WorkOwner } from './sharing.ts';
+
+export interface Kept {
+  /** The slugs of the katas that the cohort sets today. */
+  katas: string[];
+  joinedAt: Date;
+  leftAt: Date;
+}
+
+/** A submission or a text. */
+export interface Submitted {
+  accountId: string;
+  kata: string;
+  createdAt: Date;
+}
+
+export const isKept = (kept: Kept, work: Omit<Submitted, 'accountId'>): boolean =>
+  kept.katas.includes(work.kata) && isOfCohort(kept, work);
+
+/** `isKept` as a condition on a row. */
+export const whereKept = ({ katas, joinedAt, leftAt }: Kept): Prisma.Sql =>
+  Prisma.sql`(kata = any(${katas}::text[]) and "createdAt" >= ${joinedAt} and "createdAt" < ${leftAt})`;
+
+/** What the actor's open cohorts keep of a learner who has left them. The one that they left last comes first. */
+export async function listKept(actor: Actor, accountId: string): Promise<(Kept & { owner: WorkOwner })[]> {
+  if (actor.id === accountId) return [];
+  const rows = await database().membership.findMany({
+    where: {
+      accountId,
+      role: 'learner',
+      leftAt: { not: null },
+      gradesStaySince: { not: null },
+      cohort: managedBy(actor),
+    },
+    orderBy: { leftAt: 'desc' },
+    select: {
+      joinedAt: true,
+      leftAt: true,
+      account: { select: { name: true } },
+      cohort: { include: { assignments: true } },
+    },
+  });
+  return rows.map(({ joinedAt, leftAt, account, cohort }) => ({
+    katas: courseOf(cohort).katas.map(({ kata }) => kata),
+    joinedAt,
+    leftAt: leftAt!,
+    owner: { id: accountId, name: account.name, cohort: { id: cohort.id, name: cohort.name }, left: true },
+  }));
+}
+
+/** Returns null unless the work's author shares it with the actor, or it has stayed with one of the actor's cohorts. */
+export async function selectSubmitter(actor: Actor, work: Submitted): Promise<WorkOwner | null> {
+  const member = await selectWorkOwner(actor, work.accountId);
+  return member ?? (await listKept(actor, work.accountId)).find((kept) => isKept(kept, work))?.owner ?? null;
+}
+
+export const seesSubmitted = async (actor: Actor, work: Submitted): Promise<boolean> =>
+  (await selectSubmitter(actor, work)) !== null;
