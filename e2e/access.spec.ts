@@ -203,7 +203,10 @@ test.describe('one person in every role', () => {
     const found: Record<string, string[]> = {};
     for (const role of roles) {
       if (role === 'unagreed')
-        await database.membership.updateMany({ where: { accountId: owner.id }, data: { sharesSince: null } });
+        await database.membership.updateMany({
+          where: { accountId: owner.id },
+          data: { sharesSince: null, gradesStaySince: null },
+        });
       const keys = await keysOf(installation, database, asking[role]);
       const opened = new Map<string, string>();
       const leaks: string[] = [];

@@ -167,7 +167,9 @@ test('a learner in two cohorts chooses whom to ask, and no text widens the page 
   account,
   database,
 }) => {
-  const memberships = { create: { accountId: account.id, role: 'learner', sharesSince: new Date() } } as const;
+  const memberships = {
+    create: { accountId: account.id, role: 'learner', sharesSince: new Date(), gradesStaySince: new Date() },
+  } as const;
   await database.cohort.create({ data: { name: cohortName, joinCode: 'SECOND', memberships } });
   const id = await store(blaming);
   await page.setViewportSize({ width: 390, height: 844 });

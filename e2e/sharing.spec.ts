@@ -16,7 +16,7 @@ test('a learner who joined before sharing existed is asked once, and sees what i
 }) => {
   const cohortId = await makeCohort(database, account, other);
   const place = { cohortId_accountId: { cohortId, accountId: other.id } };
-  await database.membership.update({ where: place, data: { sharesSince: null } });
+  await database.membership.update({ where: place, data: { sharesSince: null, gradesStaySince: null } });
   await signIn(context, installation, other);
   await page.goto('/settings');
   const settings = page.getByRole('region', { name: cohortName });
@@ -24,11 +24,11 @@ test('a learner who joined before sharing existed is asked once, and sees what i
   await takeScreenshots(page, 'settings-not-shared', expectAccessible);
   await page.goto('/');
   const question = page.getByRole('region', { name: 'Your cohort' });
-  await expect(question).toContainText(`Share your work with the instructors of ${cohortName}?`);
+  await expect(question).toContainText(`Share your work, and let your grades stay with ${cohortName}?`);
   await takeScreenshots(page, 'share-question', expectAccessible);
-  await question.getByRole('button', { name: 'Share' }).focus();
+  await question.getByRole('button', { name: 'Agree' }).focus();
   await page.keyboard.press('Enter');
-  await expect(question.getByRole('status')).toHaveText('Your instructors can now see your work.');
+  await expect(question.getByRole('status')).toContainText('your grades now stay with the cohort');
   await expect(question.getByRole('status')).toBeFocused();
   await expect(question.getByRole('button')).toHaveCount(0);
   await page.reload();
@@ -41,5 +41,8 @@ test('a learner who joined before sharing existed is asked once, and sees what i
   await settings.getByRole('button', { name: 'Leave' }).press('Enter');
   await settings.getByRole('button', { name: 'Leave cohort' }).press('Enter');
   await expect(page.getByText('You’ve left the cohort.')).toBeFocused();
-  await expect(settings).toHaveCount(0);
+  await expect(settings).toContainText('Its instructors still see your grades');
+  await settings.getByRole('link', { name: 'View the page they see' }).click();
+  await expect(page.getByRole('region', { name: 'Submissions' })).toContainText('The cohort keeps only');
+  await takeScreenshots(page, 'former-learner', expectAccessible);
 });

@@ -1,6 +1,6 @@
 'use client';
 /** Creates an account and signs in. The first account needs the token from the printed link. */
-import { useActionState, useState } from 'react';
+import { type ReactNode, useActionState, useState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
@@ -17,9 +17,11 @@ interface NewAccountFormProps {
   token?: string;
   /** Initial values, for an invited person. */
   known?: { name: string; email: string };
+  /** Further hidden fields. */
+  children?: ReactNode;
 }
 
-export function NewAccountForm({ action, act, to, token, known }: NewAccountFormProps) {
+export function NewAccountForm({ action, act, to, token, known, children }: NewAccountFormProps) {
   const [signInRefusal, setSignInRefusal] = useState<string | null>(null);
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     const after = await action(before, data);
@@ -35,6 +37,7 @@ export function NewAccountForm({ action, act, to, token, known }: NewAccountForm
       <form ref={form} className="flex flex-col gap-4" action={send}>
         <Refusal message={general ?? refusalOf('token') ?? signInRefusal} />
         {token !== undefined && <input type="hidden" name="token" value={token} />}
+        {children}
         <Field
           key={`name ${typed('name')}`}
           label="Name"

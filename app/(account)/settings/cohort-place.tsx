@@ -8,12 +8,20 @@ import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
-import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork } from '#ui/sharing/what-instructors-see.ts';
+import { TermsField } from '#ui/sharing/terms-field.tsx';
+import {
+  neverSeen,
+  reachOfSharing,
+  seenOfEveryLearner,
+  seenOfSharedWork,
+  whatStays,
+  whatStaysOnEarlierTerms,
+} from '#ui/sharing/what-instructors-see.ts';
 import { Moment } from '#ui/time/moment.tsx';
 
 interface CohortPlaceProps {
   place: Place;
-  /** Submits the form that agrees to share. */
+  /** Submits the form that accepts today's terms. */
   send: (data: FormData) => void;
   pending: boolean;
   onLeft: (message: string) => void;
@@ -22,7 +30,7 @@ interface CohortPlaceProps {
 const listed = new Intl.ListFormat('en-GB');
 
 export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) {
-  const { id, name, instructors, kind } = place;
+  const { id, name, instructors, kind, gradesStay } = place;
   return (
     <section aria-label={name} className="mb-5 border-b border-line pb-5 text-13">
       <div className="flex items-start gap-4">
@@ -52,7 +60,7 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
             fields={{ cohort: id }}
             onDone={onLeft}
           >
-            <p>You keep your account and all your work. {reachOfSharing.afterwards}</p>
+            <p>You keep your account and all your work. {gradesStay ? whatStays : whatStaysOnEarlierTerms}</p>
             <p>To rejoin, you’ll need the join code or a link from an instructor.</p>
           </AskFirst>
         )}
@@ -60,12 +68,23 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
       <div className="mt-2 grid gap-2 text-ink-2">
         <Sight place={place} />
       </div>
-      {kind === 'keeps' && (
-        <form action={send} className="mt-3">
+      {(kind === 'keeps' || kind === 'shares') && !gradesStay && (
+        <form action={send} className="mt-4 grid justify-items-start gap-2">
+          <p className="font-medium">
+            {kind === 'shares' ? 'Let' : 'Share this too, and let'} your grades stay with the cohort?
+          </p>
+          <p className="text-ink-2">{whatStays}</p>
+          {kind === 'keeps' && (
+            <p className="text-ink-2">
+              While you’re a member, they would see everything listed above. {reachOfSharing.before}{' '}
+              {reachOfSharing.outside}
+            </p>
+          )}
+          <TermsField />
           <input type="hidden" name="cohort" value={id} />
           <input type="hidden" name="shares" value="yes" />
           <Button type="submit" aria-disabled={pending}>
-            Share this too
+            Agree
           </Button>
         </form>
       )}
@@ -75,12 +94,34 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
 
 /** What its instructors see. */
 function Sight({ place }: { place: Place }) {
+  const theirPage = (
+    <p>
+      <Link href={`/shared/${place.id}`}>View the page they see</Link>
+    </p>
+  );
   switch (place.kind) {
     case 'instructs':
       return <p>The other instructors can’t see your work.</p>;
     case 'archived':
-      return <p>This cohort is archived, so its instructors can’t see your work.</p>;
+      return (
+        <p>
+          This cohort is archived, so its instructors can’t see your work.{' '}
+          {place.gradesStay && 'They keep your final grades.'}
+        </p>
+      );
     case 'left':
+      if (place.archived)
+        return <p>You left this cohort, and it’s archived. Its instructors keep your final grades.</p>;
+      if (place.gradesStay)
+        return (
+          <>
+            <p>
+              You left this cohort. Its instructors still see your grades, and the written work and the code for its
+              course that you submitted as a member, before <Moment ms={place.at.getTime()} />.
+            </p>
+            {theirPage}
+          </>
+        );
       return (
         <p>
           You left this cohort. Its instructors can still see the analyses, arguments and explanations you submitted
@@ -91,6 +132,7 @@ function Sight({ place }: { place: Place }) {
     case 'keeps':
       return (
         <>
+          {place.gradesStay && <p>{whatStays}</p>}
           <p>
             Since <Moment ms={place.since.getTime()} />, they’ve been able to see:
           </p>
@@ -107,10 +149,8 @@ function Sight({ place }: { place: Place }) {
             {place.kind === 'shares' && `${reachOfSharing.before} ${reachOfSharing.outside} `}
             {neverSeen}
           </p>
-          <p>{reachOfSharing.afterwards}</p>
-          <p>
-            <Link href={`/shared/${place.id}`}>View the page they see</Link>
-          </p>
+          {!place.gradesStay && <p>{whatStaysOnEarlierTerms}</p>}
+          {theirPage}
         </>
       );
   }

@@ -22,6 +22,7 @@ import {
   type Appointee,
 } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
+import { withTerms } from './with-terms.ts';
 import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 
 const cohort = z.uuid(missing.cohort);
@@ -92,7 +93,7 @@ export async function archiveCohortByForm(_state: FormState, data: FormData): Pr
 export async function joinCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') }),
+      schema: withTerms(z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') })),
       who: requireActor,
       limit: 'joining',
       async act(actor, { code }): Promise<Outcome> {
@@ -141,16 +142,16 @@ export async function leaveCohortByForm(_state: FormState, data: FormData): Prom
   return answer(z.object({ cohort }), data, leave, () => 'You’ve left the cohort.');
 }
 
-/** Fields `cohort` and `shares`, "yes" or "no": whether its instructors may see the learner's work. */
+/** Fields `cohort` and `shares`, "yes" or "no": whether the learner accepts today's terms. */
 export async function answerSharingByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(
-    z.object({ cohort, shares: yesOrNo }),
+    withTerms(z.object({ cohort, shares: yesOrNo })),
     data,
     (actor, { cohort, shares }) => answerSharing(actor, cohort, shares === 'yes'),
     ({ shares }) =>
       shares === 'yes'
-        ? 'Your instructors can now see your work.'
-        : 'Nothing has changed. You can share your work later in Settings.',
+        ? 'Your instructors can see your work, and your grades now stay with the cohort.'
+        : 'Nothing has changed. You can agree later in Settings.',
   );
 }
 

@@ -39,7 +39,7 @@ async function earlierMember(): Promise<Class> {
 
 it('a member who joined before sharing existed is asked, and shares nothing until they agree', async () => {
   const { id, instructor, learner } = await earlierMember();
-  expect(await selectOptionalQuestion(learner)).toEqual({ id, name: 'Autumn' });
+  expect(await selectOptionalQuestion(learner)).toEqual({ id, name: 'Autumn', shares: false });
   expect(await listPlaces(learner)).toMatchObject([
     { id, kind: 'keeps', since: joinedAt, asked: false, instructors: ['Somebody', 'Somebody'] },
   ]);
@@ -53,7 +53,7 @@ it('a learner who agrees shares their work, and is not asked again', async () =>
   expect(await seesWorkOf(instructor, learner.id)).toBe(true);
   await answerSharing(learner, id, true);
   expect(await listPlaces(learner)).toMatchObject([{ kind: 'shares', since: agreedAt }]);
-  expect(await answerSharing(learner, id, false)).toEqual(refused('You already share your work with this cohort.'));
+  expect(await answerSharing(learner, id, false)).toEqual(refused('You’ve already agreed.'));
   expect(await seesWorkOf(instructor, learner.id)).toBe(true);
 });
 

@@ -4,7 +4,7 @@ import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
-import { listOwnCohorts } from './own-memberships.ts';
+import { listOwnCohorts, type OwnMembership } from './own-memberships.ts';
 import { mayAnswerSharing } from './policy.ts';
 import { isOfCohort } from './sharing.ts';
 
@@ -15,6 +15,8 @@ export type Place = {
   name: string;
   /** The instructors' names, in the order they joined. */
   instructors: string[];
+  /** Whether they have agreed that their grades and graded work stay with the cohort. */
+  gradesStay: boolean;
 } & (
   | { kind: 'instructs' }
   /** A learner in an archived cohort, whose instructors currently see no work. */
@@ -24,8 +26,8 @@ export type Place = {
    * A learner who joined when instructors saw less and has not agreed to more. `asked` means that they have declined.
    */
   | { kind: 'keeps'; since: Date; asked: boolean }
-  /** A learner who has left, but whose texts the instructors still see. */
-  | { kind: 'left'; at: Date }
+  /** A learner who has left, but whose texts or grades the instructors still see. */
+  | { kind: 'left'; at: Date; archived: boolean }
 );
 
 /**
@@ -53,12 +55,13 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
   ]);
   return memberships.flatMap(({ cohort, ...membership }): Place[] => {
     const instructors = cohort.memberships.map(({ account }) => account.name);
-    const place = { id: cohort.id, name: cohort.name, instructors };
+    const gradesStay = membership.gradesStaySince !== null;
+    const place = { id: cohort.id, name: cohort.name, instructors, gradesStay };
     const { role, joinedAt, leftAt, sharesSince, declinedAt } = membership;
     const archived = cohort.archivedAt !== null;
     if (leftAt !== null) {
-      const seen = !archived && role === 'learner' && texts.some((text) => isOfCohort(membership, text));
-      return seen ? [{ ...place, kind: 'left', at: leftAt }] : [];
+      const seen = gradesStay || (!archived && texts.some((text) => isOfCohort(membership, text)));
+      return role === 'learner' && seen ? [{ ...place, kind: 'left', at: leftAt, archived }] : [];
     }
     if (role === 'instructor') return [{ ...place, kind: 'instructs' }];
     if (archived) return [{ ...place, kind: 'archived' }];
@@ -67,31 +70,41 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
   });
 }
 
+/** A cohort whose learner is on earlier terms. `shares`: those already show their work. */
+export type Question = Pick<OwnMembership, 'id' | 'name' | 'shares'>;
+
 /** The next cohort whose sharing question the actor has not answered, or null. */
-export async function selectOptionalQuestion(actor: Actor): Promise<{ id: string; name: string } | null> {
+export async function selectOptionalQuestion(actor: Actor): Promise<Question | null> {
   const unanswered = (await listOwnCohorts(actor.id)).filter(({ answeredSharing }) => !answeredSharing);
   // Ids are in the order of creation.
   const [oldest] = unanswered.toSorted((one, other) => (one.id < other.id ? -1 : 1));
-  return oldest ? { id: oldest.id, name: oldest.name } : null;
+  return oldest ? { id: oldest.id, name: oldest.name, shares: oldest.shares } : null;
 }
 
-/** Stores a learner's answer. They can withdraw their agreement only by leaving. */
-export async function answerSharing(actor: Actor, cohortId: string, shares: boolean): Promise<CohortDone> {
+/** Stores a learner's answer to today's terms, which include sharing. A no leaves their earlier terms as they are. */
+export async function answerSharing(actor: Actor, cohortId: string, agrees: boolean): Promise<CohortDone> {
   const present = { cohortId, accountId: actor.id, leftAt: null };
   const membership = await database().membership.findFirst({ where: present, include: { cohort: true } });
   const decision = mayAnswerSharing(
     membership && {
       role: membership.role,
       archived: membership.cohort.archivedAt !== null,
-      shares: membership.sharesSince !== null,
+      gradesStay: membership.gradesStaySince !== null,
     },
-    shares,
+    agrees,
   );
   if (decision.kind === 'denied') return refused(decision.message);
+  const at = now();
   // If two tabs both agree, the earlier time is kept.
-  await database().membership.updateMany({
-    where: { ...present, sharesSince: null },
-    data: shares ? { sharesSince: now(), declinedAt: null } : { declinedAt: now() },
+  await database().$transaction(async (transaction) => {
+    await transaction.membership.updateMany({
+      where: { ...present, sharesSince: null },
+      data: agrees ? { sharesSince: at, declinedAt: null } : { declinedAt: at },
+    });
+    await transaction.membership.updateMany({
+      where: { ...present, gradesStaySince: null },
+      data: agrees ? { gradesStaySince: at, gradesDeclinedAt: null } : { gradesDeclinedAt: at },
+    });
   });
   return { kind: 'done' };
 }

@@ -16,8 +16,9 @@ export interface OwnMembership extends CourseRow, EnrolmentRow, StoredNotice {
   name: string;
   archived: boolean;
   role: CohortRole;
-  /** Whether the user has agreed or declined to share their work. */
+  /** Whether the user has accepted or declined today's terms. */
   answeredSharing: boolean;
+  shares: boolean;
   extraById: string | null;
 }
 
@@ -27,7 +28,8 @@ export const readMemberships = (
   accountId: string,
 ): Promise<OwnMembership[]> => reading.$queryRaw<OwnMembership[]>`
   select c.id, c.name, c."closedAt" is not null as archived, m.role::text,
-    (m."sharesSince" is not null or m."declinedAt" is not null) as "answeredSharing",
+    (m."gradesStaySince" is not null or m."gradesDeclinedAt" is not null) as "answeredSharing",
+    m."sharesSince" is not null as shares,
     m."extraById", c.notice, c."noticeAt", ${courseColumns}, ${enrolmentColumns}
   from ${enrolmentTables} join "Cohort" c on c.id = m."cohortId"
   where m."accountId" = ${accountId}::uuid and m."leftAt" is null

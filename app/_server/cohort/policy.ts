@@ -55,15 +55,15 @@ export function mayDismiss(actor: Actor, own: Role, member: { id: string; role: 
 }
 
 /**
- * Whether a learner may agree to share their work, or decline for now. `place` is null if they are not in the cohort.
+ * Whether a learner may accept today's terms, or decline for now. `place` is null if they are not in the cohort.
  */
 export function mayAnswerSharing(
-  place: { role: 'learner' | 'instructor'; archived: boolean; shares: boolean } | null,
+  place: { role: 'learner' | 'instructor'; archived: boolean; gradesStay: boolean } | null,
   answer: boolean,
 ): Decision {
   if (place?.role !== 'learner') return denied('You aren’t a learner in this cohort.');
   if (place.archived) return denied('This cohort is archived, so its instructors can’t see your work.');
-  return place.shares && !answer
-    ? denied('You already share your work with this cohort. To stop, leave the cohort in Settings.')
+  return place.gradesStay && !answer
+    ? denied('You’ve already agreed. To stop sharing new work, leave the cohort in Settings.')
     : allowed;
 }

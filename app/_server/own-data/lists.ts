@@ -27,7 +27,14 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
       where: { accountId },
       select: {
         cohort: { select: { name: true } },
-        ...{ role: true, joinedAt: true, leftAt: true, sharesSince: true, extraPercent: true, extraMinutes: true },
+        role: true,
+        joinedAt: true,
+        leftAt: true,
+        sharesSince: true,
+        gradesStaySince: true,
+        finalGrades: true,
+        extraPercent: true,
+        extraMinutes: true,
       },
     }),
   tokens: (accountId) =>

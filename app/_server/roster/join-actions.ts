@@ -5,6 +5,7 @@ import { z } from 'zod';
 import { emailSchema, nameSchema, newPasswordSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { mayChoosePassword } from '../account/policy.ts';
+import { withTerms } from '../cohort/with-terms.ts';
 import { refused } from '../refusal.ts';
 import { answerForm, type Outcome } from '../request/form-action.ts';
 import { requireActor, anybody } from '../session/session.ts';
@@ -22,7 +23,9 @@ import { joinInvited, signOnInvited, signUpInvited } from './accept.ts';
 export async function signUpByLink(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: z.object({ token: z.string(), name: nameSchema, email: emailSchema, password: newPasswordSchema }),
+      schema: withTerms(
+        z.object({ token: z.string(), name: nameSchema, email: emailSchema, password: newPasswordSchema }),
+      ),
       who: anybody,
       may: () => mayChoosePassword(),
       limit: 'signUpByAddress',
@@ -42,7 +45,7 @@ export async function signUpByLink(_state: FormState, data: FormData): Promise<F
 export async function signOnByLink(_state: FormState, data: FormData): Promise<FormState> {
   return answerArrivalForm(
     {
-      schema: z.object({ token: z.string(), arrival: z.string().max(100, problems.stale) }),
+      schema: withTerms(z.object({ token: z.string(), arrival: z.string().max(100, problems.stale) })),
       may: (_visitor, _input, { person }) => mayHaveNewAccount(person, { invited: true }),
       limit: 'signUpByAddress',
       async act(_visitor, { token }, { person }): Promise<Outcome> {
@@ -60,7 +63,7 @@ export async function signOnByLink(_state: FormState, data: FormData): Promise<F
 export async function joinByLink(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: z.object({ token: z.string() }),
+      schema: withTerms(z.object({ token: z.string() })),
       who: requireActor,
       limit: 'joining',
       async act(actor, { token }): Promise<Outcome> {

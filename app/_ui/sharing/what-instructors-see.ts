@@ -1,7 +1,7 @@
 /**
  * What a cohort's instructors and the operator see of its learners. The join page, the question on the home page and
  * the settings all show these lists, so learners agree to exactly what the settings say. If you show instructors more,
- * add it here and ask learners again.
+ * add it here and ask learners again (contract/teaching/terms.ts).
  */
 
 /** Seen for every learner in an open cohort, whether or not they share their work. */
@@ -15,7 +15,7 @@ export const seenOfEveryLearner = [
 export const seenOfSharedWork = [
   'where you stand on each requirement, with your times and number of tries',
   'every attempt: its times, drafts, opened hints and added minutes',
-  'every submission: its code, its verdict, the rules it broke, and whether the code was typed or pasted',
+  'every submission: its code, its verdict, the rules it broke, and how much of it was pasted at once',
   'the questions you ask them about a submission, on which they can also comment',
   'when you last worked, and whether you seem stuck',
   'your answers in the spotting drill, counted by concept',
@@ -25,10 +25,16 @@ export const seenOfSharedWork = [
 export const neverSeen =
   'They never see your password, runs of the visible scenario, or drafts of explanations and reviews that you haven’t submitted.';
 
-/** How far sharing reaches: into the past and to whom, outside the site, and after it ends. */
+/** How far sharing reaches: into the past and to whom, and outside the site. */
 export const reachOfSharing = {
   before: 'This includes work from before you joined. The operator of this site sees the same.',
   outside: 'They can export what they see, and may show your counterexamples in class without your name.',
-  afterwards:
-    'Once you leave, its instructors see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.',
 } as const;
+
+/** What outlasts a membership (app/_server/cohort/kept-work.ts). Every page that asks says this first. */
+export const whatStays =
+  'If you leave or are removed, the cohort’s instructors still see your grades, and what you submitted as a member: your code for the course’s katas, and your written work. They see no later work unless you rejoin. Once the cohort is archived, they see only your final grades.';
+
+/** The same for a learner who has not agreed to that. */
+export const whatStaysOnEarlierTerms =
+  'Once you leave, its instructors see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.';

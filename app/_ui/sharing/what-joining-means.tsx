@@ -1,10 +1,12 @@
 /** What a learner agrees to by joining a cohort. Every page that asks shows this. */
 import { SeenList } from './seen-list.tsx';
-import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork } from './what-instructors-see.ts';
+import { neverSeen, reachOfSharing, seenOfEveryLearner, seenOfSharedWork, whatStays } from './what-instructors-see.ts';
 
 export function WhatJoiningMeans() {
   return (
     <>
+      <h2 className="mt-6 mb-2">Your grades stay with the cohort</h2>
+      <p className="max-w-[68ch] text-ink-2">{whatStays}</p>
       <h2 className="mt-6 mb-2">What instructors will see</h2>
       <SeenList items={[...seenOfEveryLearner, ...seenOfSharedWork]} />
       <div className="mt-4 mb-6 grid max-w-[68ch] gap-3 text-ink-2">
@@ -16,7 +18,7 @@ export function WhatJoiningMeans() {
           Instructors review your written work, so you no longer assess it yourself. You’ll see the key once they accept
           it. Analyses and explanations that you’ve already assessed count in the cohort once they accept those too.
         </p>
-        <p>You can leave the cohort in Settings. {reachOfSharing.afterwards}</p>
+        <p>You can leave the cohort in Settings.</p>
       </div>
     </>
   );

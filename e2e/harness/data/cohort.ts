@@ -14,7 +14,8 @@ export async function makeCohort(
   instructor: TestAccount,
   learner?: TestAccount,
 ): Promise<string> {
-  const learns = learner ? [{ accountId: learner.id, role: 'learner' as const, sharesSince: new Date() }] : [];
+  const terms = { sharesSince: new Date(), gradesStaySince: new Date() };
+  const learns = learner ? [{ accountId: learner.id, role: 'learner' as const, ...terms }] : [];
   const memberships = { create: [{ accountId: instructor.id, role: 'instructor' as const }, ...learns] };
   const joinCode = instructor.id.slice(0, 8).toUpperCase();
   const { id } = await database.cohort.create({ data: { name: cohortName, joinCode, memberships } });

@@ -24,7 +24,8 @@ export async function enrol(database: PrismaClient, size: number): Promise<Cohor
     insert into "Membership" ("cohortId", "accountId", role)
     select ${id}::uuid, id, (case id when ${instructor}::uuid then 'instructor' else 'learner' end)::"CohortRole"
     from unnest(${people}::uuid[]) as id`;
-  await database.$executeRaw`update "Membership" set "sharesSince" = "joinedAt" where "cohortId" = ${id}::uuid`;
+  await database.$executeRaw`
+    update "Membership" set "sharesSince" = "joinedAt", "gradesStaySince" = "joinedAt" where "cohortId" = ${id}::uuid`;
   return { id, instructor, learners };
 }
 

@@ -1,21 +1,20 @@
 'use client';
-/**
- * Asks a learner whether to share their work, if they joined a cohort before instructors could see work. It asks once,
- * beside that work.
- */
+/** Asks a learner who joined a cohort on earlier terms whether they accept today's. It asks once, beside their work. */
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import { answerSharingByForm } from '#server/cohort/actions.ts';
+import type { Question } from '#server/cohort/agreement.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { SeenList } from '#ui/sharing/seen-list.tsx';
-import { neverSeen, reachOfSharing, seenOfSharedWork } from '#ui/sharing/what-instructors-see.ts';
+import { TermsField } from '#ui/sharing/terms-field.tsx';
+import { neverSeen, reachOfSharing, seenOfSharedWork, whatStays } from '#ui/sharing/what-instructors-see.ts';
 
 /** `cohort` is the one to ask about, or null if there is nothing left to ask. */
-export function ShareQuestion({ cohort }: { cohort: { id: string; name: string } | null }) {
+export function ShareQuestion({ cohort }: { cohort: Question | null }) {
   const router = useRouter();
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
     const after = await answerSharingByForm(before, data);
@@ -36,16 +35,24 @@ export function ShareQuestion({ cohort }: { cohort: { id: string; name: string }
       {cohort !== null && (
         <form action={send} className="grid gap-3 pt-3 text-13">
           <p className="wrap-anywhere">
-            Share your work with the instructors of <bdi>{visibleText(cohort.name)}</bdi>? They would also see:
+            {cohort.shares ? 'Let' : 'Share your work, and let'} your grades stay with{' '}
+            <bdi>{visibleText(cohort.name)}</bdi>?
           </p>
-          <SeenList items={seenOfSharedWork} />
-          <p className="text-ink-2">
-            {reachOfSharing.before} {reachOfSharing.outside} {neverSeen}
-          </p>
+          <p className="text-ink-2">{whatStays}</p>
+          {!cohort.shares && (
+            <>
+              <p>While you’re a member, they would also see:</p>
+              <SeenList items={seenOfSharedWork} />
+              <p className="text-ink-2">
+                {reachOfSharing.before} {reachOfSharing.outside} {neverSeen}
+              </p>
+            </>
+          )}
+          <TermsField />
           <input type="hidden" name="cohort" value={cohort.id} />
           <p className="flex gap-2">
             <Button type="submit" name="shares" value="yes" aria-disabled={pending}>
-              Share
+              Agree
             </Button>
             <Button type="submit" name="shares" value="no" look="ghost" aria-disabled={pending}>
               Not now

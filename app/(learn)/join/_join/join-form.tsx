@@ -5,6 +5,7 @@ import { idle } from '#contract/site/form-state.ts';
 import { joinCohortByForm } from '#server/cohort/actions.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { Joined } from './joined.tsx';
 
 interface JoinFormProps {
@@ -21,6 +22,7 @@ export function JoinForm({ code, name, children }: JoinFormProps) {
     <form action={send}>
       {children}
       <input type="hidden" name="code" value={code} />
+      <TermsField />
       {state.kind === 'refused' && (
         <p role="alert" className="note note-ochre mb-4">
           {state.message}

@@ -26,6 +26,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
     one.role,
     one.joinedAt.getTime(),
     one.removed,
+    one.role === 'learner' && !one.gradesStay ? 1 : 0,
   ]);
   return (
     <section>

@@ -15,6 +15,8 @@ interface Member {
   role: 'learner' | 'instructor';
   joinedMs: number;
   removed: boolean;
+  /** A learner who has not agreed that their grades stay with the cohort. */
+  earlierTerms: boolean;
 }
 
 /** A member on the way to the browser. The names of the fields would double the size of a large cohort's list. */
@@ -25,15 +27,17 @@ export type PackedMember = [
   role: Member['role'],
   joinedMs: number,
   removed: boolean,
+  earlierTerms: 0 | 1,
 ];
 
-const unpack = ([id, name, email, role, joinedMs, removed]: PackedMember): Member => ({
+const unpack = ([id, name, email, role, joinedMs, removed, earlierTerms]: PackedMember): Member => ({
   id,
   name,
   email,
   role,
   joinedMs,
   removed,
+  earlierTerms: earlierTerms === 1,
 });
 
 interface MembersProps {
@@ -65,6 +69,9 @@ export function Members({ cohort, count, members, own }: MembersProps) {
                 <bdi className="block truncate font-medium">{visibleText(member.name)}</bdi>
                 <bdi className="block truncate text-12 text-ink-2">{visibleText(member.email)}</bdi>
                 {member.removed && <span className="block text-12 text-ochre">Account removed</span>}
+                {member.earlierTerms && (
+                  <span className="block text-12 text-ochre">Earlier terms: grades don’t stay</span>
+                )}
               </span>
               <span className="num text-12 text-ink-3">
                 {member.role === 'instructor' && <b className="block font-medium text-ink-2">Instructor</b>}
@@ -85,7 +92,7 @@ interface DismissProps {
   onDone: (message: string) => void;
 }
 
-function Dismiss({ cohort, member: { id, name, email, role }, onDone }: DismissProps) {
+function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDone }: DismissProps) {
   return (
     <AskFirst
       quiet
@@ -108,8 +115,10 @@ function Dismiss({ cohort, member: { id, name, email, role }, onDone }: DismissP
       {role === 'learner' ? (
         <>
           <p>
-            They keep their account and all their work. You’ll still see the written work they’ve already submitted, but
-            nothing else.
+            They keep their account and all their work.{' '}
+            {earlierTerms
+              ? 'They’re on the earlier terms, so the gradebook will have no grades for them. You’ll still see the written work they’ve already submitted, but nothing else.'
+              : 'Their grades stay in the gradebook, and you’ll still see what they submitted for the course as a member. You won’t see later work.'}
           </p>
           <p>They can rejoin with the join code. To prevent that, replace the code.</p>
         </>

@@ -33,7 +33,7 @@ const deeds = {
     action: removeAccount,
     act: 'Remove account',
     follows:
-      'Removing the account immediately signs them out everywhere. Their submitted work is kept. Drafts of written work outside an attempt are deleted, and their record of completion is withdrawn. You can restore or erase the account later.',
+      'Removing the account immediately signs them out everywhere. Their submitted work is kept, but gradebooks leave them out until you restore the account. Drafts of written work outside an attempt are deleted, and their record of completion is withdrawn. You can restore or erase the account later.',
   },
   restore: {
     action: restoreAccountByForm,

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { stories } from '#content/spotting/stories/stories.ts';
 import type { serverActions } from '#contract/access/server-actions.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
+import { currentTerms as terms } from '#contract/teaching/terms.ts';
 import { makeConfirmationLink } from '#domain/mail/confirmation.ts';
 import * as account from '#server/account/actions.ts';
 import { endSessionByForm } from '#server/account/actions.ts';
@@ -90,7 +91,7 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'sign-on/linkSignOn': ({ owner }) =>
     post(signOn.linkSignOn, { arrival: 'a guess', email: `${owner}@example.test`, password }),
   'sign-on/unlinkSignOn': () => post(signOn.unlinkSignOn, { current: password }),
-  'roster/signOnByLink': () => post(invited.signOnByLink, { arrival: 'a guess', token: 'a guess' }),
+  'roster/signOnByLink': () => post(invited.signOnByLink, { arrival: 'a guess', token: 'a guess', terms }),
   'mail/requestConfirmationByForm': () => post(mail.requestConfirmationByForm, {}),
   async 'mail/confirmAddressByForm'({ owner }) {
     const sent = { accountId: owner, email: `${owner}@example.test`, createdAt: new Date(), dueAt: new Date() };
@@ -153,9 +154,10 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'record/makeOwnRecord': () => record.makeOwnRecord(),
   'record/withdrawOwnRecord': ({ record: token }) => record.withdrawOwnRecord(token),
   'cohort/makeCohortByForm': () => post(cohort.makeCohortByForm, { name: 'New' }),
-  'cohort/joinCohortByForm': ({ joinCode }) => post(cohort.joinCohortByForm, { code: joinCode }),
+  'cohort/joinCohortByForm': ({ joinCode }) => post(cohort.joinCohortByForm, { code: joinCode, terms }),
   'cohort/leaveCohortByForm': ({ cohort: id }) => post(cohort.leaveCohortByForm, { cohort: id }),
-  'cohort/answerSharingByForm': ({ cohort: id }) => post(cohort.answerSharingByForm, { cohort: id, shares: 'yes' }),
+  'cohort/answerSharingByForm': ({ cohort: id }) =>
+    post(cohort.answerSharingByForm, { cohort: id, shares: 'yes', terms }),
   'cohort/appointInstructorByForm': ({ cohort: id, owner }) =>
     post(cohort.appointInstructorByForm, { cohort: id, email: `${owner}@example.test` }),
   'cohort/renameCohortByForm': ({ cohort: id }) => post(cohort.renameCohortByForm, { cohort: id, name: 'Spring' }),
@@ -182,8 +184,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'roster/removeInvitationByForm': ({ invitation }) => post(roster.removeInvitationByForm, { invitation }),
   'roster/mailInvitationsByForm': ({ cohort: id }) => post(roster.mailInvitationsByForm, { cohort: id }),
   'roster/mailInvitationByForm': ({ invitation }) => post(roster.mailInvitationByForm, { invitation }),
-  'roster/signUpByLink': ({ code }) => post(invited.signUpByLink, { ...somebodyNew(), token: code }),
-  'roster/joinByLink': ({ code }) => post(invited.joinByLink, { token: code }),
+  'roster/signUpByLink': ({ code }) => post(invited.signUpByLink, { ...somebodyNew(), token: code, terms }),
+  'roster/joinByLink': ({ code }) => post(invited.joinByLink, { token: code, terms }),
   'assignment/setDatesByForm': ({ cohort: id }) =>
     post(assignment.setDatesByForm, { cohort: id, seen: emptyPlan, zone: 'Asia/Taipei' }),
   'announcement/setNotice': ({ cohort: id }) => announcement.setNotice({ cohort: id, text: 'Ten minutes left.' }),

@@ -2,6 +2,7 @@
 import { afterAll, afterEach, beforeEach, vi } from 'vitest';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
+import { currentTerms } from '#contract/teaching/terms.ts';
 import { hashPassword } from '#domain/account/password.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/session/actor.ts';
@@ -63,7 +64,11 @@ export async function post(
   fields: Record<string, string> = {},
 ): Promise<string> {
   const data = new FormData();
-  for (const [name, value] of Object.entries({ arrival: (await thisArrival())?.id ?? '', ...fields }))
+  for (const [name, value] of Object.entries({
+    arrival: (await thisArrival())?.id ?? '',
+    terms: currentTerms,
+    ...fields,
+  }))
     data.set(name, value);
   try {
     return ((await action(idle, data)) as { message: string }).message;

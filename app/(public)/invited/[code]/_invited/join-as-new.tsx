@@ -5,11 +5,13 @@ import { NewAccountForm } from '#app/(account)/_enter/new-account-form.tsx';
 import { SignOnLink } from '#app/(account)/_enter/sign-on-link.tsx';
 import { signInPath } from '#contract/account/own-path.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
+import { currentTerms } from '#contract/teaching/terms.ts';
 import { signOnByLink, signUpByLink } from '#server/roster/join-actions.ts';
 import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
 import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
 import { asInvited } from '#server/sign-on/person.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { TermsField } from '#ui/sharing/terms-field.tsx';
 
 interface JoinProps {
   code: string;
@@ -31,7 +33,9 @@ export async function JoinAsNew({ code, known }: JoinProps) {
     <>
       <h2>Create your account</h2>
       <SignOnLink to={here} />
-      <NewAccountForm action={signUpByLink} act="Join cohort" to="/" token={code} known={known} />
+      <NewAccountForm action={signUpByLink} act="Join cohort" to="/" token={code} known={known}>
+        <TermsField />
+      </NewAccountForm>
       <p className="text-13">
         <Link href={signInPath(here)}>I have an account</Link>
       </p>
@@ -46,7 +50,11 @@ async function JoinArrived({ code, known, arrival }: JoinProps & { arrival: Arri
       <h2>Create your account</h2>
       <ArrivedAs arrival={{ ...arrival, person: asInvited(arrival.person, known) }} />
       {decision.kind === 'allowed' ? (
-        <ArrivalForm action={signOnByLink} act="Join cohort" fields={{ arrival: arrival.id, token: code }} />
+        <ArrivalForm
+          action={signOnByLink}
+          act="Join cohort"
+          fields={{ arrival: arrival.id, token: code, terms: currentTerms }}
+        />
       ) : (
         <p className="note">{decision.message}</p>
       )}

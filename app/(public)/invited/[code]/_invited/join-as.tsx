@@ -4,6 +4,7 @@ import { useActionState } from 'react';
 import { idle } from '#contract/site/form-state.ts';
 import { joinByLink } from '#server/roster/join-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { signOut } from '#ui/shell/auth-client.ts';
 
 interface Person {
@@ -37,6 +38,7 @@ export function JoinAs({ code, signedIn, invited }: { code: string; signedIn: Pe
       )}
       <form action={send} className="flex flex-col gap-2">
         <input type="hidden" name="token" value={code} />
+        <TermsField />
         {state.kind === 'refused' && (
           <p role="alert" className="note note-ochre">
             {state.message}
