@@ -12,6 +12,8 @@ export interface Shares {
   rest: 'earned' | 'open' | null;
   /** The id of the submission in which they held. Null if none did. */
   submission: string | null;
+  /** Present if accepting the sentence would earn one more share. */
+  awaitsReview?: true;
 }
 
 export const fractionOf = ({ held, stages, rest }: Shares): number =>
@@ -44,7 +46,9 @@ export function sharesOf(work: readonly WorkItem[], kata: Kata, parts: Parts): S
     const shares = { held: outcome === 'passed' ? stages : held, stages, rest, submission: id };
     if (shares.held > 0 && fractionOf(shares) > fractionOf(best)) best = shares;
   }
-  return best;
+  if (parts.sentence?.kind !== 'in-review') return best;
+  const ifAccepted = sharesOf(work, kata, { ...parts, sentence: { ...parts.sentence, kind: 'met' } })!;
+  return fractionOf(ifAccepted) > fractionOf(best) ? { ...best, awaitsReview: true } : best;
 }
 
 const canEarn = ({ part, attempt, at }: SubmissionItem): boolean =>

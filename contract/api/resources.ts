@@ -48,6 +48,21 @@ export const cohortSchema = z.object({
   timeZone: z.string(),
 });
 
+const sharesSchema = z.object({
+  held: z.int().describe('How many of the `stages` earn a share.'),
+  stages: z.int(),
+  rest: z.enum(['earned', 'open']).nullable().describe('The share for writing and repeated passes, if there is one.'),
+  submission: z.uuid().nullable().describe('The one in which those stages held.'),
+  awaitsReview: z.boolean().optional().describe('True if an acceptance would earn one more share.'),
+});
+
+const adjustmentSchema = z.object({
+  points: z.number().nullable(),
+  dueAt: time.nullable(),
+  reason: z.string(),
+  at: time,
+});
+
 const gradeSchema = z.object({
   kata: z.string(),
   points: z.number(),
@@ -55,6 +70,18 @@ const gradeSchema = z.object({
   metAt: time.nullable(),
   dueAt: time.nullable(),
   lateness: z.enum(['not-late', 'overdue', 'late', 'excused']).describe('`overdue`: the work is still missing.'),
+  earned: z.number().optional().describe('What the work earns without adjustments.'),
+  missing: z.array(z.string()).optional().describe('What the work lacks, such as `pass`, `sentence` or `review`.'),
+  shares: sharesSchema.nullable().optional().describe('Null without partial credit.'),
+  adjusted: z
+    .enum(['no', 'yes', 'overtaken'])
+    .optional()
+    .describe('Whether an instructor set `points`. `overtaken`: later work would earn more.'),
+  adjustments: z
+    .array(adjustmentSchema)
+    .optional()
+    .describe('Oldest first. The latest points and the latest due time count.'),
+  movedMinutes: z.number().optional().describe('How far extra and granted minutes have moved `dueAt`.'),
 });
 
 export const gradebookRowSchema = z.object({
@@ -64,6 +91,7 @@ export const gradebookRowSchema = z.object({
   name: z.string(),
   email: z.string(),
   offRoster: z.boolean().describe('Whether the cohort has a roster that lacks them.'),
+  left: z.boolean().optional().describe('Whether they left or were dismissed. They may still have grades.'),
   ungraded: z.enum(['not joined', 'left', 'not shared']).nullable().describe('Why `total` and `grades` are null.'),
   total: z.number().nullable(),
   grades: z.array(gradeSchema).nullable(),

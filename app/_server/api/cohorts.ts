@@ -1,4 +1,5 @@
 /** The operations about cohorts. */
+import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { pageOf } from '#contract/api/paging.ts';
 import * as cohorts from '../cohort/queries.ts';
@@ -29,9 +30,22 @@ export const getGradebook: Handler<'getGradebook'> = async ({ actor }, { id, cur
 function rowOf(row: GradebookRow) {
   if (!isGraded(row))
     return { ...row, account: row.ungraded === 'not shared' ? row.id : null, total: null, grades: null };
-  const grades = row.grades.map((grade) => ({ ...grade, metAt: timeOf(grade.metMs), dueAt: timeOf(grade.dueMs) }));
-  return { ...row, account: row.id, ungraded: null, total: totalOf(grades), grades };
+  const grades = row.grades.map(gradeOf);
+  return { ...row, account: row.left ? null : row.id, ungraded: null, total: totalOf(grades), grades };
 }
+
+const gradeOf = (grade: Grade) => ({
+  ...grade,
+  metAt: timeOf(grade.metMs),
+  dueAt: timeOf(grade.dueMs),
+  missing: [...grade.missing],
+  adjustments: grade.adjustments.map(({ points, dueMs, reason, atMs }) => ({
+    points,
+    dueAt: timeOf(dueMs),
+    reason,
+    at: new Date(atMs).toISOString(),
+  })),
+});
 
 export const getExport: Handler<'getExport'> = async ({ actor }, { id, file }) => {
   const tooMany = await failureOfLimit(limits.apiExports, actor.id, 'exports');

@@ -2,6 +2,7 @@
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { dropFinalGrades, keepFinalGrades } from '#domain/grade/final-grades.ts';
 import { tell } from '#domain/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
@@ -27,6 +28,9 @@ export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): 
 
 type Cohort = Prisma.CohortGetPayload<object>;
 
+/** A change may read the grades of thousands, on a busy machine. */
+const patient = { timeout: 60_000 };
+
 /** Applies `change` to a cohort that the actor manages, while holding a lock on it. */
 export async function manage<Value>(
   actor: Actor,
@@ -39,7 +43,7 @@ export async function manage<Value>(
     await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
     const cohort = await transaction.cohort.findUnique({ where: { id: cohortId } });
     return cohort === null ? refused(missing.cohort) : change(transaction, cohort);
-  });
+  }, patient);
 }
 
 /** Refuses unless the actor manages the cohort. An unchanged name succeeds and is not logged. */
@@ -66,12 +70,15 @@ export const replaceJoinCode = (actor: Actor, cohortId: string): Promise<CohortD
 
 /**
  * Archives or restores a cohort. While it is archived, its codes admit nobody and its instructors see no learners'
- * work.
+ * work, only final grades.
  */
 export const archiveCohort = (actor: Actor, cohortId: string, archived: boolean): Promise<CohortDone> =>
   manage(actor, cohortId, async (transaction, { archivedAt }) => {
     if ((archivedAt !== null) === archived) return { kind: 'done' };
-    await transaction.cohort.update({ where: { id: cohortId }, data: { archivedAt: archived ? now() : null } });
+    const at = now();
+    if (archived) await keepFinalGrades(transaction, cohortId, at);
+    else await dropFinalGrades(transaction, cohortId);
+    await transaction.cohort.update({ where: { id: cohortId }, data: { archivedAt: archived ? at : null } });
     const kind = archived ? 'cohort-archived' : 'cohort-restored';
     await keepChange(transaction, { kind, detail: {}, by: actor.id, cohort: cohortId });
     await tell(transaction, { kind: 'cohort', id: cohortId });

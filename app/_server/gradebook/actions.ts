@@ -7,7 +7,7 @@ import { answerForm } from '../request/form-action.ts';
 import { answerJson } from '../request/json-action.ts';
 import { currentActor, requireActor, type Actor } from '../session/session.ts';
 import { excuseSchema, setExcuse } from './excuse.ts';
-import { caveatsOf, type Caveats } from './gradebook.ts';
+import { caveatsOf, type Caveats } from './caveats.ts';
 import { selectGradebook } from './select-gradebook.ts';
 
 /** Fields `cohort`, `account`, `kata` and `excused`, which is `yes` or `no`. */

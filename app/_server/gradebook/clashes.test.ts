@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { caveatsOf, type GradebookRow, type Student } from './gradebook.ts';
+import { caveatsOf } from './caveats.ts';
+import type { GradebookRow, Student } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { plainCsv } from './plain.ts';
 import { grade, someGradebook, zoe } from './testing/some-gradebook.ts';
@@ -14,6 +15,7 @@ const stranger = {
   section: null,
   offRoster: true,
   invited: false,
+  left: false,
   grades: [grade('raft-election'), grade('election-on-etcd')],
 };
 
@@ -38,6 +40,13 @@ test.each<[string, Partial<Student>]>([
 test('someone whom the roster dropped keeps their address against a stranger', () => {
   const dropped = { ...owner, offRoster: true };
   expect(filesOf({ ...stranger, email: owner.email }, dropped)).toEqual(filesOf(dropped));
+});
+
+test('removing a spare account ends its clash, but leaving gives a stranger no claim', () => {
+  const dropped = { ...owner, offRoster: true };
+  const former = { ...dropped, id: 'spare', left: true, grades: stranger.grades };
+  expect(filesOf(former, dropped)).toEqual(filesOf(dropped));
+  expect(filesOf(former, { ...stranger, email: owner.email })).toEqual(filesOf(former));
 });
 
 test('a student without grades does not get a stranger’s', () => {

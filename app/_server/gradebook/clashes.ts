@@ -9,6 +9,7 @@ interface Claimant {
   username: string | null;
   offRoster: boolean;
   invited: boolean;
+  left: boolean;
 }
 
 export interface Clash {
@@ -26,8 +27,12 @@ const columns: readonly ((person: Claimant) => string)[] = [
   ({ username, email }) => username ?? email,
 ];
 
-/** The latest roster outranks an earlier one, and that outranks an address which a learner typed. */
-const claimOf = ({ offRoster, invited }: Claimant): number => (!offRoster ? 2 : invited ? 1 : 0);
+/**
+ * The latest roster outranks an earlier one, and that outranks an address which a learner typed. Off the roster, a
+ * member outranks an equal who left: a spare account keeps its row, but removing it must still end the clash.
+ */
+const claimOf = ({ offRoster, invited, left }: Claimant): number =>
+  offRoster ? (invited ? 2 : 0) + (left ? 0 : 1) : 4;
 
 /**
  * Returns everyone who shares an identifier without having the best claim to it. Equal claims all lose, because a guess

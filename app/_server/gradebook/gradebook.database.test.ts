@@ -6,7 +6,7 @@ import { selectOptionalExport } from '../export/select-export.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
-import { caveatsOf } from './gradebook.ts';
+import { caveatsOf } from './caveats.ts';
 import { isGradebookFile, selectGradebook, selectGradebookFile } from './select-gradebook.ts';
 import { etcd, explain, pass, raft, someTerm } from './testing/term.ts';
 
@@ -45,11 +45,16 @@ test('lateness goes by when the work was submitted, and points by what an instru
   expect(await exported(term, 'name', 'total', 'raft_election_met_at', 'raft_election_late', 'note')).toEqual([
     'Ada|25|2020-10-25T23:59:00|no|',
     'Ben|20|2020-10-26T00:00:00|yes|',
-    'Cy|0||no|awaiting review',
-    'Di|0||no|awaiting review',
+    'Cy|0||no|awaiting review, Raft leader election: lacks only a review',
+    'Di|0||no|awaiting review, Raft leader election: lacks only a review',
     'Ed|0||yes|',
   ]);
-  expect(await caveats(term)).toEqual({ awaitingReview: 2, ungraded: 0, withoutId: 0, clashes: [] });
+  expect(await caveats(term)).toMatchObject({
+    awaitingReview: [{ name: 'Cy' }, { name: 'Di' }],
+    ungraded: 0,
+    withoutId: 0,
+    clashes: [],
+  });
 });
 
 test('everyone on the roster has a row, and a row without grades says why', async () => {
@@ -84,7 +89,7 @@ test('everyone on the roster has a row, and a row without grades says why', asyn
     '006|A|Gus Grissom|0|yes|',
   ]);
   expect((await exported(term, 'email'))[0]).toBe('s001@uni.test');
-  expect(await caveats(term)).toEqual({ awaitingReview: 0, ungraded: 3, withoutId: 1, clashes: [] });
+  expect(await caveats(term)).toMatchObject({ awaitingReview: [], left: [], ungraded: 3, withoutId: 1, clashes: [] });
 });
 
 test('a learner’s page shows their row, and nothing from another cohort', async () => {
@@ -102,7 +107,10 @@ test('a learner’s page shows their row, and nothing from another cohort', asyn
     { kata: etcd, points: 5, outOf: 5, submittedMs: Date.parse('2020-10-01T10:00Z') },
   ];
   expect(await sheetIn(term)).toMatchObject({ entry: { studentId: '001' }, work: { course: { grades } } });
-  expect(await sheetIn(other)).toMatchObject({ entry: null, work: { course: null } });
+  expect(await sheetIn(other)).toMatchObject({
+    entry: null,
+    work: { course: { grades: Array(4).fill({ points: 0, outOf: 1 }) } },
+  });
   expect(await exported(other, 'student_id', 'total', 'points_possible')).toEqual(['|0|4']);
 });
 
@@ -120,7 +128,7 @@ test('the matrix measures the completion standard, even in katas and languages t
   expect(await matrix()).toEqual(withCourse);
 });
 
-test('only a cohort’s managers get its gradebook, and not while it is archived', async () => {
+test('only a cohort’s managers get its gradebook, and not if it was archived without final grades', async () => {
   const { instructor, cohortId, ...term } = await someTerm();
   const fileFor = (actor: Actor) => selectGradebookFile(actor, cohortId, 'gradebook.xlsx');
   for (const actor of [await term.member('Ada'), (await someTerm()).instructor])

@@ -1,13 +1,12 @@
 /** A cohort's gradebook, before it is laid out as a file. */
 import type { SetKata } from '#content/course/course.ts';
-import { findClashes, type Clash } from './clashes.ts';
 import type { Grade } from '#content/course/grade.ts';
 
 export interface Gradebook {
-  katas: readonly SetKata[];
+  katas: readonly Pick<SetKata, 'kata' | 'points'>[];
   /** The IANA name of the cohort's zone. */
   zone: string;
-  /** When it was read, in ms since 1970. */
+  /** When it was read or the cohort was archived, in ms since 1970. */
   atMs: number;
   /** By name. */
   rows: readonly GradebookRow[];
@@ -39,27 +38,3 @@ export type GradedRow = Student & { grades: readonly Grade[] };
 export type GradebookRow = GradedRow | (Student & { ungraded: Ungraded });
 
 export const isGraded = (row: GradebookRow): row is GradedRow => 'grades' in row;
-
-/** Whether a review could still raise their total. */
-export const awaitsReview = (row: GradebookRow): boolean =>
-  isGraded(row) && row.grades.some(({ state }) => state === 'in-review');
-
-/** What an instructor should know before they hand the grades in. Each figure counts people. */
-export interface Caveats {
-  awaitingReview: number;
-  ungraded: number;
-  /** Among those with grades. Zero if the cohort uses no ids at all. */
-  withoutId: number;
-  /** One for each person whose grades the platforms' files leave out. */
-  clashes: Clash[];
-}
-
-export function caveatsOf({ rows }: Gradebook): Caveats {
-  const usesIds = rows.some(({ studentId }) => studentId !== null);
-  return {
-    awaitingReview: rows.filter(awaitsReview).length,
-    ungraded: rows.filter((row) => !isGraded(row)).length,
-    withoutId: rows.filter((row) => usesIds && isGraded(row) && row.studentId === null).length,
-    clashes: [...findClashes(rows)].flatMap(([row, clash]) => (isGraded(row) ? clash : [])),
-  };
-}

@@ -10,7 +10,17 @@ const runs = isFull && hasLibreOffice();
 if (isFull && !runs) process.stderr.write('Skipped the tests in LibreOffice. Install the package libreoffice-calc.\n');
 
 const grades = [25, null, 20, { date: '2026-10-03T10:06:00' }, 'no', 5, { date: '2026-11-03T00:30:00' }, 'yes'];
-const zeros = ['formula@example.test', 0, 'awaiting review, not on the roster', 0, null, 'excused', 0, null, 'yes'];
+const zeros = [
+  'formula@example.test',
+  0,
+  'awaiting review, not on the roster, Raft leader election: lacks only a review',
+  0,
+  null,
+  'excused',
+  0,
+  null,
+  'yes',
+];
 
 describe.runIf(runs).each(['de_DE', 'en_US', 'en_GB'])('LibreOffice with the locale %s @full', (locale) => {
   test('LibreOffice reads the workbook’s ids as text, its points as numbers and its dates as dates', async () => {

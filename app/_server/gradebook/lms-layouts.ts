@@ -5,11 +5,12 @@
  * because an empty cell can erase a grade. So are people whose identifier may be another's. No file has a byte order
  * mark, which an importer may take for part of the first heading.
  */
+import { titleOf } from '#content/course/grade.ts';
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
 import { findClashes } from './clashes.ts';
-import { titleOf, type Grade } from '#content/course/grade.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
+import { scoreOf } from './marks.ts';
 
 type ScoredRow = GradedRow & { scores: (number | null)[] };
 
@@ -19,12 +20,6 @@ function scoredRows({ rows, atMs }: Gradebook): ScoredRow[] {
     .filter(isGraded)
     .filter((row) => !clashes.has(row))
     .map((row) => ({ ...row, scores: row.grades.map((grade) => scoreOf(grade, atMs)) }));
-}
-
-/** Learners would see a 0 in their running grade, so a kata has no score while it awaits review or its due date. */
-function scoreOf({ state, points, metMs, dueMs }: Grade, atMs: number): number | null {
-  const hasTime = metMs === null && dueMs !== null && dueMs > atMs;
-  return state === 'in-review' || hasTime ? null : points;
 }
 
 /** Canvas tries `ID`, `SIS User ID`, `SIS Login ID` and then the name. `ID` is its own number, so it stays empty. */

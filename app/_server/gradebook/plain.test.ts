@@ -10,7 +10,7 @@ test('the CSV file has each learner’s points, dates on the cohort’s clocks, 
     '\uFEFFstudent_id,section,name,email,total,note,raft_election_points,raft_election_met_at,raft_election_late,' +
       'election_on_etcd_points,election_on_etcd_met_at,election_on_etcd_late,points_possible,time_zone',
     '0012345,01,"Zoë Müller, 李",zoe@example.test,25,,20,2026-10-03T10:06:00,no,5,2026-11-03T00:30:00,yes,25,Europe/Berlin',
-    `,,'=1+1,formula@example.test,0,"awaiting review, not on the roster",0,,excused,0,,yes,25,Europe/Berlin`,
+    `,,'=1+1,formula@example.test,0,"awaiting review, not on the roster, Raft leader election: lacks only a review",0,,excused,0,,yes,25,Europe/Berlin`,
     '1E5,01,Never Came,never@example.test,,not joined,,,,,,,25,Europe/Berlin',
     '',
   ]);

@@ -2,14 +2,15 @@
  * The plain gradebook's columns, for the CSV file and the workbook. As in every export, a column keeps its name and its
  * meaning.
  */
-import { totalOf } from '#content/course/points.ts';
 import type { Lateness } from '#content/course/due.ts';
+import { titleOf, type Grade } from '#content/course/grade.ts';
+import { totalOf } from '#content/course/points.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
 import { wallAt } from '#domain/cohort/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
-import { titleOf, type Grade } from '#content/course/grade.ts';
-import { awaitsReview, isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
+import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
+import { awaitsReview, marksOf } from './marks.ts';
 
 /** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */
 export type PlainCell = string | number | Date | null;
@@ -53,15 +54,18 @@ export function plainColumns({ katas, zone, rows }: Gradebook): Column[] {
   ];
 }
 
-const noteOf = (row: GradebookRow, clash: Clash | undefined): string | null =>
-  [
-    !isGraded(row) && row.ungraded,
-    awaitsReview(row) && 'awaiting review',
+/** Scripts look for the phrases about the whole row, so those come first and stand alone between commas. */
+function noteOf(row: GradebookRow, clash: Clash | undefined): string | null {
+  const grades = isGraded(row) ? row.grades : [];
+  const notes = [
+    isGraded(row) ? row.left && 'left' : row.ungraded,
+    grades.some(awaitsReview) && 'awaiting review',
     row.offRoster && 'not on the roster',
     clash && `shares ${clash.identifier} with ${clash.rival}`,
-  ]
-    .filter(Boolean)
-    .join(', ') || null;
+    ...grades.flatMap((grade) => marksOf(grade).map((mark) => `${titleOf(grade)}: ${mark}`)),
+  ];
+  return notes.filter(Boolean).join(', ') || null;
+}
 
 /**
  * Writes dates as `2027-02-12T23:59:00`. By default, LibreOffice 7.4 takes that for a date in any locale, but leaves it

@@ -1,20 +1,21 @@
 /** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
 import { now } from '#domain/clock.ts';
+import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
+import { database } from '../database.ts';
 import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
 import { formats } from '../export/formats.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
-import { database } from '../database.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { plainCsv } from './plain.ts';
 import { listStudents, type Enrolled } from './students.ts';
 import { workbookOf, workbookType } from './workbook.ts';
 
-/** Nobody sees an archived cohort's work, and a file of empty cells could pass for its grades. */
+/** For an archived cohort without final grades. A file of empty cells could pass for them. */
 export const archived = refused(
   'This cohort is archived, so its grades are hidden. Restore it to export its gradebook.',
 );
@@ -27,16 +28,18 @@ export async function selectGradebook(
 ): Promise<{ kind: 'found'; cohortName: string; gradebook: Gradebook } | Refused> {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null) return refused(missing.cohort);
-  if (cohort.archived) return archived;
+  const final = cohort.archived ? await readFinalGrades(database(), cohortId) : null;
+  if (cohort.archived && final === null) return archived;
   const students = choose(await listStudents(cohort));
   const ids = students.flatMap((one) => ('accountId' in one ? one.accountId : []));
-  const { course, learners } = await readGrades(database(), cohortId, ids);
-  const atMs = now().getTime();
+  const { course, learners } = final ?? (await readGrades(database(), cohortId, ids));
+  const atMs = final?.atMs ?? now().getTime();
   const rows = students.map((one): GradebookRow => {
     if ('ungraded' in one) return one;
     const learner = learners.get(one.accountId);
-    // They may have left between the two reads.
-    return learner ? { ...one, grades: learner.grades } : { ...one, ungraded: 'left' };
+    if (learner) return { ...one, left: learner.leftMs !== null, grades: learner.grades };
+    // On the earlier terms, sharing ends with archiving, or with leaving between the two reads.
+    return final ? { ...one, ungraded: 'not shared' } : { ...one, left: true, ungraded: 'left' };
   });
   return { kind: 'found', cohortName: cohort.name, gradebook: { katas: course.katas, zone: course.zone, atMs, rows } };
 }

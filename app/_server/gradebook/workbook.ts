@@ -30,7 +30,8 @@ export async function workbookOf(gradebook: Gradebook): Promise<Uint8Array<Array
 
 /** A spreadsheet never computes a text cell, and the format `@` keeps it text even after an edit. */
 function typed(cell: PlainCell): Cell {
-  if (typeof cell === 'string') return { value: visibleText(cell), type: String, format: '@' };
+  if (typeof cell === 'string')
+    return { value: visibleText(cell), type: String, format: '@', wrap: cell.length > widthMax };
   return cell instanceof Date ? { value: cell, type: Date, format: dateFormat, align: 'left' } : cell;
 }
 

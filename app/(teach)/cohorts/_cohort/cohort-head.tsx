@@ -59,7 +59,7 @@ export function CohortHead({ cohort, notice, waiting }: CohortHeadProps) {
           <Link href={`/cohorts/${id}/break-it`} className={buttonClass()}>
             Levels won
           </Link>
-          <ExportMenu cohort={id} />
+          <ExportMenu cohort={id} archived={archived} />
         </>
       )}
       {waiting > 0 && (

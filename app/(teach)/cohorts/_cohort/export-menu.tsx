@@ -20,7 +20,8 @@ const rawFiles = { matrix: 'Matrix', attempts: 'Attempts', submissions: 'Submiss
 
 const unchecked: Checked = { kind: 'refused', message: 'Couldn’t check the grades. Reload the page and try again.' };
 
-export function ExportMenu({ cohort }: { cohort: string }) {
+/** An archived cohort shows no work, so it has no raw data. */
+export function ExportMenu({ cohort, archived }: { cohort: string; archived: boolean }) {
   const [checked, setChecked] = useState<Checked | null>(null);
   const file = (name: string) => ({ href: `/cohorts/${cohort}/export/${name}`, download: true });
   return (
@@ -29,7 +30,7 @@ export function ExportMenu({ cohort }: { cohort: string }) {
       look={buttonClass({}, 'w-full')}
       // On a phone the button may be anywhere in its row, so the panel spans the page.
       className="max-wide:static"
-      width="w-72 max-wide:inset-x-4 max-wide:top-auto max-wide:w-auto"
+      width="w-80 max-wide:inset-x-4 max-wide:top-auto max-wide:w-auto"
       onOpen={() => void checkGradebook({ cohort }).then(setChecked, () => setChecked(unchecked))}
       button={
         <>
@@ -53,23 +54,17 @@ export function ExportMenu({ cohort }: { cohort: string }) {
         ))}
       </ul>
       <GradebookCaveats checked={checked} />
-      <ul aria-label="Raw data" className="mt-2 border-t border-line pt-2 text-ink-2">
-        {Object.entries(rawFiles).map(([name, title]) => (
-          <li key={name} className="flex items-center pl-2 text-13">
-            <span className="flex-1">{title}</span>
-            {['CSV', 'JSON'].map((type) => (
-              <a
-                key={type}
-                {...file(`${name}.${type.toLowerCase()}`)}
-                className={`${panelItem} w-14! justify-center`}
-                aria-label={`${title} as ${type}`}
-              >
-                {type}
+      {!archived && (
+        <ul aria-label="Raw data" className="mt-2 border-t border-line pt-2 text-ink-2">
+          {Object.entries(rawFiles).map(([name, title]) => (
+            <li key={name}>
+              <a {...file(`${name}.csv`)} className={`${panelItem} pl-8!`}>
+                {title} as CSV
               </a>
-            ))}
-          </li>
-        ))}
-      </ul>
+            </li>
+          ))}
+        </ul>
+      )}
     </Disclosure>
   );
 }

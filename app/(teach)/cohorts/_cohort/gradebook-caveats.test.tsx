@@ -1,20 +1,38 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { Caveats } from '#server/gradebook/gradebook.ts';
+import type { Caveats } from '#server/gradebook/caveats.ts';
 import { pageTextOf } from '#server/testing/page-text.ts';
 import { GradebookCaveats } from './gradebook-caveats.tsx';
 
 function wordsFor(some: Partial<Caveats>): string {
-  const caveats = { awaitingReview: 0, ungraded: 0, withoutId: 0, clashes: [], ...some };
+  const caveats = {
+    awaitingReview: [],
+    lackingWriting: [],
+    overtaken: [],
+    left: [],
+    ungraded: 0,
+    withoutId: 0,
+    clashes: [],
+    ...some,
+  };
   return pageTextOf(renderToStaticMarkup(<GradebookCaveats checked={{ kind: 'found', caveats }} />)).text;
 }
 
 it('the export warns of each gap in the grades, even if it affects one learner', () => {
   expect(wordsFor({})).toBe('');
-  expect(wordsFor({ awaitingReview: 1 })).toContain('1 learner has 0 points for a kata until you review');
+  const ada = [{ name: 'Ada', katas: ['Clocks', 'Raft'] }];
+  expect(wordsFor({ awaitingReview: ada })).toBe('A review could raise their points: Ada: Clocks, Raft');
+  expect(wordsFor({ lackingWriting: ada })).toContain('only a sentence or a revision: Ada');
+  expect(wordsFor({ overtaken: ada })).toContain('more than their adjusted points: Ada');
+  expect(wordsFor({ left: [{ name: 'Ada', katas: [] }] })).toMatch(/keep their grades: Ada$/);
   expect(wordsFor({ ungraded: 1 })).toContain('1 learner has no grades');
   expect(wordsFor({ withoutId: 1 })).toBe('1 learner has no student ID.');
   expect(wordsFor({ clashes: [{ name: 'Ada', identifier: '12', rival: 'Ben' }] })).toMatch(
     /leave out 1 learner\..* Ada shares 12 with Ben\.$/,
   );
+});
+
+it('the export names everyone, and folds a long list', () => {
+  const left = ['Ada', 'Ben', 'Cy', 'Di', 'Ed'].map((name) => ({ name, katas: [] }));
+  expect(wordsFor({ left })).toMatch(/Ada Ben Cy 2 more Di Ed$/);
 });

@@ -2,15 +2,14 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Checked } from '#server/gradebook/actions.ts';
+import type { Caveats } from '#server/gradebook/caveats.ts';
 import type { Clash } from '#server/gradebook/clashes.ts';
-import type { Caveats } from '#server/gradebook/gradebook.ts';
+import { AffectedNote } from './affected-note.tsx';
 
 const have = (count: number): string => `${counted(count, 'learner')} ${count === 1 ? 'has' : 'have'}`;
 
-const sentencesOf = ({ awaitingReview, ungraded, withoutId }: Caveats) =>
+const sentencesOf = ({ ungraded, withoutId }: Caveats) =>
   [
-    awaitingReview > 0 &&
-      `${have(awaitingReview)} 0 points for a kata until you review their written work. Platforms get no score for it.`,
     ungraded > 0 && `${have(ungraded)} no grades: see the gradebook’s notes for the reason.`,
     withoutId > 0 && `${have(withoutId)} no student ID.`,
   ].filter((sentence) => sentence !== false);
@@ -19,10 +18,10 @@ const sentencesOf = ({ awaitingReview, ungraded, withoutId }: Caveats) =>
 export function GradebookCaveats({ checked }: { checked: Checked | null }) {
   const sentences = checked === null ? [] : checked.kind === 'found' ? sentencesOf(checked.caveats) : [checked.message];
   return (
-    <div aria-live="polite">
-      {checked?.kind === 'found' && <Clashes clashes={checked.caveats.clashes} />}
+    <div aria-live="polite" className="grid gap-2 not-empty:mt-2">
+      {checked?.kind === 'found' && <Named caveats={checked.caveats} />}
       {sentences.length > 0 && (
-        <div className="note note-ochre mt-2 flex-col gap-1! px-2! py-2!">
+        <div className="note note-ochre flex-col gap-1! px-2! py-2!">
           {sentences.map((sentence) => (
             <p key={sentence}>{sentence}</p>
           ))}
@@ -32,13 +31,25 @@ export function GradebookCaveats({ checked }: { checked: Checked | null }) {
   );
 }
 
+function Named({ caveats }: { caveats: Caveats }) {
+  return (
+    <>
+      <Clashes clashes={caveats.clashes} />
+      <AffectedNote people={caveats.awaitingReview}>A review could raise their points:</AffectedNote>
+      <AffectedNote people={caveats.lackingWriting}>They lack only a sentence or a revision:</AffectedNote>
+      <AffectedNote people={caveats.overtaken}>Later work would earn more than their adjusted points:</AffectedNote>
+      <AffectedNote people={caveats.left}>They left, but the files keep their grades:</AffectedNote>
+    </>
+  );
+}
+
 /** A whole class may have joined by the code, and still await matching. */
 const shownMax = 5;
 
 function Clashes({ clashes }: { clashes: readonly Clash[] }) {
   if (clashes.length === 0) return null;
   return (
-    <div className="note note-ochre mt-2 flex-col gap-1! px-2! py-2!">
+    <div className="note note-ochre flex-col gap-1! px-2! py-2!">
       <p>
         The platforms’ files leave out {counted(clashes.length, 'learner')}. Match or correct them under Invite people.
       </p>

@@ -1,0 +1,48 @@
+/** What an instructor should know before they hand the grades in. Pure. */
+import { titleOf, type Grade } from '#content/course/grade.ts';
+import { findClashes, type Clash } from './clashes.ts';
+import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
+import { awaitsReview, lacksOnlyWriting } from './marks.ts';
+
+export interface Affected {
+  name: string;
+  /** Their titles. Empty if the matter concerns no single kata. */
+  katas: string[];
+}
+
+/** Each list is by name, and each figure counts people. */
+export interface Caveats {
+  awaitingReview: Affected[];
+  lackingWriting: Affected[];
+  /** Their later work would earn more than their adjusted points. */
+  overtaken: Affected[];
+  /** Former members with grades, whom a platform may no longer know. */
+  left: Affected[];
+  ungraded: number;
+  /** Among those with grades. Zero if the cohort uses no ids at all. */
+  withoutId: number;
+  /** One for each person whose grades the platforms' files leave out. */
+  clashes: Clash[];
+}
+
+export function caveatsOf({ rows }: Gradebook): Caveats {
+  const usesIds = rows.some(({ studentId }) => studentId !== null);
+  const graded = rows.filter(isGraded);
+  return {
+    awaitingReview: affectedAmong(graded, awaitsReview),
+    lackingWriting: affectedAmong(graded, lacksOnlyWriting),
+    overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),
+    left: graded.filter(({ left }) => left).map(({ name }) => ({ name, katas: [] })),
+    ungraded: rows.length - graded.length,
+    withoutId: graded.filter(({ studentId }) => usesIds && studentId === null).length,
+    clashes: [...findClashes(rows)].flatMap(([row, clash]) => (isGraded(row) ? clash : [])),
+  };
+}
+
+export const affectedAmong = (
+  rows: readonly GradedRow[],
+  applies: (grade: Grade, row: GradedRow) => boolean,
+): Affected[] =>
+  rows
+    .map((row) => ({ name: row.name, katas: row.grades.filter((grade) => applies(grade, row)).map(titleOf) }))
+    .filter(({ katas }) => katas.length > 0);

@@ -1,0 +1,59 @@
+/**
+ * What `Membership.finalGrades` holds. Later versions must read what this one stored, so a new field must be optional,
+ * and no value may go. It holds no names and no text: an adjustment's reason stays in its own row. Moments are in ms
+ * since 1970.
+ */
+import { z } from 'zod';
+
+const sharesSchema = z.object({
+  held: z.int(),
+  stages: z.int(),
+  rest: z.enum(['earned', 'open']).nullable(),
+  submission: z.string().nullable(),
+  awaitsReview: z.literal(true).optional(),
+});
+
+const missingSchema = z.enum([
+  'pass',
+  'from-memory',
+  'argument',
+  'new-argument',
+  'analyses',
+  'second-analysis',
+  'new-analysis',
+  'sentence',
+  'new-sentence',
+  'review',
+]);
+
+/** The fields mean the same as in a `Grade`. */
+const gradeSchema = z.object({
+  kata: z.string(),
+  points: z.number(),
+  outOf: z.number(),
+  earned: z.number(),
+  adjusted: z.enum(['no', 'yes', 'overtaken']),
+  state: z.enum(['met', 'in-review', 'returned', 'no-sentence', 'open']),
+  missing: z.array(missingSchema).readonly(),
+  shares: sharesSchema.nullable(),
+  metMs: z.number().nullable(),
+  submittedMs: z.number().nullable(),
+  dueMs: z.number().nullable(),
+  movedMinutes: z.number(),
+  excused: z.boolean(),
+  lateness: z.enum(['not-late', 'overdue', 'late', 'excused']),
+});
+
+export const finalGradesSchema = z.object({
+  version: z.literal(1),
+  /** When the cohort was archived. */
+  atMs: z.number(),
+  /** The IANA name of the cohort's zone. */
+  zone: z.string(),
+  /** Null if they were still a member. */
+  leftMs: z.number().nullable(),
+  /** One per set kata, so they also say what the course was. */
+  grades: z.array(gradeSchema).readonly(),
+});
+
+export type StoredGrades = z.infer<typeof finalGradesSchema>;

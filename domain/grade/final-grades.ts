@@ -1,0 +1,57 @@
+/** Stores and reads an archived cohort's grades, in a fixed number of statements. Checks no policy. */
+import type { SetKata } from '#content/course/course.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import type { Reading } from '../bulk-sql.ts';
+import { finalGradesSchema, type StoredGrades } from './final-format.ts';
+import { readEnrolments } from './read-enrolments.ts';
+import { readGrades, type GradedLearner } from './read-grades.ts';
+
+export interface FinalGrades {
+  course: { katas: readonly Pick<SetKata, 'kata' | 'points'>[]; zone: string };
+  /** When the cohort was archived, in ms since 1970. */
+  atMs: number;
+  /** By account id. */
+  learners: ReadonlyMap<string, Pick<GradedLearner, 'grades' | 'leftMs'>>;
+}
+
+/** Keeps the grades of those who agreed that they stay. The caller must hold the cohort's lock. */
+export async function keepFinalGrades(
+  transaction: Prisma.TransactionClient,
+  cohortId: string,
+  at: Date,
+): Promise<void> {
+  const { course, learners } = await readGrades(transaction, cohortId);
+  const rows = [...learners].map(([id, { grades, leftMs }]) => {
+    const stored: StoredGrades = { version: 1, atMs: at.getTime(), zone: course.zone, leftMs, grades };
+    // The schema drops every field that it does not name.
+    return { id, grades: finalGradesSchema.parse(stored) };
+  });
+  await transaction.$executeRaw`
+    update "Membership" set "finalGrades" = kept.grades
+    from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as kept(id uuid, grades jsonb)
+    where "cohortId" = ${cohortId}::uuid and "accountId" = kept.id and "gradesStaySince" is not null`;
+}
+
+export async function dropFinalGrades(transaction: Prisma.TransactionClient, cohortId: string): Promise<void> {
+  await transaction.$executeRaw`
+    update "Membership" set "finalGrades" = null where "cohortId" = ${cohortId}::uuid and "finalGrades" is not null`;
+}
+
+/** Null if the cohort has none: it is open, an earlier version archived it, or nobody's grades stay. */
+export async function readFinalGrades(reading: Reading, cohortId: string): Promise<FinalGrades | null> {
+  const rows = await reading.$queryRaw<{ id: string; text: string }[]>`
+    select "accountId" as id, "finalGrades"::text as text from "Membership"
+    where "cohortId" = ${cohortId}::uuid and "finalGrades" is not null`;
+  const stored = rows.map(({ id, text }) => ({ id, ...finalGradesSchema.parse(JSON.parse(text)) }));
+  const [first] = stored;
+  if (first === undefined) return null;
+  // Nobody can add or undo an adjustment while the cohort is archived.
+  const enrolments = await readEnrolments(reading, { id: cohortId, zone: first.zone });
+  const learners = stored.map(({ id, grades, leftMs }) => {
+    const all = enrolments.get(id)?.adjustments ?? [];
+    const whole = grades.map((grade) => ({ ...grade, adjustments: all.filter(({ kata }) => kata === grade.kata) }));
+    return [id, { grades: whole, leftMs }] as const;
+  });
+  const katas = first.grades.map(({ kata, outOf }) => ({ kata, points: outOf }));
+  return { course: { katas, zone: first.zone }, atMs: first.atMs, learners: new Map(learners) };
+}
