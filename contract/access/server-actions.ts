@@ -113,6 +113,7 @@ export const serverActions = {
   'incident/withdrawIncidentByForm': formOf(managers),
   'extra-time/setExtraTimeByForm': formOf(managers),
   'gradebook/setExcuseByForm': formOf(managers),
+  'gradebook/checkArchiving': doneBy(managers),
   'gradebook/checkGradebook': doneBy(managers),
 
   // What instructors tell a whole cohort: mayManageCohort (cohort/policy.ts).

@@ -1,6 +1,11 @@
 /** Whose points a change to a course or to verdicts would move. Pure. */
 import type { Grade } from '#content/course/grade.ts';
-import type { CohortGrades } from './read-grades.ts';
+
+/** A cohort's grades, live or final. */
+interface Grades {
+  course: { katas: readonly { kata: string }[] };
+  learners: ReadonlyMap<string, { grades: readonly Grade[] }>;
+}
 
 export interface PointChange {
   accountId: string;
@@ -11,7 +16,7 @@ export interface PointChange {
 }
 
 /** In the order of the account ids, for the learners who have grades on both sides. */
-export function pointChanges(before: CohortGrades, after: CohortGrades): PointChange[] {
+export function pointChanges(before: Grades, after: Grades): PointChange[] {
   const katas = [...new Set([...before.course.katas, ...after.course.katas].map(({ kata }) => kata))];
   const ids = [...before.learners.keys()].filter((id) => after.learners.has(id)).toSorted();
   return ids.flatMap((accountId) =>

@@ -102,6 +102,7 @@ const acts = names.filter((name) => {
 const changesNobodyElse: readonly string[] = [
   'cohort/findAppointeeByEmail',
   'cohort/joinCohortByForm',
+  'gradebook/checkArchiving',
   'gradebook/checkGradebook',
   'mail/sendTestByForm',
   'review/saveRemark',

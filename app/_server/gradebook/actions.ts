@@ -8,6 +8,7 @@ import { answerJson } from '../request/json-action.ts';
 import { currentActor, requireActor, type Actor } from '../session/session.ts';
 import { excuseSchema, setExcuse } from './excuse.ts';
 import { caveatsOf, type Caveats } from './caveats.ts';
+import { previewArchiving, type Previewed } from './preview-archiving.ts';
 import { selectGradebook } from './select-gradebook.ts';
 
 /** Fields `cohort`, `account`, `kata` and `excused`, which is `yes` or `no`. */
@@ -25,4 +26,12 @@ export async function checkGradebook(given: { cohort: string }): Promise<Checked
 async function check(actor: Actor, { cohort }: { cohort: string }): Promise<Checked> {
   const found = await selectGradebook(actor, cohort);
   return found.kind === 'found' ? { kind: 'found', caveats: caveatsOf(found.gradebook) } : found;
+}
+
+/** Says what `archiveCohortByForm` would do to the grades, given the same fields. Changes nothing. */
+export async function checkArchiving(given: { cohort: string; archived: string }): Promise<Previewed> {
+  const schema = z.object({ cohort: z.uuid(missing.cohort), archived: z.enum(['yes', 'no']) });
+  const act = (actor: Actor, { cohort, archived }: z.infer<typeof schema>) =>
+    previewArchiving(actor, cohort, archived === 'yes');
+  return answerJson({ schema, act }, await currentActor(), given);
 }

@@ -7,6 +7,7 @@ import { selectFirstSteps } from '#server/board/first-steps.ts';
 import { selectOptionalPulse } from '#server/board/pulse.ts';
 import { selectOptionalBoard } from '#server/board/select-board.ts';
 import { selectOptionalCohort } from '#server/cohort/queries.ts';
+import { selectGradebook } from '#server/gradebook/select-gradebook.ts';
 import { countWaitingIn, requireTeacher } from '#server/review/teaching.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { Checklist } from '#ui/controls/checklist.tsx';
@@ -19,6 +20,7 @@ import { packRows } from '../_board/packed-rows.ts';
 import { CohortDetails } from '../_cohort/cohort-details.tsx';
 import { CohortHead } from '../_cohort/cohort-head.tsx';
 import { cohortTitle } from '../_cohort/cohort-title.ts';
+import { FinalGrades } from '../_cohort/final-grades.tsx';
 import { listFirstSteps } from '../_cohort/first-steps.ts';
 import { LiveCohort } from '../_cohort/live-cohort.tsx';
 import './cohort.css';
@@ -47,11 +49,12 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const works = board !== null && !cohort.archived && cohort.learners > 0;
   const hasWork = board?.rows.some(({ work }) => work === null || work.cells.some(({ tries }) => tries > 0)) ?? false;
   const steps = cohort.archived || hasWork ? null : await selectFirstSteps(id);
+  const final = cohort.archived ? await selectGradebook(actor, id) : null;
   return (
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
-        <CohortHead cohort={cohort} notice={notice} waiting={waiting} />
+        <CohortHead cohort={cohort} notice={notice} waiting={waiting} hasFinalGrades={final?.kind === 'found'} />
         {notice && (
           <div className="mb-5">
             <NoticeLine from={cohort.name} notice={notice} />
@@ -70,7 +73,8 @@ export default async function CohortPage({ params }: CohortPageProps) {
                 nowMs={nowMs}
               />
             )}
-            {cohort.archived && <NoBoard />}
+            {final?.kind === 'found' && <FinalGrades gradebook={final.gradebook} />}
+            {final?.kind === 'refused' && <NoBoard />}
           </div>
           <div className="cohort-side">
             {works && <CohortWork cohort={cohort} board={board} side={side} nowMs={nowMs} />}
@@ -83,7 +87,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
   );
 }
 
-/** Replaces the board of an archived cohort. */
+/** Replaces the board of an archived cohort that has no final grades. */
 function NoBoard() {
   return (
     <section className="flex items-start gap-6 py-6 max-wide:flex-col">

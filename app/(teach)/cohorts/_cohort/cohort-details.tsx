@@ -1,11 +1,12 @@
 /** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name and archiving. */
 import type { ReactNode } from 'react';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { archiveCohortByForm, replaceJoinCodeByForm, stepDownByForm } from '#server/cohort/actions.ts';
+import { replaceJoinCodeByForm, stepDownByForm } from '#server/cohort/actions.ts';
 import type { CohortDetail } from '#server/cohort/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';
+import { ArchiveCohort } from './archive-cohort.tsx';
 import { JoinCode } from './join-code.tsx';
 import { Members, type PackedMember } from './members.tsx';
 import { RenameCohort } from './rename-cohort.tsx';
@@ -81,7 +82,7 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
         <RenameCohort cohort={id} name={name} />
       </Details>
       <Details title={archived ? 'Restore' : 'Archive'}>
-        <Archive cohort={id} archived={archived} />
+        <ArchiveCohort cohort={id} archived={archived} />
       </Details>
       <ul className="lines">
         <li>
@@ -89,31 +90,6 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
         </li>
       </ul>
     </section>
-  );
-}
-
-function Archive({ cohort, archived }: { cohort: string; archived: boolean }) {
-  const consequence = archived
-    ? 'The join code and links will work again, and instructors will be able to see learners’ work.'
-    : 'No one will be able to join, and instructors won’t see learners’ work. Learners with no other cohort will see the keys and assess themselves. Nothing is deleted, and you can restore the cohort at any time.';
-  return (
-    <>
-      <p className="mb-2 text-13 text-ink-2">
-        {archived
-          ? 'Restore the cohort to continue with the same people.'
-          : 'Archive the cohort when the term is over. Export the results first if you need them.'}
-      </p>
-      <AskFirst
-        label={archived ? 'Restore cohort' : 'Archive cohort'}
-        question={archived ? 'Restore this cohort?' : 'Archive this cohort?'}
-        yes={archived ? 'Restore' : 'Archive'}
-        no="Cancel"
-        action={archiveCohortByForm}
-        fields={{ cohort, archived: archived ? 'no' : 'yes' }}
-      >
-        <p>{consequence}</p>
-      </AskFirst>
-    </>
   );
 }
 

@@ -15,10 +15,12 @@ interface CohortHeadProps {
   notice: Notice | null;
   /** How many of this cohort's texts await this instructor's review. */
   waiting: number;
+  hasFinalGrades: boolean;
 }
 
-export function CohortHead({ cohort, notice, waiting }: CohortHeadProps) {
+export function CohortHead({ cohort, notice, waiting, hasFinalGrades }: CohortHeadProps) {
   const { id, name, learners, archived, joinCode } = cohort;
+  const hasGradebook = archived ? hasFinalGrades : learners + cohort.former.length > 0;
   return (
     <header className="cohort-head">
       <div>
@@ -59,9 +61,9 @@ export function CohortHead({ cohort, notice, waiting }: CohortHeadProps) {
           <Link href={`/cohorts/${id}/break-it`} className={buttonClass()}>
             Levels won
           </Link>
-          <ExportMenu cohort={id} archived={archived} />
         </>
       )}
+      {hasGradebook && <ExportMenu cohort={id} archived={archived} />}
       {waiting > 0 && (
         <Link href={queueAddress({ cohort: id })} className={buttonClass({ look: 'primary' })}>
           Review {waiting}

@@ -21,7 +21,7 @@ function wordsFor(some: Partial<Caveats>): string {
 it('the export warns of each gap in the grades, even if it affects one learner', () => {
   expect(wordsFor({})).toBe('');
   const ada = [{ name: 'Ada', katas: ['Clocks', 'Raft'] }];
-  expect(wordsFor({ awaitingReview: ada })).toBe('A review could raise their points: Ada: Clocks, Raft');
+  expect(wordsFor({ awaitingReview: ada })).toBe('They lack only a review for more points: Ada: Clocks, Raft');
   expect(wordsFor({ lackingWriting: ada })).toContain('only a sentence or a revision: Ada');
   expect(wordsFor({ overtaken: ada })).toContain('more than their adjusted points: Ada');
   expect(wordsFor({ left: [{ name: 'Ada', katas: [] }] })).toMatch(/keep their grades: Ada$/);

@@ -35,7 +35,7 @@ function Named({ caveats }: { caveats: Caveats }) {
   return (
     <>
       <Clashes clashes={caveats.clashes} />
-      <AffectedNote people={caveats.awaitingReview}>A review could raise their points:</AffectedNote>
+      <AffectedNote people={caveats.awaitingReview}>They lack only a review for more points:</AffectedNote>
       <AffectedNote people={caveats.lackingWriting}>They lack only a sentence or a revision:</AffectedNote>
       <AffectedNote people={caveats.overtaken}>Later work would earn more than their adjusted points:</AffectedNote>
       <AffectedNote people={caveats.left}>They left, but the files keep their grades:</AffectedNote>

@@ -201,5 +201,6 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
   'gradebook/setExcuseByForm': ({ cohort: id, owner }) =>
     post(gradebook.setExcuseByForm, { cohort: id, account: owner, kata: 'raft-election', excused: 'yes' }),
+  'gradebook/checkArchiving': ({ cohort: id }) => gradebook.checkArchiving({ cohort: id, archived: 'yes' }),
   'gradebook/checkGradebook': ({ cohort: id }) => gradebook.checkGradebook({ cohort: id }),
 };

@@ -1,0 +1,85 @@
+/** An archived cohort's grades. Nothing links to a learner's page, because their work is hidden. */
+import type { Lateness } from '#content/course/due.ts';
+import { titleOf, type Grade } from '#content/course/grade.ts';
+import { totalOf } from '#content/course/points.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { isGraded, type Gradebook, type GradebookRow, type Ungraded } from '#server/gradebook/gradebook.ts';
+import { marksOf, stillHasTime } from '#server/gradebook/marks.ts';
+import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
+import { Moment } from '#ui/time/moment.tsx';
+import './final-grades.css';
+
+export function FinalGrades({ gradebook: { katas, rows, atMs } }: { gradebook: Gradebook }) {
+  const columns = [
+    'Learner',
+    columnOf('Total', totalOf(katas)),
+    ...katas.map((set) => columnOf(titleOf(set), set.points)),
+  ];
+  return (
+    <section className="min-w-0">
+      <h2 id="final-grades">Final grades</h2>
+      <p className="mt-1 mb-4 text-ink-2">
+        Archived <Moment ms={atMs} />. Restore the cohort to change a grade or see learners’ work.
+      </p>
+      <div className="scroll-sideways" tabIndex={0} role="region" aria-labelledby="final-grades">
+        <table className="ledger final-grades">
+          <LedgerHead columns={columns} />
+          <tbody>
+            {rows.map((row) => (
+              <Row key={row.id} row={row} katas={katas.length} atMs={atMs} />
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  );
+}
+
+const columnOf = (title: string, outOf: number): Column => [
+  <span key={title}>
+    {title} <small>out of {outOf}</small>
+  </span>,
+];
+
+const ungradedWords: Record<Ungraded, string> = {
+  'not joined': 'Never joined',
+  left: 'Grades not kept',
+  'not shared': 'Grades not kept',
+};
+
+function Row({ row, katas, atMs }: { row: GradebookRow; katas: number; atMs: number }) {
+  return (
+    <tr>
+      <th scope="row">
+        <bdi>{visibleText(row.name)}</bdi> <Marks marks={[row.studentId, row.left && 'left']} />
+      </th>
+      {isGraded(row) ? (
+        <>
+          <td className="font-semibold">{totalOf(row.grades)}</td>
+          {row.grades.map((grade) => (
+            <td key={grade.kata}>
+              {grade.points} <Marks marks={[...marksOf(grade), timingOf(grade, atMs)]} />
+            </td>
+          ))}
+        </>
+      ) : (
+        <td colSpan={katas + 1}>{ungradedWords[row.ungraded]}</td>
+      )}
+    </tr>
+  );
+}
+
+const lateWords: Record<Lateness, string | null> = {
+  'not-late': null,
+  overdue: 'overdue',
+  late: 'late',
+  excused: 'lateness excused',
+};
+
+const timingOf = (grade: Grade, atMs: number): string | null =>
+  stillHasTime(grade, atMs) ? 'not yet due' : lateWords[grade.lateness];
+
+function Marks({ marks }: { marks: readonly (string | false | null)[] }) {
+  const text = marks.filter(Boolean).join(', ');
+  return text === '' ? null : <small>{visibleText(text)}</small>;
+}
