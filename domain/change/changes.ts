@@ -80,6 +80,8 @@ export const changeDetails = {
   'minutes-granted': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
   /** Written by `npm run regrade`. `outcome` is that of the wrong verdict. */
   'pass-added': z.object({ kata: z.string(), submission: z.string(), outcome: z.string() }),
+  /** Likewise, for each cohort: what the work earns, and the `adjusted` points if they stand instead. */
+  'points-regraded': z.object({ kata: z.string(), from: z.number(), to: z.number(), adjusted: z.number().nullable() }),
   /** Without its text, which instructors see only while the learner shares their work. */
   'comment-written': z.object({ kata: z.string(), submission: z.string() }),
   'request-closed': z.object({ kata: z.string(), submission: z.string() }),

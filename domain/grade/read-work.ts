@@ -47,7 +47,7 @@ function attemptItem(row: AttemptColumns): AttemptItem {
 }
 
 /** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
-function passItem(row: PassRow): SubmissionItem {
+export function passItem(row: PassRow): SubmissionItem {
   const { id, kata, language, pastedPercent, part } = row;
   const [at, attempt] = [new Date(row.atMs), attemptItem(row)];
   return {

@@ -14,7 +14,8 @@ export type AttemptColumns = Pick<AttemptItem, 'kata' | 'end' | 'mode' | 'number
   endedMs: number | null;
 };
 
-const attemptColumns = Prisma.sql`a.id as "attemptId", a."end"::text, a.mode::text, a.number,
+/** Of the attempt `a`. */
+export const attemptColumns = Prisma.sql`a.id as "attemptId", a."end"::text, a.mode::text, a.number,
   ${ms('a."startedAt"')} as "startedMs", ${ms('a."deadlineAt"')} as "deadlineMs", ${ms('a."endedAt"')} as "endedMs"`;
 
 export type PassRow = AttemptColumns &

@@ -1,9 +1,9 @@
 /**
- * Judges again the submissions that an older suite failed, and adds any passes, dated at submission. It never removes a
- * pass. A submission with an internal error gets its verdict, pass or fail.
+ * Judges again the submissions that an older suite failed, and adds any passes, dated at submission. A failure gets the
+ * stages that its verdict lacks, and an internal error gets its verdict. It never removes a pass or lowers points.
  *
- *     npm run regrade                            shows who would gain a pass, and why; changes nobody's standing
- *     npm run regrade -- --apply                 shows the same, then adds the passes
+ *     npm run regrade                            shows who would gain a pass or points; changes nobody's standing
+ *     npm run regrade -- --apply                 shows the same, then stores the verdicts
  *     npm run regrade -- --kata raft-election --since 2026-11-01 --json
  *
  * It may run beside the site. After Ctrl-C, the next run continues where this one stopped.
@@ -48,31 +48,28 @@ async function main(): Promise<void> {
 async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags, signal: AbortSignal): Promise<void> {
   // The judge's processes inherit this priority, so all other work on the machine goes first.
   setPriority(constants.priority.PRIORITY_LOW);
-  const [{ createJudge }, { readSeedKey }, { findGains }, { addPass, settleError }, { passesOf, reportText }] =
+  const [{ createJudge }, { readSeedKey }, { findGains }, { applyVerdicts }, { changedBy, passesOf, reportText }] =
     await Promise.all([
       import('#grader/judge.ts'),
       import('#domain/seed-key.ts'),
       import('./regrade/regrade.ts'),
-      import('./regrade/add-pass.ts'),
+      import('./regrade/apply.ts'),
       import('./regrade/report.ts'),
     ]);
   const judge = createJudge({ katas: suiteFiles(), children: 1, log, seedKey: () => readSeedKey(database) });
   const report = await findGains({ ...scope, database, judge, signal, log }).finally(() => judge.close());
   if (!json) console.log(reportText(report));
-  const { gains, settled = [] } = report;
-  let added = 0;
-  let replaced = 0;
+  const ids = changedBy(report);
   // An interrupted run has not shown everything yet.
-  if (apply && !signal.aborted) {
-    for (const { id } of gains) if (await addPass(database, id)) added += 1;
-    for (const id of settled) if (await settleError(database, id)) replaced += 1;
-  }
-  if (json) return console.log(JSON.stringify({ ...report, added }, null, 2));
+  const applied = await applyVerdicts(database, apply && !signal.aborted ? ids : []);
+  const { pass: added, settled: replaced, stages: supplied } = applied;
+  if (json) return console.log(JSON.stringify({ ...report, added, supplied }, null, 2));
   if (added > 0) console.log(`Added ${passesOf(added)}, backdated to when the work was submitted.`);
   if (replaced > 0) console.log(`Replaced ${counted(replaced, 'internal error')} with a failing verdict.`);
-  if (added + replaced === 0 && gains.length + settled.length > 0)
+  if (supplied > 0) console.log(`Supplied the stages of ${counted(supplied, 'submission')}.`);
+  if (added + replaced + supplied === 0 && ids.length > 0)
     console.log(
-      `Nothing was changed. To add these ${settled.length > 0 ? 'verdicts' : 'passes'}: ${commandLine('regrade', '--apply')}`,
+      `Nothing was changed. To add these ${ids.length > report.gains.length ? 'verdicts' : 'passes'}: ${commandLine('regrade', '--apply')}`,
     );
 }
 
@@ -104,7 +101,7 @@ const isDay = (text: string, day: Date): boolean =>
 /** A running site has migrated the database only to its own version, which may be older. */
 async function requireSchema(database: PrismaClient): Promise<void> {
   const [row] = await database.$queryRaw<{ there: boolean }[]>`
-    select exists (select from pg_attribute where attrelid = to_regclass('"Submission"') and attname = 'rejudgeAt') as there`;
+    select exists (select from pg_attribute where attrelid = to_regclass('"Regrade"') and attname = 'stagesCompared') as there`;
   if (!row!.there) throw new OperatorError('the site is running an older version. Restart it with this version first.');
 }
 

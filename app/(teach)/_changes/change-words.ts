@@ -121,6 +121,8 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Granted ${counted(detail.minutes, 'minute')} for ${kataTitle(detail.kata)}`;
     case 'pass-added':
       return `Added a pass for ${kataTitle(detail.kata)} on a submission that ${detail.outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`;
+    case 'points-regraded':
+      return `Regraded ${kataTitle(detail.kata)} from ${detail.from} to ${counted(detail.to, 'point')}${detail.adjusted === null ? '' : `, but the adjustment to ${detail.adjusted} stands`}`;
     case 'comment-written':
       return `Commented on a submission for ${kataTitle(detail.kata)}`;
     case 'request-closed':

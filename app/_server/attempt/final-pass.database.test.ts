@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
-import { addPass } from '#ops/commands/regrade/add-pass.ts';
+import { applyVerdicts } from '#ops/commands/regrade/apply.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
@@ -82,7 +82,7 @@ describe('giving up', () => {
       // The learner's request has found no pass, but has not committed yet.
       await transaction.attempt.update({ where: { id: attempt }, data: { endedAt: second(3), end: 'abandoned' } });
       let added = false;
-      const adding = addPass(database(), submission).finally(() => (added = true));
+      const adding = applyVerdicts(database(), [submission]).finally(() => (added = true));
       await eventually(async () => expect(added || (await someoneAwaitsALock())).toBe(true));
       return { adding };
     });

@@ -20,8 +20,10 @@ export type Surroundings = {
   regraded: Regraded | null;
 };
 
-interface Regraded {
+export interface Regraded {
   at: Date;
+  /** What it has now: a pass, another verdict, or the same verdict with today's stages. */
+  got: 'pass' | 'verdict' | 'stages';
   outcome: ShownOutcome;
   /** The titles of the rules that the verdict reported as broken, worst first, or its error message. */
   said: string;
@@ -31,6 +33,7 @@ interface Regraded {
 type EarlierRow = Pick<Gist, 'unfinished' | 'stages'> & {
   at: Date;
   kind: Verdict['kind'];
+  suite: string;
   rules: string[];
   ending: string;
 };
@@ -48,7 +51,7 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
     database().attempt.findUniqueOrThrow({ where: { id: attemptId }, select: { startedAt: true, deadlineAt: true } }),
     database().$queryRaw<EarlierRow[]>`
       select "addedAt" as at, verdict->>'kind' as kind, verdict->'unfinished' as unfinished, verdict->'stages' as stages,
-        jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
+        verdict->>'suite' as suite, jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
         coalesce(split_part(verdict->>'error', chr(10), 1), verdict->>'message', verdict->>'resource', '') as ending
       from (select "addedAt", "earlierVerdict" as verdict from "Regrade" where "submissionId" = ${id}::uuid and "addedAt" is not null) as earlier`,
   ]);
@@ -67,10 +70,13 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
 }
 
 async function regradedOf(
-  { kata, language }: SubmissionDetail,
-  { at, kind, unfinished, stages, rules, ending }: EarlierRow,
+  { kata, language, state }: SubmissionDetail,
+  { at, kind, suite, unfinished, stages, rules, ending }: EarlierRow,
 ): Promise<Regraded> {
-  if (unfinished) return { at, outcome: shownOutcome({ kind, unfinished, stages: stages ?? undefined }), said: '' };
+  const verdict = state.kind === 'done' ? state.verdict : null;
+  const got = verdict?.kind === 'passed' ? 'pass' : verdict?.suite === suite ? 'stages' : 'verdict';
+  if (unfinished)
+    return { at, got, outcome: shownOutcome({ kind, unfinished, stages: stages ?? undefined }), said: '' };
   const nameRule = quoted(await readRuleTitles());
-  return { at, outcome: kind, said: rules.map((rule) => nameRule(kata, rule, language)).join(', ') || ending };
+  return { at, got, outcome: kind, said: rules.map((rule) => nameRule(kata, rule, language)).join(', ') || ending };
 }

@@ -82,7 +82,7 @@ const forOperators = {
     },
   },
   regrade: {
-    does: 'rejudges submissions that may deserve a pass, and shows who would gain one',
+    does: 'rejudges older failures, and shows who would gain a pass or points',
     options: {
       '--apply': 'also stores the results',
       ...oneKata,

@@ -6,7 +6,9 @@ import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Judge } from '#grader/judge.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { gainOf, type Result } from './gain.ts';
 import type { StoredFailure } from './stored-failures.ts';
+import { resultIn } from './waiting.ts';
 
 export interface Regrading {
   database: PrismaClient;
@@ -29,17 +31,18 @@ export async function suiteOfToday(
  * nothing is recorded and the next run tries again. `onJudged` gets the new verdict's kind.
  */
 export async function judgeAgain(
-  failures: readonly Pick<StoredFailure, 'id' | 'kata' | 'part' | 'outcome'>[],
+  failures: readonly Pick<StoredFailure, 'id' | 'kata' | 'part'>[],
   { database, judge, signal }: Regrading,
   onJudged: (submission: string, outcome: string) => void,
 ): Promise<void> {
-  for (const { id, kata, part, outcome } of failures) {
+  for (const { id, kata, part } of failures) {
     await untilNobodyWaits(database, signal);
     if (signal.aborted) return;
-    const { language, source } = await database.submission.findUniqueOrThrow({
-      where: { id },
-      select: { language: true, source: true },
-    });
+    const [row] = await database.$queryRaw<{ language: string; source: Uint8Array; stored: Result }[]>`
+      select language, source, ${resultIn('verdict')} as stored from "Submission" where id = ${id}::uuid and state = 'done'`;
+    // Since it was listed, its account has been erased or a worker has taken it.
+    if (row === undefined) continue;
+    const { language, source, stored } = row;
     const request = {
       kata,
       part: part ?? undefined,
@@ -48,9 +51,8 @@ export async function judgeAgain(
     };
     const verdict = await judge.grade(request);
     if (verdict.kind !== 'internal-error') {
-      const replaces = verdict.kind === 'passed' || outcome === 'internal-error';
-      const pass = replaces ? (verdict as Prisma.InputJsonObject) : Prisma.DbNull;
-      const data = { suite: verdict.suite, at: new Date(), outcome: verdict.kind, pass };
+      const pass = gainOf(kata, stored, verdict) ? (verdict as Prisma.InputJsonObject) : Prisma.DbNull;
+      const data = { suite: verdict.suite, at: new Date(), outcome: verdict.kind, stagesCompared: true, pass };
       await database.regrade.upsert({
         where: { submissionId: id },
         create: { submissionId: id, ...data },

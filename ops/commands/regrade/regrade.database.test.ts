@@ -20,10 +20,10 @@ import { selectStanding } from '#server/standing/work.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/submission/queries.ts';
 import { after, kata, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { addPass, settleError } from './add-pass.ts';
+import { applyVerdicts } from './apply.ts';
 import { someoneWaits } from './judge-again.ts';
 import { findGains } from './regrade.ts';
-import type { Report } from './report.ts';
+import { changedBy, type Report } from './report.ts';
 
 withServerDatabase();
 
@@ -51,8 +51,7 @@ const find = (over: { judge?: Pick<Judge, 'grade'>; signal?: AbortSignal } = {})
 /** As `npm run regrade -- --apply` does. */
 async function regrade(): Promise<Report> {
   const report = await find();
-  for (const { id } of report.gains) await addPass(database(), id);
-  for (const id of report.settled ?? []) await settleError(database(), id);
+  await applyVerdicts(database(), changedBy(report));
   return report;
 }
 
@@ -153,7 +152,7 @@ it('a pass of an older suite stays, even if the program would fail today', async
   const id = await failed(actor, wrong, passed);
   expect(await regrade()).toMatchObject({ judged: 0, gains: [] });
   expect(await database().submission.findUniqueOrThrow({ where: { id } })).toMatchObject({ verdict: passed });
-  expect(await addPass(database(), id)).toBe(false);
+  expect(await applyVerdicts(database(), [id])).toEqual({ pass: 0, settled: 0, stages: 0 });
 });
 
 it('a regraded pass counts in a given-up attempt, unless the learner gave up after a pass', async () => {
@@ -188,7 +187,7 @@ it('a regrade reports an internal error, changes nothing and tries again next ti
   };
   expect(await find({ judge: broken })).toMatchObject({ judged: 1, unjudged: [id], gains: [] });
   expect(await find()).toMatchObject({ judged: 1, unjudged: [], gains: [{ id }] });
-  await addPass(database(), id);
+  await applyVerdicts(database(), [id]);
 });
 
 it('a regrade gives each stored internal error its verdict, even after the learner gave up', async () => {
@@ -201,7 +200,6 @@ it('a regrade gives each stored internal error its verdict, even after the learn
   await database().submission.updateMany({ where: { attemptId: attempt }, data: { rejudgeAt: startedAt } });
 
   expect(await find()).toMatchObject({ judged: 2, gains: [{ id: good, worth: 'counts' }], settled: [bad] });
-  expect(await addPass(database(), bad)).toBe(false);
   expect(await outcomeOf(bad)).toBe('internal-error');
 
   await regrade();

@@ -1,13 +1,16 @@
-/** A whole regrade, from today's suites to the list of learners who gain a pass. */
+/** A whole regrade, from today's suites to the report of who gains what. */
 import { findKata } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import type { Judge } from '#grader/judge.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { Gain } from './gain.ts';
 import { judgeAgain, suiteOfToday } from './judge-again.ts';
+import { pointEffects, readGraded } from './point-effects.ts';
 import type { Report } from './report.ts';
-import { listGains, listLeft, listSettled, type TodaysSuite } from './stored-failures.ts';
+import { listLeft, listRejudged, type Scope, type TodaysSuite } from './stored-failures.ts';
+import { readWaiting } from './waiting.ts';
 
 export interface Asked {
   database: PrismaClient;
@@ -22,7 +25,7 @@ export interface Asked {
 /** How often to report progress. */
 const tellMs = 10_000;
 
-/** Judges the remaining failures, and lists those that now pass but do not have the pass yet. Changes no submission. */
+/** Judges the remaining failures, and reports what `--apply` would change. Changes no submission. */
 export async function findGains({ database, judge, katas, since, signal, log }: Asked): Promise<Report> {
   const suites: TodaysSuite[] = [];
   for (const kata of katas) {
@@ -60,7 +63,21 @@ export async function findGains({ database, judge, katas, since, signal, log }: 
   } finally {
     clearInterval(telling);
   }
-  const gains = await listGains(database, { suites, since });
-  const settled = (await listSettled(database, { suites, since })).map(({ id }) => id);
-  return { judged, left: left.length - judged, unjudged, gains, settled };
+  const found = await readGains(database, { suites, since });
+  return { judged, left: signal.aborted ? left.length - judged : 0, unjudged, ...found };
+}
+
+async function readGains(database: PrismaClient, scope: Scope): Promise<Omit<Report, 'judged' | 'left' | 'unjudged'>> {
+  const rejudged = await listRejudged(database, scope);
+  const ids = rejudged.map(({ id }) => id);
+  const waiting = await readWaiting(database, ids);
+  const idsWith = (wanted: Gain): string[] =>
+    waiting.filter(({ gain }) => gain === wanted).map(({ submission }) => submission.id);
+  const passing = new Set(idsWith('pass'));
+  return {
+    gains: rejudged.filter(({ id }) => passing.has(id)),
+    settled: idsWith('settled'),
+    staged: idsWith('stages'),
+    points: pointEffects(await readGraded(database, waiting), waiting),
+  };
 }

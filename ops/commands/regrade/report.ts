@@ -2,6 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { counted } from '#contract/text/counted.ts';
+import type { PointEffect } from './point-effects.ts';
 import type { StoredFailure, Worth } from './stored-failures.ts';
 
 export interface Report {
@@ -14,8 +15,19 @@ export interface Report {
   /** The submissions that now pass, by learner. */
   gains: readonly StoredFailure[];
   /** Ids of the submissions that had an internal error, and now get a verdict other than a pass. */
-  settled?: readonly string[];
+  settled: readonly string[];
+  /** Ids of the submissions that still fail, but get stages that their verdict lacked or did not hold. */
+  staged: readonly string[];
+  /** What all three do to grades, by cohort and learner. */
+  points: readonly PointEffect[];
 }
+
+/** The ids of the submissions that `--apply` changes. */
+export const changedBy = ({ gains, settled, staged }: Report): string[] => [
+  ...gains.map(({ id }) => id),
+  ...settled,
+  ...staged,
+];
 
 const worthWords: Record<Worth, string> = {
   counts: 'timed, within the time limit',
@@ -23,11 +35,13 @@ const worthWords: Record<Worth, string> = {
   'is-earlier': 'earlier than this attempt’s existing pass',
 };
 
-export function reportText({ judged, left, unjudged, gains, settled = [] }: Report): string {
+export function reportText(report: Report): string {
+  const { judged, left, unjudged, gains, settled, staged, points } = report;
+  const cohorts = [...Map.groupBy(points, ({ cohort }) => cohort.id).values()];
   const learners = [...Map.groupBy(gains, ({ email }) => email).values()];
   return [
     ...learners.flatMap((own) => [
-      `${shown(own[0]!.name)} <${shown(own[0]!.email)}>`,
+      personText(own[0]!),
       ...own.flatMap(({ kata, part, at, outcome, said, worth }) => [
         `  ${kata}, submitted on ${at.toISOString().slice(0, 16).replace('T', ' at ')} UTC`,
         `    was   ${outcome}${said ? `: ${shown(said)}` : ''}`,
@@ -35,8 +49,11 @@ export function reportText({ judged, left, unjudged, gains, settled = [] }: Repo
       ]),
       '',
     ]),
+    ...cohorts.flatMap((own) => [`Points in ${shown(own[0]!.cohort.name)}`, ...own.map(effectText), '']),
     `Rejudged ${counted(judged, 'submission')}. ${gains.length === 0 ? 'No new passes.' : `${passesOf(gains.length)} for ${counted(learners.length, 'learner')}.`}`,
     ...(settled.length > 0 ? [`${counted(settled.length, 'submission')} with an internal error did not pass.`] : []),
+    ...(staged.length > 0 ? [`New stages for ${counted(staged.length, 'submission')} that did not pass.`] : []),
+    ...(changedBy(report).length > 0 ? [pointsSummary(points)] : []),
     ...(unjudged.length > 0
       ? [
           `The judge hit an internal error on ${counted(unjudged.length, 'submission')}, which the next run will retry: ${unjudged.join(', ')}`,
@@ -45,6 +62,21 @@ export function reportText({ judged, left, unjudged, gains, settled = [] }: Repo
     ...(left > 0 ? [`Stopped with ${counted(left, 'submission')} left. Run the command again to continue.`] : []),
   ].join('\n');
 }
+
+/** The figures come first, so that a name cannot pass for them. */
+function effectText({ learner, kata, outOf, from, to, adjusted, earned }: PointEffect): string {
+  const change = adjusted
+    ? `stays at the adjusted ${to} of ${outOf} (the work goes from ${earned.from} to ${earned.to})`
+    : `from ${from} to ${to} of ${outOf}`;
+  return `  ${kata}, ${change}: ${personText(learner)}`;
+}
+
+function pointsSummary(points: readonly PointEffect[]): string {
+  const { size } = new Set(points.filter(({ adjusted }) => !adjusted).map(({ learner }) => learner.id));
+  return size === 0 ? 'Nobody’s points change.' : `More points for ${counted(size, 'learner')}.`;
+}
+
+const personText = ({ name, email }: { name: string; email: string }): string => `${shown(name)} <${shown(email)}>`;
 
 export const passesOf = (count: number): string =>
   `${count.toLocaleString('en-GB')} ${count === 1 ? 'pass' : 'passes'}`;

@@ -42,33 +42,21 @@ export interface Scope {
   since: Date | null;
 }
 
+const stagesDiscarded = Prisma.sql`(not r."stagesCompared" and r.pass is null and r.outcome in ('failed', 'crashed'))`;
+
 /** The failures that today's suite has not judged. Those whose pass would count come first, oldest first. */
 export const listLeft = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
   read(
     database,
     scope,
     Prisma.sql`(s.outcome = 'internal-error' or s.verdict->>'suite' is distinct from today.suite)
-      and r.suite is distinct from today.suite`,
+      and (r.suite is distinct from today.suite or ${stagesDiscarded})`,
     Prisma.sql`array_position(array['counts', 'is-kept', 'is-earlier'], worth), at, id`,
   );
 
-/** Those that today's suite passes and that still have the old verdict, learner by learner. */
-export const listGains = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
-  read(
-    database,
-    scope,
-    Prisma.sql`r.suite = today.suite and r.pass->>'kind' = 'passed'`,
-    Prisma.sql`name, email, at, id`,
-  );
-
-/** The internal errors to which today's suite gives a verdict other than a pass. */
-export const listSettled = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
-  read(
-    database,
-    scope,
-    Prisma.sql`s.outcome = 'internal-error' and r.suite = today.suite and r.pass->>'kind' <> 'passed'`,
-    Prisma.sql`at, id`,
-  );
+/** Those with a verdict of today's suite that waits to be applied, learner by learner. */
+export const listRejudged = (database: PrismaClient, scope: Scope): Promise<StoredFailure[]> =>
+  read(database, scope, Prisma.sql`r.suite = today.suite and r.pass is not null`, Prisma.sql`name, email, at, id`);
 
 /** Only an attempt's first pass counts, so adding an earlier pass of a part would take a whole pass away. */
 const wholePassInTime = Prisma.sql`

@@ -1,7 +1,7 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import type { Surroundings } from '#server/history/surroundings.ts';
+import type { Regraded, Surroundings } from '#server/history/surroundings.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -48,15 +48,18 @@ export function SubmissionFacts({ submission, surroundings }: SubmissionFactsPro
       {regraded && (
         <Fact name="Rejudged">
           <Moment ms={regraded.at.getTime()} />
-          <span className="unit">
-            {' '}
-            {regraded.outcome === 'internal-error'
-              ? 'The judge had failed'
-              : `The earlier verdict was wrong: ${outcomes[regraded.outcome].word}`}
-            {regraded.said && `, ${visibleText(regraded.said)}`}
-          </span>
+          <span className="unit"> {regradeWords(regraded)}</span>
         </Fact>
       )}
     </dl>
   );
+}
+
+function regradeWords({ got, outcome, said }: Regraded): string {
+  if (outcome === 'internal-error') return 'The judge had failed';
+  if (got === 'stages') return 'Only the stages are new. The counterexample has comments, so it stays';
+  const earlier = `${outcomes[outcome].word}${said && `, ${visibleText(said)}`}`;
+  return got === 'pass'
+    ? `The earlier verdict was wrong: ${earlier}`
+    : `For its stages. The earlier verdict: ${earlier}`;
 }

@@ -1,0 +1,101 @@
+/**
+ * Gives submissions the verdicts that today's suite found. Standing, grades, repetition and dashboards are all computed
+ * from verdicts and submission times, so replacing the verdict is enough.
+ */
+import { uuids } from '#domain/bulk-sql.ts';
+import { keepChange, keepChanges } from '#domain/change/keep-change.ts';
+import { tell } from '#domain/queue.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import type { Gain } from './gain.ts';
+import { type Graded, type PointEffect, pointEffects, readGraded } from './point-effects.ts';
+import { readWaiting, type Waiting } from './waiting.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+/** The command runs at low priority, so a busy machine may keep it waiting. */
+const timeouts = { maxWait: 30_000, timeout: 60_000 };
+
+/**
+ * Counts what it replaced. Each learner and kata has its own transaction, so locks are brief, and a grade changes at
+ * once with its entry in the log.
+ */
+export async function applyVerdicts(database: PrismaClient, ids: readonly string[]): Promise<Record<Gain, number>> {
+  const counts = { pass: 0, settled: 0, stages: 0 };
+  const all = await readWaiting(database, ids);
+  for (const own of Map.groupBy(all, ({ accountId, submission }) => `${accountId} ${submission.kata}`).values()) {
+    const graded = await readGraded(database, own);
+    const applied = await database.$transaction((transaction) => applyOwn(transaction, own, graded), timeouts);
+    for (const { gain } of applied) counts[gain] += 1;
+  }
+  return counts;
+}
+
+async function applyOwn(transaction: Transaction, own: readonly Waiting[], graded: readonly Graded[]) {
+  const ids = own.map(({ submission }) => submission.id);
+  const passing = own.filter(({ gain }) => gain === 'pass').map(({ submission }) => submission.attempt.id);
+  // The log needs these two locks anyway. Archiving and erasure start with them, so we do too.
+  const open = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Cohort" where id = any(${uuids(graded.map(({ cohort }) => cohort.id))}) and "closedAt" is null
+    order by id for key share`;
+  await transaction.$executeRaw`select from "Account" where id = ${own[0]!.accountId}::uuid for key share`;
+  // If the learner is giving up right now, either we see that they have, or they see the pass and are refused.
+  await transaction.$executeRaw`select from "Attempt" where id = any(${uuids(passing)}) order by id for update`;
+  // A worker may be about to requeue one.
+  await transaction.$executeRaw`select from "Submission" where id = any(${uuids(ids)}) order by id for no key update`;
+
+  const waiting = await readWaiting(transaction, ids);
+  for (const one of waiting) {
+    if (one.gain === 'stages') await keepDiscussedExecutions(transaction, one.submission.id);
+    await replaceVerdict(transaction, one.submission.id);
+    if (one.gain === 'pass') await notePass(transaction, one);
+  }
+  const stillOpen = graded.filter(({ cohort }) => open.some(({ id }) => id === cohort.id));
+  await logPoints(transaction, pointEffects(stillOpen, waiting));
+  return waiting;
+}
+
+/**
+ * A conversation names a rule and a step, which would be another event in today's counterexample. A verdict that has
+ * one therefore takes only today's stages.
+ */
+async function keepDiscussedExecutions(transaction: Transaction, id: string): Promise<void> {
+  await transaction.$executeRaw`
+    update "Regrade" r set pass = jsonb_set(s.verdict, '{stages}', r.pass->'stages') from "Submission" s
+    where s.id = ${id}::uuid and r."submissionId" = s.id
+      and exists (select from "Conversation" where "submissionId" = s.id and execution is not null)`;
+}
+
+/** `Regrade` keeps the first real verdict, which the learner acted on. Writing that row also tells the site's caches. */
+async function replaceVerdict(transaction: Transaction, id: string): Promise<void> {
+  await transaction.$executeRaw`
+    update "Regrade" r set "addedAt" = now(),
+      "earlierVerdict" = case when r."earlierVerdict"->>'kind' <> 'internal-error' then r."earlierVerdict" else s.verdict end
+    from "Submission" s where s.id = ${id}::uuid and r."submissionId" = s.id`;
+  await transaction.$executeRaw`
+    update "Submission" s set verdict = r.pass, "schedulesExplored" = (r.pass->>'schedules')::int, "rejudgeAt" = null
+    from "Regrade" r where s.id = ${id}::uuid and r."submissionId" = s.id`;
+  await transaction.$executeRaw`update "Regrade" set pass = null where "submissionId" = ${id}::uuid`;
+  await tell(transaction, { kind: 'submission', id });
+}
+
+async function notePass(transaction: Transaction, { accountId, was, keepsAttempt, submission }: Waiting) {
+  const { id, kata, attempt } = submission;
+  if (keepsAttempt) {
+    await transaction.attempt.update({ where: { id: attempt.id }, data: { end: 'handed_in' } });
+    await transaction.regrade.update({ where: { submissionId: id }, data: { earlierEnd: 'abandoned' } });
+  }
+  const detail = { kata, submission: id, outcome: was };
+  await keepChange(transaction, { kind: 'pass-added', detail, by: null, about: accountId });
+}
+
+const logPoints = (transaction: Transaction, effects: readonly PointEffect[]): Promise<void> =>
+  keepChanges(
+    transaction,
+    effects.map(({ cohort, learner, kata, earned, adjusted, to }) => ({
+      kind: 'points-regraded',
+      detail: { kata, ...earned, adjusted: adjusted ? to : null },
+      by: null,
+      cohort: cohort.id,
+      about: learner.id,
+    })),
+  );

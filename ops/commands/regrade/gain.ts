@@ -1,0 +1,27 @@
+/** Whether today's verdict should replace a stored one. Pure. */
+import { findKata } from '#content/catalogue.ts';
+import { heldStages } from '#content/course/shares.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
+
+/** All that a regrade compares. */
+export interface Result {
+  kind: Verdict['kind'];
+  part?: string | null | undefined;
+  stages?: readonly StageResult[] | null | undefined;
+}
+
+/** `settled`: a failure replaces an internal error. `stages`: it replaces a failure that has or holds fewer stages. */
+export type Gain = 'pass' | 'settled' | 'stages';
+
+/** Null if the stored verdict stays. It always does if today's could earn fewer points. */
+export function gainOf(slug: string, stored: Result, today: Result): Gain | null {
+  if (stored.kind === 'passed' || today.kind === 'internal-error') return null;
+  const kata = findKata(slug);
+  const sharesIn = (result: Result): number => (result.part ? 0 : heldStages(kata, stagesOf(result)));
+  if (today.kind === 'passed') return today.part && sharesIn(stored) > 0 ? null : 'pass';
+  if (stored.kind === 'internal-error') return 'settled';
+  if (today.part || sharesIn(today) < sharesIn(stored)) return null;
+  const lacksOne = stagesOf(today).some(({ id }) => !stagesOf(stored).some((stage) => stage.id === id));
+  return lacksOne || sharesIn(today) > sharesIn(stored) ? 'stages' : null;
+}

@@ -1,0 +1,82 @@
+/** What new verdicts do to points. It adds them to the work in memory, so it neither writes nor locks. */
+import type { DatedCourse } from '#content/course/due.ts';
+import type { Enrolment } from '#content/course/enrolment.ts';
+import { gradesOf } from '#content/course/grade.ts';
+import type { WorkItem } from '#content/standing/work.ts';
+import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import { readEnrolments } from '#domain/grade/read-enrolments.ts';
+import { readWork } from '#domain/grade/read-work.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { Waiting } from './waiting.ts';
+
+/** All that one learner's grades in one cohort rest on. */
+export interface Graded {
+  cohort: { id: string; name: string };
+  learner: { id: string; name: string; email: string };
+  course: DatedCourse;
+  enrolment: Enrolment;
+  work: readonly WorkItem[];
+}
+
+export interface PointEffect extends Pick<Graded, 'cohort' | 'learner'> {
+  kata: string;
+  outOf: number;
+  /** The points. They are equal if an adjustment stands. */
+  from: number;
+  to: number;
+  adjusted: boolean;
+  /** What the work earns by itself. */
+  earned: { from: number; to: number };
+}
+
+/** By cohort, then by name. An archived cohort's grades are final, so it is left out. */
+export async function readGraded(database: PrismaClient, waiting: readonly Waiting[]): Promise<Graded[]> {
+  const ids = [...new Set(waiting.map(({ accountId }) => accountId))];
+  const learners = await database.account.findMany({
+    where: { id: { in: ids } },
+    select: { id: true, name: true, email: true },
+    orderBy: [{ name: 'asc' }, { email: 'asc' }],
+  });
+  const cohorts = await database.cohort.findMany({
+    where: { archivedAt: null, memberships: { some: { accountId: { in: ids }, role: 'learner' } } },
+    select: { id: true, name: true },
+    orderBy: [{ name: 'asc' }, { id: 'asc' }],
+  });
+  const graded: Graded[] = [];
+  for (const cohort of cohorts) {
+    const course = await readCourse(database, cohort.id);
+    const enrolments = await readEnrolments(database, { id: cohort.id, zone: course.zone }, ids);
+    const work = await readWork(database, await readVersions(database, [...enrolments.keys()]), course);
+    for (const learner of learners) {
+      const enrolment = enrolments.get(learner.id);
+      if (enrolment) graded.push({ cohort, learner, course, enrolment, work: work.get(learner.id)! });
+    }
+  }
+  return graded;
+}
+
+export function pointEffects(graded: readonly Graded[], waiting: readonly Waiting[]): PointEffect[] {
+  const byLearner = Map.groupBy(waiting, ({ accountId }) => accountId);
+  const nowMs = now().getTime();
+  return graded.flatMap(({ cohort, learner, course, enrolment, work }) => {
+    const rejudged = new Map(byLearner.get(learner.id)?.map(({ submission }) => [submission.id, submission]));
+    const newWork = [...work.filter(({ id }) => !rejudged.has(id)), ...rejudged.values()];
+    const before = gradesOf(work, course, enrolment, nowMs);
+    return gradesOf(newWork, course, enrolment, nowMs).flatMap((grade, index) => {
+      const old = before[index]!;
+      if (old.earned === grade.earned) return [];
+      return {
+        cohort,
+        learner,
+        kata: grade.kata,
+        outOf: grade.outOf,
+        from: old.points,
+        to: grade.points,
+        adjusted: grade.adjusted !== 'no',
+        earned: { from: old.earned, to: grade.earned },
+      };
+    });
+  });
+}
