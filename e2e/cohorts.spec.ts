@@ -80,6 +80,8 @@ test('a learner who joins appears on the instructor’s open page, with the rule
     limitSeconds: 7200,
     deadlineAt: new Date(Date.now() + 3_600_000),
   });
+  const listed = { name: 'Ada Learner', email: other.email, section: 'Lab 2', code: other.id, invitedAt: new Date() };
+  await database.invitation.create({ data: { cohortId: cohort, accountId: other.id, ...listed } });
   await page.reload();
   const reason = row.getByRole('button', { name: '4 tries, same rule' });
   await expect(reason).toBeVisible();
@@ -90,11 +92,13 @@ test('a learner who joins appears on the instructor’s open page, with the rule
   await takeScreenshots(page, 'cohort', expectAccessible, { bothLooks: true });
 
   await page.getByRole('button', { name: 'Stuck 1' }).click();
-  await expect(row.getByRole('link')).toHaveAttribute('href', /show=stuck$/);
+  await page.getByRole('combobox', { name: 'Section' }).selectOption('Lab 2');
+  await expect(row.getByRole('link')).toHaveAttribute('href', /show=stuck&section=Lab\+2$/);
   await row.getByRole('link').press('Enter');
-  await expect(page).toHaveURL(`/cohorts/${cohort}/learners/${other.id}?show=stuck`);
+  await expect(page).toHaveURL(`/cohorts/${cohort}/learners/${other.id}?show=stuck&section=Lab+2`);
   await page.goBack();
   await expect(page.getByRole('button', { name: 'Stuck 1' })).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByRole('combobox', { name: 'Section' })).toHaveValue('Lab 2');
   await context.close();
 });
 

@@ -89,9 +89,8 @@ test('a kata that was due yesterday shows as late, and can still be started @ful
   const variants = learner.getByRole('list', { name: 'Variants of Raft leader election' }).getByRole('listitem');
   await expect(variants).toHaveText([/^Leader election on etcd.*Late/, /^Leader election on ZooKeeper(?!.*Late)/]);
   await page.reload();
-  await page.getByRole('button', { name: 'Variants' }).click();
   await expect(page.getByRole('columnheader', { name: 'etcd' })).toContainText('due');
-  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not passed in time, overdue');
+  await expect(page.locator('td[data-stop=election-on-etcd]')).toContainText('not met, overdue');
   await context.close();
 });
 

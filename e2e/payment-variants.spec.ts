@@ -70,10 +70,10 @@ test('a learner steps through a failover on Redis, and their pass counts for Flu
   const context = await anotherBrowser();
   await signIn(context, installation, other);
   const instructor = await context.newPage();
+  await database.assignment.create({ data: { cohortId: cohort, kata: redis, points: 40 } });
   await instructor.goto(`/cohorts/${cohort}`);
-  await instructor.getByRole('button', { name: 'Variants' }).click();
-  await expect(instructor.getByRole('columnheader')).toContainText(['etcd', 'ZooKeeper', 'Redis', 'DynamoDB']);
-  await expect(instructor.locator('td.board-cell').nth(2)).toContainText(/(?<!not )passed in time/);
+  await expect(instructor.getByRole('columnheader')).toContainText(['Payments', 'Redis', 'Postmortems']);
+  await expect(instructor.getByRole('gridcell', { name: /^met, 40 of 40 points/ })).toBeVisible();
   await takeScreenshots(instructor, 'board-variants', expectAccessible);
 });
 

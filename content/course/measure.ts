@@ -6,7 +6,7 @@ import { standingOn } from '../standing/standard.ts';
 import type { RequirementStanding } from '../standing/standing.ts';
 import type { WorkItem } from '../standing/work.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
-import { isSetAside, stuckOn, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
+import { isSetAside, stuckOn, type KataWork, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
 import { inCourse, type Course } from './course.ts';
 import type { Grade } from './grade.ts';
 import { remembered } from './remembered.ts';
@@ -36,7 +36,7 @@ export interface Activity {
 
 /** Its `work`, `katas` and `open` hold only work that belongs to the course. */
 export interface Measured extends Activity {
-  /** One for each of the syllabus's requirements, and then one for each optional variant. */
+  /** One per set kata. */
   standings: readonly RequirementStanding[];
   /** The most urgent first. */
   stuck: readonly Stuck[];
@@ -44,50 +44,49 @@ export interface Measured extends Activity {
 
 /** `locked`: the katas that learners cannot start yet. Waiting for those does not make anyone idle. */
 export function measure(activity: Activity, syllabus: Syllabus, locked: readonly string[], at: Date): Measured {
-  const { course, isStandard, requirements } = syllabus;
-  const belongs = ({ kata }: { kata: string }): boolean => isStandard || course.katas.some((set) => set.kata === kata);
-  const { work, standings } = assess(activity.work, syllabus);
-  const counted = standings.slice(0, requirements.length);
-  const isDone = ({ kata, triedAt }: Tried): boolean => {
-    const own = counted.find(({ requirement }) => kataOf(requirement) === kata);
-    return own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(work, kata).length > 0;
-  };
+  const { course, isStandard, set, requirements } = syllabus;
+  const belongs = ({ kata }: { kata: string }): boolean => isStandard || course.katas.some((one) => one.kata === kata);
+  const { work, standings, required } = assess(activity.work, syllabus);
+  const { grades, seenAt } = activity;
   const katas = activity.katas
     .filter(belongs)
     .map((tried) => triedIn(course, tried))
     .filter((tried) => tried !== null);
-  const [open, seenAt] = [activity.open.filter(belongs), activity.seenAt];
-  const left = counted.some((standing) => canAdvance(standing, locked));
-  return {
-    work,
-    katas,
-    open,
-    seenAt,
-    standings,
-    grades: activity.grades,
-    stuck: stuckOn({ left, katas: katas.map((tried) => ({ ...tried, done: isDone(tried) })), open, seenAt }, at),
-  };
+  const open = activity.open.filter(belongs);
+  const left = grades.some(
+    (grade, index) => requirements.includes(set[index]!) && !locked.includes(grade.kata) && leavesWork(grade),
+  );
+  const stuck = stuckOn({ left, katas: withDone(katas, required, work, at), open, seenAt }, at);
+  return { grades, work, katas, open, seenAt, standings, stuck };
 }
 
 /** The part that does not depend on the time. */
-const assess = remembered((all: readonly WorkItem[], { course, requirements, optional }: Syllabus) => {
+const assess = remembered((all: readonly WorkItem[], { course, set, requirements }: Syllabus) => {
   const work = inCourse(all, course);
-  const standings = [...requirements, ...optional].map((requirement) => standingOn(requirement, work, catalogue));
-  return { work, standings };
+  const standings = set.map((requirement) => standingOn(requirement, work, catalogue));
+  return { work, standings, required: standings.filter(({ requirement }) => requirements.includes(requirement)) };
 });
+
+/** A learner can only wait for a review, and has nothing to gain once an instructor has given them all the points. */
+const leavesWork = ({ missing, adjusted, points, outOf }: Grade): boolean =>
+  missing.some((one) => one !== 'review') && (adjusted === 'no' || points < outOf);
+
+/** Says of each kata whether its code needs no more work. One that is not `required` may also be set aside. */
+export const withDone = (
+  katas: readonly Tried[],
+  required: readonly RequirementStanding[],
+  work: readonly WorkItem[],
+  at: Date,
+): KataWork[] =>
+  katas.map(({ kata, tries, triedAt, passedAt }) => {
+    const own = required.find(({ requirement }) => kataOf(requirement) === kata);
+    const done = own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(work, kata).length > 0;
+    return { kata, tries, triedAt, passedAt, done };
+  });
 
 /** Drops the tries in other languages than the course's. Null if none remain. */
 export function triedIn({ languages }: Course, tried: Tried): Tried | null {
   if (languages === null || tried.tries.every(({ language }) => languages.includes(language))) return tried;
   const tries = tried.tries.filter(({ language }) => languages.includes(language));
   return tries.length > 0 ? { ...tried, tries } : null;
-}
-
-/** Whether the learner could work on it now, rather than wait for a review or for a kata to open. */
-function canAdvance(standing: RequirementStanding, locked: readonly string[]): boolean {
-  const kata = kataOf(standing.requirement);
-  if (kata !== null) return isOwed(standing) && !locked.includes(kata);
-  return standing.evidence.some(
-    (one) => one.kind === 'explanation' && one.counting.kind === 'does-not-count' && !locked.includes(one.kata),
-  );
 }

@@ -13,16 +13,19 @@ type StageNames = z.infer<typeof stageNamesSchema>;
 /** By kata, in the order in which a learner builds them. Titles are plain text. */
 export type KataStages = ReadonlyMap<string, StageNames>;
 
+type LanguageOf = (kata: string) => Language | undefined;
+
 /** `languageOf` chooses the names in a kata's titles. Without a language, they keep the suite's own. */
-export async function readStages(languageOf?: (kata: string) => Language | undefined): Promise<KataStages> {
+export async function readStages(languageOf?: LanguageOf): Promise<KataStages> {
   const text = await readFile(join(process.cwd(), 'content', 'generated', 'stages.json'), 'utf8');
   const katas = Object.entries(z.record(z.string(), stageNamesSchema).parse(JSON.parse(text)));
-  return new Map(katas.map(([kata, stages]) => [kata, worded(kata, stages, languageOf?.(kata))]));
+  return new Map(katas.map(([kata, stages]) => [kata, worded(kata, stages, languageOf)]));
 }
 
-function worded(kata: string, stages: StageNames, language: Language | undefined): StageNames {
+function worded(kata: string, stages: StageNames, languageOf?: LanguageOf): StageNames {
   // Rewording reads two tables from disk, and only names in code differ.
   if (!stages.some(({ title }) => title.includes('`'))) return stages;
+  const language = languageOf?.(kata);
   const folder = join(/* turbopackIgnore: true */ process.cwd(), 'content', 'katas', kata);
   const vocabulary = language && readVocabulary(folder, language, 'verdicts');
   return stages.map(({ id, title }) => ({

@@ -26,9 +26,18 @@ export interface CohortGrades {
   versions: Versions;
 }
 
-/** `among` narrows the learners to some accounts. Inside a transaction, it sees that transaction's changes. */
-export async function readGrades(reading: Reading, cohortId: string, among?: readonly string[]): Promise<CohortGrades> {
-  const [grades] = await readGradesUnder(reading, cohortId, [await readCourse(reading, cohortId)], among);
+/**
+ * `among` narrows the learners to some accounts. A caller that has read the course passes it as `known`, so that the
+ * grades match it even if an instructor has just changed it. Inside a transaction, it sees that transaction's changes.
+ */
+export async function readGrades(
+  reading: Reading,
+  cohortId: string,
+  among?: readonly string[],
+  known?: DatedCourse,
+): Promise<CohortGrades> {
+  const course = known ?? (await readCourse(reading, cohortId));
+  const [grades] = await readGradesUnder(reading, cohortId, [course], among);
   return grades!;
 }
 

@@ -8,13 +8,13 @@ import { selectNewsRow } from '../attempt/news-row.ts';
 import { askAboutCopy } from '../attempt/unsaved-copy.ts';
 import { listAtWork } from '../board/at-work.ts';
 import { selectOptionalPulse } from '../board/pulse.ts';
-import { selectOptionalBoard } from '../board/select-board.ts';
+import { listBareRows, selectOptionalBoard } from '../board/select-board.ts';
 import { listPlaces } from '../cohort/agreement.ts';
 import { lookUpJoinCode } from '../cohort/join-code-lookup.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { listSharing, selectManagedCohort } from '../cohort/managed.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
-import { listCohorts, listLearnerNames, selectOptionalCohort } from '../cohort/queries.ts';
+import { listCohorts, selectOptionalCohort } from '../cohort/queries.ts';
 import { cohortBetween, instructsLearner } from '../cohort/roles.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { listConversationsOf } from '../conversation/lists.ts';
@@ -125,7 +125,7 @@ describe('an open cohort', () => {
     });
 
   it('a cohort’s lists hold its current learners, without removed accounts', async () => {
-    expect(namesIn(await listLearnerNames(cohort))).toEqual(learners);
+    expect(namesIn(await listBareRows((await selectOptionalCohort(cast.instructor, cohort))!))).toEqual(learners);
     expect(ownersOf(await listAtWork(cast.instructor, cohort))).toEqual(learners);
     expect((await listWaiting(cast.instructor)).map(({ writer }) => writer)).toEqual(learners);
     expect(await listCohorts(cast.instructor)).toMatchObject([{ role: 'instructor', learners: 2, archived: false }]);

@@ -1,28 +1,21 @@
 /** An instructor's overview of a cohort, as plain values that a page can pass to the browser. */
-import type { Lateness } from '#content/course/due.ts';
-import type { RequirementState } from '#content/standing/standing.ts';
+import type { Grade } from '#content/course/grade.ts';
 import type { StageReached } from '#content/trouble/stage-reached.ts';
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
 
-/** If there is no room for all of its columns, the board shows the variants apart. */
-export type ColumnSet = 'standard' | 'variants';
-
-/** A kata, a variant or the explanations. */
+/** A set kata. */
 export interface BoardColumn {
   id: string;
   title: string;
   /** The requirement's or the variant's whole title. */
   hint: string;
-  set: ColumnSet;
-  /** Null for the explanations. */
-  kata: string | null;
+  kata: string;
   /** The titles of its kata's stages, in order. Empty for written work. */
   stages: readonly string[];
-  /** False for a variant that is shown, but that nobody needs in order to be complete. */
+  /** False for a variant that nobody needs in order to be complete (content/course/syllabus.ts). */
   counts: boolean;
   due: BoardDue | null;
-  /** Null for the explanations, and in a course without points. */
-  points: number | null;
+  points: number;
 }
 
 /** The due date of a kata, in the cohort's time zone. */
@@ -32,22 +25,22 @@ export interface BoardDue {
   atMs: number;
 }
 
-/** One learner's progress in one column. */
-export interface BoardCell {
-  /** In a course with points, a kata is met only once it has earned them. */
-  state: RequirementState;
-  /** The learner has `have` of the `need` passes, analyses or explanations. */
+/** What a learner has submitted towards a requirement. */
+export interface Effort {
+  /** How many passes or texts count. */
   have: number;
-  need: number;
   /** The fastest time that counts, in ms. Null if none counts, and for work written outside an attempt. */
   bestMs: number | null;
   /** The number of judged submissions and submitted texts. */
   tries: number;
-  /** Among its column's `stages`. */
-  stage: StageReached;
   /** Whether the fastest one's text arrived in a single paste. */
   pasted: boolean;
-  lateness: Lateness;
+}
+
+/** One learner's progress in one column. A former member's holds only their grade. */
+export interface BoardCell extends Effort, Pick<Grade, 'state' | 'points' | 'adjusted' | 'missing' | 'lateness'> {
+  /** Among its column's `stages`. */
+  stage: StageReached;
 }
 
 export interface BoardWork {
@@ -55,9 +48,8 @@ export interface BoardWork {
   cells: readonly BoardCell[];
   /** How many of the columns that count are met. */
   met: number;
-  /** Null in a course without points. */
-  points: number | null;
-  /** When the server last received anything from them, in ms since 1970. Null until they begin. */
+  points: number;
+  /** When the server last received anything from them, in ms since 1970. Null until they begin, and once they leave. */
   seenMs: number | null;
   /** Why they need help now, most urgent reason first. */
   stuck: readonly StuckWords[];
@@ -67,6 +59,10 @@ export interface BoardRow {
   /** The account's id. */
   id: string;
   name: string;
+  /** As on the roster. */
+  section: string | null;
+  /** Whether they are a former member, whose grades stay. */
+  left: boolean;
   /** Whether they have an attempt open. Shown even if they do not share their work. */
   atWork: boolean;
   /** Null if they joined before work was shared and have not agreed to share it. */
@@ -96,8 +92,6 @@ export interface BrokenRule {
 }
 
 export interface BoardTable {
-  /** Whether the columns are the completion standard's, because the cohort has no course of its own. */
-  isStandard: boolean;
   columns: readonly BoardColumn[];
   /** Sorted by name. */
   rows: readonly BoardRow[];
@@ -106,7 +100,7 @@ export interface BoardTable {
 export interface Board extends BoardTable {
   /** Whether learners should have started by now. */
   begun: boolean;
-  /** For the katas that count and the optional variants that someone has passed, in catalogue order. */
+  /** One for each column. */
   times: readonly KataTimes[];
   /** Sorted by how many learners still break them, most first. */
   rules: readonly BrokenRule[];

@@ -1,6 +1,6 @@
 /**
- * Tells an open cohort page to refresh after a verdict, a start, an end, a grant of minutes, or a submitted or reviewed
- * text.
+ * Tells an open cohort page to refresh after a verdict, a start, an end, a submitted or reviewed text, or a change to
+ * the cohort.
  */
 import { z } from 'zod';
 import { answerWithStream } from '../event-stream/answer-with-stream.ts';

@@ -1,85 +1,61 @@
-/** A learner's row on a cohort's board. Points and lateness come from the same grades as the gradebook's. Pure. */
-import { isPasted } from '#content/attempt/arrival.ts';
-import { totalOf } from '#content/course/points.ts';
+/** A learner's row on a cohort's board. It shows the same grades as the gradebook. Pure. */
+import type { Grade } from '#content/course/grade.ts';
 import type { Measured } from '#content/course/measure.ts';
-import { remembered } from '#content/course/remembered.ts';
-import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
+import { totalOf } from '#content/course/points.ts';
 import type { KataStages } from '#content/kata-files/read-stages.ts';
-import { isWhole } from '#content/standing/evidence.ts';
-import type { RequirementStanding } from '#content/standing/standing.ts';
-import type { TryInLanguage } from '#content/trouble/rule-language.ts';
+import { passesThatCount } from '#content/standing/evidence.ts';
 import { stageReached, type StageReached } from '#content/trouble/stage-reached.ts';
-import type { StuckWords } from '#content/trouble/stuck-words.ts';
-import type { Stuck } from '#content/trouble/stuck.ts';
-import type { BoardCell, BoardWork } from './board.ts';
+import { stuckWords } from '#content/trouble/stuck-words.ts';
+import type { TitleOfRule } from '../submission/rule-titles.ts';
+import type { BoardCell, BoardColumn, BoardWork, Effort } from './board.ts';
+import { effortOf, triesAt } from './effort.ts';
 
-export interface RowTerms {
-  syllabus: Syllabus;
+interface RowTerms {
+  columns: readonly BoardColumn[];
   stages: KataStages;
-  /** Says why the learner is stuck. */
-  wordsOf: (stuck: Stuck) => StuckWords;
+  /** Names a rule within a sentence. */
+  nameOf: TitleOfRule;
 }
 
-export function workOf(learner: Measured, { syllabus, stages, wordsOf }: RowTerms): BoardWork {
-  const { grades } = learner;
-  const cells = learner.standings.map((standing): BoardCell => {
-    const kata = kataOf(standing.requirement);
-    const cell = {
-      ...cellOf(standing, triesAt(kata, learner), learner.work),
-      stage: stageIn(standing, learner, stages),
-    };
-    const grade = grades.find((one) => one.kata === kata);
-    if (grade === undefined) return cell;
-    cell.lateness = grade.lateness;
-    if (cell.state === 'met' && grade.state !== 'met')
-      cell.state = grade.state === 'in-review' ? 'in-review' : 'partly';
-    return cell;
-  });
+export function workOf(learner: Measured, { columns, stages, nameOf }: RowTerms): BoardWork {
+  const { grades, standings } = learner;
+  const nameRule = (kata: string, rule: string): string => nameOf(kata, rule, triesAt(kata, learner).at(-1)?.language);
   return {
-    cells,
-    met: cells.slice(0, syllabus.requirements.length).filter(({ state }) => state === 'met').length,
+    cells: grades.map((grade, index) =>
+      cellOf(grade, effortOf(standings[index]!, learner), stageIn(grade.kata, learner, stages)),
+    ),
+    met: countMet(grades, columns),
     points: totalOf(grades),
     seenMs: learner.seenAt?.getTime() ?? null,
-    stuck: learner.stuck.map(wordsOf),
+    stuck: learner.stuck.map((stuck) => stuckWords(stuck, nameRule)),
   };
 }
 
-/** Once a requirement is met, practising its kata again moves nobody back. */
-export function stageIn(
-  { requirement, state }: RequirementStanding,
-  learner: Measured,
-  stages: KataStages,
-): StageReached {
-  const kata = kataOf(requirement);
-  const today = kata && stages.get(kata);
-  if (!today) return null;
-  return state === 'met' ? 'passed' : stageReached(triesAt(kata, learner), today);
-}
+const noEffort: Effort = { have: 0, bestMs: null, tries: 0, pasted: false };
 
-type Tries = readonly TryInLanguage[];
-type Work = Measured['work'];
-
-const cellOf = remembered((standing: RequirementStanding, tries: Tries, work: Work): Omit<BoardCell, 'stage'> => {
-  const { state, have, need, evidence } = standing;
-  const best = evidence[0]?.counting.kind === 'counts' && isWhole(evidence[0]) ? evidence[0] : null;
-  return {
-    state,
-    have,
-    need,
-    bestMs: best?.kind === 'attempt' ? best.submission.usedMs : best?.kind === 'analysis' ? best.usedMs : null,
-    tries: textsFor(standing, work) ?? tries.length,
-    pasted: best?.kind === 'attempt' && isPasted(best.submission.pastedPercent),
-    lateness: 'not-late',
-  };
+/** Their grades may rest on work from before they joined, which they no longer share. */
+export const formerWorkOf = (grades: readonly Grade[], columns: readonly BoardColumn[]): BoardWork => ({
+  cells: grades.map((grade) => cellOf(grade, noEffort, null)),
+  met: countMet(grades, columns),
+  points: totalOf(grades),
+  seenMs: null,
+  stuck: [],
 });
 
-/** How many texts the learner submitted for a requirement. Null if it asks for code. */
-function textsFor({ requirement: { demand, katas } }: RequirementStanding, work: Work): number | null {
-  const kind = demand === 'explanations' ? 'explanation' : demand === 'two-analyses' ? 'analysis' : null;
-  return kind && work.filter((item) => item.kind === kind && katas.includes(item.kata)).length;
+const cellOf = (
+  { state, points, adjusted, missing, lateness }: Grade,
+  { have, bestMs, tries, pasted }: Effort,
+  stage: StageReached,
+): BoardCell => ({ state, points, adjusted, missing, lateness, have, bestMs, tries, pasted, stage });
+
+const countMet = (grades: readonly Grade[], columns: readonly BoardColumn[]): number =>
+  grades.filter(({ state }, index) => state === 'met' && columns[index]!.counts).length;
+
+/** Once a kata has all the passes that it asks for, practising it again moves nobody back. */
+export function stageIn(kata: string, learner: Measured, stages: KataStages): StageReached {
+  const today = stages.get(kata);
+  if (!today) return null;
+  const grade = learner.grades.find((one) => one.kata === kata);
+  const isPassed = grade ? grade.state !== 'open' : passesThatCount(learner.work, kata).length > 0;
+  return isPassed ? 'passed' : stageReached(triesAt(kata, learner), today);
 }
-
-const noTries: Tries = [];
-
-export const triesAt = (kata: string | null, { katas }: Measured): Tries =>
-  katas.find((tried) => tried.kata === kata)?.tries ?? noTries;

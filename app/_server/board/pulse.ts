@@ -23,6 +23,8 @@ interface Counts {
   reviews: number;
   /** The requests for help that wait, with the time of the newest. */
   requests: string;
+  /** The entries in its log, which has every adjustment, change of the course or roster, departure and return. */
+  changes: number;
 }
 
 /**
@@ -54,7 +56,8 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
       (select count(*)::int from "Writing" join learner using ("accountId")) as writings,
       (select count(*)::int from "Review" r join "Writing" w on w.id = r."writingId" join learner using ("accountId")) as reviews,
       (select count(*) || '/' || coalesce(max(extract(epoch from "waitingSince")), 0)
-        from "Conversation" where "cohortId" = ${cohortId}::uuid and "waitingSince" is not null) as requests`;
+        from "Conversation" where "cohortId" = ${cohortId}::uuid and "waitingSince" is not null) as requests,
+      (select count(*)::int from "Change" where "cohortId" = ${cohortId}::uuid) as changes`;
   return [...Object.values(counts!), tick].join(' ');
 }
 

@@ -1,20 +1,18 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
-import { variants } from '#content/catalogue.ts';
 import type { Measured } from '#content/course/measure.ts';
-import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
 import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
-import { stuckWords } from '#content/trouble/stuck-words.ts';
 import { now } from '#domain/clock.ts';
-import { momentOf } from '#domain/cohort/moment-of.ts';
-import { selectOptionalCohort, byName } from '../cohort/queries.ts';
+import { selectOptionalCohort, byName, type CohortDetail } from '../cohort/queries.ts';
+import { readSections } from '../roster/sections.ts';
 import type { Actor } from '../session/actor.ts';
 import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import { listAtWork } from './at-work.ts';
-import type { Board, BoardRow, BoardTable, BoardColumn } from './board.ts';
+import type { Board, BoardRow, BoardTable, BoardColumn, BoardWork } from './board.ts';
 import { rulesOf } from './broken-rules.ts';
-import { triesAt, workOf } from './learner-row.ts';
+import { triesAt } from './effort.ts';
+import { formerWorkOf, workOf } from './learner-row.ts';
 import { readSyllabus, type CohortSyllabus } from './syllabus.ts';
 import { timesOf } from './times.ts';
 
@@ -30,7 +28,7 @@ export async function selectOptionalBoard(actor: Actor, cohortId: string): Promi
   return {
     ...table,
     begun: hasBegun(table, syllabus),
-    times: timesOf(measured, syllabus),
+    times: timesOf(measured, syllabus.course),
     rules: rulesOf(tried, titleOf),
   };
 }
@@ -38,7 +36,7 @@ export async function selectOptionalBoard(actor: Actor, cohortId: string): Promi
 interface Table {
   table: BoardTable;
   syllabus: CohortSyllabus;
-  /** Only the learners who share their work. */
+  /** Only the present members who share their work. */
   measured: readonly Measured[];
   titleOf: TitleOfRule;
 }
@@ -47,37 +45,51 @@ interface Table {
 export async function selectOptionalTable(actor: Actor, cohortId: string): Promise<Table | null> {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
-  const learners = cohort.members.filter(({ role, removed }) => role === 'learner' && !removed);
-  const [facts, open, syllabus, titleOf] = await Promise.all([
+  const sharing = [...cohort.members, ...cohort.former].filter(({ shares, removed }) => shares && !removed);
+  const syllabus = await readSyllabus(cohortId);
+  const [facts, bare, open, titleOf] = await Promise.all([
     listLearnerFacts(
       cohortId,
-      learners.filter(({ shares }) => shares).map(({ id }) => id),
+      sharing.map(({ id }) => id),
+      syllabus.course,
     ),
+    listBareRows(cohort),
     listAtWork(actor, cohortId),
-    readSyllabus(cohortId),
     readRuleTitles(),
   ]);
-  const atWork = new Set(open.map(({ accountId }) => accountId));
-  const measured = new Map([...facts].map(([id, activity]) => [id, syllabus.measure(activity)]));
-  const stages = await readStages((kata) =>
-    commonestLanguage([...measured.values()].flatMap((learner) => triesAt(kata, learner).at(-1)?.language ?? [])),
+  const members = new Map(
+    bare.filter(({ id, left }) => !left && facts.has(id)).map(({ id }) => [id, syllabus.measure(facts.get(id)!)]),
   );
-  const nameOf = quoted(titleOf);
-  const workOfLearner = (learner: Measured) =>
-    workOf(learner, {
-      syllabus,
-      stages,
-      wordsOf: (stuck) =>
-        stuckWords(stuck, (kata, rule) => nameOf(kata, rule, triesAt(kata, learner).at(-1)?.language)),
-    });
-  const rows = learners
-    .map(({ id, name }): BoardRow => {
-      const learner = measured.get(id);
-      return { id, name, atWork: atWork.has(id), work: learner ? workOfLearner(learner) : null };
-    })
-    .toSorted((one, other) => byName.compare(one.name, other.name));
-  const table = { isStandard: syllabus.isStandard, columns: columnsOf(syllabus, syllabus.course.zone, stages), rows };
-  return { table, syllabus, measured: [...measured.values()], titleOf };
+  const measured = [...members.values()];
+  const stages = await readStages((kata) =>
+    commonestLanguage(measured.flatMap((learner) => triesAt(kata, learner).at(-1)?.language ?? [])),
+  );
+  const columns = columnsOf(syllabus, stages);
+  const terms = { columns, stages, nameOf: quoted(titleOf) };
+  const workIn = ({ id, left }: BoardRow): BoardWork | null => {
+    if (!facts.has(id)) return null;
+    return left ? formerWorkOf(facts.get(id)!.grades, columns) : workOf(members.get(id)!, terms);
+  };
+  const atWork = new Set(open.map(({ accountId }) => accountId));
+  const rows = bare.map((row) => ({ ...row, atWork: atWork.has(row.id), work: workIn(row) }));
+  return { table: { columns, rows }, syllabus, measured, titleOf };
+}
+
+/** The board's rows without anyone's work, sorted by name. */
+export async function listBareRows({ id: cohortId, members, former }: CohortDetail): Promise<BoardRow[]> {
+  const sections = await readSections(cohortId);
+  const gone = new Set(former.map(({ id }) => id));
+  return [...members, ...former]
+    .filter(({ role, removed }) => role === 'learner' && !removed)
+    .map(({ id, name }) => ({
+      id,
+      name,
+      section: sections.get(id) ?? null,
+      left: gone.has(id),
+      atWork: false,
+      work: null,
+    }))
+    .sort((one, other) => byName.compare(one.name, other.name));
 }
 
 /** A date of the course has passed, or a learner has submitted something and the others have no date to wait for. */
@@ -88,29 +100,17 @@ function hasBegun({ columns, rows }: BoardTable, { course, unopened }: CohortSyl
   return opened.length > 0 && rows.some(({ work }) => work?.cells.some(({ tries }) => tries > 0));
 }
 
-/** As many as fit beside the names. */
-const columnsMax = 5;
-
-/** In the order of a learner's `standings` (content/course/measure.ts). `zone` is the one that the dates are in. */
-export function columnsOf(
-  { course, requirements, optional }: Syllabus,
-  zone: string,
-  stages: KataStages,
-): BoardColumn[] {
-  const all = [...requirements, ...optional];
-  return all.map((requirement, index) => {
-    const kata = kataOf(requirement);
-    const set = course.katas.find((one) => one.kata === kata);
-    const isApart = variants.some(({ slug }) => slug === kata) && all.length > columnsMax;
+function columnsOf({ course, set, requirements }: CohortSyllabus, stages: KataStages): BoardColumn[] {
+  return course.katas.map(({ kata, due, points }, index) => {
+    const requirement = set[index]!;
     return {
       ...requirement.column,
       hint: requirement.title,
-      set: isApart ? 'variants' : 'standard',
       kata,
-      stages: stages.get(kata ?? '')?.map(({ title }) => title) ?? [],
-      counts: index < requirements.length,
-      due: set?.due ? { wall: set.due, atMs: momentOf(set.due, zone, 'due') } : null,
-      points: set?.points ?? null,
+      stages: stages.get(kata)?.map(({ title }) => title) ?? [],
+      counts: requirements.includes(requirement),
+      due: due ? { wall: due, atMs: course.duesMs.get(kata)! } : null,
+      points,
     };
   });
 }

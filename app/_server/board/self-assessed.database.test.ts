@@ -8,7 +8,6 @@ import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { listSharing } from '../cohort/managed.ts';
 import { joinCohort, leaveCohort } from '../cohort/members.ts';
-import { listLearnerNames } from '../cohort/queries.ts';
 import { database } from '../database.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
@@ -279,7 +278,7 @@ it('a removed account is in none of a cohort’s exports, lists or queues', asyn
   await someAttempt(database(), learner.id, { startedAt: new Date() });
   const listed = async () => [
     ...(await Promise.all(['matrix', 'attempts', 'submissions'].map(cohort.exported))),
-    await listLearnerNames(cohort.id),
+    (await selectOptionalBoard(cohort.instructor, cohort.id))!.rows,
     await listSharing({ id: cohort.id, name: 'Autumn', archived: false }),
     await listAtWork(cohort.instructor, cohort.id),
     await cohort.queue(),

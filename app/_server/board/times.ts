@@ -1,23 +1,19 @@
 /** How long a cohort's learners took to pass each kata. Pure. */
-import { catalogue } from '#content/catalogue.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { Course } from '#content/course/course.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { kataOf, type Syllabus } from '#content/course/syllabus.ts';
 import { isWhole } from '#content/standing/evidence.ts';
 import type { Evidence, WhyNot } from '#content/standing/standing.ts';
 import { medianOf } from '#content/trouble/broken-rules.ts';
 import type { KataTimes } from './board.ts';
 
-export function timesOf(learners: readonly Measured[], { requirements, optional }: Syllabus): KataTimes[] {
-  const shown = [...requirements, ...optional].map(kataOf);
-  return catalogue.flatMap(({ slug: kata, limitMinutes }) => {
-    const index = shown.indexOf(kata);
-    if (index === -1) return [];
+export function timesOf(learners: readonly Measured[], course: Course): KataTimes[] {
+  return course.katas.map(({ kata }, index) => {
     const timesMs = learners
       .flatMap(({ standings }) => fastestMs(standings[index]!.evidence) ?? [])
       .toSorted((one, other) => one - other);
-    if (index >= requirements.length && timesMs.length === 0) return [];
-    return [{ kata, limitMs: limitMinutes * 60_000, timesMs, medianMs: medianOf(timesMs) }];
+    return { kata, limitMs: findKata(kata)!.limitMinutes * 60_000, timesMs, medianMs: medianOf(timesMs) };
   });
 }
 

@@ -1,18 +1,30 @@
 /** The cohort's matrix: one row per learner, with five columns per requirement of the standard and four per variant. */
-import { variants } from '#content/catalogue.ts';
-import { courseOf } from '#content/course/course.ts';
-import { measure } from '#content/course/measure.ts';
-import { syllabusOf } from '#content/course/syllabus.ts';
-import { standard } from '#content/standing/standard.ts';
+import { catalogue, variants } from '#content/catalogue.ts';
+import { withDone, type Activity } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { onePass } from '#content/course/syllabus.ts';
+import { isOwed } from '#content/standing/next-best-step.ts';
+import { standard, standingOn } from '#content/standing/standard.ts';
+import type { RequirementState } from '#content/standing/standing.ts';
 import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
+import { stuckOn } from '#content/trouble/stuck.ts';
 import { now } from '#domain/clock.ts';
-import type { BoardCell, BoardWork as Work } from '../board/board.ts';
-import { workOf } from '../board/learner-row.ts';
+import type { BoardWork, Effort } from '../board/board.ts';
+import { effortOf } from '../board/effort.ts';
 import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { secondsOf, type Cell, type Table } from './table.ts';
 
+interface Progress extends Effort {
+  state: RequirementState;
+}
+
+interface Work extends Pick<BoardWork, 'met' | 'seenMs' | 'stuck'> {
+  /** One for each of `measured`. */
+  cells: readonly Progress[];
+}
+
 /** The matrix measures the completion standard and every variant, regardless of what a cohort has set. */
-const syllabus = syllabusOf(courseOf({ languages: [], incidents: [], datesOnly: false, assignments: [] }));
+const measured = [...standard, ...variants.map(onePass)];
 
 /** For requirement 2, these are named `requirement_2_state` and so on. */
 const requirementColumns = {
@@ -24,9 +36,9 @@ const requirementColumns = {
   best_seconds: ({ bestMs }) => secondsOf(bestMs),
   /** The number of judged submissions or submitted texts. */
   tries: ({ tries }) => tries,
-  /** Whether the fastest one's code was pasted. */
+  /** Whether the fastest one's code is marked as pasted. False proves nothing. */
   pasted: ({ pasted }) => pasted,
-} satisfies Record<string, (cell: BoardCell) => Cell>;
+} satisfies Record<string, (cell: Progress) => Cell>;
 
 /** For `election-on-etcd`, these are named `election_on_etcd_passed` and so on. */
 const variantColumns = {
@@ -35,7 +47,7 @@ const variantColumns = {
   best_seconds: requirementColumns.best_seconds,
   tries: requirementColumns.tries,
   pasted: requirementColumns.pasted,
-} satisfies Record<string, (cell: BoardCell) => Cell>;
+} satisfies Record<string, (cell: Progress) => Cell>;
 
 export const matrix: Table<Work> = {
   columns: {
@@ -68,10 +80,21 @@ export const matrix: Table<Work> = {
       learners.map(({ id }) => id),
     );
     const at = now();
-    const terms = { syllabus, stages: new Map(), wordsOf: exportedStuckWords };
-    // The standard knows nothing of the course's grades.
-    return new Map(
-      [...facts].map(([id, activity]) => [id, [workOf(measure({ ...activity, grades: [] }, syllabus, [], at), terms)]]),
-    );
+    return new Map([...facts].map(([id, activity]) => [id, [workOf(activity, at)]]));
   },
 };
+
+const standingsOf = remembered((work: Activity['work']) => measured.map((one) => standingOn(one, work, catalogue)));
+
+function workOf(learner: Activity, at: Date): Work {
+  const { work, open, seenAt } = learner;
+  const standings = standingsOf(work);
+  const required = standings.slice(0, standard.length);
+  const katas = withDone(learner.katas, required, work, at);
+  return {
+    cells: standings.map((standing) => ({ state: standing.state, ...effortOf(standing, learner) })),
+    met: required.filter(({ state }) => state === 'met').length,
+    seenMs: seenAt?.getTime() ?? null,
+    stuck: stuckOn({ left: required.some(isOwed), katas, open, seenAt }, at).map(exportedStuckWords),
+  };
+}

@@ -1,6 +1,6 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
+import { catalogue } from '#content/catalogue.ts';
 import type { Measured } from '#content/course/measure.ts';
-import { kataOf } from '#content/course/syllabus.ts';
 import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
@@ -155,10 +155,9 @@ function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: K
 }
 
 const stagesOf = (learner: Measured, today: KataStages): KataStage[] =>
-  learner.standings.flatMap((standing) => {
-    const kata = kataOf(standing.requirement);
-    const index = stageIn(standing, learner, today);
-    if (kata === null || typeof index !== 'number') return [];
+  catalogue.flatMap(({ slug: kata }) => {
+    const index = stageIn(kata, learner, today);
+    if (typeof index !== 'number') return [];
     const stages = today.get(kata)!;
     return { kata, title: stages[index]!.title, number: index + 1, of: stages.length };
   });

@@ -1,4 +1,5 @@
 /** Reads what a cohort's learners have earned, done and are doing. */
+import type { DatedCourse } from '#content/course/due.ts';
 import type { Activity, Tried } from '#content/course/measure.ts';
 import type { OpenAttempt } from '#content/trouble/stuck.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
@@ -13,9 +14,13 @@ import { readTries } from './tries.ts';
  * By account id, for those of `ids` who have grades in the cohort. A former member has neither tries nor attempts here,
  * because those would tell of later work. The caller must have checked the policy.
  */
-export async function listLearnerFacts(cohortId: string, ids: readonly string[]): Promise<Map<string, Activity>> {
+export async function listLearnerFacts(
+  cohortId: string,
+  ids: readonly string[],
+  course?: DatedCourse,
+): Promise<Map<string, Activity>> {
   const [{ learners, versions }, activity] = await Promise.all([
-    readGrades(database(), cohortId, ids),
+    readGrades(database(), cohortId, ids, course),
     readActivity(ids),
   ]);
   const tries = await readTries(versions);

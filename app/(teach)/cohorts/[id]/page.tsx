@@ -46,8 +46,10 @@ export default async function CohortPage({ params }: CohortPageProps) {
     cohort.archived ? null : selectOptionalNotice(cohort),
   ]);
   const nowMs = now().getTime();
-  const works = board !== null && !cohort.archived && cohort.learners > 0;
-  const hasWork = board?.rows.some(({ work }) => work === null || work.cells.some(({ tries }) => tries > 0)) ?? false;
+  const works = board !== null && !cohort.archived && board.rows.length > 0;
+  const hasWork =
+    board?.rows.some(({ work }) => work === null || work.cells.some(({ tries, points }) => tries > 0 || points > 0)) ??
+    false;
   const steps = cohort.archived || hasWork ? null : await selectFirstSteps(id);
   const final = cohort.archived ? await selectGradebook(actor, id) : null;
   return (
@@ -66,7 +68,6 @@ export default async function CohortPage({ params }: CohortPageProps) {
             {works && (
               <Board
                 cohort={id}
-                isStandard={board.isStandard}
                 columns={board.columns}
                 rows={packRows(board.rows)}
                 timeZone={cohort.timeZone}

@@ -2,6 +2,7 @@
 import { stuckThresholds } from '#content/trouble/stuck.ts';
 import type { Board, BoardRow } from '#server/board/board.ts';
 import type { OpenRequest } from '#server/conversation/open-requests.ts';
+import { hasNotStarted } from '../_board/board-view.ts';
 
 interface Asking extends OpenRequest {
   name: string;
@@ -48,6 +49,6 @@ export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly
     now: now ?? [],
     thisWeek: thisWeek ?? [],
     earlier: earlier ?? [],
-    notStarted: board.begun ? board.rows.filter(({ work }) => work?.seenMs === null) : [],
+    notStarted: board.begun ? board.rows.filter(hasNotStarted) : [],
   };
 }

@@ -1,11 +1,11 @@
-/** The board's filters, its choice of columns, the name search, and the definition of "stuck". */
-import { CircleHelp } from 'lucide-react';
+/** The board's filters, its choice of a section, the name search, and the definition of "stuck". */
+import { ChevronDown, CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
-import type { BoardTable, ColumnSet } from '#server/board/board.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { Tip } from '#ui/controls/tip.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
-import { columnSets, shows, type BoardView, type Show } from './board-view.ts';
+import { shows, type BoardView, type Show } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {
   all: 'All',
@@ -17,20 +17,16 @@ const showTitles: Record<Show, string> = {
 };
 
 interface BoardFiltersProps {
-  table: BoardTable;
+  sections: readonly string[];
   view: BoardView;
   counts: Record<Show, number>;
   field: RefObject<HTMLInputElement | null>;
   onChange: (part: Partial<BoardView>) => void;
 }
 
-export function BoardFilters({ table, view, counts, field, onChange }: BoardFiltersProps) {
+export function BoardFilters({ sections, view, counts, field, onChange }: BoardFiltersProps) {
   // In most cohorts nobody is late. "Who needs you" links to those who have not started.
   const isOffered = (show: Show) => view.show === show || (show === 'late' ? counts.late > 0 : show !== 'not-started');
-  const setTitles: Record<ColumnSet, string> = {
-    standard: table.isStandard ? 'Standard' : 'Katas',
-    variants: 'Variants',
-  };
   return (
     <div className="board-filters">
       <span role="group" aria-label="Show" className="segmented">
@@ -57,18 +53,22 @@ export function BoardFilters({ table, view, counts, field, onChange }: BoardFilt
       >
         <CircleHelp {...smallIcon} />
       </Tip>
-      {table.columns.some(({ set }) => set === 'variants') && (
-        <span role="group" aria-label="Columns" className="segmented board-columns">
-          {columnSets.map((columns) => (
-            <button
-              key={columns}
-              type="button"
-              aria-pressed={view.columns === columns}
-              onClick={() => onChange({ columns })}
-            >
-              {setTitles[columns]}
-            </button>
-          ))}
+      {sections.length > 0 && (
+        <span className="select board-section">
+          <select
+            aria-label="Section"
+            className="w-full truncate"
+            value={sections.includes(view.section) ? view.section : ''}
+            onChange={({ target }) => onChange({ section: target.value })}
+          >
+            <option value="">All sections</option>
+            {sections.map((section) => (
+              <option key={section} value={section}>
+                {visibleText(section)}
+              </option>
+            ))}
+          </select>
+          <ChevronDown {...smallIcon} />
         </span>
       )}
       <input

@@ -1,9 +1,10 @@
 /** The board's header row: each column's name, how many have met it, and its sort button. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
+import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
+import { shortDay, wallWords } from '#contract/text/wall-time.ts';
 import type { BoardRow } from '#server/board/board.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
-import { dueWords } from './board-dues.tsx';
 import type { RowLayout } from './board-row.tsx';
 import type { BoardView } from './board-view.ts';
 
@@ -20,18 +21,18 @@ interface BoardHeadProps {
 }
 
 export function BoardHead({ rows, layout: { columns, points: total }, timeZone, nowMs, sort, onSort }: BoardHeadProps) {
-  const shared = rows.flatMap(({ work }) => (work === null ? [] : [work]));
+  const shared = rows.map(({ work }) => work).filter((work) => work !== null);
   const head = { sort, onSort };
   const hasDues = columns.some(({ due }) => due !== null);
   return (
     <thead>
       <tr>
         <SortHead column="name" title="Learner" {...head} />
-        {columns.map((column) => {
-          const { id, title, index, points } = column;
+        {columns.map((column, index) => {
+          const { id, title, due, points } = column;
           const met = shared.filter((work) => work.cells[index]!.state === 'met').length;
-          const due = column.due && dueWords(column.due, timeZone, nowMs);
-          const hint = [column.hint, due && `due ${due.whole}`].filter(Boolean).join(', ');
+          const when = due && `due ${wallWords(due.wall, new Date(nowMs).toISOString())} ${placeOf(timeZone)}`;
+          const hint = [column.hint, !column.counts && 'optional', when].filter(Boolean).join(', ');
           return (
             <SortHead key={id} column={id} title={title} hint={hint} {...head}>
               <span className="board-share">
@@ -39,17 +40,15 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
                   <i style={{ width: `${shared.length === 0 ? 0 : Math.round((100 * met) / shared.length)}%` }} />
                 </span>
                 {met}
-                <span className="sr-only"> {column.counts ? 'met' : 'passed'} it</span>
+                <span className="sr-only"> met it</span>
               </span>
-              {total !== null && (
-                <span className="board-due">{points === null ? '\u00a0' : counted(points, 'point')}</span>
-              )}
-              {hasDues && <span className="board-due">{due ? `due ${due.day}` : '\u00a0'}</span>}
+              <span className="board-due">{counted(points, 'point')}</span>
+              {hasDues && <span className="board-due">{due ? `due ${shortDay(due.wall)}` : '\u00a0'}</span>}
             </SortHead>
           );
         })}
-        <SortHead column="met" title={total === null ? 'Met' : 'Points'} end {...head}>
-          {total !== null && <span className="board-due">of {total}</span>}
+        <SortHead column="met" title="Points" end {...head}>
+          <span className="board-due">of {total}</span>
         </SortHead>
         <SortHead column="seen" title="Seen" end {...head} />
       </tr>

@@ -3,38 +3,18 @@
  * and in a link.
  */
 import { catalogue } from '#content/catalogue.ts';
-import { standard } from '#content/standing/standard.ts';
-import type { BoardCell, BoardColumn, BoardRow, BoardTable, ColumnSet } from '#server/board/board.ts';
+import type { BoardCell, BoardColumn, BoardRow, BoardTable } from '#server/board/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
 export type Show = (typeof shows)[number];
 
-export const columnSets: readonly ColumnSet[] = ['standard', 'variants'];
-
-type Table = Pick<BoardTable, 'columns' | 'rows'>;
-
-export interface ShownColumn extends BoardColumn {
-  /** Its place in a row's `cells`. */
-  index: number;
-}
-
-/** An address may ask for variants that the board does not show apart. It then gets all the columns. */
-export function columnsIn(columns: readonly BoardColumn[], set: ColumnSet): ShownColumn[] {
-  const all = columns.map((column, index) => ({ ...column, index }));
-  const own = all.filter((column) => column.set === set);
-  return own.length > 0 ? own : all;
-}
-
-/** Every column that a course can have. In a course with points, `met` is their total. */
-const columnIds = [
-  ...['name', 'met', 'seen'],
-  ...standard.map(({ column }) => column.id),
-  ...catalogue.map(({ slug, requirement }) => requirement?.column.id ?? slug),
-];
+/** Every column that a course can have. Released addresses call the total of points `met`. */
+const columnIds = ['name', 'met', 'seen', ...catalogue.map(({ slug, requirement }) => requirement?.column.id ?? slug)];
 
 export interface BoardView {
   show: Show;
-  columns: ColumnSet;
+  /** Empty for every section. */
+  section: string;
   /** As it was typed. */
   find: string;
   /** Best, fastest, most and latest come first, unless `reversed`. */
@@ -42,6 +22,8 @@ export interface BoardView {
 }
 
 const findLengthMax = 100;
+/** More than any roster's. */
+const sectionLengthMax = 1000;
 
 /** Reads the view from a URL. Missing or invalid parameters get the default: everyone, by name. */
 export function viewOf(query: Pick<URLSearchParams, 'get'>): BoardView {
@@ -49,48 +31,62 @@ export function viewOf(query: Pick<URLSearchParams, 'get'>): BoardView {
   const by = columnIds.find((id) => id === sort.replace(/^-/, ''));
   return {
     show: shows.find((show) => show === query.get('show')) ?? 'all',
-    columns: columnSets.find((set) => set === query.get('columns')) ?? 'standard',
+    section: (query.get('section') ?? '').slice(0, sectionLengthMax),
     find: (query.get('find') ?? '').slice(0, findLengthMax),
     sort: { by: by ?? 'name', reversed: by !== undefined && sort.startsWith('-') },
   };
 }
 
 /** A view's query, such as `?show=stuck&sort=-seen`. Empty for the default view. */
-export function queryOf({ show, columns, find, sort: { by, reversed } }: BoardView): string {
+export function queryOf({ show, section, find, sort: { by, reversed } }: BoardView): string {
   const query = new URLSearchParams();
   if (show !== 'all') query.set('show', show);
-  if (columns !== 'standard') query.set('columns', columns);
+  if (section !== '') query.set('section', section);
   if (find.trim() !== '') query.set('find', find);
   if (by !== 'name' || reversed) query.set('sort', `${reversed ? '-' : ''}${by}`);
   const text = query.toString();
   return text === '' ? '' : `?${text}`;
 }
 
-function filtersOf(columns: readonly BoardColumn[], set: ColumnSet): Record<Show, (row: BoardRow) => boolean> {
-  const shown = columnsIn(columns, set);
+const inNaturalOrder = new Intl.Collator('en-GB', { numeric: true });
+
+/** The sections that have a row, with "Lab 2" before "Lab 10". */
+export const sectionsOf = (rows: readonly BoardRow[]): string[] =>
+  [...new Set(rows.map(({ section }) => section))].filter((one) => one !== null).sort(inNaturalOrder.compare);
+
+/** An address may name a section that the roster no longer has. It then gets everyone. */
+export function inSection(rows: readonly BoardRow[], section: string): readonly BoardRow[] {
+  const own = rows.filter((row) => row.section === section);
+  return own.length > 0 ? own : rows;
+}
+
+export const hasNotStarted = ({ left, work }: BoardRow): boolean => !left && work?.seenMs === null;
+
+function filtersOf(columns: readonly BoardColumn[]): Record<Show, (row: BoardRow) => boolean> {
   const needed = columns.filter(({ counts }) => counts).length;
   return {
     all: () => true,
     stuck: ({ work }) => work !== null && work.stuck.length > 0,
-    late: ({ work }) => work !== null && shown.some(({ index }) => work.cells[index]!.lateness !== 'not-late'),
+    late: ({ work }) => work !== null && work.cells.some(({ lateness }) => lateness !== 'not-late'),
     'at-work': ({ atWork }) => atWork,
-    'not-started': ({ work }) => work?.seenMs === null,
+    'not-started': hasNotStarted,
     complete: ({ work }) => needed > 0 && work?.met === needed,
   };
 }
 
-/** How many learners each filter shows, before any search. */
-export function countShown({ columns, rows }: Table, set: ColumnSet): Record<Show, number> {
-  const filters = filtersOf(columns, set);
-  return Object.fromEntries(shows.map((show) => [show, rows.filter(filters[show]).length])) as Record<Show, number>;
+/** How many learners each filter shows in a section, before any search. */
+export function countShown({ columns, rows }: BoardTable, section: string): Record<Show, number> {
+  const filters = filtersOf(columns);
+  const here = inSection(rows, section);
+  return Object.fromEntries(shows.map((show) => [show, here.filter(filters[show]).length])) as Record<Show, number>;
 }
 
 /** A view's rows in order. `rows` arrive sorted by name, which breaks ties. */
-export function rowsOf({ columns, rows }: Table, view: BoardView): readonly BoardRow[] {
+export function rowsOf({ columns, rows }: BoardTable, view: BoardView): readonly BoardRow[] {
   const { by, reversed } = view.sort;
   const words = plain(view.find).split(/\s+/).filter(Boolean);
-  const found = rows
-    .filter(filtersOf(columns, view.columns)[view.show])
+  const found = inSection(rows, view.section)
+    .filter(filtersOf(columns)[view.show])
     .filter((row) => words.every((word) => plain(row.name).includes(word)));
   if (by === 'name') return reversed ? found.toReversed() : found;
   const index = columns.findIndex(({ id }) => id === by);
@@ -108,15 +104,22 @@ const plain = (text: string): string =>
     .replaceAll(/[\p{M}\p{Cf}]/gu, '')
     .toLowerCase();
 
-const stateRanks: Record<BoardCell['state'], number> = { met: 0, 'in-review': 1, partly: 2, open: 3 };
+const stateRanks: Record<BoardCell['state'], number> = {
+  met: 0,
+  'in-review': 1,
+  returned: 2,
+  'no-sentence': 3,
+  open: 4,
+};
 
 /** Ranks are compared number by number, lowest first. A column that the course no longer has leaves all equal. */
 function rankOf({ work }: BoardRow, by: string, index: number): readonly number[] | null {
   if (work === null) return null;
-  if (by === 'met') return [-(work.points ?? 0), -work.met];
+  if (by === 'met') return [-work.points, -work.met];
   if (by === 'seen') return [work.seenMs === null ? 0 : -work.seenMs];
   const cell = work.cells[index];
-  return cell ? [stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, stageRank(cell), -cell.tries] : [];
+  if (cell === undefined) return [];
+  return [-cell.points, stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, stageRank(cell), -cell.tries];
 }
 
 const stageRank = ({ stage }: BoardCell): number => (stage === 'passed' ? -Infinity : -(stage ?? -1));

@@ -1,24 +1,15 @@
 'use client';
-/** People by requirements: each learner's standing, who is stuck, and on what. */
+/** People by set katas: each learner's points, who is stuck, and on what. */
 import { useRouter, useSearchParams } from 'next/navigation';
-import {
-  startTransition,
-  useDeferredValue,
-  useEffect,
-  useMemo,
-  useRef,
-  useState,
-  useSyncExternalStore,
-  type MouseEvent,
-} from 'react';
-import type { BoardColumn, ColumnSet } from '#server/board/board.ts';
+import { startTransition, useDeferredValue, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
+import { totalOf } from '#content/course/points.ts';
+import type { BoardColumn } from '#server/board/board.ts';
 import { isWriting, isShortcut } from '#ui/keyboard/shortcut.ts';
-import { DuesLine } from './board-dues.tsx';
 import { BoardFilters } from './board-filters.tsx';
 import { BoardHead } from './board-head.tsx';
 import { BoardLegend } from './board-legend.tsx';
 import { BoardRow, type RowLayout } from './board-row.tsx';
-import { columnsIn, countShown, queryOf, rowsOf } from './board-view.ts';
+import { countShown, inSection, queryOf, rowsOf, sectionsOf } from './board-view.ts';
 import { moveInGrid } from './grid-keys.ts';
 import { unpackRows } from './packed-rows.ts';
 import { useBoardView } from './use-board-view.ts';
@@ -27,9 +18,11 @@ import './board.css';
 /** The server renders this many rows, which fill a laptop's window. The browser renders the rest. */
 const firstRows = 25;
 
+/** With more katas, the columns get narrower and the page wider. */
+const roomyColumnsMax = 5;
+
 interface BoardProps {
   cohort: string;
-  isStandard: boolean;
   columns: readonly BoardColumn[];
   /** From `packRows`. */
   rows: string;
@@ -39,20 +32,19 @@ interface BoardProps {
   nowMs: number;
 }
 
-export function Board({ cohort, isStandard, columns, rows: packed, timeZone, nowMs }: BoardProps) {
+export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardProps) {
   const rows = useMemo(() => unpackRows(packed), [packed]);
-  const table = { isStandard, columns, rows };
+  const table = { columns, rows };
   const router = useRouter();
   const [view, change] = useBoardView();
   const field = useRef<HTMLInputElement>(null);
   const [tabStop, setTabStop] = useState<string | null>(null);
   const all = useAllRows();
-  const ring = useNarrow();
   useSlash(field);
 
   // Typed text shows at once, and the hundreds of rows follow when they can.
   const shownView = useDeferredValue(view);
-  const layout = useLayout(columns, shownView.columns);
+  const layout = useLayout(columns);
   const found = rowsOf(table, shownView);
   const shown = all ? found : found.slice(0, firstRows);
   const stop = shown.some(({ id }) => id === tabStop) ? tabStop : shown[0]?.id;
@@ -64,20 +56,19 @@ export function Board({ cohort, isStandard, columns, rows: packed, timeZone, now
   return (
     <section
       className="board"
-      data-columns={layout.columns[0]?.set}
-      aria-label={isStandard ? 'Progress towards the completion standard' : 'Progress in the course'}
+      data-crowded={columns.length > roomyColumnsMax || undefined}
+      aria-label="Progress in the course"
     >
       <BoardFilters
-        table={table}
+        sections={sectionsOf(rows)}
         view={view}
-        counts={countShown(table, view.columns)}
+        counts={countShown(table, view.section)}
         field={field}
         onChange={change}
       />
-      <DuesLine columns={layout.columns} />
       <table role="grid" className="ledger ledger-dense" aria-label="Learners">
         <BoardHead
-          rows={rows}
+          rows={inSection(rows, view.section)}
           layout={layout}
           timeZone={timeZone}
           nowMs={nowMs}
@@ -97,7 +88,6 @@ export function Board({ cohort, isStandard, columns, rows: packed, timeZone, now
               href={`/cohorts/${cohort}/learners/${row.id}${query}`}
               nowMs={nowMs}
               tabbable={row.id === stop}
-              ring={ring}
             />
           ))}
         </tbody>
@@ -119,18 +109,13 @@ export function Board({ cohort, isStandard, columns, rows: packed, timeZone, now
   );
 }
 
-/** The same object until the course or the choice of columns changes, so that a refresh redraws only changed rows. */
-function useLayout(given: readonly BoardColumn[], set: ColumnSet): RowLayout {
+/** The same object until the course changes, so that a refresh redraws only changed rows. */
+function useLayout(given: readonly BoardColumn[]): RowLayout {
   const json = JSON.stringify(given);
   return useMemo(() => {
     const columns = JSON.parse(json) as BoardColumn[];
-    const points = columns.flatMap((column) => column.points ?? []);
-    return {
-      columns: columnsIn(columns, set),
-      needed: columns.filter(({ counts }) => counts).length,
-      points: points.length > 0 ? points.reduce((sum, one) => sum + one) : null,
-    };
-  }, [json, set]);
+    return { columns, needed: columns.filter(({ counts }) => counts).length, points: totalOf(columns) };
+  }, [json]);
 }
 
 /** Whether all rows may render: the page has hydrated, or a browser without scripts has asked for them. */
@@ -139,20 +124,6 @@ function useAllRows(): boolean {
   useEffect(() => startTransition(() => setAll(true)), []);
   return all;
 }
-
-const narrow = '(max-width: 900px)';
-
-/** Whether the window may be a phone's. The server cannot know, so it assumes so. */
-const useNarrow = (): boolean =>
-  useSyncExternalStore(
-    (onChange) => {
-      const media = matchMedia(narrow);
-      media.addEventListener('change', onChange);
-      return () => media.removeEventListener('change', onChange);
-    },
-    () => matchMedia(narrow).matches,
-    () => true,
-  );
 
 /** `/` goes to the search. */
 function useSlash(field: React.RefObject<HTMLInputElement | null>): void {

@@ -1,8 +1,9 @@
 /** A cell's state as a glyph. Overdue work gets an exclamation mark, and work that was met late gets a clock's hands. */
-import type { BoardCell } from '#server/board/board.ts';
+import type { Lateness } from '#content/course/due.ts';
+import type { RequirementState } from '#content/standing/standing.ts';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
-export function CellGlyph({ state, lateness }: Pick<BoardCell, 'state' | 'lateness'>) {
+export function CellGlyph({ state, lateness }: { state: RequirementState; lateness: Lateness }) {
   const metLate = state === 'met' && lateness === 'late';
   if (!metLate && lateness !== 'overdue') return <RequirementGlyph state={state} />;
   return (

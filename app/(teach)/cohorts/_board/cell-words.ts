@@ -1,18 +1,24 @@
 /** The text of the cells on a cohort's board. Pure. */
 import type { Lateness } from '#content/course/due.ts';
+import { missingWords } from '#content/course/missing-words.ts';
+import type { RequirementState } from '#content/standing/standing.ts';
+import { counted } from '#contract/text/counted.ts';
 import type { BoardCell, BoardColumn } from '#server/board/board.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 
-const stateWords: Record<BoardCell['state'], string> = {
+export const stateWords: Record<RequirementState, string> = {
   met: 'met',
   'in-review': 'in review',
   partly: 'partly met',
   open: 'not met',
 };
 
-/** An optional variant is no requirement, so nobody meets it. */
-export const stateWord = (state: BoardCell['state'], counts: boolean): string =>
-  counts ? stateWords[state] : state === 'met' ? 'passed in time' : 'not passed in time';
+/** The state that its glyph shows. It follows the work, whatever points an instructor has set. */
+export function shownState({ state, have, points, adjusted, missing }: BoardCell): RequirementState {
+  if (state === 'met' || state === 'in-review') return state;
+  const hasSome = have > 0 || (points > 0 && adjusted === 'no') || missing.includes('second-analysis');
+  return state !== 'open' || hasSome ? 'partly' : 'open';
+}
 
 const latenessWords: Record<Lateness, string> = {
   'not-late': '',
@@ -21,59 +27,69 @@ const latenessWords: Record<Lateness, string> = {
   excused: 'lateness excused',
 };
 
+const adjustedWords: Record<BoardCell['adjusted'], string> = {
+  no: '',
+  yes: 'adjusted',
+  overtaken: 'adjusted, and the work now earns more',
+};
+
+/** For the states in which only a text or its review is missing. */
+const lackWords: Partial<Record<BoardCell['state'], string>> = {
+  'in-review': 'in review',
+  returned: 'to revise',
+  'no-sentence': 'no sentence',
+};
+
+/** A part is empty if the cell has nothing to say there. */
 export interface CellWords {
-  /** The fastest time, the progress, or the number of tries. Empty if nothing was done. */
-  figure: string;
-  /** In small print after the figure: its lateness, or else its tries, as "×3". */
-  aside: string;
+  /** "7.5", or "7.5*" if an instructor has set them. */
+  points: string;
+  /** The fastest that counts. */
+  time: string;
+  /** "×3" after the points or a time, and "3 tries" alone. */
+  tries: string;
+  /** Its lateness, and whether the work has overtaken an adjustment. */
+  warning: string;
+  /** The text or review that is missing, or else the stage. */
+  note: string;
   /** The whole cell, for screen readers and as a tooltip. */
   spoken: string;
 }
 
-/** `counts`: its column is a requirement. */
-export function cellWords(cell: BoardCell, counts = true): CellWords {
-  const { state, have, need, bestMs, tries, pasted, lateness } = cell;
+export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points' | 'stages'>): CellWords {
+  const { state, adjusted, missing, bestMs, tries, pasted, lateness } = cell;
+  const shown = shownState(cell);
+  const points = adjusted !== 'no' ? `${cell.points}*` : shown === 'open' ? '' : `${cell.points}`;
+  const time = bestMs === null ? '' : clockText(bestMs);
   const triesText = tries === 0 ? '' : `${tries} ${tries === 1 ? 'try' : 'tries'}`;
-  // The kata's own work is done, and its points wait for the explanation.
-  const unexplained = state !== 'met' && have >= need;
-  const timed = have >= need && bestMs !== null;
-  const progress = timed ? clockText(bestMs) : state === 'open' && have === 0 ? '' : `${have} of ${need}`;
-  const spoken = [
-    stateWord(state, counts),
-    latenessWords[lateness],
-    progress,
-    triesText,
-    pasted && progress !== '' ? 'pasted' : '',
-    unexplained ? (state === 'in-review' ? 'explanation in review' : 'explanation missing') : '',
-  ];
-  const times = tries < 2 ? '' : `×${tries}`;
-  const words = (figure: string, aside: string) => ({ figure, aside, spoken: spoken.filter(Boolean).join(', ') });
-  // There is room for two things, and lateness goes before the tries.
-  if (lateness === 'overdue') return words('overdue', tries === 1 ? '×1' : times);
-  if (lateness === 'late') return words(timed ? progress : '', 'late');
-  if (lateness === 'excused') return words('', 'excused');
-  if (unexplained && state === 'partly') return words('to explain', '');
-  return progress === '' ? words(triesText, '') : words(progress, times);
+  const stage = stageTitle(cell, column);
+  const holds = state === 'open' && cell.stage === 'passed' && cell.have === 0;
+  return {
+    points,
+    time,
+    tries: points === '' ? triesText : tries < 2 ? '' : `×${tries}`,
+    warning: listed(lateness !== 'not-late' && lateness, adjusted === 'overtaken' && 'now earns more'),
+    note: lackWords[state] ?? stage ?? (holds ? 'All stages hold' : ''),
+    spoken: listed(
+      stateWords[shown],
+      points && `${cell.points} of ${counted(column.points, 'point')}`,
+      adjustedWords[adjusted],
+      latenessWords[lateness],
+      time,
+      triesText,
+      pasted && 'pasted',
+      stage !== null && `at stage ${stage}`,
+      holds && 'all stages hold',
+      shown !== 'open' && missing.length > 0 && `needs ${missingWords(missing)}`,
+    ),
+  };
 }
+
+const listed = (...parts: (string | false)[]): string => parts.filter(Boolean).join(', ');
 
 /** The title of the stage that the learner has reached. Null after a pass, and if it is not known. */
 export const stageTitle = ({ stage }: BoardCell, { stages }: Pick<BoardColumn, 'stages'>): string | null =>
   typeof stage === 'number' ? stages[stage]! : null;
-
-/** What a phone's line says in place of a cell. Its ring shows the requirements' states, but not the variants'. */
-export function lineWords(
-  cell: BoardCell,
-  { title, set, stages }: Pick<BoardColumn, 'title' | 'set' | 'stages'>,
-): string {
-  const stage = stageTitle(cell, { stages });
-  if (stage !== null) return `, ${title} at “${stage}”`;
-  const { figure } = cellWords({ ...cell, lateness: 'not-late' });
-  return set === 'variants' && figure !== '' ? `, ${title}: ${figure}` : '';
-}
-
-/** What a phone's line says of lateness: ", Clocks late, Raft overdue". */
-export const lateWords = ({ lateness }: BoardCell, { title }: Pick<BoardColumn, 'title'>): string =>
-  lateness === 'not-late' ? '' : `, ${title} ${lateness}`;
 
 const minuteMs = 60_000;
 

@@ -1,7 +1,7 @@
 /** Finds the previous and next learner, using the order and filter of the cohort's page. Server only. */
 import { rowsOf, viewOf } from '#app/(teach)/cohorts/_board/board-view.ts';
-import { selectOptionalTable } from '#server/board/select-board.ts';
-import { listLearnerNames } from '#server/cohort/queries.ts';
+import { listBareRows, selectOptionalTable } from '#server/board/select-board.ts';
+import { selectOptionalCohort } from '#server/cohort/queries.ts';
 import type { Actor } from '#server/session/session.ts';
 import type { SheetQuery } from './attempts/sheet-address.ts';
 
@@ -37,9 +37,10 @@ interface Place {
 
 export async function selectNeighbours(actor: Actor, { id, cohort }: Place, query: SheetQuery): Promise<Neighbours> {
   const view = viewOf(new URLSearchParams(query));
-  // Sorting by name needs only names, and loading the whole board takes longer than the rest of this page.
+  // Sorting by name needs nobody's work, and loading the whole board takes longer than the rest of this page.
   if (view.show === 'all' && view.sort.by === 'name') {
-    const rows = (await listLearnerNames(cohort.id)).map((learner) => ({ ...learner, atWork: false, work: null }));
+    const detail = await selectOptionalCohort(actor, cohort.id);
+    const rows = detail ? await listBareRows(detail) : [];
     return neighboursIn(rowsOf({ columns: [], rows }, view), id);
   }
   const found = await selectOptionalTable(actor, cohort.id);

@@ -3,7 +3,7 @@
  * list.
  */
 
-const ofCohort = ['show', 'columns', 'find', 'sort'] as const;
+const ofCohort = ['show', 'section', 'find', 'sort'] as const;
 const ofLearner = ['kata', 'page'] as const;
 
 export type SheetQuery = Partial<Record<(typeof ofCohort)[number] | (typeof ofLearner)[number], string>>;
@@ -28,7 +28,7 @@ export const neighbourHref = (cohort: string, account: string, query: SheetQuery
 export const partHref = (base: string, query: SheetQuery, part: Pick<SheetQuery, 'kata' | 'page'>): string =>
   `${base}${written({ ...listOf(query), ...part })}`;
 
-const listOf = ({ show, columns, find, sort }: SheetQuery): SheetQuery => ({ show, columns, find, sort });
+const listOf = ({ show, section, find, sort }: SheetQuery): SheetQuery => ({ show, section, find, sort });
 
 function written(query: SheetQuery): string {
   const set = Object.entries(query).filter((pair): pair is [string, string] => pair[1] !== undefined);
