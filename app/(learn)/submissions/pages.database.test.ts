@@ -23,6 +23,13 @@ async function attemptInClass() {
   return { instructor, cohort, learner, attempt: await pastAttempt(learner) };
 }
 
+it('a submission’s page says nothing about how unmarked code arrived', async () => {
+  const { instructor, attempt } = await attemptInClass();
+  const page = await read(instructor, await judged(attempt, 12, pass, { pastedPercent: 35 }));
+  expect(page.facts()).toHaveProperty('Learner');
+  expect(page.facts()).not.toHaveProperty('Source');
+});
+
 it('an instructor sees how much of a submission was pasted, and its author doesn’t', async () => {
   const { instructor, cohort, learner, attempt } = await attemptInClass();
   const id = await judged(attempt, 12, pass, { pastedPercent: 93 });

@@ -73,9 +73,9 @@ describe('a submission', () => {
     expect(describeIt(submission({}, false))).toMatchObject({ aside: 'in overtime', overtime: true });
   });
 
-  it('a passed submission says whether it was typed, pasted or rejudged', () => {
+  it('a passed submission says whether it was pasted or rejudged', () => {
     const passed = { shown: 'passed', headline: null, summary: null };
-    expect(describeIt(submission(passed)).aside).toBe('typed');
+    expect(describeIt(submission(passed)).aside).toBe('');
     expect(describeIt(submission({ ...passed, pastedPercent: 94 }, false)).aside).toBe('in overtime, pasted');
     expect(describeIt(submission({ ...passed, pastedPercent: null })).aside).toBe('');
     expect(describeIt(submission({ ...passed, regraded: true })).aside).toContain('rejudged');

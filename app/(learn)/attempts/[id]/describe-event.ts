@@ -1,5 +1,5 @@
 /** An event of an attempt as a line of its timeline. Pure. */
-import { arrivalWord } from '#content/attempt/arrival.ts';
+import { isPasted } from '#content/attempt/arrival.ts';
 import { findKata } from '#content/catalogue.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -80,7 +80,9 @@ function submissionLines({
     id,
     glyph: { kind: 'submission', outcome: outcome ?? (state === 'running' ? 'running' : 'queued'), headway },
     title: `Submission ${number}`,
-    aside: [way, outcome === 'passed' && arrivalWord(pastedPercent), regraded && 'rejudged'].filter(Boolean).join(', '),
+    aside: [way, outcome === 'passed' && isPasted(pastedPercent) && 'pasted', regraded && 'rejudged']
+      .filter(Boolean)
+      .join(', '),
     detail: summary?.replaceAll('`', '') ?? (said ? headline : ''),
     figures: schedules > 0 ? counted(schedules, 'schedule') : '',
     href: `/submissions/${id}`,

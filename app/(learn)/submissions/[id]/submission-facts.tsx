@@ -1,11 +1,12 @@
 /** When, in which language and how the code was submitted, and with what help. None of this affects the result. */
+import { isPasted } from '#content/attempt/arrival.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import type { Regraded, Surroundings } from '#server/history/surroundings.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
-import { Arrival } from '#ui/history/arrival.tsx';
+import { PastedShare } from '#ui/history/arrival.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';
 import { outcomes } from '#ui/signs/status.tsx';
@@ -40,9 +41,9 @@ export function SubmissionFacts({ submission, surroundings }: SubmissionFactsPro
         {!attempt.inTime && <span className="tag tag-ochre ml-2">overtime, not counted</span>}
       </Fact>
       <Fact name="Hints used">{hintsBefore}</Fact>
-      {learner !== null && pastedPercent !== null && (
+      {learner !== null && pastedPercent !== null && isPasted(pastedPercent) && (
         <Fact name="Source">
-          <Arrival pastedPercent={pastedPercent} />
+          <PastedShare percent={pastedPercent} />
         </Fact>
       )}
       {regraded && (

@@ -1,5 +1,5 @@
 /** Turns an attempt and its submissions into a table row. Pure. */
-import { arrivalWord } from '#content/attempt/arrival.ts';
+import { isPasted } from '#content/attempt/arrival.ts';
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isGivenUp } from '#content/standing/evidence.ts';
@@ -114,7 +114,7 @@ function submissionMark(submission: SheetSubmission, index: number): LineMark {
 function resultWords({ outcome, unfinished, headline, stage, part, pastedPercent }: SheetSubmission): string {
   const word = outcomes[unfinished ?? outcome].word.toLowerCase();
   if (outcome === 'passed')
-    return [word, part && partOnly(part), arrivalWord(pastedPercent)].filter(Boolean).join(', ');
+    return [word, part && partOnly(part), isPasted(pastedPercent) && 'pasted'].filter(Boolean).join(', ');
   const result = outcome === 'failed' && !unfinished && headline ? headline.replaceAll('`', '') : word;
   return stage ? `${result}, at “${stage}”` : result;
 }
