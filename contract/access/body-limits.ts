@@ -51,6 +51,8 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   '/writings/[id]/again': workLimit,
   '/reviews/[id]': workLimit,
   '/cohorts/[id]/incidents/[own]': workLimit,
+  // An adjustment may name everyone on a roster.
+  '/cohorts/[id]': rosterLimit,
   '/cohorts/[id]/people': rosterLimit,
 };
 

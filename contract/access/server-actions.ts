@@ -112,7 +112,10 @@ export const serverActions = {
   'incident/saveOwnIncident': doneBy(managers),
   'incident/withdrawIncidentByForm': formOf(managers),
   'extra-time/setExtraTimeByForm': formOf(managers),
-  'gradebook/setExcuseByForm': formOf(managers),
+  'adjustment/loadChoices': doneBy(managers),
+  'adjustment/adjustGrades': doneBy(managers),
+  'adjustment/undoAdjustments': doneBy(managers),
+  'adjustment/undoExcuse': doneBy(managers),
   'gradebook/checkArchiving': doneBy(managers),
   'gradebook/checkGradebook': doneBy(managers),
 

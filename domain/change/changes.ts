@@ -7,6 +7,14 @@ import { z } from 'zod';
 const date = z.string().nullable();
 const nothing = z.object({});
 
+/** `points` and `due` are null if the adjustment did not set them. Erasing the learner removes the reason. */
+const adjustment = z.object({
+  kata: z.string(),
+  points: z.object({ from: z.number(), to: z.number() }).nullable(),
+  due: z.object({ from: date, to: date }).nullable(),
+  reason: z.string().optional(),
+});
+
 /** The stored details of each kind. These schemas also read old rows, so only ever add optional fields. */
 export const changeDetails = {
   // The installation.
@@ -75,6 +83,9 @@ export const changeDetails = {
   'incident-withdrawn': z.object({ title: z.string() }),
   'incident-offered': z.object({ title: z.string() }),
   'extra-time-set': z.object({ percent: z.int(), minutes: z.int() }),
+  'grade-adjusted': adjustment,
+  'adjustment-undone': adjustment,
+  /** Only earlier versions wrote it. */
   'lateness-excused': z.object({ kata: z.string() }),
   'excuse-withdrawn': z.object({ kata: z.string() }),
   'minutes-granted': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),

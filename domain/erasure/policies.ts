@@ -80,6 +80,12 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     under('LeisureDraft.text', reviewDrafts),
     ...['email', 'from', 'to'].map(loggedAddress),
     {
+      column: 'Change.detail',
+      fate: 'unnamed',
+      where: sql`"aboutId" = ${they} and detail->>'reason' is not null`,
+      set: sql`detail = detail - 'reason'`,
+    },
+    {
       column: 'CompletionRecord.evidence',
       label: 'Records of completion that name them as a reviewer',
       fate: 'rewritten',

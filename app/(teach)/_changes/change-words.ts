@@ -113,6 +113,10 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Offered the incident “${detail.title}” again`;
     case 'extra-time-set':
       return `Set extra time for future attempts: ${extraWords(detail) ?? 'none'}`;
+    case 'grade-adjusted':
+      return `Adjusted ${adjustmentText(detail)}`;
+    case 'adjustment-undone':
+      return `Undid an adjustment to ${adjustmentText(detail)}`;
     case 'lateness-excused':
       return `Excused lateness in ${kataTitle(detail.kata)}`;
     case 'excuse-withdrawn':
@@ -130,6 +134,16 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'text-reviewed':
       return `${detail.outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle(detail.kata)}`;
   }
+}
+
+function adjustmentText({ kata, points, due, reason }: ChangeOf<'grade-adjusted'>['detail']): string {
+  const time = (wall: string | null): string => wall?.replace('T', ' ') ?? 'none';
+  const subject = reason === undefined ? kataTitle(kata) : `${kataTitle(kata)} (“${reason}”)`;
+  const moves = [
+    points && `points from ${points.from} to ${points.to}`,
+    due && `due time from ${time(due.from)} to ${time(due.to)}`,
+  ].filter(Boolean);
+  return moves.length === 0 ? subject : `${subject}: ${moves.join(', ')}`;
 }
 
 /** Dates are in the cohort's time zone. */

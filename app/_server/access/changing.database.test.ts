@@ -2,6 +2,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { isStillOperator } from '#domain/account/operators.ts';
 import { linkRows } from '#domain/cohort/link-rows.ts';
+import { adjustAs } from '../adjustment/testing/adjusting.ts';
 import { writeNotice } from '../announcement/announce.ts';
 import { grant } from '../attempt/grant.ts';
 import { answerSharing } from '../cohort/agreement.ts';
@@ -10,7 +11,6 @@ import { findAppointee } from '../cohort/members.ts';
 import { database } from '../database.ts';
 import { mayAskForErasure } from '../erasure/requests.ts';
 import { setExtraTime } from '../extra-time/set-extra-time.ts';
-import { setExcuse } from '../gradebook/excuse.ts';
 import { selectOptionalCohortIncidents } from '../incident/select-choice.ts';
 import { listOperatorNames } from '../own-data/download.ts';
 import { acceptExplanations } from '../review/accept-explanations.ts';
@@ -33,8 +33,7 @@ const managers: Name[] = ['instructor', 'operator'];
 const learners: Name[] = ['learner', 'private learner'];
 
 const extend = (by: Person, { id }: Person) => setExtraTime(by, { cohort, account: id, percent: 25, minutes: 0 });
-const excuse = (by: Person, { id }: Person) =>
-  setExcuse(by, { cohort, account: id, kata: 'raft-election', excused: 'yes' });
+const postpone = (by: Person, whom: Person) => adjustAs(by, cohort, [whom], { due: '2027-02-12T23:59' });
 const addMinute = (by: Person, { attempt }: Person) => grant(by, { attempt, minutes: 1 });
 const accept = (by: Person, { writing }: Person) => acceptExplanations(by, { shown: [{ writing, seen: null }] });
 
@@ -44,8 +43,8 @@ it.each<[string, Question, Name[]]>([
   ['look up an appointee', (one) => findAppointee(one, cohort, cast.learner.email), managers],
   ['give extra time', (one) => extend(one, cast.learner), managers],
   ['get extra time', (one) => extend(cast.operator, one), learners],
-  ['excuse lateness', (one) => excuse(one, cast.learner), managers],
-  ['be excused', (one) => excuse(cast.operator, one), learners],
+  ['adjust a grade', (one) => postpone(one, cast.learner), managers],
+  ['get a due time of their own', (one) => postpone(cast.operator, one), learners],
   ['grant minutes', (one) => addMinute(one, cast.learner), managers],
   ['get minutes from an instructor', (one) => addMinute(cast.instructor, one), learners],
   ['accept an explanation', (one) => accept(one, cast.learner), ['instructor']],
@@ -86,13 +85,13 @@ it('only a current learner gets the roster’s row with their address', async ()
   expect(await whoOf(cast, ({ id }) => database().invitation.findMany({ where: { accountId: id } }))).toEqual(learners);
 });
 
-it('nobody reviews, excuses or announces in an archived cohort', async ({ onTestFinished }) => {
+it('nobody reviews, adjusts or announces in an archived cohort', async ({ onTestFinished }) => {
   const archive = async (archivedAt: Date | null) => {
     await database().cohort.update({ where: { id: cohort }, data: { archivedAt } });
   };
   await archive(longAgo);
   onTestFinished(() => archive(null));
   expect(await whoOf(cast, (one) => accept(one, cast.learner))).toEqual([]);
-  expect(await whoOf(cast, (one) => excuse(one, cast.learner))).toEqual([]);
+  expect(await whoOf(cast, (one) => postpone(one, cast.learner))).toEqual([]);
   expect(await whoOf(cast, (one) => writeNotice(one, { cohort, text: 'Hello' }))).toEqual([]);
 });

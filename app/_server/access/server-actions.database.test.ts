@@ -100,6 +100,7 @@ const acts = names.filter((name) => {
   return !forLearners && (instructor === 'done' || operator === 'done');
 });
 const changesNobodyElse: readonly string[] = [
+  'adjustment/loadChoices',
   'cohort/findAppointeeByEmail',
   'cohort/joinCohortByForm',
   'gradebook/checkArchiving',

@@ -114,7 +114,7 @@ test('a fresh backup holds nothing of an erased learner or instructor, and a cla
     const { changes } = await listChanges(operator);
     expect(changes.filter(({ kind, by }) => kind !== 'invitation-removed' || by === erasedName)).toMatchObject([
       ...Array(2).fill({ kind: 'account-erased', by: 'Somebody', about: { name: erasedName, email: null } }),
-      ...Array(5).fill({ by: erasedName }),
+      ...Array(7).fill({ by: erasedName }),
     ]);
     const next = await started(classmate, 'timed', startedAt, { kata: raft });
     expect(next.minutesGranted).toMatchObject([{ minutes: 5, by: erasedName }]);

@@ -1,20 +1,12 @@
 'use server';
 /** What instructors do before they submit grades. The functions behind these check that they manage the cohort. */
 import { z } from 'zod';
-import type { FormState } from '#contract/site/form-state.ts';
 import { missing, type Refused } from '../refusal.ts';
-import { answerForm } from '../request/form-action.ts';
 import { answerJson } from '../request/json-action.ts';
-import { currentActor, requireActor, type Actor } from '../session/session.ts';
-import { excuseSchema, setExcuse } from './excuse.ts';
+import { currentActor, type Actor } from '../session/session.ts';
 import { caveatsOf, type Caveats } from './caveats.ts';
 import { previewArchiving, type Previewed } from './preview-archiving.ts';
 import { selectGradebook } from './select-gradebook.ts';
-
-/** Fields `cohort`, `account`, `kata` and `excused`, which is `yes` or `no`. */
-export async function setExcuseByForm(_state: FormState, data: FormData): Promise<FormState> {
-  return answerForm({ schema: excuseSchema, who: requireActor, act: setExcuse }, data);
-}
 
 export type Checked = { kind: 'found'; caveats: Caveats } | Refused;
 

@@ -46,6 +46,8 @@ export const limits = {
   inspections: createLocalLimiter('inspection', inspectionsPerMinute, minute),
   attempts: createLimiter('attempt', 30, minute),
   grants: createLimiter('grant', 300, minute),
+  /** Adjustments saved or undone, each for any number of learners. */
+  adjustments: createLimiter('adjustment', 60, minute),
   /** Changes to notices and notes on rules, each of which reaches a whole cohort's open pages. */
   announcements: createLimiter('announcement', 30, minute),
   /** Requests to email invitations, or a test. domain/mail/outbox.ts limits links by their recipient. */

@@ -8,6 +8,7 @@ const requests = 'Too many requests.';
 const submissions = 'Too many submissions.';
 
 const reasons = {
+  adjustments: 'Too many adjustments.',
   announcements: 'Too many changes.',
   attempts: 'Too many attempts started.',
   comments: 'Too many comments.',

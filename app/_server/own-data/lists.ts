@@ -64,6 +64,19 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
       where: { OR: [{ accountId }, { invitation: { accountId } }] },
       select: { kind: true, email: true, state: true, createdAt: true, triedAt: true, problem: true },
     }),
+  adjustments: (accountId) =>
+    database().adjustment.findMany({
+      where: { accountId },
+      orderBy: { createdAt: 'asc' },
+      select: {
+        cohort: { select: { name: true, timeZone: true } },
+        kata: true,
+        points: true,
+        due: true,
+        reason: true,
+        createdAt: true,
+      },
+    }),
   excusedLateness: (accountId) =>
     database().excuse.findMany({
       where: { accountId },

@@ -10,6 +10,8 @@ import { endSessionByForm } from '#server/account/actions.ts';
 import * as details from '#server/account/details-actions.ts';
 import * as lostPassword from '#server/account/password-actions.ts';
 import * as people from '#server/account/people-actions.ts';
+import * as adjustment from '#server/adjustment/actions.ts';
+import { typedFor } from '#server/adjustment/testing/adjusting.ts';
 import * as announcement from '#server/announcement/actions.ts';
 import * as assignment from '#server/assignment/actions.ts';
 import * as attempt from '#server/attempt/actions.ts';
@@ -199,8 +201,28 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   },
   'extra-time/setExtraTimeByForm': ({ cohort: id, owner }) =>
     post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
-  'gradebook/setExcuseByForm': ({ cohort: id, owner }) =>
-    post(gradebook.setExcuseByForm, { cohort: id, account: owner, kata: 'raft-election', excused: 'yes' }),
+  'adjustment/loadChoices': ({ cohort: id, owner }) => adjustment.loadChoices({ cohort: id, account: owner }),
+  'adjustment/adjustGrades': async ({ cohort: id, owner }) =>
+    adjustment.adjustGrades(await typedFor(id, [{ id: owner }], { due: '2027-02-12T23:59' })),
+  async 'adjustment/undoAdjustments'({ cohort: cohortId, owner: accountId }) {
+    const { id, kata } = await database().adjustment.create({
+      data: {
+        cohortId,
+        accountId,
+        kata: solution.kata,
+        points: 0,
+        earned: 0,
+        reason: 'Copied.',
+        createdAt: new Date(),
+      },
+    });
+    return adjustment.undoAdjustments({ cohort: cohortId, kata, adjustments: [id] });
+  },
+  async 'adjustment/undoExcuse'({ cohort: cohortId, owner: accountId }) {
+    const data = { cohortId, accountId, kata: solution.kata, excusedAt: new Date() };
+    await database().excuse.createMany({ data, skipDuplicates: true });
+    return adjustment.undoExcuse({ cohort: cohortId, kata: data.kata, account: accountId });
+  },
   'gradebook/checkArchiving': ({ cohort: id }) => gradebook.checkArchiving({ cohort: id, archived: 'yes' }),
   'gradebook/checkGradebook': ({ cohort: id }) => gradebook.checkGradebook({ cohort: id }),
 };

@@ -34,7 +34,10 @@ export async function someScene() {
   await term.invite('Quill, Z.', 'S4711', { email: 'zq@uni.test', accountId: learner.id });
   await (await someTerm()).invite('Quill, Z.', 'S4711', { email: learner.email });
   const logged = { by: teacher.id, cohort: cohortId };
+  const adjusted = { kata: raft, points: { from: 20, to: 0 }, due: null, reason: 'zofias-marker' };
   await keepChanges(database(), [
+    { ...logged, kind: 'grade-adjusted', detail: adjusted, about: learner.id },
+    { ...logged, kind: 'adjustment-undone', detail: adjusted, about: learner.id },
     { ...logged, kind: 'invitation-corrected', detail: { from: 'zq@typo.test', to: 'zq@uni.test' } },
     { ...logged, kind: 'invitation-replaced', detail: { email: 'zq@typo.test' } },
     { ...logged, kind: 'invitation-matched', detail: { email: 'zq@old.test' }, about: learner.id },
@@ -108,6 +111,7 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       spottings: { create: { story: marker, right: true, answeredAt: at } },
       wins: { create: { kata, level: marker, moveCount: 0, wonAt: at, firstWonAt: at } },
       savedRemarks: { create: { text: marker, savedAt: at } },
+      adjustments: { create: { cohortId, kata, points: 0, earned: 0, reason: marker, createdAt: at } },
       excuses: { create: { cohortId, kata, excusedAt: at } },
       jobShare: { create: { begunAt: at } },
       erasureRequest: { create: { askedAt: at } },

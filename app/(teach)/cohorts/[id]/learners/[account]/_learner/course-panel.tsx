@@ -8,7 +8,6 @@ import { wallAt } from '#domain/cohort/moment-of.ts';
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import type { LearnerGrades } from '#server/gradebook/learner-grades.ts';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
-import { ExcuseButton } from './excuse-button.tsx';
 
 const states: Record<Grade['state'], { glyph: RequirementState; word: string }> = {
   met: { glyph: 'met', word: 'Met' },
@@ -55,10 +54,9 @@ interface GradeLineProps {
   when: (ms: number) => string;
 }
 
-function GradeLine({ grade, place, when }: GradeLineProps) {
-  const { kata, state, points, outOf, dueMs, submittedMs, lateness, excused } = grade;
+function GradeLine({ grade, when }: GradeLineProps) {
+  const { state, points, outOf, dueMs, submittedMs } = grade;
   const { glyph, word } = states[state];
-  const mayBeLate = dueMs !== null && (submittedMs === null || lateness !== 'not-late');
   return (
     <li>
       <span className="mt-0.5 flex">
@@ -78,9 +76,6 @@ function GradeLine({ grade, place, when }: GradeLineProps) {
             <span className={`mr-1 ${state === 'met' ? 'text-ai' : 'text-ink-2'}`}>{word}</span>{' '}
             <LateTag grade={grade} />
           </p>
-          {!place.own && (mayBeLate || excused) && (
-            <ExcuseButton cohort={place.cohort.id} account={place.id} title={titleOf(grade)} {...{ kata, excused }} />
-          )}
         </div>
         {dueMs !== null && <p className="text-12 text-ink-3">Due {when(dueMs)}</p>}
         {submittedMs !== null && <p className="text-12 text-ink-3">Submitted {when(submittedMs)}</p>}
