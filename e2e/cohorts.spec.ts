@@ -40,9 +40,13 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await expect(learner.getByText(/15 min added by Ada Learner/)).toBeVisible();
   await page.getByText('Archive', { exact: true }).click();
   await page.getByRole('button', { name: 'Archive cohort' }).click();
+  await expect(dialog).toContainText(/1 learner become final.*waiting for a verdict:Ada Learner/);
+  await takeScreenshots(page, 'archive-dialog', expectAccessible);
   await page.getByRole('dialog').getByRole('button', { name: 'Archive' }).click();
   await expect(page.getByRole('button', { name: 'Restore cohort' })).toBeVisible();
   await expect(row).toHaveCount(0);
+  await expect(page.getByRole('region', { name: 'Final grades' })).toContainText('Ada Learner');
+  await takeScreenshots(page, 'final-grades', expectAccessible);
   await page.goto('/cohorts');
   await expect(page.getByRole('row', { name: new RegExp(cohortName) })).toContainText('Archived');
   await takeScreenshots(page, 'cohorts', expectAccessible);

@@ -53,7 +53,7 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
 
   await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Export' }).click();
-  await expect(page.getByText('1 learner has 0 points for a kata until you review')).toBeVisible();
+  await expect(page.getByText(`${other.name}: Raft leader election`)).toBeVisible();
   await expect(page.getByText(`${other.name} shares 0012345 with Never Came.`)).toBeVisible();
   await takeScreenshots(page, 'export-menu', expectAccessible);
   async function save(name: string, as: string): Promise<Buffer> {
@@ -63,7 +63,7 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
   }
   const [, ada, absent] = await readSheet(await save('Gradebook as Excel workbook', 'gradebook.xlsx'));
   const who = ['0012345', 'Tuesday', other.name, other.email];
-  const note = 'awaiting review, shares 0012345 with Never Came';
+  const note = 'awaiting review, shares 0012345 with Never Came, Raft leader election: lacks only a review';
   expect(ada!.slice(0, 12)).toEqual([...who, 0, note, 0, null, 'yes', 0, null, 'excused']);
   expect(absent!.slice(4, 7)).toEqual([null, `not joined, shares 0012345 with ${other.name}`, null]);
 

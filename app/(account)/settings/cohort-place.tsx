@@ -1,6 +1,7 @@
 /**
  * One of the user's cohorts in the settings: its instructors, what they see and since when, and the available actions.
  */
+import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { leaveCohortByForm } from '#server/cohort/actions.ts';
 import type { Place } from '#server/cohort/agreement.ts';
@@ -67,6 +68,7 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
       </div>
       <div className="mt-2 grid gap-2 text-ink-2">
         <Sight place={place} />
+        <FinalGrade grades={place.finalGrades} />
       </div>
       {(kind === 'keeps' || kind === 'shares') && !gradesStay && (
         <form action={send} className="mt-4 grid justify-items-start gap-2">
@@ -89,6 +91,19 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
         </form>
       )}
     </section>
+  );
+}
+
+function FinalGrade({ grades }: { grades: Place['finalGrades'] }) {
+  if (grades.length === 0) return null;
+  const possible = totalOf(grades.map(({ outOf }) => ({ points: outOf })));
+  return (
+    <p>
+      <b className="text-ink">
+        Your final grade is {totalOf(grades)} out of {possible}:
+      </b>{' '}
+      {listed.format(grades.map(({ title, points }) => `${points} for ${title}`))}.
+    </p>
   );
 }
 

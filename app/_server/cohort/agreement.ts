@@ -1,5 +1,7 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
+import { titleOf } from '#content/course/grade.ts';
 import { now } from '#domain/clock.ts';
+import { finalGradesSchema } from '#domain/grade/final-format.ts';
 import { database } from '../database.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
@@ -17,6 +19,8 @@ export type Place = {
   instructors: string[];
   /** Whether they have agreed that their grades and graded work stay with the cohort. */
   gradesStay: boolean;
+  /** One per set kata, if the cohort kept them when it was archived. */
+  finalGrades: { title: string; points: number; outOf: number }[];
 } & (
   | { kind: 'instructs' }
   /** A learner in an archived cohort, whose instructors currently see no work. */
@@ -56,7 +60,9 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
   return memberships.flatMap(({ cohort, ...membership }): Place[] => {
     const instructors = cohort.memberships.map(({ account }) => account.name);
     const gradesStay = membership.gradesStaySince !== null;
-    const place = { id: cohort.id, name: cohort.name, instructors, gradesStay };
+    const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];
+    const finalGrades = kept.map((grade) => ({ title: titleOf(grade), points: grade.points, outOf: grade.outOf }));
+    const place = { id: cohort.id, name: cohort.name, instructors, gradesStay, finalGrades };
     const { role, joinedAt, leftAt, sharesSince, declinedAt } = membership;
     const archived = cohort.archivedAt !== null;
     if (leftAt !== null) {

@@ -1,56 +1,25 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { withClock } from '#domain/clock.ts';
-import { clientOf } from '../api/testing/client.ts';
+import { readFinalGrades } from '#domain/grade/final-grades.ts';
+import { restoreBackup } from '#prisma/backup/restore.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
+import { query } from '#prisma/testing/tables.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
 import { leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
+import { backUp, erase } from '../erasure/testing/erasing.ts';
+import { exportOwnData } from '../own-data/download.ts';
 import { withServerDatabase } from '../testing/database.ts';
-import { archived, selectGradebook, selectGradebookFile } from './select-gradebook.ts';
+import { previewArchiving } from './preview-archiving.ts';
+import { archived, selectGradebook } from './select-gradebook.ts';
+import { october, someEndOfTerm } from './testing/end-of-term.ts';
 import { etcd, explain, pass, raft, someTerm } from './testing/term.ts';
 
 withServerDatabase();
 
-const newTerms = { gradesStaySince: new Date('2020-01-01') };
-const october = '2020-10-01T10:00:00.000Z';
-
-/** Ada awaits a review. Ben has adjusted points, and until 2098 for Raft. Cy left after a pass. */
-async function someEndOfTerm() {
-  const term = await someTerm();
-  const { cohortId, instructor } = term;
-  const ada = await term.member('Ada', newTerms);
-  const ben = await term.member('Ben', newTerms);
-  const cy = await term.member('Cy', { ...newTerms, leftAt: new Date('2020-11-01') });
-  await pass(ada, raft, october);
-  await explain(ada, october);
-  await pass(cy, etcd, october);
-  const adjustment = { cohortId, accountId: ben.id, reason: 'Ben was ill.', earned: 0, createdAt: new Date(october) };
-  await database().adjustment.createMany({
-    data: [
-      { ...adjustment, kata: etcd, points: 2.5 },
-      { ...adjustment, kata: raft, due: '2098-01-01T12:00' },
-    ],
-  });
-  const api = await clientOf(instructor, 'read');
-  return {
-    ...term,
-    ada,
-    ben,
-    cy,
-    api,
-    archive: () => archiveCohort(instructor, cohortId, true),
-    restore: () => archiveCohort(instructor, cohortId, false),
-    rows: async () =>
-      (await api.all(`/cohorts/${cohortId}/gradebook`)).toSorted((one, other) => one.name.localeCompare(other.name)),
-    files: () =>
-      Promise.all(
-        (['', '-canvas', '-moodle', '-brightspace'] as const).map(async (layout) => {
-          const file = await selectGradebookFile(instructor, cohortId, `gradebook${layout}.csv`);
-          if ('message' in file) throw new Error(file.message);
-          return new Response(file.body).text();
-        }),
-      ),
-  };
-}
+const earlierTerms = { gradesStaySince: null };
 
 const storedIn = async (cohortId: string) =>
   (await database().membership.findMany({ where: { cohortId } })).flatMap(({ finalGrades }) => finalGrades ?? []);
@@ -87,7 +56,7 @@ test('archiving changes no file and no answer, and nor does anything else until 
 
 test('an archive keeps no grades of members on the earlier terms, and shows nobody’s work', async () => {
   const { cohortId, api, ...term } = await someEndOfTerm();
-  await pass(await term.member('Di'), etcd, october);
+  await pass(await term.member('Di', earlierTerms), etcd, october);
   await term.archive();
   expect(await storedIn(cohortId)).toHaveLength(3);
   expect((await term.rows())[3]).toMatchObject({ name: 'Di', ungraded: 'not shared', total: null });
@@ -98,7 +67,99 @@ test('an archive keeps no grades of members on the earlier terms, and shows nobo
 
 test('an archive in which nobody’s grades stay has no gradebook', async () => {
   const { cohortId, instructor, member } = await someTerm();
-  await member('Di');
+  await member('Di', earlierTerms);
   await archiveCohort(instructor, cohortId, true);
   expect(await selectGradebook(instructor, cohortId)).toBe(archived);
+  expect(await previewArchiving(instructor, cohortId, false)).toEqual({ kind: 'restore', changes: null });
+});
+
+test('before archiving, the instructor hears whose grades it hides, and whose are unfinished', async () => {
+  const { cohortId, instructor, ada, ben, cy, member } = await someEndOfTerm();
+  const di = await member('Di', earlierTerms);
+  const clock = { mode: 'timed', limitSeconds: 600, deadlineAt: new Date('2098-01-01') } as const;
+  await someAttempt(database(), ada.id, { kata: etcd, ...clock });
+  // Neither practice nor work after leaving can earn points.
+  await someAttempt(database(), ben.id, { kata: raft });
+  await someAttempt(database(), cy.id, { kata: raft, ...clock });
+  for (const { id: accountId } of [cy, di]) {
+    const ended = await someAttempt(database(), accountId, {
+      kata: raft,
+      ...clock,
+      number: 2,
+      end: 'handed_in',
+      endedAt: new Date(),
+    });
+    await database().submission.create({
+      data: { accountId, kata: raft, attemptId: ended.id, language: 'typescript', source: Buffer.from('') },
+    });
+  }
+  const katas = ['Raft leader election'];
+  expect(await previewArchiving(instructor, cohortId, true)).toEqual({
+    kind: 'archive',
+    kept: 3,
+    hidden: [{ name: 'Di', katas: [] }],
+    awaitingReview: [{ name: 'Ada', katas }],
+    awaitingVerdict: [
+      { name: 'Ada', katas: ['Leader election on etcd'] },
+      { name: 'Di', katas },
+    ],
+    notYetDue: [{ name: 'Ben', katas }],
+  });
+});
+
+test('before restoring, the instructor hears whose points it changes', async () => {
+  const { cohortId, instructor, ada, cy, ...term } = await someEndOfTerm();
+  const preview = () => previewArchiving(instructor, cohortId, false);
+  expect(await preview()).toMatchObject({ kind: 'refused', message: expect.stringContaining('already been restored') });
+  await term.archive();
+  expect(await preview()).toEqual({ kind: 'restore', changes: [] });
+  await pass(ada, etcd, '2020-12-01');
+  await database().submission.deleteMany({ where: { accountId: cy.id } });
+  expect(await preview()).toMatchObject({
+    changes: [
+      { from: 5, to: 0, learners: [{ name: 'Cy', left: true }] },
+      { from: 0, to: 5, learners: [{ name: 'Ada' }] },
+    ],
+  });
+});
+
+test('a learner downloads their final grades, and erasure removes theirs alone', async () => {
+  const { cohortId, ben, cy, ...term } = await someEndOfTerm();
+  await term.archive();
+  const [adasRow] = await term.rows();
+  const data = await exportOwnData(ben);
+  expect('body' in data && (await new Response(data.body).json())).toMatchObject({
+    cohorts: [{ finalGrades: { grades: [{ points: 0 }, { kata: etcd, points: 2.5 }] } }],
+  });
+  for (const learner of [ben, cy]) expect(await erase(learner)).toEqual({ kind: 'erased' });
+  expect(await term.rows()).toEqual([adasRow]);
+  expect(await storedIn(cohortId)).toHaveLength(1);
+  expect(await database().adjustment.count({ where: { cohortId } })).toBe(0);
+});
+
+test('a restored backup has the final grades and the adjustments @slow', async () => {
+  const { cohortId, ben, archive } = await someEndOfTerm();
+  await archive();
+  const file = join(scratchFolder(), 'backup');
+  await backUp(file);
+  const copy = await scratchDatabase('empty');
+  await restoreBackup(copy, file);
+  const bens = `select "finalGrades", a.* from "Membership" join "Adjustment" a using ("cohortId", "accountId")
+    where "cohortId" = '${cohortId}' and "accountId" = '${ben.id}' order by kata`;
+  const restored = await query(copy, bens);
+  expect(restored).toMatchObject([{ points: 2.5, finalGrades: { version: 1 } }, { due: '2098-01-01T12:00' }]);
+  expect(restored).toEqual(await query(process.env['DATABASE_URL']!, bens));
+});
+
+test('final grades in the first stored format still open', async () => {
+  // Never edit this: archives hold it.
+  const finalGrades = JSON.parse(`{"version": 1, "atMs": 9, "zone": "UTC", "leftMs": null, "grades": [{
+    "kata": "raft-election", "points": 10, "outOf": 20, "earned": 10, "adjusted": "no", "state": "open",
+    "missing": ["pass", "sentence"], "shares": {"held": 3, "stages": 5, "rest": "open", "submission": null},
+    "metMs": null, "submittedMs": null, "dueMs": 5, "movedMinutes": 0, "excused": false, "lateness": "overdue"}]}`);
+  const { cohortId, member } = await someTerm();
+  const ada = await member('Ada', { finalGrades });
+  const final = (await readFinalGrades(database(), cohortId))!;
+  expect(final.course).toEqual({ katas: [{ kata: raft, points: 20 }], zone: 'UTC' });
+  expect(final.learners.get(ada.id)!.grades).toMatchObject(finalGrades.grades);
 });

@@ -20,6 +20,8 @@ export function Modal({ label, onClose, className = '', children }: ModalProps) 
     const before = document.activeElement;
     dialog?.showModal();
     dialog?.querySelector<HTMLElement>('[data-first-focus]')?.focus();
+    // The focus may be at the end of a long dialog, whose warnings come first.
+    if (dialog) dialog.scrollTop = 0;
     return () => {
       dialog?.close();
       if (before instanceof HTMLElement) before.focus();
