@@ -1,7 +1,7 @@
 // @slow
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
-import { cohortName, makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { cohortName, failedAnHourAgo, makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { expect, test } from './harness/test.ts';
 
 test.afterEach(({ database }) => removeCohorts(database));
@@ -16,7 +16,9 @@ test('a learner who joined before sharing existed is asked once, and sees what i
 }) => {
   const cohortId = await makeCohort(database, account, other);
   const place = { cohortId_accountId: { cohortId, accountId: other.id } };
-  await database.membership.update({ where: place, data: { sharesSince: null, gradesStaySince: null } });
+  const earlier = { joinedAt: new Date('2020-01-01'), sharesSince: null, gradesStaySince: null };
+  await database.membership.update({ where: place, data: earlier });
+  await failedAnHourAgo(database, other, 'merge-takes-maximum', 3);
   await signIn(context, installation, other);
   await page.goto('/settings');
   const settings = page.getByRole('region', { name: cohortName });
@@ -44,5 +46,9 @@ test('a learner who joined before sharing existed is asked once, and sees what i
   await expect(settings).toContainText('Its instructors still see your grades');
   await settings.getByRole('link', { name: 'View the page they see' }).click();
   await expect(page.getByRole('region', { name: 'Submissions' })).toContainText('The cohort keeps only');
+  await signIn(context, installation, account);
+  await page.goto(`/cohorts/${cohortId}/learners/${other.id}`);
   await takeScreenshots(page, 'former-learner', expectAccessible);
+  await page.getByRole('region', { name: 'Submissions' }).getByRole('link').first().click();
+  await expect(page.getByRole('link', { name: 'Download source' })).toBeVisible();
 });

@@ -107,6 +107,17 @@ it('the settings say what a cohort’s instructors see, as a learner shares and 
   expect(await setting('Autumn')).toContain('Taught by Somebody. You left this cohort.');
 });
 
+it('the settings state each learner’s own terms, and offer the new ones until they agree', async () => {
+  actor = await learnerIn(await cohortOf(actor));
+  const where = { accountId: actor.id };
+  await database().membership.updateMany({ where, data: { gradesStaySince: null } });
+  expect(await setting('Autumn')).toMatch(/Once you leave, its instructors see only.*Let your grades stay.*Agree/);
+  await database().membership.updateMany({ where, data: { gradesStaySince: new Date() } });
+  const agreed = await setting('Autumn');
+  expect(agreed).toMatch(/still see your grades.*they’ve been able to see/);
+  expect(agreed).not.toMatch(/Once you leave|Agree/);
+});
+
 it('the settings offer notices only for a confirmed address', async () => {
   setMail(true);
   expect(await setting('Mail')).toMatch(/isn’t confirmed.*Send confirmation link/);

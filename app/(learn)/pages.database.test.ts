@@ -118,7 +118,7 @@ it('a join link says what instructors will see, and doesn’t ask a member again
   const read = (reader: Actor, code: string) => readPage(JoinCodePage, reader, { params: { code } });
   const newcomer = await someActor();
   expect((await read(newcomer, 'BCDF2345')).text).toMatch(
-    /Join Autumn\? Taught by Somebody\. .*your name and email address .*typed or pasted .*Join cohort/,
+    /Join Autumn\? Taught by Somebody\. .*Your grades stay .*your name and email address .*was pasted .*Join cohort/,
   );
   expect((await read(newcomer, 'BCDF2346')).targetsOf('Try another code')).toEqual(['/join']);
   expect((await read(await learnerIn(id), 'BCDF2345')).each('h1')).toEqual(['Autumn']);

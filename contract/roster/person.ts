@@ -30,8 +30,8 @@ export interface Person {
  */
 export const awaited = ({ place, listed }: Person): boolean => place === 'invited' && listed;
 
-/** Whether they joined by the join code, and no row of the roster is known to be theirs. */
-export const isUnmatched = ({ place, invitation }: Person): boolean => place === 'learner' && invitation === null;
+/** Whether they joined by the join code, and no row of the roster is known to be theirs. They may have left. */
+export const isUnmatched = ({ place, invitation }: Person): boolean => place !== 'instructor' && invitation === null;
 
 /** Whether the site could email their link, and it has neither reached their address nor is on its way. */
 export const isUnmailed = ({ listed, email, mail }: Person): boolean =>

@@ -1,6 +1,7 @@
 /** Changes an account's email, for its owner or at the operator's terminal. */
-import type { PrismaClient } from '#prisma/generated/client.ts';
-import { keepChange } from '../change/keep-change.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import { keepChanges } from '../change/keep-change.ts';
+import { keepForCohorts, listGrading } from '../change/keep-for-cohorts.ts';
 import { now } from '../clock.ts';
 import { queueConfirmation } from '../mail/outbox.ts';
 
@@ -23,13 +24,23 @@ export async function changeEmail(
       });
       await queueConfirmation(transaction, accountId);
       if (by === 'terminal')
-        await keepChange(transaction, { kind: 'email-changed', detail: {}, by: null, about: accountId });
+        await keepForCohorts(transaction, { kind: 'email-changed', detail: {}, by: null, about: accountId });
+      else await tellUnrostered(transaction, accountId);
     });
     return true;
   } catch (error) {
     if ((error as { code?: string }).code === uniqueViolation) return false;
     throw error;
   }
+}
+
+/** Without a row on the roster, the account's address identifies a learner's grades to the learning platform. */
+async function tellUnrostered(transaction: Prisma.TransactionClient, accountId: string): Promise<void> {
+  const cohorts = await listGrading(transaction, accountId, { invitations: { none: { accountId } } });
+  await keepChanges(
+    transaction,
+    cohorts.map((cohort) => ({ kind: 'learner-changed-email', detail: {}, by: accountId, cohort, about: accountId })),
+  );
 }
 
 /** Prisma's error code. */

@@ -1,6 +1,6 @@
 /** Undoes a removal, so that the account's old password works again. */
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { keepChange } from '../change/keep-change.ts';
+import { keepForCohorts } from '../change/keep-for-cohorts.ts';
 
 /**
  * Returns whether there was such an account to restore. Its old sessions stay ended. Its record of completion stays
@@ -13,7 +13,7 @@ export async function restoreAccount(database: PrismaClient, accountId: string, 
       data: { removedAt: null, sessionVersion: { increment: 1 } },
     });
     if (count === 0) return false;
-    await keepChange(transaction, { kind: 'account-restored', detail: {}, by, about: accountId });
+    await keepForCohorts(transaction, { kind: 'account-restored', detail: {}, by, about: accountId });
     return true;
   });
 }

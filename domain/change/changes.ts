@@ -1,6 +1,6 @@
 /**
  * The change log's entries: one kind for each thing that an operator or instructor can do to someone else's account or
- * work, and for a learner's leaving and rejoining.
+ * work, and for what learners can do to their own row in a gradebook.
  */
 import { z } from 'zod';
 
@@ -48,6 +48,8 @@ export const changeDetails = {
   'learner-dismissed': nothing,
   'learner-left': nothing,
   'learner-rejoined': nothing,
+  /** Only if the gradebook uses their account's address. */
+  'learner-changed-email': nothing,
   /** `unlisted`: people of an earlier roster that this one lacks. */
   'roster-imported': z.object({ added: z.int(), updated: z.int(), unlisted: z.int() }),
   'invitation-corrected': z.object({ from: z.string(), to: z.string() }),

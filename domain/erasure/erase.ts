@@ -7,6 +7,7 @@ import { reasonOf } from '#prisma/backup/reason.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { isStillOperator } from '../account/operators.ts';
 import { keepChange, keepChanges } from '../change/keep-change.ts';
+import { keepForCohorts } from '../change/keep-for-cohorts.ts';
 import { tellAll } from '../queue.ts';
 import { erasedName } from './erased-name.ts';
 import { holdAccount, isBusy } from './hold-account.ts';
@@ -40,7 +41,7 @@ export async function eraseAccount(
       if (decision.kind === 'denied') throw new Refusal(decision.message);
       if ((await previewErasure(transaction, id)).fingerprint !== fingerprint)
         throw new Refusal('Their data has changed since the preview. Check the new counts, then confirm again.');
-      await keepChange(transaction, { kind: 'account-erased', detail: {}, by, about: id });
+      await keepForCohorts(transaction, { kind: 'account-erased', detail: {}, by, about: id });
       const person = await selectPerson(transaction, id);
       await applyPolicies(transaction, person, by);
       // The commit takes a lock for its notifications, and must not give way.
@@ -69,7 +70,8 @@ export const eraseAgain = (database: PrismaClient, id: string, decided: () => Pr
     const person = await selectPerson(transaction, id, invitationsIn(entries, id));
     const account = await transaction.account.findUnique({ where: { id }, select: { id: true } });
     if (!entries.includes(id) || (account === null && person.invitations.length === 0)) return false;
-    await keepChange(transaction, { kind: 'erasure-repeated', detail: {}, by: null, about: account?.id });
+    const repeated = { kind: 'erasure-repeated', detail: {}, by: null } as const;
+    await (account ? keepForCohorts(transaction, { ...repeated, about: id }) : keepChange(transaction, repeated));
     await applyPolicies(transaction, person, null);
     return true;
   });

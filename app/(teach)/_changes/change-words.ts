@@ -59,6 +59,8 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return 'Left the cohort';
     case 'learner-rejoined':
       return 'Rejoined the cohort as a learner';
+    case 'learner-changed-email':
+      return 'Changed their email, which the gradebook uses';
     case 'roster-imported':
       return `Imported a roster: ${detail.added} added, ${detail.updated} updated, ${detail.unlisted} no longer listed`;
     case 'invitation-corrected':

@@ -1,6 +1,7 @@
 /** Adds and removes a cohort's members. A membership is never deleted, so work done during it stays reviewed. */
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
+import { listGrading } from '#domain/change/keep-for-cohorts.ts';
 import { now } from '#domain/clock.ts';
 import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { linkRows } from '#domain/cohort/link-rows.ts';
@@ -62,7 +63,7 @@ export interface Appointee {
   confirmed: boolean;
   /** When the account was created. */
   since: Date;
-  /** Whether they are a learner in this cohort, which the appointment would end. */
+  /** Whether they are a learner in this cohort, or a former one with grades. The appointment would end that. */
   learnsHere: boolean;
 }
 
@@ -79,7 +80,8 @@ export async function findAppointee(
   if (role === 'instructor') return refused(`${account.name} is already an instructor in this cohort.`);
   const { name, createdAt: since } = account;
   const confirmed = account.emailConfirmedAt !== null;
-  return { kind: 'done', appointee: { name, email, confirmed, since, learnsHere: role === 'learner' } };
+  const learnsHere = role === 'learner' || (await listGrading(database(), account.id)).includes(cohortId);
+  return { kind: 'done', appointee: { name, email, confirmed, since, learnsHere } };
 }
 
 /** Makes the owner of this email an instructor of the cohort. */

@@ -49,6 +49,13 @@ test('removing a spare account ends its clash, but leaving gives a stranger no c
   expect(filesOf(former, { ...stranger, email: owner.email })).toEqual(filesOf(former));
 });
 
+test.each(['#', "'"])('without a roster, a learner keeps their address against a copy that starts with %s', (sign) => {
+  const learner = { ...stranger, offRoster: false };
+  expect(filesOf({ ...learner, id: 'eve', name: 'Eve', email: sign + learner.email }, learner)).toEqual(
+    filesOf(learner),
+  );
+});
+
 test('a student without grades does not get a stranger’s', () => {
   const { grades: _, ...student } = owner;
   expect(filesOf({ ...student, ungraded: 'not shared' }, { ...stranger, email: owner.email })).toEqual(filesOf());

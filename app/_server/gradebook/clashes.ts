@@ -31,8 +31,11 @@ const columns: readonly ((person: Claimant) => string)[] = [
  * The latest roster outranks an earlier one, and that outranks an address which a learner typed. Off the roster, a
  * member outranks an equal who left: a spare account keeps its row, but removing it must still end the clash.
  */
-const claimOf = ({ offRoster, invited, left }: Claimant): number =>
-  offRoster ? (invited ? 2 : 0) + (left ? 0 : 1) : 4;
+function claimOf({ offRoster, invited, left, email }: Claimant): number {
+  // Without a roster, anyone could otherwise take a classmate out of the files by typing # before their address.
+  if (!invited && plainIdentifier(email) !== email.toLowerCase()) return -1;
+  return offRoster ? (invited ? 2 : 0) + (left ? 0 : 1) : 4;
+}
 
 /**
  * Returns everyone who shares an identifier without having the best claim to it. Equal claims all lose, because a guess

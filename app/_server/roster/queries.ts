@@ -19,7 +19,7 @@ type Reader = Pick<Prisma.TransactionClient, 'invitation' | 'membership'>;
 export const holdsRow = async (cohortId: string, accountId: string, from: Reader = database()): Promise<boolean> =>
   (await from.invitation.count({ where: { cohortId, accountId, unlistedAt: null } })) > 0;
 
-/** Lists everyone known to a cohort, by name. Omits people who left and were never on a roster. */
+/** Lists everyone known to a cohort, by name. Omits people who left without grades and were never on a roster. */
 export async function listPeople(cohortId: string, from: Reader = database()): Promise<Person[]> {
   const [invitations, memberships] = [
     await from.invitation.findMany({ where: { cohortId } }),
@@ -38,7 +38,8 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
   });
   const onRoster = new Set(invitations.map(({ accountId }) => accountId));
   const others = memberships
-    .filter(({ accountId, leftAt }) => !onRoster.has(accountId) && leftAt === null)
+    .filter(({ accountId }) => !onRoster.has(accountId))
+    .filter(({ role, leftAt, gradesStaySince }) => leftAt === null || (role === 'learner' && gradesStaySince !== null))
     .map((one): Person => ({
       invitation: null,
       name: one.account.name,

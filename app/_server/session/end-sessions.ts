@@ -1,7 +1,7 @@
 /** Ends sessions: one by its id, or all of an account's by raising the version that each carries. */
 import { isStillOperator } from '#domain/account/operators.ts';
 import { endPasswordLinks } from '#domain/account/set-password.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
+import { keepForCohorts } from '#domain/change/keep-for-cohorts.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { sessionMaxAgeSeconds, type Session } from './session-token.ts';
 
@@ -52,7 +52,7 @@ export async function removeAndEndSessions(
     });
     await transaction.standaloneDraft.deleteMany({ where: { accountId } });
     await transaction.personalToken.deleteMany({ where: { accountId } });
-    await keepChange(transaction, { kind: 'account-removed', detail: {}, by, about: accountId });
+    await keepForCohorts(transaction, { kind: 'account-removed', detail: {}, by, about: accountId });
     return true;
   });
 }

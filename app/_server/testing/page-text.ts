@@ -6,6 +6,8 @@ export interface PageText {
   text: string;
   /** The words of each element with this tag, such as `tr`, `li` or `button`. */
   each: (tag: string) => string[];
+  /** The targets of all links. */
+  targets: string[];
   /** The targets of the links with exactly these words. */
   targetsOf: (words: string) => string[];
   /** Each `dt` with its `dd`. If a term repeats, the first one counts. */
@@ -39,6 +41,7 @@ export function pageTextOf(html: string): PageText {
   return {
     text: wordsOf(page),
     each: (tag) => tagged(tag).map(wordsOf),
+    targets: tagged('a').flatMap((link) => attributeOf(link, 'href') ?? []),
     targetsOf: (words) =>
       tagged('a')
         .filter((link) => wordsOf(link) === words)

@@ -75,7 +75,8 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
           )}
           <p>
             Instructors can see and review learners’ work, grant extra time, appoint instructors and remove members.
-            {found.appointee.learnsHere && ' This person will no longer be a learner in this cohort.'}
+            {found.appointee.learnsHere &&
+              ' This person will no longer be a learner in this cohort, so their grades will leave its gradebook.'}
           </p>
         </Question>
       )}
