@@ -2,19 +2,22 @@
  * `npm run bench:pages`: how long an instructor waits for each page of a large cohort, and how many queries it takes.
  * Queries must not grow with the number of learners, so it counts them in a small cohort too.
  *
- *     npm run --silent bench:pages -- [--json]
+ *     npm run --silent bench:pages -- [--json] [--against COMMIT]
+ *
+ * `--against` compares only the cohort's page and its gradebook with an earlier commit's.
  *
  * It uses a temporary installation. It is not a test, because other load on the machine changes the result.
  */
 import { parseArgs } from 'node:util';
 import { runCommand } from '#contract/command/failure.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
+import type { Comparison } from './pages/against.ts';
 import type { PageFigures } from './pages/measure-pages.ts';
 
-const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
+const { values } = parseArgs({ options: { json: { type: 'boolean', default: false }, against: { type: 'string' } } });
 const log = (line: string): void => console.error(line);
 
-const head = ['page', 'ms', 'database ms', 'CPU ms', 'queries', 'with 40 learners', 'kB'];
+const pageHead = ['page', 'ms', 'database ms', 'CPU ms', 'queries', 'with 40 learners', 'kB'];
 
 function pageTable(figures: readonly PageFigures[]): string {
   const rows = figures.map(({ page, small, large }) =>
@@ -27,6 +30,23 @@ function pageTable(figures: readonly PageFigures[]): string {
           (large.bytes / 1000).toFixed(0),
         ],
   );
+  return tableOf(pageHead, rows);
+}
+
+const comparisonTable = (comparisons: readonly Comparison[], commit: string): string =>
+  tableOf(
+    ['page', 'partial credit', 'all work changed', 'ms', commit, 'ratio'],
+    comparisons.map(({ page, partial, changed, ms, otherMs }) => [
+      page,
+      partial ? 'yes' : 'no',
+      changed ? 'yes' : 'no',
+      ms.toFixed(0),
+      otherMs.toFixed(0),
+      (ms / otherMs).toFixed(2),
+    ]),
+  );
+
+function tableOf(head: readonly string[], rows: readonly string[][]): string {
   const widths = head.map((title, column) => Math.max(title.length, ...rows.map((row) => row[column]!.length)));
   const line = (row: readonly string[]): string =>
     row.map((cell, column) => (column === 0 ? cell.padEnd(widths[0]!) : cell.padStart(widths[column]!))).join('  ');
@@ -36,7 +56,14 @@ function pageTable(figures: readonly PageFigures[]): string {
 await runCommand(async () => {
   await ensureGenerated(log);
   await ensure(site(), log);
-  // Imported late: it needs the generated client.
+  // Imported late: both need the generated client.
+  if (values.against !== undefined) {
+    const { comparePages } = await import('./pages/against.ts');
+    const comparisons = await comparePages(values.against, log);
+    return console.log(
+      values.json ? JSON.stringify(comparisons, null, 2) : comparisonTable(comparisons, values.against),
+    );
+  }
   const { measurePages } = await import('./pages/measure-pages.ts');
   const figures = await measurePages(log);
   console.log(values.json ? JSON.stringify(figures, null, 2) : pageTable(figures));

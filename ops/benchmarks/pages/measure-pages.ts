@@ -8,7 +8,7 @@ import { removeDemo } from '#ops/commands/demo/remove.ts';
 import { seedDemo, type Size } from '#ops/commands/demo/seed.ts';
 import { type MeasuredSite, sessionCookie, withMeasuredSite } from '#ops/server/installation/measured-site.ts';
 import { measurePage, type Measured } from './measure-page.ts';
-import { changeAllWork, makeOneCohort } from './one-cohort.ts';
+import { changeAllWork, large, makeOneCohort } from './one-cohort.ts';
 import { pagesOf } from './pages.ts';
 
 export interface PageFigures {
@@ -19,7 +19,6 @@ export interface PageFigures {
 }
 
 const small: Size = { learners: 40 };
-const large: Size = { learners: 600, submissions: 40_000 };
 
 interface Site extends MeasuredSite {
   countsFolder: string;

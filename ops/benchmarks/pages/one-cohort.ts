@@ -1,5 +1,8 @@
 /** Turns the demo's two cohorts into one course for credit, in which an instructor has fallen behind. */
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { Size } from '#ops/commands/demo/seed.ts';
+
+export const large: Size = { learners: 600, submissions: 40_000 };
 
 /** Returns the cohort's id. */
 export async function makeOneCohort(database: PrismaClient, instructorId: string): Promise<string> {
@@ -19,7 +22,7 @@ export async function makeOneCohort(database: PrismaClient, instructorId: string
   return cohortId;
 }
 
-/** Every learner has a student id and a section. One more in ten has not joined. */
+/** Every learner has a student id and a section. One more in ten has not joined, and one in twenty is adjusted. */
 async function listOnRoster(database: PrismaClient, cohortId: string): Promise<void> {
   const members = await database.membership.findMany({ where: { role: 'learner' }, include: { account: true } });
   const joined = members.map(({ accountId, joinedAt, account: { name, email } }) => ({
@@ -39,10 +42,18 @@ async function listOnRoster(database: PrismaClient, cohortId: string): Promise<v
       invitedAt: members[0]!.joinedAt,
     })),
   });
-  await database.excuse.createMany({
+  await database.adjustment.createMany({
     data: joined
       .filter((_, index) => index % 20 === 0)
-      .map(({ accountId, joinedAt }) => ({ cohortId, accountId, kata: 'logical-clocks', excusedAt: joinedAt })),
+      .map(({ accountId, joinedAt }) => ({
+        cohortId,
+        accountId,
+        kata: 'logical-clocks',
+        points: 12.5,
+        earned: 0,
+        reason: 'Passed two minutes over.',
+        createdAt: joinedAt,
+      })),
   });
 }
 

@@ -1,0 +1,81 @@
+/** Times a large cohort's page and gradebook here and at another commit, on the same rows and in turns. */
+import { medianOf } from '#content/trouble/broken-rules.ts';
+import { instructorEmail } from '#ops/commands/demo/names.ts';
+import { judgeApproaches } from '#ops/commands/demo/programs.ts';
+import { seedDemo } from '#ops/commands/demo/seed.ts';
+import { sessionCookie } from '#ops/server/installation/measured-site.ts';
+import { startSite, type RunningSite } from '../load/running-site.ts';
+import { buildVersions } from '../load/versions.ts';
+import { copyRows } from './copy-rows.ts';
+import { changeAllWork, large, makeOneCohort } from './one-cohort.ts';
+
+export interface Comparison {
+  page: string;
+  /** Whether every kata gives partial credit here. */
+  partial: boolean;
+  /** Whether every learner's work changed before each request. */
+  changed: boolean;
+  /** Medians. */
+  ms: number;
+  otherMs: number;
+}
+
+const pages = ['/cohorts/ID', '/cohorts/ID/export/gradebook.csv', '/cohorts/ID/export/gradebook.xlsx'];
+const warmUps = 10;
+const requests = 20;
+
+export async function comparePages(commit: string, log: (line: string) => void): Promise<Comparison[]> {
+  const sites: RunningSite[] = [];
+  try {
+    for (const version of await buildVersions(commit, log)) sites.push(await startSite(version!, 'lent'));
+    log(`Measuring with ${large.learners} learners …`);
+    return await compare(sites[0]!, sites[1]!);
+  } finally {
+    await Promise.all(sites.map((site) => site.stop()));
+  }
+}
+
+async function compare(own: RunningSite, other: RunningSite): Promise<Comparison[]> {
+  const { database } = own;
+  await seedDemo(database, large, await judgeApproaches(() => undefined));
+  const { id: instructorId } = await database.account.findUniqueOrThrow({ where: { email: instructorEmail } });
+  const cohortId = await makeOneCohort(database, instructorId);
+  await copyRows(database, other.database);
+  const comparisons: Comparison[] = [];
+  for (const partial of [false, true]) {
+    await database.assignment.updateMany({ data: { partial } });
+    for (const changed of [false, true])
+      for (const page of pages) {
+        const time = (site: RunningSite) => timePage(site, page.replace('ID', cohortId), instructorId, changed);
+        comparisons.push({
+          page,
+          partial,
+          changed,
+          ...(await inTurns(
+            () => time(own),
+            () => time(other),
+          )),
+        });
+      }
+  }
+  return comparisons;
+}
+
+type Timing = () => Promise<number>;
+
+async function inTurns(own: Timing, other: Timing): Promise<Pick<Comparison, 'ms' | 'otherMs'>> {
+  const rounds = [];
+  for (let round = 0; round < warmUps + requests; round += 1) rounds.push({ ms: await own(), otherMs: await other() });
+  const timed = rounds.slice(warmUps);
+  return { ms: medianOf(timed.map(({ ms }) => ms))!, otherMs: medianOf(timed.map(({ otherMs }) => otherMs))! };
+}
+
+async function timePage(site: RunningSite, path: string, accountId: string, changed: boolean): Promise<number> {
+  if (changed) await changeAllWork(site.database);
+  const headers = { cookie: `${sessionCookie}=${await site.sessionOf(accountId)}` };
+  const startedAt = performance.now();
+  const response = await fetch(site.url + path, { headers, redirect: 'error' });
+  await response.arrayBuffer();
+  if (!response.ok) throw new Error(`${path} returned ${response.status} in ${site.name}.`);
+  return performance.now() - startedAt;
+}
