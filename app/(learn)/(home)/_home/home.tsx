@@ -13,6 +13,7 @@ import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';
 import { listInstallationSteps } from './installation-steps.ts';
+import { Invitations } from './invitations.tsx';
 import { KataLists } from './kata-lists.tsx';
 import { loadHome } from './load-home.ts';
 import { NextPanel } from './next/next-panel.tsx';
@@ -44,6 +45,7 @@ export async function Home() {
         }
       >
         <DiskNotice disk={disk} />
+        <Invitations actor={actor} />
         <Notices account={actor.id} />
         <Unread account={actor.id} />
         {steps && (
