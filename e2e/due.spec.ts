@@ -2,6 +2,7 @@
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { passCodingKatas } from './harness/data/completion.ts';
 import { moveToZone, zoneAtNoon } from './harness/data/time.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -145,6 +146,27 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await page.getByRole('button', { name: 'Start practice' }).click();
   await expect(page.getByRole('region', { name: 'Editor' })).toContainText(warning);
   await takeScreenshots(page, 'editor-no-points');
+
+  await test.step('a later change first says whose points it moves', async () => {
+    await passCodingKatas(database, other, { bothClocks: false });
+    await page.goto('/robots.txt');
+    await signIn(context, installation, account);
+    await page.goto(`/cohorts/${cohort}/dates`);
+    await tick('TypeScript').check();
+    await tick('Raft leader election: Partial credit').check();
+    await expect(page.getByText('10 points for each of its 5 stages, and 10 for the sentence.')).toBeVisible();
+    await save();
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('Raft leader election: from 0 to 50');
+    await expect(dialog.getByRole('listitem')).toHaveText([other.name]);
+    await takeScreenshots(page, 'course-confirm', expectAccessible);
+    await dialog.getByRole('button', { name: 'Go back' }).click();
+    await expect(page.getByText('Unsaved changes.')).toBeVisible();
+    await save();
+    await dialog.getByRole('button', { name: 'Confirm and save' }).click();
+    await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
+    await expect(tick('Raft leader election: Partial credit')).toBeChecked();
+  });
 });
 
 test('extra time granted in advance shows before the start, and on the clock', async ({

@@ -12,6 +12,7 @@ import { storedZone } from '#domain/cohort/time-zone.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { plannedKatas } from './plan-form.ts';
+import { countUnstaged } from './unstaged.ts';
 
 export interface StoredPlan {
   plan: Plan;
@@ -63,15 +64,18 @@ export interface PlannedCohort extends StoredPlan {
   /** How many incidents are set. Null if every incident earns points. */
   incidents: number | null;
   odd: readonly OddDate[];
+  /** By kata: how many learners have verdicts that lack today's stages. Empty while the cohort is archived. */
+  unstaged: ReadonlyMap<string, number>;
 }
 
 /** Null unless the actor manages the cohort. */
 export async function selectOptionalPlan(actor: Actor, id: string): Promise<PlannedCohort | null> {
   const cohort = await selectManagedCohort(actor, id);
   if (cohort === null) return null;
-  const [{ plan, listed }, { incidents }] = await Promise.all([
+  const [{ plan, listed }, { incidents }, unstaged] = await Promise.all([
     readPlan(database(), actor, id),
     database().cohort.findUniqueOrThrow({ where: { id }, select: { incidents: true } }),
+    cohort.archived ? new Map<string, number>() : countUnstaged(id),
   ]);
   const odd = Object.entries(plan.katas).flatMap(([kata, dates]) =>
     dateRoles.flatMap((role): OddDate[] => {
@@ -80,7 +84,7 @@ export async function selectOptionalPlan(actor: Actor, id: string): Promise<Plan
       return odd ? [{ kata, role, ...odd }] : [];
     }),
   );
-  return { cohort, plan, listed, incidents: incidents.length || null, odd };
+  return { cohort, plan, listed, incidents: incidents.length || null, odd, unstaged };
 }
 
 /** A zone's current time and its next clock change. */

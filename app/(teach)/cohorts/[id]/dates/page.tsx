@@ -10,6 +10,7 @@ import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { CourseForm } from './_dates/course-form.tsx';
+import { partialCreditOf } from './_dates/partial-notes.ts';
 
 interface CoursePageProps {
   params: Promise<{ id: string }>;
@@ -25,7 +26,11 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
   const actor = await requireTeacher();
   const planned = await selectOptionalPlan(actor, (await params).id);
   if (planned === null) notFound();
-  const { cohort, plan, listed, incidents, odd } = planned;
+  const { cohort, plan, listed, incidents, odd, unstaged } = planned;
+  const katas = plannedKatas.map((kata) => {
+    const { slug, title, languages, variantOf, stages } = kata;
+    return { slug, title, languages, variantOf, stages, partial: partialCreditOf(kata, unstaged.get(slug)) };
+  });
   const chosen = findZone(String((await searchParams).zone ?? ''));
   const zones = new Set([plan.zone, ...(chosen === null ? [] : [chosen])]);
   return (
@@ -35,12 +40,13 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
         <SubpageHead cohort={cohort} title="Course" />
         <p className="mt-1 max-w-[80ch] text-ink-2">
           {cohort.archived
-            ? 'This cohort is archived. Until you restore it, learners don’t see this course, and it locks nothing.'
-            : 'Points are all or nothing, and include a kata’s one-sentence explanation. Learners can submit late, and start early unless you lock the kata. They can always read it.'}
+            ? 'This cohort is archived. Until you restore it, you can’t change this course, learners don’t see it, and it locks nothing.'
+            : 'A kata’s points include its one-sentence explanation, and are all or nothing unless you tick partial credit. Learners can submit late, and start early unless you lock the kata.'}
         </p>
         <CourseForm
           cohort={cohort.id}
-          katas={plannedKatas.map(({ slug, title, languages, variantOf }) => ({ slug, title, languages, variantOf }))}
+          archived={cohort.archived}
+          katas={katas}
           saved={plan}
           languages={listed.map((language) => ({ language, offered: isOffered(actor, language) }))}
           incidents={incidents}

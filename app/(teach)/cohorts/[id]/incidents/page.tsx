@@ -22,7 +22,7 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
   const actor = await requireTeacher();
   const found = await selectOptionalCohortIncidents(actor, (await params).id);
   if (found === null) notFound();
-  const { cohort, choices, analysesFromElsewhere } = found;
+  const { cohort, choices } = found;
   const titles = await selectIncidentTitles(actor);
   const rows = choices.map(({ own, ...choice }) => ({
     ...choice,
@@ -37,10 +37,10 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
         <SubpageHead cohort={cohort} title="Incidents" />
         <p className="mt-1 max-w-[68ch] text-ink-2">
           {cohort.archived
-            ? 'This cohort is archived. Learners won’t see its incidents until you restore it.'
+            ? 'This cohort is archived. Until you restore it, you can’t change its incidents, and learners don’t see them.'
             : 'Learners earn the postmortem’s points by analysing two of the ticked incidents. The others count only towards the completion standard.'}
         </p>
-        <ChoiceForm cohort={cohort.id} rows={rows} analysesFromElsewhere={analysesFromElsewhere} />
+        <ChoiceForm cohort={cohort.id} rows={rows} archived={cohort.archived} />
       </main>
     </>
   );

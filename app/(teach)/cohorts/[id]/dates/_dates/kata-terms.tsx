@@ -1,18 +1,21 @@
 'use client';
-/** One kata's row: whether it is set, its points, its dates and its lock, with notes on them. */
+/** One kata's row: whether it is set, its points and partial credit, its dates and its lock, with notes on them. */
 import { X } from 'lucide-react';
 import { useId, type MouseEvent, type ReactNode } from 'react';
-import type { Fault, PlannedKata } from '#content/course/plan-faults.ts';
+import { readPoints, type Fault, type PlannedKata } from '#content/course/plan-faults.ts';
 import { dateRoles } from '#content/course/plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { DateField } from './date-field.tsx';
 import type { Fields } from './fields.ts';
 import { notesOn, type Surroundings } from './kata-notes.ts';
+import { partialNotes, type PartialCredit } from './partial-notes.ts';
 import { Tick } from './tick.tsx';
 
+export type ListedKata = PlannedKata & { partial: PartialCredit | null };
+
 interface KataTermsProps extends Surroundings {
-  kata: PlannedKata;
+  kata: ListedKata;
   faults: readonly Fault[];
   /** The field that the server refused. */
   refused: string | undefined;
@@ -24,7 +27,12 @@ export function KataTerms({ kata, faults, refused, children, ...surroundings }: 
   const describedBy = useId();
   const { slug, title } = kata;
   const { values, change } = surroundings.edits;
-  const [set, points, locked] = [`set:${slug}`, `points:${slug}`, `locked:${slug}`];
+  const set = `set:${slug}`;
+  const points = `points:${slug}`;
+  const partial = `partial:${slug}`;
+  const locked = `locked:${slug}`;
+  const offered = values[set] === 'on' ? kata.partial : null;
+  const shares = offered && values[partial] === 'on' ? partialNotes(offered, readPoints(values[points]!)) : [];
   const isInvalid = (field: string) => refused === field || faults.some((fault) => fault.field === field);
   /** An instructor who gives a kata a date means to set it. */
   const changeDate = (given: Fields) =>
@@ -58,6 +66,17 @@ export function KataTerms({ kata, faults, refused, children, ...surroundings }: 
           aria-describedby={describedBy}
         />
       </label>
+      {offered ? (
+        <Tick name={partial} values={values} describedBy={describedBy} className="course-partial" onChange={change}>
+          <span className="wide:sr-only">
+            <span className="sr-only">{title}: </span>Partial credit
+          </span>
+        </Tick>
+      ) : (
+        <span className="max-wide:hidden">
+          <input type="hidden" name={partial} value={values[partial]} />
+        </span>
+      )}
       {dateRoles.map((role) => (
         <DateField
           key={role}
@@ -88,7 +107,7 @@ export function KataTerms({ kata, faults, refused, children, ...surroundings }: 
             {message}
           </p>
         ))}
-        {notesOn(slug, surroundings).map((note) => (
+        {[...shares, ...notesOn(slug, surroundings)].map((note) => (
           <p key={note}>{note}</p>
         ))}
       </div>

@@ -43,12 +43,15 @@ export default async function OwnIncidentPage({ params }: OwnIncidentPageProps) 
             <span role="status" className="grow">
               {incident?.withdrawn && <span className="tag">Withdrawn</span>}
             </span>
-            {incident && <Withdrawal id={incident.id} withdrawn={incident.withdrawn} />}
+            {incident && !cohort.archived && <Withdrawal id={incident.id} withdrawn={incident.withdrawn} />}
           </div>
           <p className="mt-1 max-w-[68ch] text-ink-2">
             Only this cohort and the site’s operators see it. Everywhere else, including records of completion, it’s “an
             incident set by the instructor”.
           </p>
+          {cohort.archived && (
+            <p className="note mt-4">This cohort is archived. Restore it before you change its incidents.</p>
+          )}
           <OwnForm cohort={cohort.id} incident={incident} />
         </div>
       </main>
