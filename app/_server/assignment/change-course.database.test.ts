@@ -195,6 +195,10 @@ it('the form counts the learners whose timed failures lack today’s stages', as
   const ada = await enrol('Ada', twoStages);
   await judged(await pastAttempt(ada, { kata, ...untimed }), 5, failure);
   await judged(await pastAttempt(ada, { kata }), 25, failure);
+  const submissionId = await judged(await pastAttempt(ada, { kata }), 5, failure);
+  await database().regrade.create({
+    data: { submissionId, suite: 'today', at: new Date(), outcome: 'rejected', stagesCompared: true },
+  });
   await enrol('Bo', pass);
   expect([...(await read()).unstaged]).toEqual([]);
   await enrol('Cy', failure);
