@@ -18,16 +18,21 @@ export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
 export const enrolmentColumns = sql`${ms('m."joinedAt"')} as "joinedMs", ${ms('m."leftAt"')} as "leftMs",
   m."extraPercent", m."extraMinutes", granted, adjustments, excused`;
 
-/** The memberships `m`, with the tables behind `enrolmentColumns`. Few learners have a row in any of them. */
+/**
+ * The memberships `m`, with the tables behind `enrolmentColumns`. Few learners have an excuse or a grant, but all may
+ * be adjusted at once. Adjustments are therefore found by account: for a cohort that is newer than its statistics,
+ * PostgreSQL would group all of them again for each learner.
+ */
 export const enrolmentTables = sql`"Membership" m
   left join (
     select "cohortId", "accountId", array_agg(kata) as excused from "Excuse" group by 1, 2
   ) as excuses using ("cohortId", "accountId")
-  left join (
-    select "cohortId", "accountId", json_agg(json_build_object('id', id, 'kata', kata, 'points', points, 'due', due,
-      'reason', reason, 'earned', earned, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id) as adjustments
-    from "Adjustment" group by 1, 2
-  ) as adjusted using ("cohortId", "accountId")
+  left join lateral (
+    select json_agg(json_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
+        'earned', earned, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id)
+      filter (where "cohortId" = m."cohortId") as adjustments
+    from "Adjustment" where "accountId" = m."accountId"
+  ) as adjusted on true
   left join (
     select "accountId", json_agg(json_build_object('kata', kata, 'minutes', minutes, 'atMs', ${ms('at')})) as granted
     from (
