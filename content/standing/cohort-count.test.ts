@@ -37,6 +37,8 @@ test('a cohort’s return of the revision ends another’s acceptance of the fir
   expect(gradeIn(raft, [pass, first, explanation(raft)]).points).toBe(20);
   expect(gradeIn(raft, [pass, first, sentence('theirs returned')]).points).toBe(20);
   expect(gradeIn(raft, [pass, first, sentence('ours returned')]).points).toBe(0);
+  const disputed = sentence('theirs returned, third accepted');
+  expect(gradeIn(raft, [pass, disputed, sentence('ours returned')]).points).toBe(0);
 });
 
 test('only a cohort’s own return of an argument withholds the points, until the next version', () => {

@@ -5,9 +5,6 @@
 import type { Standing } from './standing.ts';
 import type { InstructorReview, ReviewState, WorkItem, WritingItem } from './work.ts';
 
-/** An argument counts without a review, so a self-assessment of one gives an instructor nothing to confirm. */
-export const needsInstructor = (kind: WritingItem['kind']): boolean => kind !== 'argument';
-
 /** A learner's time in one cohort, in ms since 1970. */
 export interface Stay {
   cohortId: string;
@@ -27,36 +24,58 @@ export function forCohort(all: readonly WorkItem[], stay: Stay): WorkItem[] {
 export const countsLess = (cohort: Standing, own: Standing): boolean =>
   cohort.requirements.some(({ have }, index) => have < own.requirements[index]!.have);
 
-/** The cohort's own review decides. Until there is one, another instructor's acceptance counts. */
+type Decided = Pick<InstructorReview, 'outcome' | 'cohortIds' | 'at'>;
+
+/**
+ * Picks the instructor's review that a cohort counts for a text's newest version. Its own decides. Until there is one,
+ * another instructor's acceptance counts. app/_server/review/waiting.ts says the same in SQL.
+ */
+export function decidingReview<Review extends Decided>(
+  { kind, reviews }: { kind: WritingItem['kind']; reviews: readonly Review[] },
+  { cohortId, joinedMs }: Pick<Stay, 'cohortId' | 'joinedMs'>,
+): Review | undefined {
+  // From the day a learner joins, a cohort ignores other cohorts' returns. An argument earns points despite an earlier
+  // one too, so the cohort must get to read it.
+  const isIgnored = ({ outcome, cohortIds, at }: Review): boolean =>
+    outcome === 'returned' && cohortIds.length > 0 && (at.getTime() >= joinedMs || kind === 'argument');
+  return ownReview(reviews, cohortId) ?? reviews.findLast((review) => !isIgnored(review));
+}
+
+/** Whether this is a return that one of these cohorts has not taken back. `reviews` is oldest first. */
+export const isStandingReturn = <Review extends Omit<Decided, 'at'>>(
+  review: Review,
+  reviews: readonly Review[],
+  cohortIds: readonly string[],
+): boolean => review.outcome === 'returned' && cohortIds.some((id) => ownReview(reviews, id) === review);
+
+const ownReview = <Review extends Pick<Decided, 'cohortIds'>>(reviews: readonly Review[], cohortId: string) =>
+  reviews.findLast(({ cohortIds }) => cohortIds.includes(cohortId));
+
 function cohortReview(text: WritingItem, work: readonly WorkItem[], stay: Stay): ReviewState {
-  const own = ownReview(text, stay);
+  const own = ownReview(text.reviews, stay.cohortId);
   if (own?.outcome === 'returned') return { kind: 'returned', at: own.at, by: own.by, byCohort: true };
-  const decisive = own ?? otherReview(text, work, stay);
+  const decisive = own ?? answeredReturn(text, work, stay) ?? decidingReview(text, stay);
   return decisive ? { kind: decisive.outcome, at: decisive.at, by: decisive.by } : unreviewed(text);
 }
 
-const ownReview = ({ reviews }: WritingItem, { cohortId }: Stay): InstructorReview | undefined =>
-  reviews.findLast(({ cohortIds }) => cohortIds.includes(cohortId));
-
-/**
- * From the day a learner joins, a cohort ignores other cohorts' returns. Nobody can review a version that has been
- * replaced, though, so its review of a newer one ends that.
- */
-function otherReview(text: WritingItem, work: readonly WorkItem[], stay: Stay): InstructorReview | undefined {
-  const isIgnored = ({ outcome, cohortIds, at }: InstructorReview): boolean =>
-    outcome === 'returned' &&
-    cohortIds.length > 0 &&
-    at.getTime() >= stay.joinedMs &&
-    !work.some((other) => replaces(other, text) && ownReview(other, stay));
-  return text.reviews.findLast((review) => !isIgnored(review));
+/** Nobody can review a replaced version, so another's acceptance of it ends once the cohort reviews a newer one. */
+function answeredReturn(text: WritingItem, work: readonly WorkItem[], stay: Stay): InstructorReview | undefined {
+  const returned = text.reviews.findLast(({ outcome }) => outcome === 'returned');
+  if (returned === undefined) return undefined;
+  return work.some((other) => replaces(other, text) && ownReview(other.reviews, stay.cohortId)) ? returned : undefined;
 }
 
 const replaces = (other: WorkItem, text: WritingItem): other is WritingItem =>
   other.kind === text.kind && other.kata === text.kata && other.attempt?.id === text.attempt?.id && other.at > text.at;
 
-/** A text that its writer marked as needing work stays returned, because they owe a new version. */
+/**
+ * A text that its writer marked as needing work stays returned, because they owe a new version. An argument earns points
+ * however they marked it, so it always waits.
+ */
 function unreviewed({ kind, review, reviews }: WritingItem): ReviewState {
   if (review.kind === 'accepted' && review.by.kind === 'writer')
-    return needsInstructor(kind) ? { kind: 'waiting', for: 'instructor', selfAssessed: true } : review;
-  return reviews.length > 0 ? { kind: 'waiting', for: 'instructor' } : review;
+    return { kind: 'waiting', for: 'instructor', selfAssessed: true };
+  const waits =
+    reviews.length > 0 || (kind === 'argument' && review.kind === 'returned' && review.by.kind === 'writer');
+  return waits ? { kind: 'waiting', for: 'instructor' } : review;
 }

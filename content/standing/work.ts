@@ -65,8 +65,8 @@ export type ReviewState =
   | { kind: 'incomplete' }
   /** `selfAssessed`: its writer accepted it, which is not enough for a cohort (cohort-count.ts). */
   | { kind: 'waiting'; for: Reviewer['kind']; selfAssessed?: true }
-  /** `laterReturn`: an instructor has returned it since its writer accepted it. Only cohorts count that. */
-  | ({ kind: 'accepted'; laterReturn?: Assessed } & Assessed)
+  /** `alsoReturned`: an instructor still asks for a new version. Only their cohort counts that. */
+  | ({ kind: 'accepted'; alsoReturned?: true } & Assessed)
   /** `byCohort`: the cohort that is counting has returned it. */
   | ({ kind: 'returned'; byCohort?: true } & Assessed);
 

@@ -7,6 +7,7 @@ import { argumentLimit } from '#content/prose/argument.ts';
 import { cutToLimit } from '#content/prose/cut-to-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Prisma, Writing } from '#prisma/generated/client.ts';
+import { repeatsReturned } from './repeats-returned.ts';
 import { parseText, encodeWriting, type WritingKind } from './texts.ts';
 
 export type SentWriting = {
@@ -45,6 +46,11 @@ export async function submitWriting(
   if (text.kind === 'analysis' && text.analysis.incident !== given.incident)
     return { kind: 'refused', message: 'This analysis doesn’t match the attempt’s incident.' };
   if (!parsed.complete && given.by === 'learner') return { kind: 'incomplete', lacks };
+  if (text.kind === 'argument' && given.by === 'learner' && (await repeatsReturned(transaction, given, text.argument)))
+    return {
+      kind: 'refused',
+      message: 'An instructor has returned this same argument. Revise it, then submit it again.',
+    };
   const complete = parsed.complete || (text.kind === 'analysis' && words >= leastWordsForReview);
   const { kind, accountId, kata, incident, attemptId, by, at } = given;
   const data = {
@@ -70,15 +76,16 @@ const addRow = (transaction: Prisma.TransactionClient, data: NewRow): Promise<{ 
 
 /**
  * After a slow save, a deadline submits twice. The newer text takes the older one's place, which would otherwise await
- * review for ever. A reviewed text never changes, so the newer one then follows it as the next version.
+ * review for ever. A reviewed text never changes, so the newer one then follows it as the next version. An unfinished
+ * text stays in its draft if the older one is finished, because that may already have earned points.
  */
 async function writeAtDeadline(transaction: Prisma.TransactionClient, data: NewRow): Promise<{ id: string }> {
   // A review takes the same lock.
-  const [older] = await transaction.$queryRaw<Pick<Writing, 'id' | 'text' | 'createdAt'>[]>`
-    select id, text, "createdAt" from "Writing" where "attemptId" = ${data.attemptId}::uuid and by = 'deadline'
+  const [older] = await transaction.$queryRaw<Pick<Writing, 'id' | 'text' | 'complete' | 'createdAt'>[]>`
+    select id, text, complete, "createdAt" from "Writing" where "attemptId" = ${data.attemptId}::uuid and by = 'deadline'
     order by "createdAt" desc limit 1 for update`;
   if (older === undefined) return addRow(transaction, data);
-  if (Buffer.compare(older.text, data.text) === 0) return older;
+  if (Buffer.compare(older.text, data.text) === 0 || (older.complete && !data.complete)) return older;
   const { id, createdAt } = older;
   return (await transaction.review.count({ where: { writingId: id } })) === 0
     ? transaction.writing.update({ where: { id }, data: { ...data, createdAt }, select: { id: true } })

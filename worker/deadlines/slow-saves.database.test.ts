@@ -96,6 +96,14 @@ it('a slow save becomes a new version if the older text has been reviewed', asyn
   expect(await writings()).toMatchObject([older, { words: 3, createdAt: at(1) }]);
 });
 
+it('a slow save of an unfinished argument leaves the finished one in place', async () => {
+  const { lock, expire, writings } = await begin({ kata: 'idempotent-payments' });
+  await lock(-9000, 0, '', { prose: { argument: 'older '.repeat(50) } });
+  await expire();
+  await lock(-500, 1, '', { prose: { argument: 'older '.repeat(49) } });
+  expect(await writings()).toMatchObject([{ words: 50, complete: true }]);
+});
+
 it('a slow save submits nothing if the learner submitted after it', async () => {
   const { actor, at, lock, expire, submitted } = await begin();
   await submit(actor, at(-100), 'by hand');

@@ -1,13 +1,13 @@
 /** Leads to the oldest text that matches the filter, or says that there is none. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { filterOf, reviewAddress, type Query } from '#server/review/queue-filter.ts';
+import { filterOf, reviewAddress, type Query, type QueueFilter } from '#server/review/queue-filter.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { listWaiting } from '#server/review/waiting.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { countOf, filterMenus } from './_queue/filter-menus.ts';
+import { countOf, filterMenus, type QueueFacts } from './_queue/filter-menus.ts';
 import { Choices } from './_queue/filter.tsx';
 import { NothingWaits } from './_queue/nothing-waits.tsx';
 import { selectQueueFacts } from './_queue/select-queue-facts.ts';
@@ -21,9 +21,8 @@ export default async function ReviewsPage({ searchParams }: { searchParams: Prom
   const [oldest] = await listWaiting(actor, filter, { take: 1 });
   if (oldest) redirect(reviewAddress(oldest.id, filter));
   const facts = await selectQueueFacts(actor);
-  const inCohort = { cohort: filter.cohort };
-  const cohortHasMore = countOf(facts.tallies, inCohort) > 0;
-  const rest = filterMenus(facts, cohortHasMore ? inCohort : {}).at(-1)!.choices;
+  const { wider, title, advice } = whatIsLeft(facts, filter);
+  const rest = filterMenus(facts, wider).at(-1)!.choices;
   return (
     <>
       <TopBar person={actor} />
@@ -38,10 +37,8 @@ export default async function ReviewsPage({ searchParams }: { searchParams: Prom
             </Link>
           </NothingWaits>
         ) : (
-          <NothingWaits title={cohortHasMore ? 'Nothing of this kind is left' : 'Nothing to review in this cohort'}>
-            <p className="mt-1 mb-4 text-ink-2">
-              {cohortHasMore ? 'Other texts are still waiting.' : 'Texts from your other cohorts are still waiting.'}
-            </p>
+          <NothingWaits title={title}>
+            <p className="mt-1 mb-4 text-ink-2">{advice}</p>
             <div className="rounded-2 border border-line bg-panel py-2">
               <Choices choices={rest.map((choice) => ({ ...choice, chosen: false }))} />
             </div>
@@ -50,4 +47,18 @@ export default async function ReviewsPage({ searchParams }: { searchParams: Prom
       </main>
     </>
   );
+}
+
+/** Widens a filter without texts until it has some. */
+function whatIsLeft({ tallies }: QueueFacts, { cohort, section }: QueueFilter) {
+  const advice = 'Other texts are still waiting.';
+  if (countOf(tallies, { cohort, section }) > 0)
+    return { wider: { cohort, section }, title: 'Nothing of this kind is left', advice };
+  if (countOf(tallies, { cohort }) > 0)
+    return { wider: { cohort }, title: 'Nothing to review in this section', advice };
+  return {
+    wider: {},
+    title: 'Nothing to review in this cohort',
+    advice: 'Texts from your other cohorts are still waiting.',
+  };
 }

@@ -3,7 +3,6 @@ import { z } from 'zod';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { isOfCohort } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
@@ -46,26 +45,12 @@ const accept = (actor: Actor, { shown }: z.infer<typeof schema>): Promise<PageAc
     return { kind: 'done', accepted: accepted.length, passedOver, unavailable: seen.size - reviewable.length };
   });
 
-/** `cohortIds`: the cohorts whose points the review decides. */
-type Reviewable = Explanation & { cohortIds: string[] };
-
 /** Takes the same locks as a single review. Their order keeps two overlapping pages from waiting for each other. */
-async function lockReviewable(transaction: Transaction, actor: Actor, ids: string[]): Promise<Reviewable[]> {
+async function lockReviewable(transaction: Transaction, actor: Actor, ids: string[]): Promise<Explanation[]> {
   await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
   await transaction.$queryRaw`select id from "Writing" where id = any(${ids}::uuid[]) order by id for update`;
   const texts = await readExplanations(transaction, actor, ids);
-  const memberships = await transaction.membership.findMany({
-    where: {
-      accountId: { in: texts.map(({ accountId }) => accountId) },
-      role: 'learner',
-      cohort: { archivedAt: null, memberships: { some: { accountId: actor.id, role: 'instructor', leftAt: null } } },
-    },
-  });
-  return texts.flatMap((text) => {
-    const taught = memberships.filter((each) => each.accountId === text.accountId && isOfCohort(each, text));
-    const decision = mayReview(actor, text, { instructs: taught.length > 0 });
-    return decision.kind === 'allowed' ? { ...text, cohortIds: taught.map(({ cohortId }) => cohortId) } : [];
-  });
+  return texts.filter((text) => mayReview(actor, text, text).kind === 'allowed');
 }
 
 function obstacleTo(text: Explanation, seen: string | null): PassedOver | null {
@@ -76,7 +61,7 @@ function obstacleTo(text: Explanation, seen: string | null): PassedOver | null {
   return text.begun ? { ...about, why: 'begun' } : null;
 }
 
-async function record(transaction: Transaction, actor: Actor, texts: readonly Reviewable[]): Promise<void> {
+async function record(transaction: Transaction, actor: Actor, texts: readonly Explanation[]): Promise<void> {
   const outcome = 'accepted';
   const review = { reviewerId: actor.id, selfAssessed: false, marks: {}, remarks: [], reasons: '', createdAt: now() };
   const data = texts.map(({ id, cohortIds }) => ({ ...review, outcome, writingId: id, cohortIds }) as const);

@@ -4,6 +4,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
 import { reviewAfter } from '../writing/judgement.ts';
 import { detailsOf, withReviews, writingState } from '../writing/state.ts';
+import { cohortsOf, idsOf, readWritersCohorts, reviewingIn } from '../writing/text-cohorts.ts';
 
 export type Explanation = Awaited<ReturnType<typeof readExplanations>>[number];
 
@@ -17,6 +18,8 @@ export async function readExplanations(from: Prisma.TransactionClient, actor: Ac
     include: { ...withReviews, account: { select: { name: true } } },
   });
   const drafts = await from.standaloneDraft.findMany({ where: { accountId: actor.id }, select: { text: true } });
+  const writers = subjects.map(({ accountId }) => accountId);
+  const taught = (await readWritersCohorts(from, actor.id, writers)).filter((cohort) => cohort.taught);
   return ids.flatMap((id) => {
     const row = rows.find((each) => each.id === id);
     if (row === undefined) return [];
@@ -24,14 +27,18 @@ export async function readExplanations(from: Prisma.TransactionClient, actor: Ac
     const reviews = detailsOf(row);
     const lastOwnReview = row.reviews.findLast(({ reviewerId }) => reviewerId === actor.id);
     const unsent = standaloneName(reviewAfter(id, lastOwnReview ?? null));
-    const newest = versions.at(-1)!.id;
+    const cohorts = cohortsOf(row, taught);
+    const later = versions.filter(({ createdAt }) => createdAt > row.createdAt);
     return {
       ...row,
       reviews,
       state: writingState(row.complete, reviews),
       earlierReviews: versions.slice(0, versions.indexOf(row)).flatMap(detailsOf),
-      newest,
-      superseded: newest !== id,
+      instructs: cohorts.length > 0,
+      /** The cohorts whose points the actor's review would decide. */
+      cohortIds: idsOf(reviewingIn(cohorts, later)),
+      /** Of the versions that the actor may see. */
+      newest: later.findLast((version) => cohortsOf(version, taught).length > 0)?.id ?? id,
       /** The actor has an unsent review of it. */
       begun: drafts.some(({ text }) => text === unsent),
     };

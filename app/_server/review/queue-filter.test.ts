@@ -12,5 +12,6 @@ test('a review’s address keeps the filter, and drops empty and unknown values'
 
 test('a malformed value makes the queue’s filter invalid', () => {
   const malformed = [{ cohort: '1' }, { kind: 'poem' }, { kind: ['analysis'] }, { incident: 'a\u0000' }];
-  for (const query of [...malformed, { kata: 'a'.repeat(101) }]) expect(filterOf(query)).toBeNull();
+  for (const query of [...malformed, { kata: 'a'.repeat(101) }, { section: 'a\u0000' }, { section: 'a'.repeat(1001) }])
+    expect(filterOf(query)).toBeNull();
 });

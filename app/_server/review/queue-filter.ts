@@ -4,6 +4,8 @@ import type { WritingKind } from '#domain/writing/texts.ts';
 
 export interface QueueFilter {
   cohort?: string;
+  /** As the roster spells it. */
+  section?: string;
   kind?: WritingKind;
   incident?: string;
   kata?: string;
@@ -17,6 +19,13 @@ const slug = z.string().regex(/^[a-z\d-]{1,100}$/);
 
 const filterSchema = z.object({
   cohort: optional(z.uuid().toLowerCase()),
+  // PostgreSQL's text cannot hold U+0000.
+  section: optional(
+    z
+      .string()
+      .max(1000)
+      .refine((name) => !name.includes('\0')),
+  ),
   kind: optional(z.enum(['analysis', 'argument', 'explanation'])),
   incident: optional(slug),
   kata: optional(slug),
@@ -35,13 +44,16 @@ function address(path: string, query: Readonly<Record<string, string | undefined
 }
 
 /** Leads to the oldest text that matches. */
-export const queueAddress = ({ cohort, kind, incident, kata }: QueueFilter): string =>
-  address('/reviews', { cohort, kind, incident, kata });
+export const queueAddress = ({ cohort, section, kind, incident, kata }: QueueFilter): string =>
+  address('/reviews', { cohort, section, kind, incident, kata });
 
 /** Opens one text. `page` names the page of explanations to go back to after the decision. */
-export const reviewAddress = (id: string, { cohort, kind, incident, kata }: QueueFilter, page?: string): string =>
-  address(`/reviews/${id}`, { cohort, kind, incident, kata, page });
+export const reviewAddress = (
+  id: string,
+  { cohort, section, kind, incident, kata }: QueueFilter,
+  page?: string,
+): string => address(`/reviews/${id}`, { cohort, section, kind, incident, kata, page });
 
 /** Opens a page of a kata's explanations: the first, or the one that follows the text `after`. */
-export const explanationsAddress = (kata: string, { cohort }: QueueFilter, after?: string): string =>
-  address(`/reviews/explanations/${kata}`, { cohort, after });
+export const explanationsAddress = (kata: string, { cohort, section }: QueueFilter, after?: string): string =>
+  address(`/reviews/explanations/${kata}`, { cohort, section, after });

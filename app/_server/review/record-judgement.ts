@@ -3,16 +3,17 @@ import type { z } from 'zod';
 import type { Rubric } from '#content/prose/rubric.ts';
 import { now } from '#domain/clock.ts';
 import type { Decision } from '#domain/decision.ts';
-import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
+import { listLaterVersions } from '../writing/next-version.ts';
 import type { Standpoint } from '../writing/policy.ts';
 import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
 import { standpointOf } from '../writing/standpoint.ts';
-import { writingState, withReviews, type remarksSchema } from '../writing/state.ts';
+import { detailsOf, writingState, withReviews, type remarksSchema } from '../writing/state.ts';
+import { idsOf, reviewingIn } from '../writing/text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -30,7 +31,7 @@ interface Procedure {
   /** Names the standalone draft that holds the actor's unsent marks. */
   draft: (transaction: Transaction) => Promise<Parameters<typeof standaloneRevision>[2]>;
   conclude: (rubric: Rubric) => Conclusion;
-  announce?: (transaction: Transaction, writing: JudgedWriting, cohortIds: string[]) => Promise<void>;
+  announce?: (transaction: Transaction, writing: JudgedWriting) => Promise<void>;
 }
 
 /** Stores the judgement and drops the actor's draft of it. Refuses if that draft is newer than `revision`. */
@@ -42,7 +43,7 @@ export const recordJudgement = (
   database().$transaction(async (transaction) => {
     const writing = await lockWriting(transaction, actor, id);
     if (writing === null) return refused(missing.writing);
-    const { cohortIds, ...standpoint } = await standpointOf(actor, writing, transaction);
+    const { cohortIds, standpoint } = writing;
     const decision = may(writing, standpoint);
     if (decision.kind === 'denied') return refused(decision.message);
     const text = await draft(transaction);
@@ -54,7 +55,7 @@ export const recordJudgement = (
     const judgement = { selfAssessed, cohortIds, outcome, marks: knownMarks(marks, writing.rubric), remarks, reasons };
     await transaction.review.create({ data: { writingId: id, reviewerId: actor.id, ...judgement, createdAt: now() } });
     await dropStandaloneDraft(transaction, actor.id, text);
-    await announce?.(transaction, writing, cohortIds);
+    await announce?.(transaction, writing);
     return { kind: 'recorded', outcome };
   });
 
@@ -62,21 +63,19 @@ export const recordJudgement = (
 async function lockWriting(transaction: Transaction, actor: Actor, id: string): Promise<JudgedWriting | null> {
   await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
   const found = await transaction.$queryRaw<unknown[]>`select id from "Writing" where id = ${id}::uuid for update`;
-  return found.length === 0 ? null : readWriting(transaction, id);
+  return found.length === 0 ? null : readWriting(transaction, actor, id);
 }
 
-async function readWriting(transaction: Transaction, id: string) {
+async function readWriting(transaction: Transaction, actor: Actor, id: string) {
   const row = await transaction.writing.findUniqueOrThrow({
     where: { id },
     omit: { text: true },
     include: withReviews,
   });
-  const { accountId, kind, kata, incident, attemptId, createdAt } = row;
-  const reviews = row.reviews.map((review) => ({ ...review, by: nameOrErased(review.reviewer), at: review.createdAt }));
-  const newer = await transaction.writing.count({
-    where: { accountId, kind, kata, incident, attemptId, createdAt: { gt: createdAt } },
-  });
-  return { ...row, reviews, rubric: rubricOf(row), state: writingState(row.complete, reviews), superseded: newer > 0 };
+  const reviews = detailsOf(row);
+  const standpoint = await standpointOf(actor, row, transaction);
+  const cohortIds = idsOf(reviewingIn(standpoint.cohorts, await listLaterVersions(transaction, row)));
+  return { ...row, reviews, rubric: rubricOf(row), state: writingState(row.complete, reviews), standpoint, cohortIds };
 }
 
 /** Drops the marks for lines that the rubric does not have. */

@@ -39,8 +39,7 @@ const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
     },
     draft: (transaction) => nextReview(transaction, actor.id, given.writing),
     conclude: (rubric) => concludeReview(rubric, given),
-    announce: (transaction, writing, cohortIds) =>
-      announceReviews(transaction, actor, given.outcome, [{ ...writing, cohortIds }]),
+    announce: (transaction, writing) => announceReviews(transaction, actor, given.outcome, [writing]),
   });
 
 /** An instructor may not overrule a review that they have not seen, or review an outdated version. */

@@ -12,12 +12,14 @@ export interface WaitingExplanation {
   id: string;
   writer: string;
   sentence: string;
-  /** Its latest review, which can only be its writer's acceptance. Null if it has none. */
+  /** Its latest review, which is its writer's own or another cohort's return. Null if it has none. */
   seen: string | null;
   /** Its writer has assessed this version or an earlier one, and so has seen the key. */
   writerSawKey: boolean;
   /** What an instructor said about the previous version, when they returned it. */
   returnedFor: string[];
+  /** Who returned this version for another cohort. Null if nobody did. */
+  returnedBy: string | null;
   /** The reviewer has an unsent review of it. */
   begun: boolean;
 }
@@ -32,9 +34,9 @@ export interface ExplanationsPage {
 /** Oldest first, from the one that follows `after`. */
 export async function selectExplanationsPage(
   actor: Actor,
-  { kata, cohort, after }: { kata: string; cohort?: string; after?: string },
+  { kata, cohort, section, after }: { kata: string; cohort?: string; section?: string; after?: string },
 ): Promise<ExplanationsPage> {
-  const filter = { cohort, kind: 'explanation', kata } as const;
+  const filter = { cohort, section, kind: 'explanation', kata } as const;
   const [total, rows] = await Promise.all([
     countWaiting(actor, filter),
     listWaiting(actor, filter, { after, take: explanationsPerPage }),
@@ -47,14 +49,16 @@ export async function selectExplanationsPage(
 
 function shownOf({ id, account, text, reviews, earlierReviews, begun }: Explanation): WaitingExplanation {
   const decoded = decodeWriting('explanation', text);
-  const before = earlierReviews.at(-1);
+  const before = earlierReviews.findLast(({ outcome }) => outcome === 'returned');
+  // An acceptance that arrived while this page was read is not shown, so it must not count as seen.
+  const seen = reviews.findLast(({ selfAssessed, outcome }) => selfAssessed || outcome === 'returned');
   const said = before && !before.selfAssessed ? [before.reasons, ...before.remarks.map((remark) => remark.text)] : [];
   return {
     id,
     writer: account.name,
     sentence: decoded.kind === 'explanation' ? decoded.sentence : '',
-    // An instructor's review that arrived while this page was read was never shown, so it must not count as seen.
-    seen: reviews.findLast(({ selfAssessed }) => selfAssessed)?.id ?? null,
+    seen: seen?.id ?? null,
+    returnedBy: seen && !seen.selfAssessed ? seen.by : null,
     writerSawKey: [...earlierReviews, ...reviews].some(({ selfAssessed }) => selfAssessed),
     returnedFor: said.filter((each) => each !== ''),
     begun,

@@ -8,25 +8,46 @@ import type { QueueFilter } from './queue-filter.ts';
 
 const { sql, empty } = Prisma;
 
+/** Each learner's section `s`, from the roster's row that gradebook/students.ts picks. Unused, it costs nothing. */
+const sections = sql`
+  left join (
+    select distinct on ("cohortId", "accountId") "cohortId", "accountId", section from "Invitation"
+    where "accountId" is not null
+    order by "cohortId", "accountId", "unlistedAt" desc nulls first, "invitedAt" desc, id desc
+  ) as s on s."cohortId" = l."cohortId" and s."accountId" = l."accountId"`;
+
 /**
- * Pairs each waiting text `w` with each membership `l` through which this actor reviews it. That includes the analyses
- * and explanations that only their writer has accepted (content/standing/cohort-count.ts). A removed account's texts
- * wait until it is restored.
+ * Whether the review `r` ends the wait of `w` in the cohort of `l`, by the rules of content/standing/cohort-count.ts.
+ * A test compares the two on random histories.
  */
-const waitingFor = (actor: Actor, { cohort, kind, incident, kata }: QueueFilter): Prisma.Sql => sql`
+const settles = sql`case
+  when r."selfAssessed" then r.outcome = 'returned' and w.kind <> 'argument'
+    and not exists (select from "Review" other where other."writingId" = w.id and not other."selfAssessed")
+  else r.outcome = 'accepted' or l."cohortId" = any(r."cohortIds") or r."cohortIds" = '{}'
+    or (r."createdAt" < l."joinedAt" and w.kind <> 'argument') end`;
+
+/**
+ * Pairs each waiting text `w` with each membership `l` through which this actor reviews it. Only the newest version that
+ * a cohort sees can wait there. A removed account's texts wait until it is restored.
+ */
+const waitingFor = (actor: Actor, { cohort, section, kind, incident, kata }: QueueFilter): Prisma.Sql => sql`
   from "Membership" i
   join "Cohort" c on c.id = i."cohortId" and c."closedAt" is null
-  join "Membership" l on l."cohortId" = c.id and l.role = 'learner'
+  join "Membership" l on l."cohortId" = c.id and l.role = 'learner' ${sections}
   join "Account" a on a.id = l."accountId" and a."removedAt" is null
   join "Writing" w on w."accountId" = l."accountId" and w.complete
     and (l."leftAt" is null or (l."joinedAt" <= w."createdAt" and l."leftAt" > w."createdAt"))
   where i."accountId" = ${actor.id}::uuid and i.role = 'instructor' and i."leftAt" is null
     and w."accountId" <> i."accountId" and ${reviewableIn(sql`w.incident`, sql`l."cohortId"`)}
+    and not exists (select from "Review" r where r."writingId" = w.id and ${settles})
     and not exists (
-      select from "Review" r
-      where r."writingId" = w.id and not (r."selfAssessed" and r.outcome = 'accepted' and w.kind <> 'argument')
+      select from "Writing" n
+      where n."accountId" = w."accountId" and n.kind = w.kind and n.kata = w.kata and n."createdAt" > w."createdAt"
+        and n.incident is not distinct from w.incident and n."attemptId" is not distinct from w."attemptId"
+        and n.complete and (l."leftAt" is null or n."createdAt" < l."leftAt")
     )
     ${cohort === undefined ? empty : sql`and c.id = ${cohort}::uuid`}
+    ${section === undefined ? empty : sql`and s.section = ${section}`}
     ${kind === undefined ? empty : sql`and w.kind = ${kind}::"WritingKind"`}
     ${incident === undefined ? empty : sql`and w.incident = ${incident}`}
     ${kata === undefined ? empty : sql`and w.kata = ${kata}`}`;
@@ -45,9 +66,11 @@ export async function listWaitingIds(actor: Actor, filter: QueueFilter): Promise
   return ids?.split(',') ?? [];
 }
 
-/** How many texts share a subject and the same of this actor's cohorts. */
+/** How many texts share a subject, and wait in the same cohorts and sections. */
 export interface Tally {
   cohorts: string[];
+  /** The writers' section in each of `cohorts`. Empty text if they have none there. */
+  sections: string[];
   kind: WritingKind;
   kata: string;
   incident: string | null;
@@ -56,11 +79,12 @@ export interface Tally {
 
 /** Every waiting text is in exactly one tally, so sums of tallies give the count of any filter. */
 export const tallyWaiting = (actor: Actor): Promise<Tally[]> => database().$queryRaw<Tally[]>`
-  select cohorts, kind::text, kata, incident, count(*)::int as count
+  select cohorts, sections, kind::text, kata, incident, count(*)::int as count
   from (
-    select array_agg(c.id::text) as cohorts, w.kind, w.kata, w.incident ${waitingFor(actor, {})} group by w.id
+    select array_agg(c.id::text) as cohorts, array_agg(coalesce(s.section, '')) as sections, w.kind, w.kata, w.incident
+    ${waitingFor(actor, {})} group by w.id
   ) as waiting
-  group by cohorts, kind, kata, incident`;
+  group by cohorts, sections, kind, kata, incident`;
 
 export type WaitingRow = {
   id: string;
@@ -71,7 +95,7 @@ export type WaitingRow = {
   createdAt: Date;
   /** It answers a return. */
   again: boolean;
-  /** Its writer accepted it, and so has seen the key. */
+  /** Its writer assessed it, and so has seen the key. */
   selfAssessed: boolean;
 };
 

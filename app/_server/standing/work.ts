@@ -16,7 +16,7 @@ import { isOfCohort } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { leadColumn, summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
 import type { Hiding } from '../visibility/policy.ts';
-import { selfAcceptance, writingState, type ReviewSummary } from '../writing/state.ts';
+import { selfAcceptance, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
 
 export interface LearnerWork {
   /** Every attempt, oldest first, including those with nothing submitted. */
@@ -36,12 +36,14 @@ export async function selectLearnerWork({ id }: { id: string }, hidings?: readon
   const memberships = writings.length === 0 ? [] : await readMemberships(id);
   const today = await rulesForUntitled(submissions);
   const byId = new Map(attempts.map((attempt) => [attempt.id, attempt]));
-  const inCohort = (row: WritingRow): boolean =>
-    memberships.some((one) => isOfCohort(one, row) && (!isOwnIncident(row.incident) || one.cohortId === row.setBy));
+  const cohortsOf = (row: WritingRow): string[] =>
+    memberships
+      .filter((one) => isOfCohort(one, row) && (!isOwnIncident(row.incident) || one.cohortId === row.setBy))
+      .map(({ cohortId }) => cohortId);
   const hiding = hidings ? new Map(hidings.map(({ kata, attempt }) => [kata, attempt])) : openFromMemory(attempts);
   const work = [
     ...submissions.map((row) => submissionItem(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
-    ...writings.map((row) => writingItem(row, row.attemptId ? byId.get(row.attemptId)! : null, inCohort(row), hiding)),
+    ...writings.map((row) => writingItem(row, row.attemptId ? byId.get(row.attemptId)! : null, cohortsOf(row), hiding)),
   ];
   return { attempts, work: work.sort((a, b) => a.at.getTime() - b.at.getTime()) };
 }
@@ -108,7 +110,7 @@ type WritingRow = Omit<Writing, 'by' | 'text'> & {
   text: Uint8Array | null;
   /** The cohort whose own incident it analyses, and which alone reviews it. */
   setBy: string | null;
-  reviews: (Omit<ReviewSummary, 'at'> & { at: string; cohortIds: string[] })[];
+  reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
 };
 
 const readWritings = (accountId: string): Promise<WritingRow[]> =>
@@ -131,7 +133,7 @@ function sentenceOf(bytes: Uint8Array): string | null {
 function writingItem(
   row: WritingRow,
   attempt: AttemptItem | null,
-  inCohort: boolean,
+  cohortIds: readonly string[],
   hiding: ReadonlyMap<string, string>,
 ): WritingItem {
   const { id, kind, kata, incident, words, createdAt: at } = row;
@@ -150,26 +152,28 @@ function writingItem(
     usedMs: used,
     words,
     sentence,
-    review: reviewOf(row, inCohort),
+    review: reviewOf(row, cohortIds),
     reviews,
   };
 }
 
-function reviewOf(row: WritingRow, inCohort: boolean): WritingItem['review'] {
+function reviewOf(row: WritingRow, cohortIds: readonly string[]): WritingItem['review'] {
   const reviews = row.reviews.map((review) => ({ ...review, at: new Date(review.at) }));
   const state = writingState(row.complete, reviews);
   switch (state.kind) {
     case 'incomplete':
       return state;
     case 'waiting':
-      return { kind: 'waiting', for: inCohort ? 'instructor' : 'writer' };
-    case 'accepted':
-      return { kind: 'accepted', ...assessed(state.review) };
+      return { kind: 'waiting', for: cohortIds.length > 0 ? 'instructor' : 'writer' };
+    case 'accepted': {
+      const alsoReturned = writersState(row.complete, reviews, cohortIds).kind === 'returned';
+      return { kind: 'accepted', ...assessed(state.review), ...(alsoReturned && { alsoReturned }) };
+    }
     case 'returned': {
       const own = selfAcceptance(reviews);
       return own === undefined
         ? { kind: 'returned', ...assessed(state.review) }
-        : { kind: 'accepted', ...assessed(own), laterReturn: assessed(state.review) };
+        : { kind: 'accepted', ...assessed(own), alsoReturned: true };
     }
   }
 }

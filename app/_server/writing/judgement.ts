@@ -2,10 +2,11 @@
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '../session/actor.ts';
-import { selectLatest, type StandaloneState, type ProseText } from './next-version.ts';
+import { listLaterVersions, type StandaloneState, type ProseText } from './next-version.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
 import { standpointOf } from './standpoint.ts';
 import { detailsOf, withReviews, writingState } from './state.ts';
+import { reviewingIn } from './text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -47,7 +48,7 @@ export async function selectJudgementState(
     include: withReviews,
   });
   if (row === null) return { kind: 'unknown' };
-  const { id, accountId, kind, kata, incident, attemptId } = row;
+  const { id, accountId, kata } = row;
   const judged = { accountId, state: writingState(row.complete, detailsOf(row)) };
   const standpoint = await standpointOf(actor, row, transaction);
   if (text.kind === 'assessment') {
@@ -56,7 +57,7 @@ export async function selectJudgementState(
   }
   if (mayReview(actor, judged, standpoint).kind === 'denied') return { kind: 'unknown' };
   const isNext = standaloneName(await nextReview(transaction, actor.id, id)) === standaloneName(text);
-  const latest = await selectLatest(transaction, { accountId, kind, kata, incident, attemptId });
+  const cohorts = reviewingIn(standpoint.cohorts, await listLaterVersions(transaction, row));
   // Reviewers see the key even during an attempt of their own.
-  return isNext && latest?.id === id ? { kind: 'open', kata: null } : { kind: 'ended' };
+  return isNext && cohorts.length > 0 ? { kind: 'open', kata: null } : { kind: 'ended' };
 }

@@ -4,10 +4,10 @@
  */
 import { findExplanationTask } from '#content/catalogue.ts';
 import { standaloneName, type StandaloneText } from '#contract/attempt/draft.ts';
-import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { writingState, type WritingState } from './state.ts';
+import { detailsOf, withReviews, writersState, type WritingState } from './state.ts';
+import { cohortsOf, idsOf, readWritersCohorts } from './text-cohorts.ts';
 
 type Transaction = Prisma.TransactionClient;
 
@@ -32,18 +32,29 @@ export const explanationOf = (accountId: string, kata: string): About => ({
 
 export type LatestVersion = { id: string; state: WritingState };
 
-/** The most recently submitted version; null before the first. */
+/** The most recently submitted version; null before the first. An unfinished one replaces no finished one. */
 export async function selectLatest(transaction: Transaction, about: About): Promise<LatestVersion | null> {
   const row = await transaction.writing.findFirst({
     where: about,
-    orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
+    orderBy: [{ complete: 'desc' }, { createdAt: 'desc' }, { id: 'desc' }],
     omit: { text: true },
-    include: { reviews: { include: { reviewer: { select: { name: true } } } } },
+    include: withReviews,
   });
   if (row === null) return null;
-  const reviews = row.reviews.map((review) => ({ ...review, by: nameOrErased(review.reviewer), at: review.createdAt }));
-  return { id: row.id, state: writingState(row.complete, reviews) };
+  const cohorts = cohortsOf(row, await readWritersCohorts(transaction, row.accountId, [row.accountId]));
+  return { id: row.id, state: writersState(row.complete, detailsOf(row), idsOf(cohorts)) };
 }
+
+/** The versions that replace this one, newest first. Checks no policy. */
+export const listLaterVersions = (
+  from: Pick<Transaction, 'writing'>,
+  { accountId, kind, kata, incident, attemptId, createdAt }: About & { createdAt: Date },
+) =>
+  from.writing.findMany({
+    where: { accountId, kind, kata, incident, attemptId, complete: true, createdAt: { gt: createdAt } },
+    orderBy: { createdAt: 'desc' },
+    omit: { text: true },
+  });
 
 /** Names the next version. The answer to a return is a different text from the version that was returned. */
 export const nextText = (about: About, latest: LatestVersion | null): ProseText =>

@@ -11,6 +11,7 @@ const review = (outcome: ReviewSummary['outcome'], ms = 0, id = 'a'): ReviewSumm
   id,
   outcome,
   selfAssessed: false,
+  cohortIds: [],
   by: 'Ben',
   reasons: '',
   at: new Date(ms),

@@ -1,9 +1,9 @@
 /** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
-import { needsInstructor } from '#content/standing/cohort-count.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
+import type { Writing } from '#prisma/generated/client.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
@@ -12,10 +12,20 @@ import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { readsWriting } from '../visibility/own-incident.ts';
 import type { Hiding } from '../visibility/policy.ts';
+import { listLaterVersions } from './next-version.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { seesWriting } from './sees-writing.ts';
 import { standpointOf } from './standpoint.ts';
-import { selfAcceptance, writingState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
+import { selfAcceptance, writersState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
+import {
+  cohortsOf,
+  cohortViewOf,
+  idsOf,
+  newestIn,
+  readWritersCohorts,
+  reviewingIn,
+  type CohortView,
+} from './text-cohorts.ts';
 
 export type WritingRow = {
   id: string;
@@ -31,6 +41,7 @@ export type WritingRow = {
 export type WritingDetail = WritingRow & {
   own: boolean;
   writer: string;
+  writerId: string;
   text: WritingText;
   /** The attempt's used time and its limit, in ms; null for a standalone text. */
   used: { ms: number; limitMs: number | null; mode: string } | null;
@@ -42,7 +53,9 @@ export type WritingDetail = WritingRow & {
   acceptedByWriterOnly: boolean;
   /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an own incident. */
   writerSawKey: boolean;
-  /** The later version that answers this one's return, if the actor may see it. */
+  /** The cohorts in which it is the newest version: all for its writer, and otherwise those that the actor instructs. */
+  cohorts: CohortView[];
+  /** The newest of the later versions that the actor may see. */
   followedBy: string | null;
 };
 
@@ -58,25 +71,13 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
   if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
   if (row.accountId === actor.id && isHidden(row, await listHidings(actor))) return null;
   const reviews = detailsOf(row);
-  const state = writingState(row.complete, reviews);
+  const state = writersState(row.complete, reviews, idsOf(standpoint.cohorts));
   const judged = { accountId: row.accountId, state };
   const allowedTo = (decision: { kind: string }): boolean => decision.kind === 'allowed';
-  const follower = await database().writing.findFirst({
-    where: {
-      accountId: row.accountId,
-      kind: row.kind,
-      kata: row.kata,
-      incident: row.incident,
-      attemptId: row.attemptId,
-      createdAt: { gt: row.createdAt },
-    },
-    orderBy: { createdAt: 'desc' },
-    omit: { text: true },
-  });
-  const { attempt, accountId, kind, kata, incident } = row;
-  const selfAssessments = await database().review.count({
-    where: { selfAssessed: true, writing: { accountId, kind, kata, incident } },
-  });
+  const { attempt, accountId, kind, incident } = row;
+  const own = accountId === actor.id;
+  const later = await listLaterVersions(database(), row);
+  const cohorts = (own ? newestIn : reviewingIn)(standpoint.cohorts, later);
   return {
     id,
     kind: row.kind,
@@ -86,8 +87,9 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     words: row.words,
     createdAt: row.createdAt,
     state,
-    own: row.accountId === actor.id,
+    own,
     writer: row.account.name,
+    writerId: accountId,
     text: decodeWriting(row.kind, row.text),
     used: attempt && {
       ms: row.createdAt.getTime() - attempt.startedAt.getTime(),
@@ -97,18 +99,43 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     reviews,
     rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? await selectRubric(actor, row, state) : null,
     may: {
-      review: allowedTo(mayReview(actor, judged, standpoint)) && follower === null,
+      review: allowedTo(mayReview(actor, judged, standpoint)) && cohorts.length > 0,
       selfAssess: allowedTo(maySelfAssess(actor, judged, standpoint)),
     },
     acceptedByWriterOnly:
       standpoint.writerInCohort &&
-      needsInstructor(row.kind) &&
+      kind !== 'argument' &&
       attempt?.mode !== 'practice' &&
       selfAcceptance(reviews) !== undefined &&
       !(state.kind === 'accepted' && !state.review.selfAssessed),
-    writerSawKey: selfAssessments > 0 && !isOwnIncident(incident),
-    followedBy: follower && (await seesWriting(actor, follower)) ? follower.id : null,
+    writerSawKey: !isOwnIncident(incident) && (await hasSelfAssessed(actor, row)),
+    cohorts: cohorts.map((cohort) => cohortViewOf(cohort, kind, reviews)),
+    followedBy: await newestVisible(actor, later),
   };
+}
+
+/** `later` is newest first. A former learner's cohort sees their versions only up to the day they left. */
+async function newestVisible(actor: Actor, later: readonly Omit<Writing, 'text'>[]): Promise<string | null> {
+  if (later[0] && (await seesWriting(actor, later[0]))) return later[0].id;
+  let newest: string | null = null;
+  for (const version of later.slice(1).toReversed()) {
+    if (!(await seesWriting(actor, version))) break;
+    newest = version.id;
+  }
+  return newest;
+}
+
+/** On this text's subject. It gives away no later text that the actor may not see. */
+async function hasSelfAssessed(
+  actor: Actor,
+  { accountId, kind, kata, incident, createdAt }: Writing,
+): Promise<boolean> {
+  const first = await database().writing.findFirst({
+    where: { accountId, kind, kata, incident, reviews: { some: { selfAssessed: true } } },
+    orderBy: { createdAt: 'asc' },
+    omit: { text: true },
+  });
+  return first !== null && (first.createdAt <= createdAt || seesWriting(actor, first));
 }
 
 /**
@@ -154,6 +181,10 @@ export async function listWritings(
     ),
   );
   const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
+  // Only a second review can hide a return.
+  const cohorts = seen.some(({ reviews }) => reviews.length > 1)
+    ? await readWritersCohorts(database(), actor.id, [owner])
+    : [];
   return seen.map(({ id, kind, kata, incident, attemptId, words, createdAt, complete, ...row }) => ({
     id,
     kind,
@@ -162,7 +193,7 @@ export async function listWritings(
     attemptId,
     words,
     createdAt,
-    state: writingState(complete, detailsOf(row)),
+    state: writersState(complete, detailsOf(row), idsOf(cohortsOf({ accountId: owner, incident, createdAt }, cohorts))),
   }));
 }
 

@@ -1,6 +1,7 @@
 /** A writing's reviews, and the state that follows from them. Pure. */
 import { z } from 'zod';
 import { marksSchema, type Marks } from '#content/prose/rubric.ts';
+import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { remarkLengthMax } from '#contract/teaching/review-limits.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
@@ -10,6 +11,8 @@ export type ReviewSummary = {
   id: string;
   outcome: 'accepted' | 'returned';
   selfAssessed: boolean;
+  /** The cohorts whose points it decides. */
+  cohortIds: readonly string[];
   /** The reviewer, or the writer if self-assessed. */
   by: string;
   reasons: string;
@@ -23,7 +26,7 @@ export type WritingState =
   | { kind: 'accepted'; review: ReviewSummary }
   | { kind: 'returned'; review: ReviewSummary };
 
-/** The latest review decides what happens to a text next. `reviews` may be in any order. */
+/** The state by the latest review, as the writer's own standing counts it. `reviews` may be in any order. */
 export function writingState(complete: boolean, reviews: readonly ReviewSummary[]): WritingState {
   if (!complete) return { kind: 'incomplete' };
   const review = reviews.reduce<ReviewSummary | null>(
@@ -31,6 +34,19 @@ export function writingState(complete: boolean, reviews: readonly ReviewSummary[
     null,
   );
   return review === null ? { kind: 'waiting' } : { kind: review.outcome, review };
+}
+
+/**
+ * What the writer sees and may do. A return by one of the text's cohorts stands whoever else accepts it, because that
+ * cohort's points need a new version. `reviews` is oldest first.
+ */
+export function writersState(
+  complete: boolean,
+  reviews: readonly ReviewSummary[],
+  cohortIds: readonly string[],
+): WritingState {
+  const review = reviews.findLast((each) => isStandingReturn(each, reviews, cohortIds));
+  return review ? { kind: 'returned', review } : writingState(complete, reviews);
 }
 
 /** The writer's own acceptance, which an instructor's return cannot take from their standing. */
@@ -44,12 +60,15 @@ const isLater = (one: ReviewSummary, other: ReviewSummary): boolean =>
 /** What has happened to a text since a page showed it. */
 export type ChangeSince = { why: 'replaced' } | { why: 'reviewed'; by: string; outcome: 'accepted' | 'returned' };
 
-/** Null if it is still the newest version, and `seen` is still its latest review. `reviews` is oldest first. */
+/**
+ * Null if `seen` is still its latest review, and it is still the newest version in some of the reviewer's cohorts, which
+ * are `cohortIds`. `reviews` is oldest first.
+ */
 export function changeSince(
-  { reviews, superseded }: { reviews: readonly ReviewSummary[]; superseded: boolean },
+  { reviews, cohortIds }: { reviews: readonly ReviewSummary[]; cohortIds: readonly string[] },
   seen: string | null,
 ): ChangeSince | null {
-  if (superseded) return { why: 'replaced' };
+  if (cohortIds.length === 0) return { why: 'replaced' };
   const latest = reviews.at(-1);
   return latest === undefined || latest.id === seen
     ? null
@@ -71,7 +90,7 @@ type Remarks = z.infer<typeof remarksSchema>;
 export type ReviewDetail = ReviewSummary & { marks: Marks; remarks: Remarks };
 
 export const withReviews = {
-  reviews: { include: { reviewer: { select: { name: true } } }, orderBy: { id: 'asc' } },
+  reviews: { include: { reviewer: { select: { name: true } } }, orderBy: [{ createdAt: 'asc' }, { id: 'asc' }] },
 } satisfies Prisma.WritingInclude;
 
 type Reviewed = {
@@ -79,6 +98,7 @@ type Reviewed = {
     id: string;
     outcome: 'accepted' | 'returned';
     selfAssessed: boolean;
+    cohortIds: string[];
     reasons: string;
     createdAt: Date;
     marks: unknown;
@@ -89,10 +109,11 @@ type Reviewed = {
 
 /** A row's reviews, oldest first, in the shape that pages use. */
 export const detailsOf = ({ reviews }: Reviewed): ReviewDetail[] =>
-  reviews.map(({ id, outcome, selfAssessed, reasons, createdAt, marks, remarks, reviewer }) => ({
+  reviews.map(({ id, outcome, selfAssessed, cohortIds, reasons, createdAt, marks, remarks, reviewer }) => ({
     id,
     outcome,
     selfAssessed,
+    cohortIds,
     reasons,
     at: createdAt,
     by: nameOrErased(reviewer),

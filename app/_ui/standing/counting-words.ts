@@ -50,7 +50,7 @@ export function reviewWords(review: ReviewState, submittedAt: Date): ReviewWords
         : { before: 'Awaiting self-assessment since', at: submittedAt, after: '' };
     case 'accepted':
       return review.by.kind === 'writer'
-        ? { before: 'Self-assessed as accepted', at: review.at, after: review.laterReturn ? ', then returned' : '' }
+        ? { before: 'Self-assessed as accepted', at: review.at, after: review.alsoReturned ? ', then returned' : '' }
         : { before: 'Accepted', at: review.at, after: ` by ${review.by.name}` };
     case 'returned':
       return review.by.kind === 'writer'

@@ -91,7 +91,7 @@ const reviewStatus = {
 function WritingLine({ item }: { item: WritingItem }) {
   const { kind, id, kata, at, review } = item;
   const { tone, glyph, word } =
-    reviewStatus[review.kind === 'accepted' && review.laterReturn ? 'returned' : review.kind];
+    reviewStatus[review.kind === 'accepted' && review.alsoReturned ? 'returned' : review.kind];
   return (
     <Line
       at={at}
@@ -112,7 +112,7 @@ function WritingLine({ item }: { item: WritingItem }) {
 
 function whoActs(review: WritingItem['review']): string {
   if (review.kind === 'waiting') return review.for === 'instructor' ? 'for review' : 'for self-assessment';
-  return review.kind === 'accepted' && review.by.kind === 'writer' && !review.laterReturn ? 'by you' : '';
+  return review.kind === 'accepted' && review.by.kind === 'writer' && !review.alsoReturned ? 'by you' : '';
 }
 
 interface LineProps {

@@ -6,6 +6,7 @@ import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { quotedIn } from '#server/publication/queries.ts';
 import { selectArgumentCode } from '#server/review/argument-code.ts';
 import { filterOf, type Query } from '#server/review/queue-filter.ts';
+import { listReturnCosts } from '#server/review/return-costs.ts';
 import { listSavedRemarks } from '#server/review/saved-remarks.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { listEarlierVersions } from '#server/writing/earlier.ts';
@@ -41,13 +42,14 @@ export async function generateMetadata({ params }: ReviewPageProps): Promise<Met
 export default async function ReviewPage({ params, searchParams }: ReviewPageProps) {
   const { actor, writing, rubric, name } = (await selectReviewed((await params).id)) ?? notFound();
   const query = await searchParams;
-  const [queue, earlier, { text: unsent, draft }, quoted, code, savedRemarks] = await Promise.all([
+  const [queue, earlier, { text: unsent, draft }, quoted, code, savedRemarks, returnCosts] = await Promise.all([
     selectQueueView(actor, writing, filterOf(query) ?? notFound(), query['page']),
     listEarlierVersions(actor, writing),
     selectUnsentReview(actor, writing.id),
     quotedIn(actor, writing),
     selectArgumentCode(actor, writing),
     listSavedRemarks(actor),
+    listReturnCosts(writing),
   ]);
   const before = earlier[0];
   return (
@@ -58,6 +60,7 @@ export default async function ReviewPage({ params, searchParams }: ReviewPagePro
         account={actor.id}
         unsent={{ text: unsent, draft: proseDraft(draft) }}
         {...{ queue, writing, rubric, name, quoted, savedRemarks }}
+        returnCosts={returnCosts}
         related={code ? <CodeLink code={code} /> : queue.together && <TogetherLink href={queue.together} />}
         reviews={[
           ...writing.reviews.map((review) => ({ ...review, of: 'this' as const })),

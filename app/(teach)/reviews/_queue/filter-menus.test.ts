@@ -10,9 +10,9 @@ const facts: QueueFacts = {
     { id: 's', name: 'Spring' },
   ],
   tallies: [
-    { ...analyses, cohorts: ['a'], incident: own, count: 1 },
-    { ...analyses, cohorts: ['a', 's'], incident: 'github-2018-10-21', count: 2 },
-    { cohorts: ['s'], kind: 'explanation', kata: 'raft-election', incident: null, count: 4 },
+    { ...analyses, cohorts: ['a'], sections: [''], incident: own, count: 1 },
+    { ...analyses, cohorts: ['a', 's'], sections: ['', ''], incident: 'github-2018-10-21', count: 2 },
+    { cohorts: ['s'], sections: [''], kind: 'explanation', kata: 'raft-election', incident: null, count: 4 },
   ],
   titles: { [own]: 'Our outage' },
 };
@@ -34,5 +34,15 @@ test('an instructor of one cohort gets no menu of cohorts, and a choice stays wh
   const done = { ...facts, cohorts: facts.cohorts.slice(0, 1), tallies: [] };
   expect(shown({ kind: 'explanation', kata: 'raft-election' }, done)).toEqual([
     ['All texts 0', '*Raft leader election 0'],
+  ]);
+});
+
+test('a section counts only in its own cohort, and the other menus keep it', () => {
+  const sections = [['Lab 10'], ['Lab 2', 'Lab 10'], ['']];
+  const given = { ...facts, tallies: facts.tallies.map((tally, at) => ({ ...tally, sections: sections[at]! })) };
+  expect(shown({ cohort: 'a', section: 'Lab 10' }, given)).toEqual([
+    ['All cohorts 3', '*Autumn 1', 'Spring 2'],
+    ['All sections 3', 'Lab 2 2', '*Lab 10 1'],
+    ['*All texts 1', 'Analyses 1', 'Our outage 1'],
   ]);
 });

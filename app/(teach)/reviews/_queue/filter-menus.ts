@@ -27,9 +27,11 @@ export interface QueueFacts {
   titles: IncidentTitles;
 }
 
-export const countOf = (tallies: readonly Tally[], { cohort, kind, incident, kata }: QueueFilter): number =>
+export const countOf = (tallies: readonly Tally[], { cohort, section, kind, incident, kata }: QueueFilter): number =>
   tallies
-    .filter((tally) => cohort === undefined || tally.cohorts.includes(cohort))
+    .filter(({ cohorts, sections }) =>
+      cohorts.some((id, at) => (cohort ?? id) === id && (section ?? sections[at]) === sections[at]),
+    )
     .filter((tally) => (kind ?? tally.kind) === tally.kind && (kata ?? tally.kata) === tally.kata)
     .filter((tally) => (incident ?? tally.incident) === tally.incident)
     .reduce((sum, { count }) => sum + count, 0);
@@ -42,7 +44,7 @@ const kindNames = [
   ['explanation', 'Explanations'],
 ] as const;
 
-/** Each menu keeps the other's choice. A choice without texts is left out, unless it is the first or the chosen one. */
+/** Each menu keeps the others' choices. A choice without texts is left out, unless it is the first or the chosen one. */
 export function filterMenus(facts: QueueFacts, filter: QueueFilter): FilterMenu[] {
   const choiceOf = ({ name, filter: narrowed, nested }: Option): FilterChoice => {
     const href = queueAddress(narrowed);
@@ -58,11 +60,25 @@ export function filterMenus(facts: QueueFacts, filter: QueueFilter): FilterMenu[
     ...facts.cohorts.map(({ id, name }) => ({ name: visibleText(name), filter: { ...filter, cohort: id } })),
   ]);
   const kinds = menuOf('Kind of text', kindOptions(facts, filter));
-  return facts.cohorts.length > 1 ? [cohorts, kinds] : [kinds];
+  const sections = menuOf('Section', sectionOptions(facts, filter));
+  return [...(facts.cohorts.length > 1 ? [cohorts] : []), ...(sections.choices.length > 1 ? [sections] : []), kinds];
+}
+
+const byName = new Intl.Collator('en-GB', { numeric: true });
+
+function sectionOptions({ tallies }: QueueFacts, filter: QueueFilter): Option[] {
+  const names = new Set([...tallies.flatMap(({ sections }) => sections), filter.section ?? '']);
+  names.delete('');
+  return [
+    { name: 'All sections', filter: { ...filter, section: undefined } },
+    ...[...names]
+      .toSorted(byName.compare)
+      .map((section) => ({ name: visibleText(section), filter: { ...filter, section } })),
+  ];
 }
 
 function kindOptions({ tallies, titles }: QueueFacts, filter: QueueFilter): Option[] {
-  const { cohort } = filter;
+  const { cohort, section } = filter;
   const subjectsOf = (kind: Tally['kind']): Option[] => {
     if (kind === 'argument') return [];
     const by = kind === 'analysis' ? 'incident' : 'kata';
@@ -70,12 +86,12 @@ function kindOptions({ tallies, titles }: QueueFacts, filter: QueueFilter): Opti
     return [...new Set(slugs)]
       .map((slug): Option => {
         const name = by === 'incident' ? incidentName(slug, titles) : (findKata(slug)?.title ?? slug);
-        return { name, filter: { cohort, kind, [by]: slug }, nested: true };
+        return { name, filter: { cohort, section, kind, [by]: slug }, nested: true };
       })
       .toSorted((one, other) => one.name.localeCompare(other.name, 'en'));
   };
   return [
-    { name: 'All texts', filter: { cohort } },
-    ...kindNames.flatMap(([kind, name]) => [{ name, filter: { cohort, kind } }, ...subjectsOf(kind)]),
+    { name: 'All texts', filter: { cohort, section } },
+    ...kindNames.flatMap(([kind, name]) => [{ name, filter: { cohort, section, kind } }, ...subjectsOf(kind)]),
   ];
 }

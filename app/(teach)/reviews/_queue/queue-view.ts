@@ -37,8 +37,9 @@ export async function selectQueueView(actor: Actor, writing: WritingRow, filter:
   const addressOf = (id: string | null) => (id === null ? null : reviewAddress(id, filter));
   const time = now().getTime();
   const { kind, kata } = writing;
+  const { cohort, section } = filter;
   const together = explanationsAddress(kata, filter, z.uuid().safeParse(page).data);
-  const alike = kind === 'explanation' ? countOf(facts.tallies, { cohort: filter.cohort, kind, kata }) : 0;
+  const alike = kind === 'explanation' ? countOf(facts.tallies, { cohort, section, kind, kata }) : 0;
   const cameFromPage = kind === 'explanation' && page !== undefined;
   return {
     menus: filterMenus(facts, filter),

@@ -7,6 +7,7 @@ import { Link } from '#ui/controls/link.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { EarlierReviews, type EarlierReview } from './earlier-reviews.tsx';
+import { WhoseCounts } from './whose-counts.tsx';
 
 interface KeyPaneProps {
   writing: WritingDetail;
@@ -35,6 +36,7 @@ export function KeyPane({ writing, rubric, reviews, marked, children, ...marking
       </div>
       <div className="pane-body" tabIndex={0} role="region" aria-label="Key and earlier reviews">
         <WhyNot writing={writing} />
+        <WhoseCounts writing={writing} />
         <SeenKey writing={writing} />
         <RubricMarks rubric={rubric} {...marking} />
         <EarlierReviews reviews={reviews} rubric={rubric} marks={marking.marks} />

@@ -1,7 +1,10 @@
 'use client';
 /** Asks for reasons before a writing is returned. They are part of the draft, so they survive closing the dialog. */
 import { useId, type KeyboardEvent } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import type { WritingKind } from '#domain/writing/texts.ts';
+import type { ReturnCost } from '#server/review/return-costs.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
@@ -9,6 +12,8 @@ import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { RemarkBox } from '../_remarks/remark-box.tsx';
 
 interface ReturnDialogProps {
+  kind: WritingKind;
+  costs: readonly ReturnCost[];
   reasons: string;
   /** How many remarks will be sent with the reasons. */
   remarks: number;
@@ -19,7 +24,17 @@ interface ReturnDialogProps {
   onClose(): void;
 }
 
-export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onReturn, onClose }: ReturnDialogProps) {
+export function ReturnDialog({
+  kind,
+  costs,
+  reasons,
+  remarks,
+  sending,
+  refusal,
+  onChange,
+  onReturn,
+  onClose,
+}: ReturnDialogProps) {
   const id = useId();
   const onKeyDown = (event: KeyboardEvent) => {
     if (!isShortcut(event.nativeEvent, 'Ctrl+Enter')) return;
@@ -34,11 +49,12 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
           The author will see these reasons{remarks > 0 && ` and your ${counted(remarks, 'remark')}`}, but not the key
           or your marks. They can then resubmit.
         </p>
+        <Costs id={`${id}-costs`} kind={kind} costs={costs} />
         <RemarkBox
           data-first-focus
           className="plain-answer mt-3 max-h-[45dvh] text-16"
           aria-label="Reasons"
-          aria-describedby={`${id}-told`}
+          aria-describedby={`${id}-told ${id}-costs`}
           value={reasons}
           readOnly={sending}
           onChange={onChange}
@@ -53,5 +69,30 @@ export function ReturnDialog({ reasons, remarks, sending, refusal, onChange, onR
         </p>
       </div>
     </Modal>
+  );
+}
+
+function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & { id: string }) {
+  const until = kind === 'argument' ? 'they submit a new one' : 'a new version is accepted';
+  return (
+    <p className="mt-2 wrap-anywhere text-ink-2" id={id}>
+      {costs.length === 0
+        ? 'They have no grade for this kata in your cohort, so no points change.'
+        : `A returned ${kind} earns no points until ${until}.`}
+      {costs.map(({ cohort, before, after, outOf }, index) => (
+        <span key={index}>
+          {' '}
+          In <bdi>{visibleText(cohort)}</bdi>, their points for this kata{' '}
+          {after < before ? (
+            <b className="text-ink">
+              fall from {before} to {after}
+            </b>
+          ) : (
+            `stay at ${before} of ${outOf}`
+          )}
+          .
+        </span>
+      ))}
+    </p>
   );
 }

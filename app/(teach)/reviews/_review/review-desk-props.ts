@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { Rubric } from '#content/prose/rubric.ts';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
+import type { ReturnCost } from '#server/review/return-costs.ts';
 import type { SavedRemark } from '#server/review/saved-remarks.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
@@ -24,5 +25,6 @@ export interface ReviewDeskProps {
   changes: ReactNode;
   /** A link to what belongs with the text, such as an argument's code. */
   related: ReactNode;
+  returnCosts: readonly ReturnCost[];
   savedRemarks: readonly SavedRemark[];
 }

@@ -55,6 +55,8 @@ export function ReviewDesk(props: ReviewDeskProps) {
       </Desk>
       {review.returning && (
         <ReturnDialog
+          kind={writing.kind}
+          costs={props.returnCosts}
           reasons={draft.reasons}
           remarks={remarksOf(draft).length}
           sending={work.sending}

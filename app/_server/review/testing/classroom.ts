@@ -4,6 +4,8 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
+import { selectOptionalWriting } from '#server/writing/queries.ts';
+import { recordReview } from '../record-review.ts';
 
 export const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
 
@@ -29,4 +31,19 @@ export async function writtenBy(writer: Actor, more: Partial<Prisma.WritingCreat
   const text = new TextEncoder().encode(JSON.stringify({ sentence }));
   const usual = { kind: 'explanation', kata: 'raft-election', text, words: 16, complete: true, createdAt } as const;
   return (await database().writing.create({ data: { accountId: writer.id, ...usual, ...more } })).id;
+}
+
+/** Opens a text as a reviewer would, and decides with every line met. Throws if that is refused. */
+export async function decide(
+  reviewer: Actor,
+  writing: string,
+  outcome: 'accepted' | 'returned',
+  reasons = 'Say more.',
+): Promise<void> {
+  const shown = await selectOptionalWriting(reviewer, writing);
+  if (!shown?.may.review) throw new Error('The page offers no review.');
+  const marks = Object.fromEntries(shown.rubric!.lines.map(({ id }) => [id, 'met']));
+  const seen = shown.reviews.at(-1)?.id ?? null;
+  const answer = await recordReview(reviewer, { writing, outcome, marks, remarks: [], reasons, seen });
+  if (answer.kind === 'refused') throw new Error(answer.message);
 }

@@ -2,12 +2,15 @@
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
+import type { ReviewSummary } from '#server/writing/state.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
+import { InCohorts } from './in-cohorts.tsx';
 
 /** `bare` leaves out the actions, for a page that already is one of them. */
 export function HowItStands({ writing, bare = false }: { writing: WritingDetail; bare?: boolean }) {
@@ -85,7 +88,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             {state.review.selfAssessed ? 'Accepted, self-assessed' : 'Accepted'}
           </Status>
           <p className="mt-1 text-13 text-ink-2">
-            <By writing={writing} />
+            <By review={state.review} />
           </p>
           <Reasons text={state.review.reasons} />
           {rubric !== null && !bare && Object.keys(writing.reviews.at(-1)?.marks ?? {}).length === 0 && (
@@ -104,14 +107,17 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
           <Status tone="caution" glyph={RotateCcw}>
             {state.review.selfAssessed ? 'Needs work, self-assessed' : 'Returned'}
           </Status>
-          <p className="mt-1 text-13 text-ink-2">
-            <By writing={writing} />
-          </p>
-          <Reasons text={state.review.reasons} />
+          {returnsOf(writing, state.review).map((review, index) => (
+            <div key={review.id} className={index === 0 ? 'mt-1' : 'mt-3'}>
+              <p className="text-13 text-ink-2">
+                <By review={review} />
+              </p>
+              <Reasons text={review.reasons} />
+            </div>
+          ))}
+          <InCohorts writing={writing} />
           {writing.acceptedByWriterOnly && followedBy === null && (
-            <p className="mt-2 text-13 text-ink-2">
-              Your self-assessment still counts towards your own standing. Your cohort needs a new version.
-            </p>
+            <p className="mt-2 text-13 text-ink-2">Your self-assessment still counts towards your own standing.</p>
           )}
           {followedBy === null && !bare && (
             <p className="mt-3">
@@ -128,9 +134,11 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
   }
 }
 
-function By({ writing: { state } }: { writing: WritingDetail }) {
-  if (state.kind !== 'accepted' && state.kind !== 'returned') return null;
-  const { by, selfAssessed, at } = state.review;
+/** One new version must answer every cohort that has returned the text. */
+const returnsOf = ({ reviews }: WritingDetail, last: ReviewSummary): ReviewSummary[] =>
+  reviews.filter((review) => review.id === last.id || isStandingReturn(review, reviews, review.cohortIds));
+
+function By({ review: { by, selfAssessed, at } }: { review: ReviewSummary }) {
   return (
     <>
       {selfAssessed ? (

@@ -28,20 +28,23 @@ export default async function ExplanationsPage({ params, searchParams }: Explana
   const actor = await requireTeacher();
   const [{ kata }, query] = await Promise.all([params, searchParams]);
   const title = titleOf(kata) ?? notFound();
-  const filter = filterOf({ cohort: query['cohort'], kata }) ?? notFound();
+  const filter = filterOf({ cohort: query['cohort'], section: query['section'], kata }) ?? notFound();
   const after = query['after'] === undefined ? undefined : (z.uuid().safeParse(query['after']).data ?? notFound());
-  const { total, shown } = await selectExplanationsPage(actor, { kata, cohort: filter.cohort, after });
+  const { total, shown } = await selectExplanationsPage(actor, { ...filter, kata, after });
   const cohort = (await listOwnMemberships(actor.id)).find(({ id }) => id === filter.cohort)?.name ?? null;
   const page = shown && {
     rubric: shown.rubric,
     rows: shown.explanations.map((each) => ({ ...each, href: reviewAddress(each.id, filter, after ?? 'first') })),
     next: explanationsAddress(kata, filter, shown.explanations.at(-1)!.id),
   };
-  const addresses = { oneByOne: queueAddress(filter), rest: queueAddress({ cohort: filter.cohort }) };
+  const addresses = {
+    oneByOne: queueAddress(filter),
+    rest: queueAddress({ cohort: filter.cohort, section: filter.section }),
+  };
   return (
     <div className="app">
       <TopBar person={actor} />
-      <Explanations {...{ title, cohort, total, page, ...addresses }} />
+      <Explanations {...{ title, cohort, total, page, ...addresses }} section={filter.section ?? null} />
     </div>
   );
 }

@@ -21,6 +21,7 @@ interface ExplanationsProps {
   title: string;
   /** The name of the cohort that the page is limited to. */
   cohort: string | null;
+  section: string | null;
   total: number;
   page: ShownPage | null;
   /** The addresses of the queue: for these explanations, and for every kind of text. */
@@ -51,7 +52,7 @@ export function Explanations({ page, ...about }: ExplanationsProps) {
 
 type DeskProps = ExplanationsProps & { page: ShownPage; acceptance: Acceptance };
 
-function ExplanationsDesk({ title, cohort, total, page, oneByOne, acceptance }: DeskProps) {
+function ExplanationsDesk({ title, cohort, section, total, page, oneByOne, acceptance }: DeskProps) {
   const front = useFront<'sentences' | 'key'>('sentences');
   useKeys({ 'Ctrl+Enter': acceptance.accept });
   return (
@@ -78,6 +79,11 @@ function ExplanationsDesk({ title, cohort, total, page, oneByOne, acceptance }: 
               <>
                 {' '}
                 in <bdi>{visibleText(cohort)}</bdi>
+              </>
+            )}
+            {section !== null && (
+              <>
+                , section <bdi>{visibleText(section)}</bdi>
               </>
             )}
           </span>

@@ -47,6 +47,11 @@ function Sentence({ row, acceptance: { ticked, leaveOut } }: { row: ExplanationR
         <span id={id} className="contents">
           <bdi className="min-w-0 font-medium text-ink-2">{writer}</bdi>
           {row.writerSawKey && <span className="tag">Has seen the key</span>}
+          {row.returnedBy !== null && (
+            <span className="min-w-0">
+              Returned in another cohort by <bdi>{visibleText(row.returnedBy)}</bdi>
+            </span>
+          )}
           {!isTicked && <span className="tag tag-ochre">{row.begun ? 'You’ve begun a review' : 'Left out'}</span>}
         </span>
         <Link href={row.href} aria-label={`Open ${writer}’s explanation`} onClick={() => leaveOut(row.id, true)}>

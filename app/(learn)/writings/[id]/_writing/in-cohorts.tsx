@@ -1,0 +1,24 @@
+/** What a return means in each of the writer's cohorts, which may disagree. */
+import { visibleText } from '#content/words/visible-text.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
+import type { CohortView } from '#server/writing/text-cohorts.ts';
+
+export function InCohorts({ writing }: { writing: WritingDetail }) {
+  if (writing.used?.mode === 'practice') return null;
+  return writing.cohorts.map((cohort) => (
+    <p key={cohort.id} className="mt-2 text-13 wrap-anywhere text-ink-2">
+      In <bdi>{visibleText(cohort.name)}</bdi>, {meaningIn(cohort, writing)}.
+      {cohort.left && ' You’re no longer in that cohort, so a new version counts there only if you rejoin.'}
+    </p>
+  ));
+}
+
+function meaningIn({ id, review }: CohortView, { kind, reviews }: WritingDetail): string {
+  if (review?.outcome === 'accepted') return 'it still counts as accepted';
+  if (kind === 'argument')
+    return review?.cohortIds.includes(id)
+      ? 'this argument earns no points until you submit a new one. You don’t need another attempt'
+      : 'this costs you no points';
+  if (review === null && reviews.some(({ selfAssessed }) => !selfAssessed)) return 'it’s still awaiting review';
+  return `this ${kind} earns no points until a new version is accepted`;
+}
