@@ -1,10 +1,14 @@
 // @slow
+import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
+import { tutorialCode } from '#ops/commands/pictures/tours.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { firstLines, newestOf } from './harness/data/attempts.ts';
 import { correct } from './harness/data/sources.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
+
+test.afterEach(({ database }) => removeCohorts(database));
 
 test('the deadline submits although the learner has left, and they continue in overtime', async ({
   signedIn,
@@ -57,11 +61,16 @@ test('an empty attempt that runs out says that nothing was submitted, and hydrat
   expect(complaints).toEqual([]);
 });
 
-test('an open page shows granted minutes and the attempt’s end without a reload', async ({
+test('an open page shows granted minutes, new points and the attempt’s end without a reload', async ({
   signedIn,
   account,
+  other,
   database,
 }) => {
+  const cohortId = await makeCohort(database, other, account);
+  const terms = { points: 20, partial: true, due: '2098-03-08T12:00' };
+  await database.assignment.create({ data: { cohortId, kata: 'logical-clocks', ...terms } });
+  const points = signedIn.getByRole('region', { name: 'Your points' });
   const workbench = new Workbench(signedIn);
   await workbench.open('/katas/logical-clocks', 'timed');
   await workbench.typeLine('// begun');
@@ -73,6 +82,14 @@ test('an open page shows granted minutes and the attempt’s end without a reloa
   await expect(signedIn.getByRole('banner')).toContainText('10 min added by Ada Learner');
   await expect(signedIn.getByRole('timer')).toContainText('left of 30:00');
   await expect(signedIn).toHaveTitle(/^(30|29) min left · Lamport and vector clocks · Quorum Dojo$/);
+  await expect(points.locator('time')).toHaveAttribute('datetime', '2098-03-08T12:10:00.000Z');
+
+  await workbench.paste(tutorialCode().fixed);
+  await workbench.submit();
+  await expect(points).toContainText('4 of 20 points', { timeout: 60_000 });
+  await signedIn.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
+  await expect(signedIn.getByRole('dialog')).toContainText('You keep any points that its stages have earned.');
+  await signedIn.keyboard.press('Escape');
 
   await passMinutes(database, id, 26);
   await tellOf(database, id);
@@ -82,6 +99,7 @@ test('an open page shows granted minutes and the attempt’s end without a reloa
   await tellOf(database, id);
   await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft submitted', { timeout: 60_000 });
   await expect(signedIn.locator('[data-said=time]')).toContainText('Time is up.');
+  await expect(points).toContainText(/^4 of 20 points.*Work after the time limit earns no points/);
   await expect(signedIn).toHaveTitle(/^Overtime · .*Lamport and vector clocks · Quorum Dojo$/);
 });
 

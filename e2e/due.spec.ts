@@ -143,7 +143,9 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   const warning = 'TypeScript earns no points in your course. Use Python.';
   await expect(page.getByText(warning)).toBeVisible();
   await takeScreenshots(page, 'start-no-points');
-  await page.getByRole('button', { name: 'Start practice' }).click();
+  await page.getByRole('radio', { name: /^Practice/ }).check();
+  await page.getByRole('button', { name: 'Start practice (no points)' }).click();
+  await expect(page.getByRole('region', { name: 'Your points' })).toContainText(/^60 points.*Practice earns no points/);
   await expect(page.getByRole('region', { name: 'Editor' })).toContainText(warning);
   await takeScreenshots(page, 'editor-no-points');
 

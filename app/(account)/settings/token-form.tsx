@@ -15,7 +15,7 @@ import { ProofField, useWaysIn } from './proof-field.tsx';
 export const formAnchor = 'new-token';
 
 export const scopeWords: Record<Scope, { name: string; does: string }> = {
-  practise: { name: 'Practise', does: 'Submits practice, and reads only your own work.' },
+  practise: { name: 'Practise', does: 'Submits practice, which earns no points, and reads only your own work.' },
   read: { name: 'Read', does: 'Reads your work, and that of any cohorts you manage.' },
 };
 

@@ -18,6 +18,20 @@ export const pointsWords = (stake: Stake): string =>
 /** " in Spring". Empty for a learner with one cohort. */
 export const inCohort = ({ cohort }: Stake): string => (cohort === null ? '' : ` in ${listedNames([cohort])}`);
 
+/** Leads in the due time. Null once that no longer concerns the learner. */
+export function dueVerb({ lateness, owed }: Stake): string | null {
+  switch (lateness) {
+    case 'not-late':
+      return owed ? 'due' : null;
+    case 'overdue':
+      return 'overdue since';
+    case 'late':
+      return 'submitted late, was due';
+    case 'excused':
+      return null;
+  }
+}
+
 /** What the remaining points depend on. Empty if nothing can change them. */
 export function outlookWords({ outOf, missing, shares, adjustedPoints }: Stake): string {
   if (adjustedPoints !== null || missing.length === 0) return '';
@@ -28,7 +42,8 @@ export function outlookWords({ outOf, missing, shares, adjustedPoints }: Stake):
 }
 
 function sharesWords(shares: Stake['shares']): string {
-  if (shares === null || shares.held === shares.stages) return '';
+  if (shares === null) return '';
+  if (shares.held === shares.stages) return 'You have every stage’s share.';
   if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that doesn’t hold.';
   return `You have the ${shares.held === 1 ? 'share' : 'shares'} for ${shares.held} of ${shares.stages} stages.`;
 }

@@ -29,6 +29,8 @@ export interface Stake extends Pick<
   adjustedDue: InForce | null;
   /** Whether points still depend on an attempt with a clock. `urgent`: they are due within a day, or overdue. */
   clock: 'needless' | 'needed' | 'urgent';
+  /** When the server read it, in ms since 1970. */
+  readMs: number;
 }
 
 interface Reader {
@@ -58,6 +60,7 @@ export function stakeOf(grade: Grade, course: OwnCourse, { inSeveral, attempts, 
     adjustedPoints: inForce(adjustments.findLast((one) => one.points !== null)),
     adjustedDue: inForce(adjustments.findLast((one) => one.dueMs !== null)),
     clock: clockOf(grade, nowMs),
+    readMs: nowMs,
   };
 }
 

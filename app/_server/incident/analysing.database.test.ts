@@ -84,7 +84,7 @@ it('a withdrawn incident takes no new attempts, but earns points until it is unt
   expect(await work()).toMatchObject({ missing: ['sentence'] });
   await choose(instructor, { cohort, tick: [], untick: [slug] });
   expect(await work()).toMatchObject({ missing: ['second-analysis', 'sentence'] });
-  expect(await listWithoutPoints(learner, slug)).toEqual(['Platform team']);
+  expect(await listWithoutPoints(learner, slug)).toEqual([cohort]);
   expect((await selectStanding(learner)).requirements[3]).toMatchObject({ have: 2 });
 });
 

@@ -37,11 +37,9 @@ export async function listOffers(actor: Actor): Promise<CohortOffer[]> {
   }));
 }
 
-/** The names of the learner's cohorts in which an analysis of this incident earns nothing. Safe to show as they are. */
+/** The ids of the learner's cohorts in which an analysis of this incident earns nothing. */
 export const listWithoutPoints = async (actor: Actor, slug: string): Promise<string[]> =>
-  (await listOwnCohorts(actor.id))
-    .filter(({ incidents }) => !isTicked(incidents, slug))
-    .map(({ name }) => visibleText(name));
+  (await listOwnCohorts(actor.id)).filter(({ incidents }) => !isTicked(incidents, slug)).map(({ id }) => id);
 
 export type ShownIncident =
   | { kind: 'published'; incident: Incident }

@@ -29,10 +29,17 @@ export interface LearnerWork {
  * The caller must have checked the policy. `hidings` are the viewer's, if the viewer is not the learner. Hidden work
  * comes without its broken rule and its sentence.
  */
-export async function selectLearnerWork({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerWork> {
-  const [submissions, writings] = await Promise.all([readSubmissions(id), readWritings(id)]);
+export const selectLearnerWork = ({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerWork> =>
+  readLearnerWork(id, null, hidings);
+
+/** A learner's own work on one kata, which is all that its grade rests on. */
+export const selectKataWork = ({ id }: { id: string }, kata: string): Promise<LearnerWork> => readLearnerWork(id, kata);
+
+/** A null `kata` means all of them. */
+async function readLearnerWork(id: string, kata: string | null, hidings?: readonly Hiding[]): Promise<LearnerWork> {
+  const [submissions, writings] = await Promise.all([readSubmissions(id, kata), readWritings(id, kata)]);
   // Only now, because work may open its attempt at any moment.
-  const attempts = await readAttempts(id);
+  const attempts = await readAttempts(id, kata);
   const memberships = writings.length === 0 ? [] : await readMemberships(id);
   const today = await rulesForUntitled(submissions);
   const byId = new Map(attempts.map((attempt) => [attempt.id, attempt]));
@@ -40,7 +47,7 @@ export async function selectLearnerWork({ id }: { id: string }, hidings?: readon
     memberships
       .filter((one) => isOfCohort(one, row) && (!isOwnIncident(row.incident) || one.cohortId === row.setBy))
       .map(({ cohortId }) => cohortId);
-  const hiding = hidings ? new Map(hidings.map(({ kata, attempt }) => [kata, attempt])) : openFromMemory(attempts);
+  const hiding = hidings ? new Map(hidings.map((one) => [one.kata, one.attempt])) : openFromMemory(attempts);
   const work = [
     ...submissions.map((row) => submissionItem(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
     ...writings.map((row) => writingItem(row, row.attemptId ? byId.get(row.attemptId)! : null, cohortsOf(row), hiding)),
@@ -56,9 +63,9 @@ export const selectStanding = async (learner: { id: string }): Promise<Standing>
 const openFromMemory = (attempts: readonly AttemptItem[]): ReadonlyMap<string, string> =>
   new Map(attempts.filter(({ mode, end }) => mode === 'from-memory' && end === null).map(({ kata, id }) => [kata, id]));
 
-async function readAttempts(accountId: string): Promise<AttemptItem[]> {
+async function readAttempts(accountId: string, kata: string | null): Promise<AttemptItem[]> {
   const rows = await database().attempt.findMany({
-    where: { accountId },
+    where: { accountId, ...(kata !== null && { kata }) },
     orderBy: [{ startedAt: 'asc' }, { id: 'asc' }],
   });
   return rows.map((row) => ({ ...attemptFields(row), endedAt: row.endedAt, end: row.end && endOf(row.end) }));
@@ -68,7 +75,7 @@ type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfin
   Omit<Gist, 'outcome'> & { attemptId: string };
 
 /** Unpacks each verdict once, for the few fields that we need. */
-const readSubmissions = (accountId: string): Promise<SubmissionRow[]> =>
+const readSubmissions = (accountId: string, kata: string | null): Promise<SubmissionRow[]> =>
   database().$queryRaw<SubmissionRow[]>`
     select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
       coalesce(v.kind, s.state::text) as outcome, v.part,
@@ -79,7 +86,7 @@ const readSubmissions = (accountId: string): Promise<SubmissionRow[]> =>
     left join lateral jsonb_to_record(s.verdict) as v(
       kind text, part text, violations jsonb, rules jsonb, stages jsonb, unfinished boolean, error text, message text, resource text,
       schedules int, suite text, "traceHash" text, bonus text[]) on true
-    where s."accountId" = ${accountId}::uuid
+    where s."accountId" = ${accountId}::uuid and s.kata = coalesce(${kata}, s.kata)
     order by s."createdAt", s.id`;
 
 function submissionItem(
@@ -113,7 +120,7 @@ type WritingRow = Omit<Writing, 'by' | 'text'> & {
   reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
 };
 
-const readWritings = (accountId: string): Promise<WritingRow[]> =>
+const readWritings = (accountId: string, kata: string | null): Promise<WritingRow[]> =>
   database().$queryRaw<WritingRow[]>`
     select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt",
       case when kind = 'explanation' then text end as text,
@@ -122,7 +129,7 @@ const readWritings = (accountId: string): Promise<WritingRow[]> =>
           'cohortIds', "cohortIds", 'reasons', reasons, 'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
         from "Review" r left join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
     from "Writing" w
-    where "accountId" = ${accountId}::uuid
+    where "accountId" = ${accountId}::uuid and kata = coalesce(${kata}, kata)
     order by "createdAt", id`;
 
 function sentenceOf(bytes: Uint8Array): string | null {

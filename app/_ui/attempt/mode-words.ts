@@ -16,18 +16,39 @@ export interface Offer {
   line: string;
 }
 
-export function codingOffers(kata: Pick<Kata, 'fromMemory' | 'required' | 'variantOf'>): Offer[] {
-  const optional = kata.variantOf ? 'A pass within the limit counts towards Fluent.' : 'This kata is optional.';
-  const counts = kata.required ? 'A pass within the limit counts.' : optional;
+/** What a clock can still earn in the learner's courses. `from-memory`: no other kind of pass is missing. */
+export type OpenPoints = 'none' | 'whole' | 'shares' | 'from-memory';
+
+type OfferedKata = Pick<Kata, 'fromMemory' | 'required' | 'variantOf'>;
+
+export function codingOffers(kata: OfferedKata, points: OpenPoints): Offer[] {
   const bare = 'Signatures, but no prompt, hints, earlier work or pasting.';
   return [
     {
       mode: 'practice',
-      line: 'Your latest work or the starter, with prompt and hints. Judged in full, but doesn’t count.',
+      line: `Your latest work or the starter, with prompt and hints. Judged in full, but ${practiceWorth(points)}.`,
     },
-    { mode: 'timed', line: `Starter code, prompt and hints. ${counts}` },
-    { mode: 'from-memory', line: `${memoryTask(kata)} ${bare} ${counts}`.trim() },
+    { mode: 'timed', line: `Starter code, prompt and hints. ${clockWorth(kata, 'timed', points)}` },
+    { mode: 'from-memory', line: `${memoryTask(kata)} ${bare} ${clockWorth(kata, 'from-memory', points)}`.trim() },
   ];
+}
+
+export const practiceWorth = (points: OpenPoints): string => (points === 'none' ? 'doesn’t count' : 'earns no points');
+
+function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
+  const forPoints = 'A pass within the limit counts towards your points.';
+  const inPart = mode === 'from-memory' && kata.fromMemory;
+  switch (points) {
+    case 'none':
+      if (kata.required) return 'A pass within the limit counts.';
+      return kata.variantOf ? 'A pass within the limit counts towards Fluent.' : 'This kata is optional.';
+    case 'whole':
+      return inPart ? 'Your points also need a whole timed pass.' : forPoints;
+    case 'shares':
+      return inPart ? 'A pass counts, but its stage earns no share.' : 'Stages that hold within the limit earn points.';
+    case 'from-memory':
+      return mode === 'from-memory' ? forPoints : 'Another timed pass adds no points.';
+  }
 }
 
 export const clockTerms =

@@ -44,7 +44,7 @@ export class Workbench {
   async ask(mode: Mode, form: Locator = this.start): Promise<void> {
     const names = { practice: /^Practice/, timed: /^Timed/, 'from-memory': /^From memory/ };
     await form.getByRole('radio', { name: names[mode] }).check();
-    await form.getByRole('button', { name: /^Start (practice|the \d+-minute clock)$/ }).click();
+    await form.getByRole('button', { name: /^Start (practice( \(no points\))?|the \d+-minute clock)$/ }).click();
   }
 
   private async press(mode: Mode): Promise<void> {

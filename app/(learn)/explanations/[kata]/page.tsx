@@ -1,4 +1,6 @@
 /** A kata's core technique in one sentence: the question, the field, and earlier submissions. */
+import { listStakes } from '#server/standing/stakes.ts';
+import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata, findExplanationTask } from '#content/catalogue.ts';
@@ -24,7 +26,7 @@ export default async function ExplanationPage({ params }: ExplanationPageProps) 
   const [kata, task] = [findKata(slug), findExplanationTask(slug)];
   if (kata === undefined || task === undefined) notFound();
   const actor = await requireActor();
-  const { writings, now } = await selectExplanationPage(actor, slug);
+  const [{ writings, now }, stakes] = await Promise.all([selectExplanationPage(actor, slug), listStakes(actor, slug)]);
   return (
     <>
       <TopBar person={actor} />
@@ -33,6 +35,7 @@ export default async function ExplanationPage({ params }: ExplanationPageProps) 
           <p className="text-13 text-ink-3">{kata.title}, in one sentence</p>
           <h1 className="mt-1">{task.question}</h1>
           <p className="mt-2 text-ink-2">Audience: {task.reader}</p>
+          <Stakes stakes={stakes} />
           {now.kind === 'open' ? (
             <SentenceForm
               key={standaloneName(now.text)}

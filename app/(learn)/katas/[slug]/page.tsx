@@ -1,4 +1,5 @@
 /** The page of a kata: its start page, or during an attempt the prompt, the editor and the verdict. */
+import { listStakes } from '#server/standing/stakes.ts';
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import { notFound } from 'next/navigation';
@@ -72,6 +73,8 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const languages = [opening.language, cookieStore.get(textsCookie)?.value];
   const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory' });
   const starters = opening.language && carried[opening.language]?.starters;
+  // Only now, so that the points are never older than the verdict beside them.
+  const [onward, stakes] = await Promise.all([selectOnward(actor, attempts[0]), listStakes(actor, kata.slug)]);
   return (
     <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown) }}>
       <Workbench
@@ -82,11 +85,12 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         work={{ ...opening, sources: { ...starters, ...opening.sources } }}
         texts={carried}
         attempts={attempts}
-        onward={await selectOnward(actor, attempts[0])}
+        onward={onward}
         teaches={needsNoPass(await listOwnMemberships(actor.id))}
         extraMinutes={extraMinutes}
         canAsk={await canAsk(actor)}
         terms={terms}
+        stakes={stakes}
         asked={asked}
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}
         shown={answer.shown}

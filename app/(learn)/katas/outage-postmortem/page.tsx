@@ -1,4 +1,6 @@
 /** The fourth kata's front page: the outages to choose from, and the requirements for an analysis. */
+import { listStakes } from '#server/standing/stakes.ts';
+import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
@@ -29,13 +31,14 @@ export default async function ChoosePage() {
   const kata = findKata(slug);
   if (kata?.status !== 'open') notFound();
   const actor = await requireActor();
-  const [{ prompt }, attempt, writings, lengths, offers, titles] = await Promise.all([
+  const [{ prompt }, attempt, writings, lengths, offers, titles, stakes] = await Promise.all([
     readKataTexts(slug),
     selectOpenAttempt(actor, slug),
     listWritings(actor, { kind: 'analysis' }),
     selectReportLengths(),
     listOffers(actor),
     selectIncidentTitles(actor),
+    listStakes(actor, slug),
   ]);
   const open = attempt?.state.kind === 'open' ? attempt : null;
   const farOf = (incident: string) => howFar(incident, writings, open?.incident ?? null);
@@ -59,6 +62,7 @@ export default async function ChoosePage() {
             Two accepted analyses of different incidents count towards requirement 4, and a{' '}
             <Link href={`/explanations/${slug}`}>one-sentence explanation</Link> counts towards requirement&nbsp;5.
           </p>
+          <Stakes stakes={stakes} />
           {open && <OpenAnalysis attempt={open} titles={titles} />}
           <IncidentList groups={incidentGroups(rows, cohorts)} />
         </div>

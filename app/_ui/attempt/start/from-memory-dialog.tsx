@@ -1,6 +1,6 @@
 'use client';
 /** Explains, before the clock starts, what an attempt from memory hides and turns off. */
-import { useId } from 'react';
+import { useId, type ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
@@ -10,11 +10,12 @@ import { memoryTask } from '../mode-words.ts';
 interface FromMemoryDialogProps {
   kata: Kata;
   limitMinutes: number;
+  warning: ReactNode;
   onStart(): void;
   onClose(): void;
 }
 
-export function FromMemoryDialog({ kata, limitMinutes, onStart, onClose }: FromMemoryDialogProps) {
+export function FromMemoryDialog({ kata, limitMinutes, warning, onStart, onClose }: FromMemoryDialogProps) {
   const id = useId();
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[30rem]">
@@ -24,6 +25,7 @@ export function FromMemoryDialog({ kata, limitMinutes, onStart, onClose }: FromM
           <WithCode>{memoryTask(kata)}</WithCode> You start with just the signatures. The prompt, contract, hints and
           your earlier attempts are hidden, and you can’t paste or drop text. The clock starts when you select Start.
         </p>
+        <p className="mt-2 empty:hidden">{warning}</p>
         <p className="mt-4 flex gap-2">
           <Button look="primary" onClick={onStart}>
             Start, {limitMinutes}:00

@@ -9,7 +9,7 @@ import { modes, type Mode } from '#contract/attempt/attempt.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { modeNames, type Offer } from '../mode-words.ts';
+import { modeNames, type Offer, type OpenPoints } from '../mode-words.ts';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
 import './start.css';
 
@@ -24,6 +24,9 @@ export interface StartProps {
   kata: Kata;
   /** With any extra time. */
   limitMinutes: number;
+  points: OpenPoints;
+  /** What to know before any clock starts. */
+  clockWarning: ReactNode;
   /** The mode being started, if any. */
   starting: Mode | null;
   onStart(mode: Mode, language: Language | null): void;
@@ -31,8 +34,10 @@ export interface StartProps {
 
 interface StartChoiceProps extends StartProps {
   offers: readonly Offer[];
-  /** The mode that is chosen at first. If it is from memory, its dialog opens at once. */
+  /** The mode that is chosen at first. */
   first: Mode;
+  /** The mode that a link asked for. If it is from memory, its dialog opens at once. */
+  asked?: Mode | null;
   /** The language that is chosen at first. Without one, the form does not ask. */
   language?: Language;
   /** For each language that earns no points. */
@@ -56,7 +61,7 @@ interface StartChoiceProps extends StartProps {
 export function StartChoice(props: StartChoiceProps) {
   const { kata, limitMinutes, starting, first, language, post, keyed } = props;
   const form = useRef<HTMLFormElement>(null);
-  const [asking, setAsking] = useState(first === 'from-memory');
+  const [asking, setAsking] = useState(props.asked === 'from-memory');
   const chosen = <Value extends string>(name: string, values: readonly Value[]) =>
     values.find((value) => value === new FormData(form.current!).get(name));
   const start = (mode: Mode) => props.onStart(mode, chosen('language', kata.languages) ?? null);
@@ -86,6 +91,7 @@ export function StartChoice(props: StartChoiceProps) {
         )}
         <ModeField {...props} />
         <div className="start-actions">
+          {props.clockWarning}
           {props.beside}
           <Button
             type="submit"
@@ -96,7 +102,7 @@ export function StartChoice(props: StartChoiceProps) {
           >
             {starting === null ? (
               <>
-                <span data-if="practice">Start practice</span>
+                <span data-if="practice">Start practice{props.points !== 'none' && ' (no points)'}</span>
                 <span data-if="timed from-memory">Start the {limitMinutes}-minute clock</span>
               </>
             ) : (
@@ -115,6 +121,7 @@ export function StartChoice(props: StartChoiceProps) {
         <FromMemoryDialog
           kata={kata}
           limitMinutes={limitMinutes}
+          warning={props.clockWarning}
           onStart={() => {
             setAsking(false);
             start('from-memory');

@@ -30,7 +30,7 @@ export function StartDialog({ phase, refusal, onClose, ...start }: StartDialogPr
         <StartChoice
           {...start}
           first="timed"
-          offers={codingOffers(start.kata).filter(({ mode }) => mode !== 'practice' || phase !== 'open')}
+          offers={codingOffers(start.kata, start.points).filter(({ mode }) => mode !== 'practice' || phase !== 'open')}
           beside={
             <Button size="big" onClick={onClose}>
               Not now

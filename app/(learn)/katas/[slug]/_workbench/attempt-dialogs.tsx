@@ -1,5 +1,8 @@
 'use client';
 /** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
+import type { Stake } from '#server/assignment/stake.ts';
+import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
+import { isInPart, openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
 import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
@@ -11,6 +14,7 @@ import type { WorkbenchState } from './use-workbench.ts';
 
 interface DialogProps {
   kata: Kata;
+  stakes: readonly Stake[];
   workbench: WorkbenchState;
   ending: Ending;
   /** Shows the argument's editor. */
@@ -18,7 +22,8 @@ interface DialogProps {
 }
 
 export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extraMinutes: number }) {
-  const { kata, workbench, ending } = props;
+  const { kata, stakes, workbench, ending } = props;
+  const limitMinutes = kata.limitMinutes + extraMinutes;
   const { controls, solution, passed } = workbench;
   const { draft } = solution;
   if (draft.sync.kind === 'diverged')
@@ -38,7 +43,9 @@ export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extra
         <StartDialog
           kata={kata}
           phase={controls.phase}
-          limitMinutes={kata.limitMinutes + extraMinutes}
+          limitMinutes={limitMinutes}
+          points={openPointsOf(stakes)}
+          clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} serverMs={controls.clock?.now()} />}
           starting={ending.starting}
           refusal={controls.refusal}
           onStart={(mode) => void ending.start(mode)}
@@ -78,7 +85,7 @@ function SubmitDialog(props: DialogProps) {
 }
 
 function GiveUpDialog(props: DialogProps) {
-  const { workbench, ending } = props;
+  const { ending } = props;
   return (
     <EndDialog
       question="Give up this attempt?"
@@ -87,14 +94,20 @@ function GiveUpDialog(props: DialogProps) {
       onConfirm={() => void ending.end('abandoned')}
       {...stateOf(props)}
     >
-      <p>
-        {isPractice(workbench)
-          ? 'The attempt ends, and nothing more is submitted.'
-          : 'The attempt ends and doesn’t count, and nothing more is submitted. Another timed attempt starts from scratch.'}
-      </p>
+      <p>{giveUpWords(props)} </p>
       <p className="text-ink-2">Your drafts and submissions stay in your history. This can’t be undone.</p>
     </EndDialog>
   );
+}
+
+function giveUpWords({ kata, stakes, workbench }: DialogProps): string {
+  const { mode } = workbench.controls.attempt!;
+  if (mode === 'practice') return 'The attempt ends, and nothing more is submitted.';
+  const outcome =
+    openPointsOf(stakes) === 'shares' && !isInPart(kata, mode)
+      ? 'The attempt ends, and nothing more is submitted. You keep any points that its stages have earned.'
+      : 'The attempt ends and doesn’t count, and nothing more is submitted.';
+  return `${outcome} Another timed attempt starts from scratch.`;
 }
 
 /** Says why Finish did not finish: the argument isn't ready, or the request failed. */

@@ -1,5 +1,7 @@
 'use client';
 /** A kata's page while no attempt is open: the prompt to read, how the last attempt ended, and the form to start. */
+import { Stakes } from '#app/(learn)/_course/stakes.tsx';
+import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import { useRef, type ReactNode } from 'react';
 import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
 import type { Language } from '#contract/language/languages.ts';
@@ -31,11 +33,12 @@ interface StartPageProps {
 }
 
 export function StartPage({ page, workbench, texts, verdict, onLanguage }: StartPageProps) {
-  const { kata, attempts, onward, asked } = page;
+  const { kata, attempts, onward, asked, stakes } = page;
   const start = useStart(page.account, attempts, workbench.controls, page.actions);
   // A link that asks for a mode has already chosen the next step.
   const step = asked.mode === null ? onward?.step : null;
-  const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions);
+  // The filled button stays with the form while this kata's points need another attempt.
+  const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions) && openPointsOf(stakes) === 'none';
   return (
     <StartLayout
       person={page.person}
@@ -49,6 +52,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
               pass.
             </p>
           )}
+          <Stakes stakes={stakes} afterPass={attempts.some(({ passed }) => passed !== null)} />
           <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />
           {step && <NextStepNote step={step} primary={leadsOn} className="mt-4" />}
           <LeftList behind={start.behind} attempts={attempts} />
@@ -114,7 +118,7 @@ function LastAttempt({ page, onOvertime }: { page: WorkbenchProps; onOvertime: (
           }}
         >
           <input type="hidden" name="start" value="overtime" />
-          <Button type="submit">Continue in overtime</Button>
+          <Button type="submit">Continue in overtime{openPointsOf(page.stakes) !== 'none' && ' (no points)'}</Button>
         </form>
       )}
     </div>

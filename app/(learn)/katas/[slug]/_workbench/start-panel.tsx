@@ -1,5 +1,7 @@
 'use client';
 /** The start page's form: the language, the mode and the one button. */
+import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
+import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
@@ -12,7 +14,7 @@ import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { fetchAhead, filesAhead } from '#ui/editor/files/fetch-ahead.ts';
 import { loadEditor } from '#ui/editor/load-editor.ts';
 import { personalBestMs } from './props/result.ts';
-import { firstMode } from './props/start-defaults.ts';
+import { firstMode, isUrgent } from './props/start-defaults.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
 
 interface StartPanelProps {
@@ -30,13 +32,15 @@ export const firstLanguage = ({ asked, work, kata }: WorkbenchProps): Language =
   asked.language ?? work.language ?? kata.languages[0]!;
 
 export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
-  const { attempts, asked, extraMinutes } = page;
+  const { attempts, asked, extraMinutes, stakes } = page;
   const kata = useMemo(() => ({ ...page.kata, languages: page.terms.offered }), [page.kata, page.terms.offered]);
   const language = firstLanguage(page);
   const [ahead, setAhead] = useState(language);
   const { waiting, begin } = useEditorFirst(kata, ahead, start.begin);
   const starting = props.starting ?? waiting;
-  const first = firstMode(asked.mode, attempts);
+  const first = firstMode(asked.mode, attempts, stakes);
+  const points = openPointsOf(stakes);
+  const limitMinutes = kata.limitMinutes + extraMinutes;
   const onLanguage = (chosen: Language) => {
     setAhead(chosen);
     props.onLanguage(chosen);
@@ -59,13 +63,16 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
   return (
     <StartChoice
       // A link to this same page can ask for another mode.
-      key={first}
+      key={`${first} ${asked.mode === 'from-memory'}`}
+      asked={asked.mode}
       {...{ kata, first, language, starting, plain, onStart, onLanguage, beside }}
-      offers={codingOffers(kata)}
+      offers={codingOffers(kata, points)}
+      points={points}
+      clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} />}
       warnings={page.terms.warnings}
-      limitMinutes={kata.limitMinutes + extraMinutes}
+      limitMinutes={limitMinutes}
       post={{ action: start.post, fields: { kata: kata.slug } }}
-      firstTime={attempts.length === 0}
+      firstTime={attempts.length === 0 && !isUrgent(stakes)}
       keyed
     >
       <Terms page={page} />

@@ -1,5 +1,6 @@
 'use client';
 /** The desk for coding katas: prompt, editor and verdict. Without an active attempt, the start page replaces it. */
+import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
@@ -86,7 +87,12 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       {active ? (
         <div className="app" inert={viewed !== null}>
           <Desk
-            head={<AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />}
+            head={
+              <>
+                <AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />
+                <StakesBar page={page} attempt={active.attempt} afterPass={workbench.passed} />
+              </>
+            }
             tabs={tabsOf(workbench)}
             front={front}
             side={{ panes: ['prompt', 'verdict'], current: side }}
@@ -109,7 +115,14 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
         <TabTitle attempt={active.attempt} clock={active.clock} followed={workbench.jobs.submission.followed} />
       )}
       {help.dialog}
-      <AttemptDialogs kata={kata} extraMinutes={extraMinutes} workbench={workbench} ending={ending} onArgue={argue} />
+      <AttemptDialogs
+        kata={kata}
+        stakes={page.stakes}
+        extraMinutes={extraMinutes}
+        workbench={workbench}
+        ending={ending}
+        onArgue={argue}
+      />
     </InAttempt>
   );
 }

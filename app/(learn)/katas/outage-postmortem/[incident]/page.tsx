@@ -1,4 +1,5 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
+import { listStakes } from '#server/standing/stakes.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
@@ -46,8 +47,8 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
   const [{ incident }, actor] = await Promise.all([params, requireActor()]);
   const [kata, shown] = [findKata(slug), await selectOptionalShown(actor, incident)];
   if (kata?.status !== 'open' || shown === null) notFound();
-  const [texts, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints] = await Promise.all(
-    [
+  const [texts, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, stakes] =
+    await Promise.all([
       readKataTexts(slug),
       selectOpenAttempt(actor, slug),
       listAttempts(actor, { kata: slug, limit: attemptsMax }),
@@ -57,8 +58,8 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       isStored(actor, incident),
       selectIncidentTitles(actor),
       listWithoutPoints(actor, incident),
-    ],
-  );
+      listStakes(actor, slug),
+    ]);
   const here = attempt?.incident === incident ? attempt : null;
   const elsewhere = attempt !== null && here === null && attempt.state.kind === 'open' ? attempt : null;
   const attemptsHere = attempts.filter(({ state, incident: of }) => of === incident && state.kind === 'ended');
@@ -73,6 +74,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       incident={{ slug: incident, title: incidentTitle(incident, titles) }}
       closed={starting.kind === 'denied' ? starting.message : null}
       withoutPoints={withoutPoints}
+      stakes={stakes}
       titles={titles}
       attempt={here && pageAttemptOf(kata, here)}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}

@@ -1,5 +1,6 @@
 'use client';
 /** Keeps the list of submissions up to date. A verdict seldom changes anything else, so the page is seldom refreshed. */
+import { mayRaise } from '#app/(learn)/_course/at-stake.ts';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
@@ -34,7 +35,8 @@ export function useSubmissionList(page: WorkbenchProps, followed: Followed<Submi
 
   const onList = useEffectEvent((rows: Rows | null) => {
     if (rows !== null) setFetched({ replaces: given, rows });
-    if (rows !== null && !outdatesPage(page, rows)) return;
+    const earns = followed?.state.kind === 'done' && mayRaise(page.stakes, page.attempt?.mode, followed.state.verdict);
+    if (rows !== null && !earns && !outdatesPage(page, rows)) return;
     // Once per verdict, because a page that may no longer show it would be refreshed for ever.
     if (refreshedFor.current === missing) return;
     refreshedFor.current = missing;

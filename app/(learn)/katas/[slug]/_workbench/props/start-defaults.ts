@@ -1,11 +1,22 @@
 /** What the start page offers first. Pure. */
+import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
+import type { Stake } from '#server/assignment/stake.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 
-/** Practice until a first pass, then timed, unless the address asks for a mode. */
-export const firstMode = (asked: Mode | null, attempts: readonly Pick<AttemptRow, 'passed'>[]): Mode =>
-  asked ?? (attempts.some(({ passed }) => passed !== null) ? 'timed' : 'practice');
+/** Practice until a first pass or until points are nearly due, then the clock that earns them. */
+export function firstMode(
+  asked: Mode | null,
+  attempts: readonly Pick<AttemptRow, 'passed'>[],
+  stakes: readonly Stake[] = [],
+): Mode {
+  if (asked !== null) return asked;
+  if (openPointsOf(stakes) === 'from-memory') return 'from-memory';
+  return attempts.some(({ passed }) => passed !== null) || isUrgent(stakes) ? 'timed' : 'practice';
+}
+
+export const isUrgent = (stakes: readonly Stake[]): boolean => stakes.some(({ clock }) => clock === 'urgent');
 
 /** The language last used, unless it is not among the `best` for the learner's points. */
 export const usualLanguage = (last: Language | null, best: readonly Language[]): Language =>

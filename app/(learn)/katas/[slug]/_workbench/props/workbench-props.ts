@@ -1,4 +1,5 @@
 /** What a kata's page gives its workbench. */
+import type { Stake } from '#server/assignment/stake.ts';
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
@@ -54,6 +55,7 @@ export interface WorkbenchProps {
   canAsk: boolean;
   /** What the learner's courses say about this kata. */
   terms: StartTerms;
+  stakes: readonly Stake[];
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */
   asked: Asked;
   layout: PaneLayout;

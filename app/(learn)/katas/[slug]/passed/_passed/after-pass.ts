@@ -1,6 +1,6 @@
-/** What the page after a pass says about the standard. Pure. */
+/** What the page after a pass says about the course and the standard. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { nextSteps, type RequirementStep } from '#content/standing/next-best-step.ts';
+import { nextSteps, stepForKata, type RequirementStep } from '#content/standing/next-best-step.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 
 /** More would push the solutions off the screen, and Standing lists everything. */
@@ -13,6 +13,17 @@ export const stepsAfterPass = (
   passed: string,
 ): RequirementStep[] =>
   nextSteps(requirements, katas, passed).filter(({ step }, index) => index < stepsMax || step.kata === passed);
+
+/** The same steps while the kata's points are open, with the way to them first. */
+export function stepsToPoints(
+  requirements: readonly RequirementStanding[],
+  katas: readonly Kata[],
+  passed: string,
+): RequirementStep[] {
+  const first = stepForKata(requirements, katas, passed);
+  const others = stepsAfterPass(requirements, katas, passed).filter(({ step }) => step.href !== first?.step.href);
+  return first === null ? others : [first, ...others];
+}
 
 /** The words beside the ring. Until a requirement is met they say what the pass achieved, rather than "0 of 5". */
 export function achievement(

@@ -1,4 +1,5 @@
 /** Where a learner can go after a pass. */
+import { canRise } from '#app/(learn)/_course/at-stake.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { levelCounts } from '#content/levels/counts.ts';
@@ -9,14 +10,15 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
-import { stepsAfterPass } from './after-pass.ts';
+import { stepsAfterPass, stepsToPoints } from './after-pass.ts';
 
 /** The steps that the course and the standard still require, best first. The first button is the page's only filled one. */
 export function NextSteps({ progress: { agenda, course }, kata }: { progress: Progress; kata: string }) {
   const { requirements, katas } = agenda;
-  const steps = stepsAfterPass(requirements, katas, kata);
-  const beyondStandard = course.narrowed || steps.some(({ standing }) => standing.requirement.number === 0);
-  const title = beyondStandard ? 'What comes next' : steps.length > 0 ? 'What the standard asks next' : 'The standard';
+  const stepsOf = course.stakes[kata]!.some(canRise) ? stepsToPoints : stepsAfterPass;
+  const steps = stepsOf(requirements, katas, kata);
+  const title =
+    course.set.length > 0 ? 'What comes next' : steps.length > 0 ? 'What the standard asks next' : 'The standard';
   return (
     <section aria-labelledby="asks" className="mt-6">
       <div className="side-head">
@@ -71,10 +73,14 @@ export function BreakItOffer({ kata }: { kata: string }) {
   );
 }
 
-/** The variants in the kata's family that the learner has yet to pass. */
-export function MoreVariants({ kata, progress: { katas, read } }: { kata: Kata; progress: Progress }) {
+/** The variants in the kata's family that the learner has yet to pass, and that no course sets. */
+export function MoreVariants({ kata, progress: { katas, read, course } }: { kata: Kata; progress: Progress }) {
   const left = kataFamily(kata, katas).filter(
-    (one) => isVariant(one) && one.status === 'open' && passesOf(one.slug, read.work).length === 0,
+    (one) =>
+      isVariant(one) &&
+      one.status === 'open' &&
+      !course.set.includes(one.slug) &&
+      passesOf(one.slug, read.work).length === 0,
   );
   if (left.length === 0) return null;
   return (

@@ -1,4 +1,7 @@
-/** The pass in two lines, beside the learner's standing. */
+/** The pass in two lines, with its points. The learner's standing joins them once no points are open. */
+import { isWorthShowing } from '#server/assignment/stake.ts';
+import { canRise } from '#app/(learn)/_course/at-stake.ts';
+import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
@@ -17,6 +20,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   const shortfall = argumentSentence(standing.requirements, pass.attempt.id);
   const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
   const { figure, caption } = achievement(standing.requirements, kata.slug, progress.course.set.includes(kata.slug));
+  const stakes = progress.course.stakes[kata.slug]!.filter(isWorthShowing);
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
@@ -40,14 +44,17 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
           {argument && <Link href={`/writings/${argument.id}`}>Your argument</Link>}
           <Link href={`/katas/${kata.slug}`}>Back to the kata</Link>
         </p>
+        <Stakes stakes={stakes} afterPass />
       </div>
-      <div className="flex items-center gap-4">
-        <StandingRing standing={standing} size="small" />
-        <p className="text-ink-2">
-          <b className="block text-20 text-ink">{figure}</b>
-          {caption}
-        </p>
-      </div>
+      {!stakes.some(canRise) && (
+        <div className="flex items-center gap-4">
+          <StandingRing standing={standing} size="small" />
+          <p className="text-ink-2">
+            <b className="block text-20 text-ink">{figure}</b>
+            {caption}
+          </p>
+        </div>
+      )}
       {shortfall && <p className="note note-ochre w-full">{shortfall}</p>}
     </header>
   );

@@ -1,4 +1,5 @@
 /** What an incident's page gives its desk. */
+import type { Stake } from '#server/assignment/stake.ts';
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
@@ -19,7 +20,8 @@ export interface AnalysisDeskProps {
   incident: { slug: string; title: string };
   /** Why no new attempt may start. Null if one may. */
   closed: string | null;
-  /** The learner's cohorts in which this incident earns no points. */
+  stakes: readonly Stake[];
+  /** The ids of the learner's cohorts in which this incident earns no points. */
   withoutPoints: readonly string[];
   titles: IncidentTitles;
   /** This incident's open attempt, or its newest one if that expired. Otherwise null. */

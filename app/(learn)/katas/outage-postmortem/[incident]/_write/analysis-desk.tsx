@@ -1,5 +1,6 @@
 'use client';
 /** The desk for the fourth kata: the incident, the six answers and the checks. */
+import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { useRef, useState, type RefObject } from 'react';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
@@ -47,7 +48,12 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
   return (
     <div className="app">
       <Desk
-        head={<AttemptBar {...bar} buttons={isOpen && <BarButtons {...buttons} />} />}
+        head={
+          <>
+            <AttemptBar {...bar} buttons={isOpen && <BarButtons {...buttons} />} />
+            <StakesBar page={page} attempt={active.attempt} />
+          </>
+        }
         tabs={tabsOf(state)}
         front={commands.front}
         className="desk"

@@ -1,11 +1,22 @@
 'use client';
 /** An incident's page while it has no open attempt: the incident and the task to read, and the form to start. */
+import { listedNames } from '#ui/text/listed-names.ts';
+import { Stakes } from '#app/(learn)/_course/stakes.tsx';
+import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
+import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
-import { leastWordsForReview, listed } from '#content/katas/outage-postmortem/findings.ts';
+import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
 import { compareCopy, postStart } from '#server/attempt/actions.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
-import { attemptName, clockTerms, extraText, nextAttemptName, type Offer } from '#ui/attempt/mode-words.ts';
+import {
+  attemptName,
+  clockTerms,
+  extraText,
+  nextAttemptName,
+  practiceWorth,
+  type Offer,
+} from '#ui/attempt/mode-words.ts';
 import { LeftList } from '#ui/attempt/start/left-list.tsx';
 import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
 import { StartLayout } from '#ui/attempt/start/start-layout.tsx';
@@ -64,10 +75,9 @@ export function StartPage({ page, controls }: StartPageProps) {
 }
 
 const timed: Offer = { mode: 'timed', line: 'Counts if you submit it within the limit, and it is accepted.' };
-const practice: Offer = { mode: 'practice', line: 'Reviewed, but doesn’t count.' };
 
 function Form({ page, controls, start }: StartPageProps & { start: ReturnType<typeof useStart> }) {
-  const { kata, elsewhere, extraMinutes } = page;
+  const { kata, elsewhere, extraMinutes, stakes } = page;
   if (page.closed !== null)
     return (
       <>
@@ -79,13 +89,18 @@ function Form({ page, controls, start }: StartPageProps & { start: ReturnType<ty
     );
   if (page.lock) return <LockedStart lock={page.lock} />;
   if (!mayStartClock(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
+  const points = openPointsOf(stakes);
+  const practice: Offer = { mode: 'practice', line: `Reviewed, but ${practiceWorth(points)}.` };
+  const limitMinutes = kata.limitMinutes + extraMinutes;
   return (
     <StartChoice
       kata={kata}
       offers={elsewhere === null ? [practice, timed] : [timed]}
       // Unlike code, an analysis is written once: an hour of practice would have to be repeated to count.
       first="timed"
-      limitMinutes={kata.limitMinutes + extraMinutes}
+      limitMinutes={limitMinutes}
+      points={points}
+      clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} />}
       starting={controls.starting}
       onStart={(mode) => void start.begin(mode)}
       post={{ action: start.post, fields: { kata: kata.slug, incident: page.incident.slug } }}
@@ -115,8 +130,10 @@ const mayStartClock = ({ elsewhere, lock }: AnalysisDeskProps): boolean =>
 function Notes({ page }: { page: AnalysisDeskProps }) {
   const { kata, elsewhere, step, countsAlready } = page;
   const [last] = page.attempts;
+  const withoutPoints = page.stakes.filter(({ cohortId }) => page.withoutPoints.includes(cohortId));
   return (
     <>
+      <Stakes stakes={page.stakes} />
       {last && <LastAttempt last={last} submitted={page.submitted} />}
       {step && <NextStepNote step={step} primary={countsAlready} className="mt-4" />}
       {elsewhere?.incident && (
@@ -132,11 +149,12 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
           </Link>
         </p>
       )}
-      {page.withoutPoints.length > 0 && page.closed === null && (
+      {withoutPoints.length > 0 && page.closed === null && (
         <p className="note note-ochre mt-4">
           <span className="wrap-anywhere">
             This incident counts towards the completion standard, but earns no points in{' '}
-            {listed.format(page.withoutPoints)}. <Link href={`/katas/${kata.slug}`}>See which incidents do</Link>.
+            {listedNames(withoutPoints.map(({ cohort }) => cohort ?? 'your course'))}.{' '}
+            <Link href={`/katas/${kata.slug}`}>See which incidents do</Link>.
           </span>
         </p>
       )}

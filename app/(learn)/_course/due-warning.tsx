@@ -1,0 +1,39 @@
+'use client';
+/** Warns that a clock started now would run past the due time. It keeps up while the learner reads. */
+import { useEffect, useState } from 'react';
+import type { Stake } from '#server/assignment/stake.ts';
+import { runsPastDue } from './at-stake.ts';
+import { inCohort } from './stake-words.ts';
+
+interface DueWarningProps {
+  stakes: readonly Stake[];
+  /** With any extra time. */
+  limitMinutes: number;
+  /** The server's time, if the page has been open for a while. */
+  serverMs?: number | undefined;
+}
+
+export function DueWarning({ stakes, limitMinutes, serverMs }: DueWarningProps) {
+  const nowMs = useRunningTime(serverMs ?? stakes[0]?.readMs);
+  const first = stakes.find((stake) => runsPastDue(stake, nowMs, nowMs + limitMinutes * 60_000));
+  if (first === undefined) return null;
+  return (
+    <span className="w-full text-13 wrap-anywhere text-ochre" data-if="timed from-memory">
+      The clock would run past the due time{inCohort(first)}. Work after that is marked late.
+    </span>
+  );
+}
+
+const tickMs = 10_000;
+
+/** Counts on from the server's time, because the browser's own may be wrong. */
+function useRunningTime(fromMs: number | undefined): number {
+  const [laterMs, setLaterMs] = useState(0);
+  useEffect(() => {
+    if (fromMs === undefined) return;
+    const offsetMs = fromMs - Date.now();
+    const timer = setInterval(() => setLaterMs(Date.now() + offsetMs), tickMs);
+    return () => clearInterval(timer);
+  }, [fromMs]);
+  return Math.max(fromMs ?? 0, laterMs);
+}

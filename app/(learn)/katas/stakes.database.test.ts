@@ -1,0 +1,151 @@
+import { expect, it, vi } from 'vitest';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { wallAt } from '#domain/cohort/moment-of.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
+import { database } from '#server/database.ts';
+import { startClock } from '#server/level/testing/player.ts';
+import { cohortOf, learnerIn, writtenBy } from '#server/review/testing/classroom.ts';
+import { listStakes } from '#server/standing/stakes.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
+import ExplanationPage from '../explanations/[kata]/page.tsx';
+import WorkbenchPage from './[slug]/page.tsx';
+import PassedPage from './[slug]/passed/page.tsx';
+import AnalysisPage from './outage-postmortem/[incident]/page.tsx';
+import ChoosePage from './outage-postmortem/page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+const clocks = 'logical-clocks';
+const raft = 'raft-election';
+const redis = 'payments-on-redis';
+const incident = 'github-2018-10-21';
+const inMinutes = (minutes: number) => wallAt(Date.now() + minutes * 60_000, 'UTC');
+
+/** A learner whose cohort sets the kata, for 20 points unless `terms` say otherwise. */
+async function setKata(kata: string, terms: Partial<Prisma.AssignmentUncheckedCreateInput> = {}) {
+  const cohortId = await cohortOf();
+  await database().assignment.create({ data: { cohortId, kata, points: 20, ...terms } });
+  const learner = await learnerIn(cohortId);
+  const read = (page: Parameters<typeof readPage>[0] = WorkbenchPage) =>
+    readPage(page, learner, { params: { slug: kata, kata, incident } });
+  return { cohortId, learner, read };
+}
+
+it('a beginner starts in practice, and hears before and during it that it earns no points', async () => {
+  const { learner, read } = await setKata(redis, { due: '2999-01-01T09:00' });
+  const start = await read();
+  expect(start.text).toMatch(/20 points, due [^.]*09:00[^.]*\. Only a timed pass earns them\./);
+  expect(start.checked()).toContain('practice');
+  expect(start.text).toMatch(/begin here.*earns no points.*Start practice \(no points\)/);
+  expect(start.text).not.toMatch(/Fluent|past the due time/);
+  await someAttempt(database(), learner.id, { kata: redis });
+  expect((await read()).text).toContain('Only a timed pass earns them. Practice earns no points.');
+});
+
+it('near the due time the start page selects the clock, and warns that it would run past', async () => {
+  const { learner, read } = await setKata(redis, { due: inMinutes(20) });
+  const start = await read();
+  expect(start.checked()).toContain('timed');
+  expect(start.text).toContain('The clock would run past the due time.');
+  expect(start.text).not.toContain('begin here');
+  await startClock(learner, redis, 'timed');
+  expect((await read()).text).toContain('The clock runs past the due time.');
+});
+
+it('extra time moves the due time as far as the clock', async () => {
+  const { cohortId, read } = await setKata(redis, { due: inMinutes(40) });
+  await database().membership.updateMany({ where: { cohortId }, data: { extraPercent: 100 } });
+  const { text } = await read();
+  expect(text).toContain('including your 30 extra minutes');
+  expect(text).not.toContain('past the due time');
+});
+
+it('the page after a pass gives the points instead of the standard, and leads to what they lack', async () => {
+  const { learner, read } = await setKata(raft);
+  await judged(await pastAttempt(learner, { kata: raft, ...untimed }), 5, pass);
+  expect((await read(PassedPage)).text).toMatch(
+    /0 of 20 points\. Still missing: a timed pass.*What comes next Standing Raft leader election Pass it once/,
+  );
+
+  await judged(await pastAttempt(learner, { kata: raft }), 5, pass);
+  const missing = '0 of 20 points. Still missing: the one-sentence explanation.';
+  const passed = await read(PassedPage);
+  expect(passed.text).toContain(missing);
+  expect(passed.text).not.toContain('requirements met');
+  expect(passed.each('h3')[0]).toBe('Explain Raft leader election');
+  expect((await read(ExplanationPage)).text).toContain(missing);
+
+  await writtenBy(learner);
+  const { text } = await read();
+  expect(text).toContain('0 of 20 points. An instructor has yet to review your written work.');
+  expect(text).not.toContain('(no points)');
+});
+
+it('the start page selects from memory once only that pass adds points', async () => {
+  const { learner, read } = await setKata(clocks);
+  await judged(await pastAttempt(learner), 5, pass);
+  const start = await read();
+  expect(start.checked()).toContain('from-memory');
+  expect(start.text).toContain('Another timed pass adds no points.');
+});
+
+it.each(['abandoned', 'expired'] as const)('a stage’s share stays once its attempt is %s', async (end) => {
+  const { learner, read } = await setKata(clocks, { partial: true });
+  const stages = [{ id: 'process', title: 'Process', outcome: 'held', rules: [] }];
+  await judged(await pastAttempt(learner, { end }), 5, { ...failure, stages } as Verdict);
+  const { text } = await read();
+  expect(text).toContain('4 of 20 points. You have the share for 1 of 4 stages.');
+  expect(text.includes('Continue in overtime (no points)')).toBe(end === 'expired');
+  await startClock(learner, clocks, 'from_memory');
+  expect((await read()).text).toContain('From memory, stages earn no shares.');
+});
+
+it('each cohort gets a line, and an attempt from memory is not sent an adjustment’s reason', async () => {
+  const { cohortId, learner, read } = await setKata(raft);
+  const { id: evening } = await database().cohort.update({
+    where: { id: await cohortOf() },
+    data: { name: 'Evening' },
+  });
+  await database().membership.create({ data: { cohortId: evening, accountId: learner.id, role: 'learner' } });
+  const adjustment = { points: 12.5, reason: 'Persist the vote', earned: 0, createdAt: new Date(0) };
+  await database().adjustment.create({ data: { cohortId, accountId: learner.id, kata: raft, ...adjustment } });
+  expect((await read()).text).toMatch(
+    /12.5 of 20 points in .Autumn.*further work doesn’t change them. Reason: “Persist the vote” 1 point in .Evening.\. Still missing/,
+  );
+  await startClock(learner, raft, 'from_memory');
+  expect((await read()).text).toContain('further work doesn’t change them');
+  expect(JSON.stringify(await listStakes(learner, raft))).not.toContain('Persist');
+});
+
+it('the outage kata’s pages give its points, and say that an incident earns none', async () => {
+  const kata = 'outage-postmortem';
+  const { cohortId, learner, read } = await setKata(kata);
+  await database().cohort.update({ where: { id: cohortId }, data: { incidents: ['aws-s3-2017-02-28'] } });
+  expect((await read(ChoosePage)).text).toContain('20 points. Still missing: timed analyses of two incidents');
+  expect((await read(AnalysisPage)).text).toMatch(
+    /20 points\..*earns no points in .your course.*Reviewed, but earns no points/,
+  );
+  const { id } = await startClock(learner, kata, 'timed');
+  await database().attempt.update({ where: { id }, data: { incident } });
+  expect((await read(AnalysisPage)).text).toContain('This incident earns no points.');
+});
+
+it.each([{ points: 0 }, { isSet: false }])('a kata with %o says nothing of points', async (terms) => {
+  const { read } = await setKata(raft, { due: inMinutes(20), ...terms });
+  const start = await read();
+  expect(start.text).not.toMatch(/(\d|no|your) points|due time/);
+  expect(start.checked()).toContain('practice');
+});
+
+it('points cost three statements besides the memberships, and none unless a cohort sets the kata', async () => {
+  const { learner } = await setKata(raft);
+  const alone = await someActor();
+  expect(await statementsOf(() => listStakes(learner, raft))).toHaveLength(4);
+  expect(await statementsOf(() => listStakes(learner, redis))).toHaveLength(1);
+  expect(await statementsOf(() => listStakes(alone, raft))).toHaveLength(1);
+});
