@@ -44,7 +44,7 @@ it.each<[string, Question, Name[]]>([
   ['give extra time', (one) => extend(one, cast.learner), managers],
   ['get extra time', (one) => extend(cast.operator, one), learners],
   ['adjust a grade', (one) => postpone(one, cast.learner), managers],
-  ['get a due time of their own', (one) => postpone(cast.operator, one), learners],
+  ['get a due time of their own', (one) => postpone(cast.operator, one), ['graded leaver', ...learners]],
   ['grant minutes', (one) => addMinute(one, cast.learner), managers],
   ['get minutes from an instructor', (one) => addMinute(cast.instructor, one), learners],
   ['accept an explanation', (one) => accept(one, cast.learner), ['instructor']],

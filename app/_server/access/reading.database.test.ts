@@ -11,6 +11,7 @@ import { selectOptionalPulse } from '../board/pulse.ts';
 import { listBareRows, selectOptionalBoard } from '../board/select-board.ts';
 import { listPlaces } from '../cohort/agreement.ts';
 import { lookUpJoinCode } from '../cohort/join-code-lookup.ts';
+import { listKept } from '../cohort/kept-work.ts';
 import { selectOptionalPlace } from '../cohort/learner-place.ts';
 import { listSharing, selectManagedCohort } from '../cohort/managed.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
@@ -54,6 +55,7 @@ beforeAll(async () => {
 
 const managers: Name[] = ['instructor', 'operator'];
 const learners: Name[] = ['learner', 'private learner'];
+const withRows: Name[] = ['graded leaver', ...learners];
 const members: Name[] = ['instructor', 'learner', 'operator', 'private learner'];
 const readers: Name[] = ['instructor', 'learner', 'operator'];
 const instructors: Name[] = ['instructor', 'other instructor'];
@@ -110,7 +112,9 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
     ['learner', 'other learner'],
     ['other learner'],
   ],
-  ['have a learner’s page in it', ({ id }) => selectOptionalPlace(cast.operator, cohort, id), learners, []],
+  ['have a learner’s page in it', ({ id }) => selectOptionalPlace(cast.operator, cohort, id), withRows, []],
+  ['leave work with it', ({ id }) => listKept(cast.instructor, id), ['graded leaver'], []],
+  ['see what a leaver left', (one) => listKept(one, cast['graded leaver'].id), managers, []],
   ['learn from its instructor', ({ id }) => instructsLearner(cast.instructor, id), learners, []],
   ['can ask for help', canAsk, ['learner', 'other learner'], ['other learner']],
   ['have a course', ({ id }) => listOwnCohorts(id), allLearners, ['other learner']],
@@ -125,7 +129,7 @@ describe('an open cohort', () => {
     });
 
   it('a cohort’s lists hold its current learners, without removed accounts', async () => {
-    expect(namesIn(await listBareRows((await selectOptionalCohort(cast.instructor, cohort))!))).toEqual(learners);
+    expect(namesIn(await listBareRows((await selectOptionalCohort(cast.instructor, cohort))!))).toEqual(withRows);
     expect(ownersOf(await listAtWork(cast.instructor, cohort))).toEqual(learners);
     expect((await listWaiting(cast.instructor)).map(({ writer }) => writer)).toEqual(learners);
     expect(await listCohorts(cast.instructor)).toMatchObject([{ role: 'instructor', learners: 2, archived: false }]);
@@ -138,10 +142,12 @@ describe('an open cohort', () => {
     expect(namesIn(await listSharing((await selectManagedCohort(cast.instructor, cohort))!))).toEqual(['learner']);
     expect(ownersOf(await listOpenRequests(cohort))).toEqual(['learner']);
     expect((await selectOptionalBoard(cast.instructor, cohort))!.rows).toMatchObject([
+      { name: 'graded leaver', atWork: false, work: { seenMs: null } },
       { name: 'learner', work: expect.anything() },
       { name: 'private learner', work: null },
     ]);
     const rows = [
+      { name: 'graded leaver', left: true },
       { name: 'invited', ungraded: 'not joined' },
       { name: 'learner', accountId: cast.learner.id },
       { name: 'private learner', ungraded: 'not shared' },
@@ -160,7 +166,7 @@ describe('an open cohort', () => {
     expect(await listConversationsOf(cast[reader], place!)).toHaveLength(conversations);
   });
 
-  it('the lists of members keep removed accounts, but nobody who has left', async () => {
+  it('the lists of members keep removed accounts, and only People keeps a leaver with grades', async () => {
     const { members: listed } = (await selectOptionalCohort(cast.instructor, cohort))!;
     expect(listed).toMatchObject([
       { name: 'instructor', removed: false, shares: false },
@@ -169,7 +175,7 @@ describe('an open cohort', () => {
       { name: 'private learner', removed: false, shares: false },
       { name: 'removed learner', removed: true, shares: true },
     ]);
-    expect(namesIn(await listPeople(cohort))).toEqual([...namesIn(listed), 'invited'].toSorted());
+    expect(namesIn(await listPeople(cohort))).toEqual([...namesIn(listed), 'graded leaver', 'invited'].toSorted());
   });
 
   it('a learner is told only of current instructors, before and after joining', async () => {
@@ -182,7 +188,7 @@ describe('an open cohort', () => {
   it('an instructor who has left no longer appears as one', async () => {
     const former = cast['former instructor'];
     const found = await listAccounts(cast.operator, { find: former.email, most: 9 });
-    expect(found).toMatchObject({ accounts: 8, removed: 2, rows: [{ role: 'Learner' }] });
+    expect(found).toMatchObject({ accounts: 9, removed: 2, rows: [{ role: 'Learner' }] });
     expect(await listPlaces(former)).toEqual([]);
     expect(await cohortBetween(database(), former.id, cast.learner.id)).toBeUndefined();
   });

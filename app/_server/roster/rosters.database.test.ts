@@ -193,7 +193,8 @@ it('an instructor replaces and removes the links of people who never joined or h
   expect(await people()).toMatchObject([{ place: 'left' }]);
   expect(await replaceLink(operator.id, invitation)).toBe(true);
   expect(await removeInvitation(operator.id, invitation)).toBe(true);
-  expect(await people()).toEqual([]);
+  // Her grades stay, so she can still be matched to a row.
+  expect(await people()).toMatchObject([{ name: 'Ada', place: 'left', invitation: null }]);
 });
 
 it('an instructor replaces a link that a classmate used, and leaves the classmate in the cohort', async () => {

@@ -11,6 +11,7 @@ interface Part {
   leftAt?: Date;
   removedAt?: Date;
   sharesSince?: null;
+  gradesStaySince?: Date;
   /** They belong to another cohort. */
   elsewhere?: true;
 }
@@ -20,8 +21,9 @@ export const longAgo = new Date('2001-01-01T00:00:00Z');
 
 /** In the order of their names, which is also the order in which they joined. */
 const parts = {
-  'former instructor': { role: 'instructor', leftAt: longAgo },
+  'former instructor': { role: 'instructor', leftAt: longAgo, gradesStaySince: longAgo },
   'former learner': { role: 'learner', leftAt: longAgo },
+  'graded leaver': { role: 'learner', leftAt: longAgo, gradesStaySince: longAgo },
   instructor: { role: 'instructor' },
   learner: { role: 'learner' },
   operator: {},
