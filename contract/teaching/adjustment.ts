@@ -11,7 +11,7 @@ const badPoints = 'Enter points as a number with at most two decimals, such as 7
 const badDue = 'Enter a due date between 2000 and 2099, with its time.';
 
 /** A comma is always a decimal one. "1,000" and "1.000" mean 1 to some and 1000 to others, so neither passes. */
-const points = z
+export const pointsSchema = z
   .string(badPoints)
   .max(50, badPoints)
   .trim()
@@ -44,7 +44,14 @@ const learners = z
 
 /** Empty `points` or an empty `due` stay as they are. */
 export const adjustmentSchema = z
-  .object({ cohort: z.uuid('Cohort not found.'), kata: z.string().max(100), learners, points, due, reason })
+  .object({
+    cohort: z.uuid('Cohort not found.'),
+    kata: z.string().max(100),
+    learners,
+    points: pointsSchema,
+    due,
+    reason,
+  })
   .refine((given) => given.points !== null || given.due !== null, {
     path: ['points'],
     error: 'Enter points, a due date or both.',

@@ -33,3 +33,13 @@ it('a change still names a kata that the installation no longer has', () => {
     'Removed the dates for two-phase-commit',
   );
 });
+
+it('an adjustment says from and to, with its reason until that is erased', () => {
+  const detail = { kata: 'raft-election', points: { from: 20, to: 7.5 }, due: { from: null, to: '2027-02-12T23:59' } };
+  expect(changeWords({ kind: 'grade-adjusted', detail: { ...detail, reason: 'Copied.' } })).toBe(
+    'Adjusted Raft leader election (“Copied.”): points from 20 to 7.5, due time from none to 2027-02-12 23:59',
+  );
+  expect(changeWords({ kind: 'adjustment-undone', detail: { ...detail, due: null } })).toBe(
+    'Undid an adjustment to Raft leader election: points from 20 to 7.5',
+  );
+});

@@ -54,7 +54,8 @@ export function GrantMinutes({ attempt, name }: { attempt: string; name: string 
               />
             </label>
             <p className="hint">
-              The minutes apply to this attempt only. Its timeline will show that you granted them.
+              The minutes extend this attempt only, and move the learner’s due time for this kata. The attempt’s
+              timeline will show that you granted them.
             </p>
             {refusal && (
               <p role="alert" className="note note-ochre mt-3">

@@ -98,7 +98,7 @@ export function rowsOf({ columns, rows }: BoardTable, view: BoardView): readonly
 }
 
 /** Ignores case and accents, so "novak" finds "Novák". */
-const plain = (text: string): string =>
+export const plain = (text: string): string =>
   text
     .normalize('NFD')
     .replaceAll(/[\p{M}\p{Cf}]/gu, '')

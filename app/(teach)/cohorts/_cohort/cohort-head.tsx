@@ -7,6 +7,7 @@ import type { CohortDetail } from '#server/cohort/queries.ts';
 import { queueAddress } from '#server/review/queue-filter.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { AdjustButton } from '../_adjust/adjust-button.tsx';
 import { NoticeButton } from '../_announce/notice-button.tsx';
 import { ExportMenu } from './export-menu.tsx';
 
@@ -63,6 +64,7 @@ export function CohortHead({ cohort, notice, waiting, hasFinalGrades }: CohortHe
           </Link>
         </>
       )}
+      {hasGradebook && !archived && <AdjustButton cohort={id} />}
       {hasGradebook && <ExportMenu cohort={id} archived={archived} />}
       {waiting > 0 && (
         <Link href={queueAddress({ cohort: id })} className={buttonClass({ look: 'primary' })}>

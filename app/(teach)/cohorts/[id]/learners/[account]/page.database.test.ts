@@ -1,6 +1,9 @@
 import { beforeEach, expect, it, vi } from 'vitest';
+import SharedPage from '#app/(learn)/shared/[cohort]/page.tsx';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '#app/(teach)/testing/work.ts';
 import { levelSets } from '#content/level-sets.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { adjustAs } from '#server/adjustment/testing/adjusting.ts';
 import { database } from '#server/database.ts';
 import { etcd, explain, pass, raft, someTerm } from '#server/gradebook/testing/term.ts';
 import { keepWin } from '#server/level/wins.ts';
@@ -54,7 +57,9 @@ it('a learner’s page gives their roster entry and extra time, and says what is
     'Hints and extra time',
   ]);
   expect(page.text).toMatch(/No attempts yet.*Nothing submitted yet.*No hints used/);
-  expect(section(page, 'Course')).toContain('Not met Overdue Excuse lateness');
+  expect(section(page, 'Course')).toContain(
+    'Not met Overdue Missing: a timed pass and the one-sentence explanation Due Mon 26 Oct, 00:08, including 9 extra minutes',
+  );
 });
 
 it('an instructor sees a late pass in the cohort’s time zone, and whether it is excused', async () => {
@@ -62,21 +67,67 @@ it('an instructor sees a late pass in the cohort’s time zone, and whether it i
   await explain(ben, '2020-10-26T10:00Z', term.instructor);
   const late = await read(ben);
   expect(section(late, 'Course')).toBe(
-    'Course 20 of 25 points Raft leader election20 of 20 Met Late Excuse lateness Due Sun 25 Oct, 23:59 Submitted Mon 26 Oct, 11:00 Leader election on etcd0 of 5 Not met Times are in Berlin.',
+    'Course 20 of 25 points Raft leader election20 of 20 Met Late Due Sun 25 Oct, 23:59 Submitted Mon 26 Oct, 11:00 Leader election on etcd0 of 5 Not met Missing: a timed pass Times are in Berlin.',
   );
   expect(section(late, 'Written work')).toContain('Accepted by Somebody');
   await database().excuse.create({
     data: { cohortId: term.cohortId, accountId: ben.id, kata: raft, excusedAt: minutesAgo(1) },
   });
-  expect(section(await read(ben), 'Course')).toContain('Met Excused Withdraw excuse');
+  expect(section(await read(ben), 'Course')).toMatch(/Met Due .* Lateness excused Undo/);
 });
 
-it('timely work needs no excuse, and earns nothing while it awaits review', async () => {
+it('timely work is not late, and earns nothing while it awaits review', async () => {
   await pass(ben, raft, '2020-10-20T10:00Z');
   await explain(ben, '2020-10-20T10:00Z');
   const page = await read(ben);
-  expect(section(page, 'Course')).toMatch(/^Course 0 of 25 points .* In review Due/);
+  expect(section(page, 'Course')).toMatch(/^Course 0 of 25 points .* In review Missing: an instructor’s review Due/);
   expect(section(page, 'Written work')).toContain('Awaiting review');
+});
+
+it('an instructor sees each adjustment, and when the work or the course has overtaken it', async () => {
+  const adjust = (points: string, reason: string) =>
+    adjustAs(term.instructor, term.cohortId, [ben], { kata: etcd, points, reason });
+  await adjust('1', 'First\u202e try.');
+  await adjust('4,5', 'Appeal.');
+  expect(section(await read(ben), 'Course')).toMatch(
+    /4.5 of 5 .* alone earns 0 points Set to 4.5 points “Appeal.” .* Undo Set to 1 point “First⟨U\+202E⟩ try.” .* since replaced Undo/,
+  );
+  await pass(ben, etcd, '2020-10-20T10:00Z');
+  expect((await read(ben)).text).toContain(
+    '4.5 of 5 Met Submitted Tue 20 Oct, 12:00 The work would now earn 5 points.',
+  );
+  await database().assignment.updateMany({ where: { cohortId: term.cohortId, kata: etcd }, data: { points: 4 } });
+  expect((await read(ben)).text).toContain('The kata is now worth only 4 points');
+});
+
+it('a learner reads a reason, except during an attempt from memory, and can neither adjust nor undo', async () => {
+  await adjustAs(term.instructor, term.cohortId, [ben], { points: '15', reason: 'Only the timer was wrong.' });
+  const readOwn = () => readThen(SharedPage, ben, { params: { cohort: term.cohortId } });
+  const page = await readOwn();
+  expect(page.text).toContain('Set to 15 points “Only the timer was wrong.”');
+  expect(page.each('button').join()).not.toMatch(/Adjust|Undo/);
+  await someAttempt(database(), ben.id, {
+    kata: raft,
+    mode: 'from_memory',
+    limitSeconds: 60,
+    deadlineAt: new Date(8e12),
+  });
+  expect((await readOwn()).text).toContain('Set to 15 points Adjusted');
+});
+
+it('partial credit links to its submission, unless the cohort may no longer open that', async () => {
+  await database().assignment.updateMany({ where: { cohortId: term.cohortId }, data: { partial: true } });
+  await pass(ben, raft, '2019-10-20T10:00Z');
+  const { id } = await database().submission.findFirstOrThrow({ where: { accountId: ben.id } });
+  const page = await read(ben);
+  const stages = /Partial credit for ((\d) of \2 stages) Missing: the one-sentence/.exec(page.text)![1]!;
+  expect(page.targetsOf(stages)).toEqual([`/submissions/${id}`]);
+  const data = { gradesStaySince: minutesAgo(2), leftAt: minutesAgo(1) };
+  await database().membership.updateMany({ where: { accountId: ben.id }, data });
+  const former = await read(ben);
+  expect(former.text).toContain(stages);
+  expect(former.targetsOf(stages)).toEqual([]);
+  expect(former.each('button')).toContain('Adjust');
 });
 
 it('an instructor sees where a learner is stuck, their question, and the help that they have had', async () => {
@@ -142,7 +193,7 @@ it('an instructor sees the evidence for each requirement, and the optional work'
   const { title, id, shortest } = levelSets.find(({ kata }) => kata === raft)!.levels[0]!;
   await keepWin(ben.id, raft, id, [...shortest, 'one more']);
   const page = await read(ben);
-  expect(page.text).toMatch(/3 of 5 ?requirements met/);
+  expect(page.text).toContain('Completion standard 3 of 5 met');
   expect(
     page
       .each('summary')

@@ -90,8 +90,8 @@ function Fields({ saved }: { saved: LearnerPlace['extra'] }) {
         ))}
       </ul>
       <p className="text-13">
-        This doesn’t extend an attempt that’s already open: use “Grant minutes” for that. A learner in several cohorts
-        gets the largest allowance.
+        Their due times move by as much. This doesn’t extend an attempt that’s already open: use “Grant minutes” for
+        that. A learner in several cohorts gets the largest allowance.
       </p>
     </>
   );

@@ -1,5 +1,6 @@
 /** Everything about one learner. The printed page has their standing, attempts and texts. */
 import type { ReactNode } from 'react';
+import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { now } from '#domain/clock.ts';
@@ -11,7 +12,7 @@ import { AtWorkNow } from './at-work-now.tsx';
 import { AttemptsSection } from './attempts/attempts-section.tsx';
 import type { SheetQuery } from './attempts/sheet-address.ts';
 import { ConversationsPanel } from './conversations-panel.tsx';
-import { CoursePanel } from './course-panel.tsx';
+import { CoursePanel } from './course/course-panel.tsx';
 import { ExtraTime } from './extra-time.tsx';
 import { HelpPanel } from './help-panel.tsx';
 import { KeptSubmissions } from './kept-submissions.tsx';
@@ -48,6 +49,9 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         <LearnerHead place={place} sheet={sheet} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
         <div className="flex flex-none flex-wrap items-center gap-2 max-wide:items-end print:hidden">
           {pager}
+          {!place.own && (
+            <AdjustButton key={place.id} cohort={place.cohort.id} learner={{ id: place.id, name: place.name }} />
+          )}
           {!place.own && !kept && <ExtraTime place={place} />}
           <PrintButton />
         </div>
@@ -77,16 +81,32 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
       </div>
       {kept && (
         <aside className="learner-side" aria-label="Grades and written work">
-          {kept.course && <CoursePanel place={place} course={kept.course} nowMs={time.getTime()} />}
+          {kept.course && (
+            <CoursePanel
+              place={place}
+              course={kept.course}
+              hidden={hidden}
+              submissions={kept.submissions}
+              nowMs={time.getTime()}
+            />
+          )}
           {texts}
         </aside>
       )}
       {work && (
-        <aside className="learner-side" aria-label="Standing, written work and help">
+        <aside className="learner-side" aria-label="Grades, written work and help">
+          {work.course && (
+            <CoursePanel
+              place={place}
+              course={work.course}
+              hidden={hidden}
+              submissions={attempts.flatMap(({ submissions }) => submissions)}
+              nowMs={time.getTime()}
+            />
+          )}
           <ConversationsPanel place={place} />
           <StagesPanel stages={work.stages} />
-          {work.course && <CoursePanel place={place} course={work.course} nowMs={time.getTime()} />}
-          <StandingPanel standing={work.standing} titles={titles} besideCourse={work.course !== null} />
+          <StandingPanel standing={work.standing} titles={titles} />
           <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />

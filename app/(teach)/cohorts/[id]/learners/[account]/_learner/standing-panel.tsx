@@ -1,4 +1,4 @@
-/** The ring, and the five requirements, each of which opens its evidence. */
+/** The five requirements, each of which opens its evidence. The course matters more here, so they are folded away. */
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Evidence, RequirementStanding, Standing } from '#content/standing/standing.ts';
@@ -9,40 +9,30 @@ import { Link } from '#ui/controls/link.tsx';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { reasonWords } from '#ui/standing/counting-words.ts';
 import { RequirementGlyph, requirementWord } from '#ui/standing/requirement-state.tsx';
-import { StandingRing } from '#ui/standing/ring.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 
 /** Evidence that does not count also appears in the list of attempts. */
 const shownMax = 6;
 
-/** `besideCourse`: the page also shows the cohort's course, which may ask for other work. */
-interface StandingPanelProps {
-  standing: Standing;
-  titles: IncidentTitles;
-  besideCourse: boolean;
-}
-
-export function StandingPanel({ standing, titles, besideCourse }: StandingPanelProps) {
+export function StandingPanel({ standing, titles }: { standing: Standing; titles: IncidentTitles }) {
   const { met, requirements } = standing;
   return (
     <section aria-labelledby="standing">
-      <h2 id="standing" className="side-head">
-        {besideCourse ? 'Completion standard' : 'Standing'}
-      </h2>
-      <div className="flex items-center gap-4 py-3">
-        <StandingRing standing={standing} size="small" />
-        <p>
-          <b className="text-20">
-            {met} of {requirements.length}
-          </b>
-          <span className="block text-ink-2">requirements met</span>
-        </p>
-      </div>
-      <ul>
-        {requirements.map((one) => (
-          <Requirement key={one.requirement.number} standing={one} titles={titles} />
-        ))}
-      </ul>
+      <details className="sheet-details">
+        <summary className="border-b border-line-strong">
+          <h2 id="standing" className="grow">
+            Completion standard
+          </h2>
+          <span className="num text-13 text-ink-3">
+            {met} of {requirements.length} met
+          </span>
+        </summary>
+        <ul>
+          {requirements.map((one) => (
+            <Requirement key={one.requirement.number} standing={one} titles={titles} />
+          ))}
+        </ul>
+      </details>
     </section>
   );
 }
@@ -50,7 +40,7 @@ export function StandingPanel({ standing, titles, besideCourse }: StandingPanelP
 function Requirement({ standing, titles }: { standing: RequirementStanding; titles: IncidentTitles }) {
   const { requirement, state, evidence, missing } = standing;
   return (
-    <li className="border-t border-line text-13">
+    <li className="border-t border-line text-13 first:border-0">
       <details className="sheet-details">
         <summary>
           <RequirementGlyph state={state} />

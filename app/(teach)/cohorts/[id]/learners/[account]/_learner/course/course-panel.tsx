@@ -1,0 +1,120 @@
+/** A learner's points in each kata that their cohort has set, and what they rest on. */
+import { titleOf, type Grade } from '#content/course/grade.ts';
+import { missingWords } from '#content/course/missing-words.ts';
+import { totalOf } from '#content/course/points.ts';
+import type { Shares } from '#content/course/shares.ts';
+import type { RequirementState } from '#content/standing/standing.ts';
+import { placeOf } from '#contract/teaching/zones.ts';
+import { counted } from '#contract/text/counted.ts';
+import { wallWords } from '#contract/text/wall-time.ts';
+import { wallAt } from '#domain/cohort/moment-of.ts';
+import type { LearnerPlace } from '#server/cohort/learner-place.ts';
+import type { LearnerGrades } from '#server/gradebook/learner-grades.ts';
+import { Link } from '#ui/controls/link.tsx';
+import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
+import { Adjustments } from './adjustments.tsx';
+
+const states: Record<Grade['state'], { glyph: RequirementState; word: string }> = {
+  met: { glyph: 'met', word: 'Met' },
+  'in-review': { glyph: 'in-review', word: 'In review' },
+  returned: { glyph: 'partly', word: 'Text returned' },
+  'no-sentence': { glyph: 'partly', word: 'Partly met' },
+  open: { glyph: 'open', word: 'Not met' },
+};
+
+const lateWords: Partial<Record<Grade['lateness'], string>> = { overdue: 'Overdue', late: 'Late' };
+
+interface CoursePanelProps {
+  place: LearnerPlace;
+  course: LearnerGrades;
+  /** Those that the reader may open. Points can rest on another, such as a former learner's from before they joined. */
+  submissions: readonly { id: string }[];
+  /** The katas that the reader is attempting from memory. */
+  hidden: readonly string[];
+  nowMs: number;
+}
+
+export function CoursePanel({ place, course: { grades, zone }, submissions, hidden, nowMs }: CoursePanelProps) {
+  const outOf = grades.reduce((sum, grade) => sum + grade.outOf, 0);
+  const when = (ms: number) => wallWords(wallAt(ms, zone), wallAt(nowMs, zone));
+  return (
+    <section aria-labelledby="course" tabIndex={-1} className="outline-none">
+      <div className="side-head">
+        <h2 id="course">Course</h2>
+        <span className="num text-13" aria-live="polite" aria-atomic>
+          <b>{totalOf(grades)}</b> <span className="text-ink-3">of {counted(outOf, 'point')}</span>
+        </span>
+      </div>
+      <ul className="lines">
+        {grades.map((grade) => (
+          <GradeLine
+            key={grade.kata}
+            grade={grade}
+            place={place}
+            submissions={submissions}
+            hidden={hidden}
+            when={when}
+          />
+        ))}
+      </ul>
+      {grades.some(({ dueMs, submittedMs, adjusted }) => (dueMs ?? submittedMs) !== null || adjusted !== 'no') && (
+        <p className="text-12 text-ink-3">Times are {placeOf(zone)}.</p>
+      )}
+    </section>
+  );
+}
+
+interface GradeLineProps extends Pick<CoursePanelProps, 'place' | 'submissions' | 'hidden'> {
+  grade: Grade;
+  when: (ms: number) => string;
+}
+
+function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) {
+  const { state, points, outOf, missing, shares, dueMs, movedMinutes, submittedMs, lateness } = grade;
+  const { glyph, word } = states[state];
+  return (
+    <li>
+      <span className="mt-0.5 flex">
+        <RequirementGlyph state={glyph} />
+      </span>
+      <div className="grid min-w-0 grow grid-cols-1 gap-0.5 text-12">
+        <p className="flex justify-between gap-2 text-13">
+          {titleOf(grade)}
+          <span className="num whitespace-nowrap">
+            <b>{points}</b> <span className="text-ink-3">of {outOf}</span>
+          </span>
+        </p>
+        <p>
+          <span className={`mr-1 ${state === 'met' ? 'text-ai' : 'text-ink-2'}`}>{word}</span>{' '}
+          {lateWords[lateness] && <span className="tag tag-ochre font-medium">{lateWords[lateness]}</span>}
+        </p>
+        {shares && state !== 'met' && <SharesLine shares={shares} submissions={submissions} />}
+        {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(missing)}</p>}
+        {dueMs !== null && (
+          <p className="text-ink-3">
+            Due {when(dueMs)}
+            {movedMinutes > 0 && `, including ${counted(movedMinutes, 'extra minute')}`}
+          </p>
+        )}
+        {submittedMs !== null && <p className="text-ink-3">Submitted {when(submittedMs)}</p>}
+        <Adjustments grade={grade} withReasons={!hidden.includes(grade.kata)} place={place} when={when} />
+      </div>
+    </li>
+  );
+}
+
+function SharesLine({ shares, submissions }: { shares: Shares } & Pick<CoursePanelProps, 'submissions'>) {
+  const { held, stages, rest, submission } = shares;
+  const words = `${held} of ${counted(stages, 'stage')}`;
+  return (
+    <p className="text-ink-2">
+      Partial credit for{' '}
+      {submissions.some(({ id }) => id === submission) ? (
+        <Link href={`/submissions/${submission}`}>{words}</Link>
+      ) : (
+        words
+      )}
+      {rest === 'earned' && ', and for the written work'}
+    </p>
+  );
+}

@@ -1,0 +1,51 @@
+'use client';
+/** Opens the dialog that sets points or a due time. Closing it keeps what was typed. */
+import { useId, useState } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
+import { AdjustDialog } from './adjust-dialog.tsx';
+import { blank } from './typed.ts';
+
+interface AdjustButtonProps {
+  cohort: string;
+  /** Without one, the instructor picks learners in the dialog. */
+  learner?: { id: string; name: string };
+}
+
+export function AdjustButton({ cohort, learner }: AdjustButtonProps) {
+  const id = useId();
+  const [open, setOpen] = useState(false);
+  const [typed, setTyped] = useState(blank);
+  const close = () => setOpen(false);
+  return (
+    <>
+      <Button aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        Adjust
+      </Button>
+      {open && (
+        // It hangs from the top, so that no field moves when it grows.
+        <Modal label={{ id }} onClose={close} className="mt-[4dvh] max-h-[92dvh] w-[38rem]">
+          <div className="p-5">
+            <h2 id={id} className="wrap-anywhere">
+              Adjust points or a due time
+              {learner && (
+                <>
+                  {' '}
+                  for <bdi>{visibleText(learner.name)}</bdi>
+                </>
+              )}
+            </h2>
+            <AdjustDialog
+              cohort={cohort}
+              account={learner?.id}
+              typed={typed}
+              onType={(more) => setTyped((before) => ({ ...before, ...more }))}
+              onClose={close}
+            />
+          </div>
+        </Modal>
+      )}
+    </>
+  );
+}

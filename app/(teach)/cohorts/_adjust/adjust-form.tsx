@@ -1,0 +1,126 @@
+'use client';
+/** Chooses a kata and learners, and saves their adjustment. */
+import { ChevronDown } from 'lucide-react';
+import { useRouter } from 'next/navigation';
+import { useEffect, useRef, useState, useTransition, type FormEvent } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { AdjustmentFault } from '#contract/teaching/adjustment.ts';
+import { counted } from '#contract/text/counted.ts';
+import { adjustGrades } from '#server/adjustment/actions.ts';
+import type { Choices, KataChoice } from '#server/adjustment/select-choices.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { AdjustFields } from './adjust-fields.tsx';
+import { answered, unreachable } from './answered.ts';
+import { LearnerPicker } from './learner-picker.tsx';
+import { PresentGrade } from './present-grade.tsx';
+import { blank, faultOf, lossWords, requestOf, type Typed } from './typed.ts';
+
+export interface AdjustFormProps {
+  cohort: string;
+  /** The only learner, on their own page. */
+  account: string | undefined;
+  choices: Choices;
+  /** Undefined until the instructor chooses one. */
+  kata: KataChoice | undefined;
+  typed: Typed;
+  onType: (more: Partial<Typed>) => void;
+  reload: () => Promise<void>;
+  onClose: () => void;
+}
+
+type Outcome =
+  | { kind: 'saved'; count: number }
+  | { kind: 'refused'; message: string; field?: AdjustmentFault['field'] };
+
+const focusIn = (form: HTMLFormElement | null, field: AdjustmentFault['field']): void =>
+  form?.querySelector<HTMLElement>(`[name="${field}"]`)?.focus();
+
+export function AdjustForm({ cohort, account, choices, kata, typed, onType, reload, onClose }: AdjustFormProps) {
+  const router = useRouter();
+  const form = useRef<HTMLFormElement>(null);
+  const [outcome, setOutcome] = useState<Outcome | null>(null);
+  const [sending, startSending] = useTransition();
+  useEffect(() => focusIn(form.current, 'kata'), []);
+  const chosen = choices.learners.filter(({ id }) => account !== undefined || typed.ticked.has(id));
+  const refusal = outcome?.kind === 'refused' ? outcome : null;
+
+  const type = (more: Partial<Typed>) => {
+    onType(more);
+    setOutcome(null);
+  };
+  const refuse = (fault: AdjustmentFault) => {
+    setOutcome({ kind: 'refused', ...fault });
+    focusIn(form.current, fault.field);
+  };
+  const save = (event: FormEvent) => {
+    event.preventDefault();
+    if (sending || outcome?.kind === 'saved') return;
+    if (kata === undefined) return refuse({ field: 'kata', message: 'Choose a kata.' });
+    const request = requestOf(cohort, typed, kata, chosen);
+    const fault = faultOf(request, kata);
+    if (fault) return refuse(fault);
+    setOutcome(null);
+    startSending(async () => {
+      const answer = await answered(adjustGrades(request));
+      // After a lost answer the request must stay the same, so that the server knows it for a repeat.
+      if (answer !== unreachable) await reload();
+      if (answer.kind === 'refused') return setOutcome(answer);
+      onType({ ...blank, kata: kata.kata });
+      setOutcome({ kind: 'saved', count: chosen.length });
+      router.refresh();
+      // The page of a learner with grades shows the result. Elsewhere only this dialog does.
+      if (account !== undefined && request.learners[0]!.points !== null) onClose();
+    });
+  };
+
+  return (
+    <form ref={form} onSubmit={save} className="mt-3 grid grid-cols-1 gap-3">
+      <label className="field">
+        <span className="field-label">Kata</span>
+        <span className="select w-full">
+          <select
+            name="kata"
+            className="h-10 w-full text-14"
+            value={kata?.kata ?? ''}
+            onChange={({ target }) => type({ kata: target.value })}
+          >
+            <option value="" disabled>
+              Choose a kata
+            </option>
+            {choices.katas.map((one) => (
+              <option key={one.kata} value={one.kata}>
+                {one.title}
+              </option>
+            ))}
+          </select>
+          <ChevronDown {...smallIcon} />
+        </span>
+      </label>
+      {account === undefined ? (
+        <LearnerPicker choices={choices} kata={kata} typed={typed} onTick={(ticked) => type({ ticked })} />
+      ) : (
+        <p className="-mt-1 flex min-h-5 flex-wrap items-baseline gap-x-2 text-13" aria-live="polite">
+          {kata && (
+            <>
+              Now: <PresentGrade learner={chosen[0]!} kata={kata} today={choices.today} />
+            </>
+          )}
+        </p>
+      )}
+      <AdjustFields typed={typed} kata={kata} zone={choices.zone} invalid={refusal?.field} onType={type} />
+      <RefusalNote message={refusal && visibleText(refusal.message)} className="wrap-anywhere" />
+      <div className="flex flex-wrap items-center gap-2">
+        <Button type="submit" look="primary" aria-disabled={sending}>
+          {chosen.length > 1 ? `Save for ${counted(chosen.length, 'learner')}` : 'Save'}
+        </Button>
+        <Button onClick={onClose}>Close</Button>
+        <p role="status" className="grow basis-56 text-13 font-medium">
+          {outcome?.kind === 'saved' && `Saved for ${counted(outcome.count, 'learner')}.`}
+          {kata && <span className="text-ochre">{lossWords(typed, kata, chosen)}</span>}
+        </p>
+      </div>
+    </form>
+  );
+}

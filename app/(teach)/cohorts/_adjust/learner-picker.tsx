@@ -1,0 +1,144 @@
+'use client';
+/** Ticks learners one by one, or all that a search or a section shows. The list is one stop for Tab. */
+import { ChevronDown } from 'lucide-react';
+import { useState, type KeyboardEvent } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import type { Choices, KataChoice, LearnerChoice } from '#server/adjustment/select-choices.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { plain } from '../_board/board-view.ts';
+import { PresentGrade } from './present-grade.tsx';
+import type { Typed } from './typed.ts';
+
+interface LearnerPickerProps {
+  choices: Choices;
+  kata: KataChoice | undefined;
+  typed: Typed;
+  onTick: (ticked: ReadonlySet<string>) => void;
+}
+
+const inOrder = new Intl.Collator('en-GB', { numeric: true });
+
+export function LearnerPicker({ choices: { learners, today }, kata, typed, onTick }: LearnerPickerProps) {
+  const [find, setFind] = useState('');
+  const [section, setSection] = useState('');
+  const [focused, setFocused] = useState('');
+  const sections = [...new Set(learners.flatMap((one) => one.section ?? []))].toSorted(inOrder.compare);
+  const shown = learners.filter((one) => (section === '' || one.section === section) && matches(one, find));
+  const tabStop = shown.find(({ id }) => id === focused) ?? shown[0];
+  const isTicked = ({ id }: LearnerChoice) => typed.ticked.has(id);
+  const ticked = learners.filter(isTicked);
+  const unseen = ticked.length - shown.filter(isTicked).length;
+  const unshared = ticked.filter(({ katas }) => kata && katas[kata.kata]!.points === null);
+  const tick = (some: readonly LearnerChoice[], on: boolean) => {
+    const after = on ? [...ticked, ...some] : ticked.filter((one) => !some.includes(one));
+    onTick(new Set(after.map(({ id }) => id)));
+  };
+  return (
+    <fieldset className="min-w-0 text-13">
+      <legend className="field-label">Learners</legend>
+      <div className="flex gap-2">
+        <input
+          name="learners"
+          type="search"
+          className="input min-w-0"
+          aria-label="Find learners"
+          placeholder="Name, email or student ID"
+          autoComplete="off"
+          maxLength={254}
+          value={find}
+          onChange={({ target }) => setFind(target.value)}
+          onKeyDown={moveFocus}
+        />
+        {sections.length > 0 && (
+          <span className="select flex-none">
+            <select
+              aria-label="Section"
+              className="h-full max-w-36 truncate"
+              value={section}
+              onChange={({ target }) => setSection(target.value)}
+            >
+              <option value="">All sections</option>
+              {sections.map((one) => (
+                <option key={one} value={one}>
+                  {visibleText(one)}
+                </option>
+              ))}
+            </select>
+            <ChevronDown {...smallIcon} />
+          </span>
+        )}
+      </div>
+      <div className="flex items-center justify-between gap-2 border-b border-line-strong px-1">
+        <label className="flex min-h-11 items-center gap-2.5 font-medium">
+          <input
+            type="checkbox"
+            className="size-4 accent-ai"
+            checked={shown.length > 0 && shown.every(isTicked)}
+            onChange={({ target }) => tick(shown, target.checked)}
+            onKeyDown={moveFocus}
+          />
+          {shown.length === learners.length ? 'Everyone' : 'Everyone shown'} ({grouped(shown.length)})
+        </label>
+        <span aria-live="polite" className="text-right text-ink-2">
+          {grouped(ticked.length)} ticked{unseen > 0 && `, ${grouped(unseen)} not shown`}
+        </span>
+      </div>
+      <ul className="h-52 overflow-y-auto border-b border-line-strong">
+        {shown.map((learner) => (
+          <li key={learner.id} className="border-b border-line">
+            <label className="flex min-h-11 items-center gap-2.5 px-1 hover:bg-hover">
+              <input
+                type="checkbox"
+                className="size-4 flex-none scroll-my-4 accent-ai"
+                tabIndex={learner === tabStop ? 0 : -1}
+                checked={isTicked(learner)}
+                onChange={({ target }) => tick([learner], target.checked)}
+                onFocus={() => setFocused(learner.id)}
+                onKeyDown={moveFocus}
+              />
+              <span className="min-w-0 grow">
+                <span className="flex gap-2">
+                  <bdi className="truncate">{visibleText(learner.name)}</bdi>
+                  {learner.left && <span className="text-ink-3">left</span>}
+                </span>
+                <bdi className="block truncate text-12 text-ink-3">{visibleText(learner.email)}</bdi>
+              </span>
+              {kata && (
+                <span className="grid flex-none justify-items-end">
+                  <PresentGrade learner={learner} kata={kata} today={today} />
+                </span>
+              )}
+            </label>
+          </li>
+        ))}
+        {shown.length === 0 && <li className="px-1 py-3 text-ink-2">No learner matches.</li>}
+      </ul>
+      {typed.points.trim() !== '' && unshared.length > 0 && (
+        <p className="note note-ochre mt-2 flex-wrap items-center justify-between py-2">
+          Only learners who share their work can get points.
+          <Button onClick={() => tick(unshared, false)}>Untick {counted(unshared.length, 'learner')}</Button>
+        </p>
+      )}
+    </fieldset>
+  );
+}
+
+function matches({ name, email, studentId }: LearnerChoice, find: string): boolean {
+  const known = plain(`${name} ${email} ${studentId ?? ''}`);
+  return plain(find)
+    .split(/\s+/)
+    .every((word) => known.includes(word));
+}
+
+const steps: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1, Enter: 1 };
+
+/** Moves from the search through the ticks. Enter does too, or it would save before the choice is complete. */
+function moveFocus(event: KeyboardEvent<HTMLInputElement>): void {
+  const step = steps[event.key];
+  if (step === undefined || event.nativeEvent.isComposing) return;
+  event.preventDefault();
+  const inputs = [...event.currentTarget.closest('fieldset')!.querySelectorAll('input')];
+  inputs[inputs.indexOf(event.currentTarget) + step]?.focus();
+}
