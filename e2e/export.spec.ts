@@ -3,6 +3,7 @@ import { readSheet } from 'read-excel-file/node';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -10,11 +11,13 @@ test.afterEach(({ database }) => removeCohorts(database));
 
 const kata = 'raft-election';
 
-test('an instructor excuses late work, sees a review waiting, and exports gradebook and matrix', async ({
+test('an instructor exports the gradebook and adjusts a grade, which reaches Canvas and the learner', async ({
   signedIn: page,
   account,
   other,
   database,
+  context,
+  installation,
 }) => {
   const cohortId = await makeCohort(database, account, other);
   const due = '2020-10-25T23:59';
@@ -43,14 +46,6 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
   });
   await written(database, other.id, 'explanation', 1);
 
-  await page.goto(`/cohorts/${cohortId}/learners/${other.id}`);
-  await expect(page.getByText('Student ID: 0012345. Section: Tuesday.')).toBeVisible();
-  const raft = page.getByRole('region', { name: 'Course' }).getByRole('listitem').filter({ hasText: 'Raft' });
-  await expect(raft).toContainText('In review Late');
-  await raft.getByRole('button', { name: 'Excuse lateness in Raft leader election' }).press('Enter');
-  await expect(raft.getByRole('button', { name: 'Withdraw excuse for Raft leader election' })).toBeFocused();
-  await takeScreenshots(page, 'learner-course', expectAccessible);
-
   await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Export' }).click();
   await expect(page.getByText(`${other.name}: Raft leader election`)).toBeVisible();
@@ -64,7 +59,7 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
   const [, ada, absent] = await readSheet(await save('Gradebook as Excel workbook', 'gradebook.xlsx'));
   const who = ['0012345', 'Tuesday', other.name, other.email];
   const note = 'awaiting review, shares 0012345 with Never Came, Raft leader election: lacks only a review';
-  expect(ada!.slice(0, 12)).toEqual([...who, 0, note, 0, null, 'yes', 0, null, 'excused']);
+  expect(ada!.slice(0, 12)).toEqual([...who, 0, note, 0, null, 'yes', 0, null, 'yes']);
   expect(absent!.slice(4, 7)).toEqual([null, `not joined, shares 0012345 with ${other.name}`, null]);
 
   const lines = (await save('Matrix as CSV', 'matrix.csv')).toString().split('\r\n');
@@ -72,4 +67,57 @@ test('an instructor excuses late work, sees a review waiting, and exports gradeb
   expect(lines[1]).toContain(`${other.id},${other.name},${other.email},shared,1,`);
   const file = await page.request.get(`/cohorts/${cohortId}/export/submissions.json`);
   expect(file.headers()).toMatchObject({ 'cache-control': 'private, no-store', 'x-content-type-options': 'nosniff' });
+  await page.keyboard.press('Escape');
+
+  // A mistake for a whole section is undone where it was made.
+  const adjust = page.getByRole('button', { name: 'Adjust', exact: true });
+  const dialog = page.getByRole('dialog');
+  const katas = dialog.getByRole('combobox', { name: 'Kata' });
+  const points = dialog.getByLabel('Points, out of 20');
+  await adjust.press('Enter');
+  await expect(katas).toBeFocused();
+  await katas.selectOption(kata);
+  await dialog.getByLabel('Section').selectOption('Tuesday');
+  await dialog.getByLabel('Find learners').press('ArrowDown');
+  await page.keyboard.press('Space');
+  await points.fill('20');
+  await dialog.getByLabel('Reason').fill('The network failed.');
+  await points.press('Enter');
+  await expect(dialog.getByRole('checkbox', { name: '20 of 20' })).not.toBeChecked();
+  await takeScreenshots(page, 'adjust-several', expectAccessible);
+  await dialog.getByRole('button', { name: 'Undo: Set to 20 points' }).press('Enter');
+  await dialog.getByRole('button', { name: 'Yes, undo it' }).press('Enter');
+  await expect(dialog).toContainText('None for this kata.');
+
+  await page.goto(`/cohorts/${cohortId}/learners/${other.id}`);
+  const raft = page.getByRole('region', { name: 'Course' }).getByRole('listitem').filter({ hasText: 'Raft' });
+  await expect(raft).toContainText('In review Late');
+  const reason = 'Passed <two> minutes over the limit.';
+  await adjust.press('Enter');
+  await katas.selectOption(kata);
+  await points.fill('175');
+  await dialog.getByLabel('Due date').fill('2098-01-31');
+  await dialog.getByLabel('Reason').fill(reason);
+  await dialog.getByRole('button', { name: 'Save' }).press('Enter');
+  await expect(dialog.getByRole('alert')).toContainText('This kata is worth 20 points.');
+  await expect(points).toBeFocused();
+  await takeScreenshots(page, 'adjust-one');
+  await points.fill('17,5');
+  await points.press('Enter');
+  await expect(raft).toContainText('Set to 17.5 points, due Fri 31 Jan 2098, 23:59');
+  await expect(raft).not.toContainText('Late');
+  await expect(adjust).toBeFocused();
+  await takeScreenshots(page, 'learner-course', expectAccessible);
+
+  // The platforms' files leave out people who share an ID.
+  await database.invitation.deleteMany({ where: { cohortId, accountId: null } });
+  const canvas = await page.request.get(`/cohorts/${cohortId}/export/gradebook-canvas.csv`);
+  const [titles, , row] = (await canvas.text()).split('\r\n').map((line) => line.split(','));
+  expect([row![2], row![titles!.indexOf('Raft leader election')]]).toEqual(['0012345', '17.5']);
+
+  await signIn(context, installation, other);
+  await page.goto('/');
+  await expect(page.getByRole('main')).toContainText('17.5 of 20 points');
+  await expect(page.getByRole('main')).toContainText(reason);
+  await takeScreenshots(page, 'home-adjusted');
 });
