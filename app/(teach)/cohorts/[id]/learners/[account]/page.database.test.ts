@@ -201,7 +201,7 @@ it('an instructor sees the evidence for each requirement, and the optional work'
       .match(/Met|In review|\d older/g),
   ).toEqual(['Met', 'Met', 'Met', 'In review', 'In review', '1 older']);
   expect(page.text).toMatch(/Attempt 2, 12:00, from memory, Attempt 1, 12:00, .*2018, 15:00, .*review/);
-  expect(section(page, 'Written work')!.match(/Self-assessed, awaiting review/g)).toHaveLength(6);
+  expect(section(page, 'Written work')!.match(/Self-assessed, awaiting review/g)).toHaveLength(7);
   expect(section(page, 'Variants')).toMatch(/etcd ?passed in 1:00$/);
   expect(page.each('tbody').at(-1)).toBe(`1 ${title} ${shortest.length} ${shortest.length + 1} (+1 over par)`);
 });
