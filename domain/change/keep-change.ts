@@ -1,6 +1,7 @@
 /** Writes the change log, for the site and for terminal commands. */
 import type { Prisma } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
+import { tellAll } from '../queue.ts';
 import type { ChangeOf } from './changes.ts';
 
 export type NewChange = ChangeOf & {
@@ -12,13 +13,13 @@ export type NewChange = ChangeOf & {
   about?: string | null;
 };
 
-type Transaction = Pick<Prisma.TransactionClient, 'account' | 'change'>;
+type Transaction = Prisma.TransactionClient;
 
 /** Logs a change. Pass the transaction that makes it, if there is one, so that neither commits without the other. */
 export const keepChange = (transaction: Transaction, change: NewChange): Promise<void> =>
   keepChanges(transaction, [change]);
 
-/** Logs any number of changes in two statements. */
+/** Logs any number of changes in three statements, and tells their cohorts' open pages. */
 export async function keepChanges(transaction: Transaction, changes: readonly NewChange[]): Promise<void> {
   const people = await transaction.account.findMany({
     where: { id: { in: changes.flatMap(({ by, about }) => [by, about]).filter((id) => typeof id === 'string') } },
@@ -30,4 +31,10 @@ export async function keepChanges(transaction: Transaction, changes: readonly Ne
     return { at: now(), byId: by, cohortId: cohort ?? null, aboutId: about ?? null, ...names, kind, detail };
   });
   await transaction.change.createMany({ data });
+  const cohorts = [...new Set(changes.flatMap(({ cohort }) => cohort ?? []))];
+  if (cohorts.length > 0)
+    await tellAll(
+      transaction,
+      cohorts.map((id) => ({ kind: 'cohort', id })),
+    );
 }

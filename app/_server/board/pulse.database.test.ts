@@ -1,11 +1,14 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it, vi } from 'vitest';
+import { keepChange } from '#domain/change/keep-change.ts';
 import { withClock } from '#domain/clock.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { grant } from '../attempt/grant.ts';
 import { archiveCohort, makeCohort } from '../cohort/cohorts.ts';
-import { joinCohort } from '../cohort/members.ts';
+import { joinCohort, leaveCohort } from '../cohort/members.ts';
 import { database } from '../database.ts';
+import { siteNews } from '../event-stream/news.ts';
+import { someTerm } from '../gradebook/testing/term.ts';
 import { after, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
 import { listening, statesOf } from '../testing/streams.ts';
@@ -59,6 +62,31 @@ it('a cohort’s page refreshes for new members, attempts and verdicts, but not 
   expect(await selectOptionalPulse(operator, randomUUID())).toBeNull();
   await archiveCohort(operator, made.id, true);
   expect(await pulse()).toBe('archived');
+});
+
+it('a cohort’s page hears of every logged change, and of leaving and rejoining', async () => {
+  const term = await someTerm();
+  const { cohortId: cohort, instructor } = term;
+  const learner = await term.member('Ada', { gradesStaySince: startedAt });
+  await database().cohort.update({ where: { id: cohort }, data: { joinCode: 'ABCDEFGH' } });
+  const pulse = () => withClock(startedAt, () => selectOptionalPulse(instructor, cohort));
+  const acts = [
+    () => keepChange(database(), { kind: 'kata-set', detail: { kata }, by: instructor.id, cohort }),
+    () => leaveCohort(learner, cohort),
+    () => joinCohort(learner, 'ABCDEFGH'),
+  ];
+  const pulses = new Set([await pulse()]);
+  await listening();
+  for (const act of acts) {
+    const heard = vi.fn();
+    const unsubscribe = siteNews().subscribe(heard, cohort);
+    await act();
+    await listening();
+    unsubscribe();
+    expect(heard).toHaveBeenCalledWith({ kind: 'cohort', id: cohort });
+    pulses.add(await pulse());
+  }
+  expect(pulses.size).toBe(4);
 });
 
 it('a cohort’s page does not refresh for a saved draft, but does for a new attempt', async () => {
