@@ -59,10 +59,10 @@ beforeAll(async () => {
 
 it('an instructor sees each learner’s progress, lateness and points', () => {
   expect(board.each('tr')).toEqual([
-    'Learner Raft 1 met it20 pointsdue 25 Oct etcd 1 met it5 points Explanations 1 met it Points of 25 Seen',
-    expect.stringMatching(/^Ada 1:00 late .*3 tries .* 25of 25 seen 3 min ago, Raft late$/),
-    expect.stringMatching(/^Ben overdue ×1 .* 0of 25 seen 5 min ago, Raft overdue$/),
-    expect.stringMatching(/^Cy 4 tries, same rule .* overdue ×4 /),
+    'Learner Raft 1 met it20 pointsdue 25 Oct etcd 1 met it5 points Points of 25 Seen',
+    expect.stringMatching(/^Ada 20 1:00 ×3 late .* 25of 25 3 min ago$/),
+    expect.stringMatching(/^Ben 1 try overdue .* 0of 25 5 min ago$/),
+    expect.stringMatching(/^Cy 4 tries, same rule .* 4 tries overdue /),
     expect.stringMatching(/^Di overdue.* not started/),
     'Ed not shared',
   ]);

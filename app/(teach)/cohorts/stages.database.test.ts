@@ -59,7 +59,7 @@ it('an instructor sees the stage of each learner who shares their work, and how 
   const page = await readThen(CohortPage, term.instructor, { params: { id: term.cohortId }, href: '/?sort=raft' });
   expect(page.each('tr').slice(1)).toEqual([
     expect.stringMatching(/^Di (?!.*at stage)/),
-    expect.stringMatching(/^Ada overdue .* at stage Restarts/),
+    expect.stringMatching(/^Ada 7 tries overdue Restarts .* at stage Restarts/),
     expect.stringMatching(/^Ben 4 tries, same rule .* at stage Restarts/),
     expect.stringMatching(/^Cy .* at stage A calm election/),
     expect.stringMatching(/^Flo (?!.*at stage)/),

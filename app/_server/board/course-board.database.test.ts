@@ -15,6 +15,7 @@ withServerDatabase();
 
 const [clocks, raft, etcd] = ['logical-clocks', 'raft-election', 'election-on-etcd'];
 const required = [clocks, raft, 'idempotent-payments', 'outage-postmortem'];
+const usualCourse = Object.fromEntries(required.map((kata) => [kata, {}]));
 const daysAgo = (days: number) => new Date(now.getTime() - days * 24 * 60 * minuteMs);
 const wall = (days: number) => daysAgo(days).toISOString().slice(0, 16);
 const passed = { kind: 'passed' };
@@ -26,7 +27,11 @@ beforeAll(async () => void (instructor = await someActor()));
 type Terms = Omit<Prisma.AssignmentCreateWithoutCohortInput, 'kata'>;
 
 /** A cohort that sets only the katas in `set`. */
-async function cohortOf(learners: Actor[], set: Record<string, Terms>, limits: { languages?: string[] } = {}) {
+async function cohortOf(
+  learners: Actor[],
+  set: Record<string, Terms>,
+  limits: { languages?: string[]; datesOnly?: boolean } = {},
+) {
   const assignments = [...new Set([...required, ...Object.keys(set)])].map((kata) => ({
     kata,
     isSet: kata in set,
@@ -63,17 +68,32 @@ async function tried(
   });
 }
 
-it('the board has a column per set kata and variant, and asks only for their explanations', async () => {
+it('the board has a column per set kata and variant', async () => {
   const learner = await someActor();
   await tried(learner, etcd, 1, [passed]);
   const { columns, work, times } = await cohortOf([learner], { [raft]: {}, [etcd]: {} });
-  expect(columns.map(({ id, set, counts }) => [id, set, counts])).toEqual([
-    ['raft', 'standard', true],
-    [etcd, 'standard', true],
-    ['sentences', 'standard', true],
+  expect(columns).toMatchObject([
+    { id: 'raft', counts: true },
+    { id: etcd, counts: true },
   ]);
-  expect(work[0]).toMatchObject({ met: 1, points: null, cells: [{ state: 'open' }, { state: 'met' }, { need: 1 }] });
+  expect(work[0]).toMatchObject({ met: 1, points: 1, cells: [{ points: 0 }, { state: 'met', points: 1 }] });
   expect(times.map(({ kata }) => kata)).toEqual([raft, etcd]);
+});
+
+it('a dated variant stays optional only in a cohort that was stored without points', async () => {
+  const set = { ...usualCourse, [etcd]: { due: wall(1) } };
+  const optional = async (datesOnly: boolean) =>
+    (await cohortOf([], set, { datesOnly })).columns.filter(({ counts }) => !counts).map(({ id }) => id);
+  expect([await optional(true), await optional(false)]).toEqual([[etcd], []]);
+});
+
+it('the default course marks a learner who is stuck on a variant, although it has no column', async () => {
+  const learner = await someActor();
+  await tried(learner, etcd, 1, Array<object>(4).fill(broke('one-leader')));
+  const { columns, work, rules } = await cohortOf([learner], usualCourse);
+  expect(columns.map(({ kata }) => kata)).toEqual(required);
+  expect(work[0]!.stuck).toMatchObject([{ mark: '4 tries, same rule' }]);
+  expect(rules).toMatchObject([{ kata: etcd, still: 1 }]);
 });
 
 it('the board counts no try, time, rule or trouble outside the course’s katas and languages', async () => {
@@ -110,16 +130,27 @@ it('a learner who has done all set or unlocked work is not shown as inactive', a
   expect(await marksWith({ [raft]: { opens: wall(3), locked: true } })).toEqual(['inactive 8 days']);
 });
 
-it('the board keeps a late pass late, and counts a missing explanation only in a course with points', async () => {
+it('a missing sentence is work left, until an instructor gives all the points', async () => {
+  const learner = await someActor();
+  await tried(learner, raft, 9, [passed]);
+  const { id, work } = await cohortOf([learner], { [raft]: {} });
+  expect(work[0]).toMatchObject({ met: 0, stuck: [{ mark: 'inactive 8 days' }] });
+  await database().adjustment.create({
+    data: { cohortId: id, accountId: learner.id, kata: raft, points: 1, earned: 0, reason: 'Oral.', createdAt: now },
+  });
+  expect((await withClock(now, () => selectOptionalBoard(instructor, id)))!.rows[0]!.work!.stuck).toEqual([]);
+});
+
+it('a due date covers the sentence, except in a cohort that was stored without points', async () => {
   const learners = [await someActor(), await someActor(), await someActor()];
   await tried(learners[0]!, raft, 5, [passed]);
   await tried(learners[1]!, raft, 1, [passed]);
-  const cellsWith = async (points: number) =>
-    (await cohortOf(learners, { [raft]: { due: wall(3), points } })).work.map(
+  const cellsWith = async (datesOnly: boolean) =>
+    (await cohortOf(learners, { [raft]: { due: wall(3) } }, { datesOnly })).work.map(
       ({ cells: [cell] }) => `${cell!.state} ${cell!.lateness}`,
     );
-  expect(await cellsWith(1)).toEqual(['met not-late', 'met late', 'open overdue']);
-  expect(await cellsWith(10)).toEqual(['partly overdue', 'partly overdue', 'open overdue']);
+  expect(await cellsWith(true)).toEqual(['no-sentence not-late', 'no-sentence late', 'open overdue']);
+  expect(await cellsWith(false)).toEqual(['no-sentence overdue', 'no-sentence overdue', 'open overdue']);
 });
 
 it('the board ranks a rule that one learner still breaks above one that all have fixed', async () => {

@@ -1,11 +1,12 @@
 /** Checks every dashboard figure against an independent count, from the learner's own work or the raw rows. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { variants } from '#content/catalogue.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Submission } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+import { selectOptionalCohort } from '../cohort/queries.ts';
+import { matrix } from '../export/matrix.ts';
 import type { Actor } from '../session/actor.ts';
 import {
   minuteMs,
@@ -71,24 +72,28 @@ describe('a cohort’s dashboard', () => {
     expect(board.rows.filter(({ work }) => work === null).map(({ id }) => id)).toEqual([reserved.id]);
   });
 
-  it('the board matches the cohort’s count on the learner’s home page, with the fastest time that counts', async () => {
+  it('the board and the matrix match the cohort’s count of the standard, with the fastest time that counts', async () => {
+    const { members } = (await selectOptionalCohort(instructor, cohortId))!;
+    const exported = await matrix.read(members, cohortId);
     let met = 0;
     for (const learner of learners) {
       const { requirements } = standingOf(
         forCohort((await selectLearnerWork(learner)).work, { cohortId, joinedMs: 0, leftMs: null }),
       );
-      const own = requirements.map(({ state, have, need, evidence }) => {
+      const own = requirements.map(({ state, have, evidence }) => {
         const times = evidence.flatMap((one) =>
           one.counting.kind !== 'counts' || one.kind === 'explanation'
             ? []
             : [one.kind === 'attempt' ? one.submission.usedMs : one.usedMs],
         );
-        return { state, have, need, bestMs: times.length > 0 ? Math.min(...times) : null };
+        return { state, have, bestMs: times.length > 0 ? Math.min(...times) : null };
       });
-      const cells = workOf(learner).cells.slice(0, own.length);
-      expect(cells.map(({ state, have, need, bestMs }) => ({ state, have, need, bestMs }))).toEqual(own);
-      expect(workOf(learner).met).toBe(own.filter(({ state }) => state === 'met').length);
-      met += workOf(learner).met;
+      const line = exported.get(learner.id)![0]!;
+      expect(line.cells.slice(0, 5)).toMatchObject(own);
+      expect(line.cells[4]!.tries).toBe(2);
+      expect(line.met).toBe(own.filter(({ state }) => state === 'met').length);
+      expect(workOf(learner).cells).toMatchObject(own.slice(0, 4).map(({ have, bestMs }) => ({ have, bestMs })));
+      met += line.met;
     }
     expect(met).toBeGreaterThan(3);
   });
@@ -96,12 +101,11 @@ describe('a cohort’s dashboard', () => {
   it('the board counts judged submissions and submitted texts as tries', async () => {
     for (const learner of learners) {
       const { id: accountId } = learner;
-      const [clocks, raft, payments, analyses, sentences] = workOf(learner).cells.map(({ tries }) => tries);
+      const [clocks, raft, payments, analyses] = workOf(learner).cells.map(({ tries }) => tries);
       expect(clocks).toBe((await judgedBy(learner, 'logical-clocks')).length);
       expect(raft).toBe((await judgedBy(learner, 'raft-election')).length);
       expect(payments).toBe((await judgedBy(learner, 'idempotent-payments')).length);
       expect(analyses).toBe(await database().writing.count({ where: { accountId, kind: 'analysis' } }));
-      expect(sentences).toBe(await database().writing.count({ where: { accountId, kind: 'explanation' } }));
     }
   });
 
@@ -178,16 +182,14 @@ describe('a cohort’s dashboard', () => {
       const create = { cohortId, kata: 'raft-election', due };
       await database().assignment.upsert({ where, create, update: { due } });
       const { columns, rows } = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
-      expect(columns.map((one) => one.due?.wall ?? null)).toEqual([
-        null,
-        due,
-        ...Array(3 + variants.length).fill(null),
-      ]);
+      expect(columns.map((one) => one.due?.wall ?? null)).toEqual([null, due, null, null]);
       const late = rows.filter(({ work }) => work?.cells[1]!.lateness === 'overdue');
       return late.map(({ id }) => id).toSorted();
     };
     await database().cohort.update({ where: { id: cohortId }, data: { timeZone: 'America/New_York' } });
-    const owing = learners.filter((learner) => workOf(learner).cells[1]!.state !== 'met').map(({ id }) => id);
+    const owing = learners
+      .filter((learner) => ['open', 'no-sentence'].includes(workOf(learner).cells[1]!.state))
+      .map(({ id }) => id);
     expect(owing.length).toBeGreaterThan(0);
     // Noon UTC is 08:00 there, and the minute that a date names is still in time.
     expect(await lateOf('2026-03-10T08:00')).toEqual([]);

@@ -93,7 +93,11 @@ describe('work that a learner assessed before joining', () => {
     const { cohort, learner } = await joinedComplete();
     const { met, cells, stuck } = await cohort.work();
     const states = ['met', 'met', 'met', 'in-review', 'in-review'];
-    expect({ met, stuck, states: cells.slice(0, 5).map(({ state }) => state) }).toEqual({ met: 3, stuck: [], states });
+    expect({ met, stuck, states: cells.map(({ state }) => state) }).toEqual({
+      met: 0,
+      stuck: [],
+      states: Array(4).fill('in-review'),
+    });
     const place = (await selectOptionalPlace(cohort.instructor, cohort.id, learner.id))!;
     const { work, writings } = await selectLearnerSheet(cohort.instructor, place);
     expect(work!.standing.requirements.map(({ state }) => state)).toEqual(states);
@@ -128,7 +132,7 @@ describe('work that a learner assessed before joining', () => {
     const pulse = await selectOptionalPulse(cohort.instructor, cohort.id);
     for (const id of [...analyses, ...sentences]) await cohort.review(id, 'accepted');
     expect(await selectOptionalPulse(cohort.instructor, cohort.id)).not.toBe(pulse);
-    expect([(await cohort.work()).met, await cohort.queue()]).toEqual([5, []]);
+    expect([(await cohort.work()).met, await cohort.queue()]).toEqual([4, []]);
     expect((await selectNextStep(learner)).kind).toBe('complete');
     expect((await readRecord(await issue(learner))).by).toEqual(Array(6).fill('Somebody'));
   });
@@ -153,13 +157,7 @@ describe('a self-assessed text that an instructor returns', () => {
     const { cohort, learner, argument, analyses, sentences } = await joinedComplete();
     const before = await issue(learner);
     for (const id of [argument, ...analyses, ...sentences]) await cohort.review(id, 'returned');
-    expect((await cohort.work()).cells.slice(0, 5).map(({ state }) => state)).toEqual([
-      'met',
-      'met',
-      'met',
-      'open',
-      'open',
-    ]);
+    expect((await cohort.work()).cells.map(({ state }) => state)).toEqual(Array(4).fill('returned'));
     expect((await selectStanding(learner)).met).toBe(5);
     const selfAssessed = { holds: true, by: Array(6).fill(null) };
     expect(await readRecord(before)).toEqual(selfAssessed);
@@ -192,7 +190,7 @@ describe('a self-assessed text that an instructor returns', () => {
     expect((await selectStanding(learner)).met).toBe(5);
 
     await cohort.review(revised.id, 'accepted');
-    expect((await cohort.work()).cells[3]).toMatchObject({ state: 'met', have: 2 });
+    expect((await cohort.work()).cells[3]).toMatchObject({ missing: ['review'], have: 2 });
     expect(await readRecord(record)).toEqual({ holds: true, by: Array(6).fill(null) });
     await withdrawRecord(learner, record);
     expect((await readRecord(await issue(learner))).by.slice(0, 2)).toEqual(['Somebody', 'Somebody']);
@@ -224,7 +222,7 @@ it('a member gains nothing by leaving, assessing their own sentence and rejoinin
   const writing = await explain(learner, bananas);
   expect(await recordSelfAssessment(learner, { writing, marks: allMet })).toMatchObject({ outcome: 'accepted' });
   await cohort.join(learner);
-  expect((await cohort.work()).cells[4]).toMatchObject({ state: 'in-review', have: 0 });
+  expect((await cohort.work()).cells[1]!.missing).toEqual(['pass', 'review']);
   expect(await cohort.queue()).toEqual([writing]);
   const differs = async () =>
     countsLess((await selectProgress(learner)).cohorts[0]!.standing, await selectStanding(learner));
@@ -254,23 +252,23 @@ it('a text that its writer marked as needing work stays out of the queue, and it
     marks: { ...allMet, durable: 'missing' },
   });
   await cohort.join(learner);
-  expect([(await cohort.work()).cells[4]!.state, await cohort.queue()]).toEqual(['open', []]);
+  expect([(await cohort.work()).cells[1]!.missing.at(-1), await cohort.queue()]).toEqual(['new-sentence', []]);
   const second = await explain(learner, sentence);
-  expect([(await cohort.work()).cells[4]!.state, await cohort.queue()]).toEqual(['in-review', [second]]);
+  expect([(await cohort.work()).cells[1]!.missing.at(-1), await cohort.queue()]).toEqual(['review', [second]]);
 });
 
-it('the latest review by any instructor counts in each of a learner’s cohorts', async () => {
+it('an acceptance counts on each cohort’s board, and a return only on its own', async () => {
   const { cohort: autumn, learner, sentences } = await joinedComplete();
   const [first] = sentences as [string];
   const spring = await someCohort('Spring');
   await spring.join(learner);
   expect((await selectProgress(learner)).cohorts.map(({ name }) => name)).toEqual(['Autumn', 'Spring']);
-  const counted = async () => [(await autumn.work()).cells[4]!.have, (await spring.work()).cells[4]!.have];
+  const counted = async () => [(await autumn.work()).points, (await spring.work()).points];
   await autumn.review(first, 'accepted');
   expect(await counted()).toEqual([1, 1]);
   expect(await spring.queue()).not.toContain(first);
   await spring.review(first, 'returned');
-  expect(await counted()).toEqual([0, 0]);
+  expect(await counted()).toEqual([1, 0]);
 });
 
 it('a removed account is in none of a cohort’s exports, lists or queues', async () => {

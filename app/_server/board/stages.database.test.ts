@@ -65,7 +65,12 @@ async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' 
       board,
       work: board.rows[0]!.work!,
       sheet: await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort.id, learner.id))!),
-      exported: (await matrix.read(members.filter(({ id }) => id === learner.id))).get(learner.id)![0]!,
+      exported: (
+        await matrix.read(
+          members.filter(({ id }) => id === learner.id),
+          cohort.id,
+        )
+      ).get(learner.id)![0]!,
       history: (await listAttempts(learner, { limit: 1 }))[0]!,
       timeline: (await selectOptionalTimeline(instructor, attempt.id, { measure }))!,
     };
@@ -104,7 +109,7 @@ it('a verdict that skips stages fixes a rule only if it judged that rule', async
 
 it('a pass of a part sets no time, and meets only half of the requirement', async () => {
   const { instructor, board, work, sheet, timeline } = await after([partPassed], 'from_memory');
-  expect(work.cells[0]).toMatchObject({ state: 'partly', have: 1, bestMs: null, stage: 1 });
+  expect(work.cells[0]).toMatchObject({ state: 'open', have: 1, bestMs: null, stage: 1 });
   expect(board.times[0]).toMatchObject({ kata, timesMs: [], medianMs: null });
   expect(timeline.passed?.covers).toBe('Covers the clock rules only');
   const name = await selectOptionalSubmissionName(instructor, sheet.attempts[0]!.submissions[0]!.id);

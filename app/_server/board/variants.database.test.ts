@@ -49,7 +49,7 @@ beforeAll(async () => {
     ...learners.map(({ id }) => ({ accountId: id, role: 'learner' as const, sharesSince: startedAt })),
   ];
   const assignments = { create: { kata, due: '2026-03-09T12:00' } };
-  const data = { name: 'A cohort', joinCode: 'VARIANTS', memberships: { create }, assignments };
+  const data = { name: 'A cohort', joinCode: 'VARIANTS', datesOnly: true, memberships: { create }, assignments };
   cohort = (await database().cohort.create({ data })).id;
 });
 
@@ -60,13 +60,13 @@ async function boardAt(at: Date) {
 
 test('the board shows who passed a variant in time and who is late, and no requirement moves', async () => {
   const { work, times, rules } = await boardAt(now);
-  expect(work.map(({ cells: { 5: etcd } }) => [etcd!.state, etcd!.bestMs, etcd!.tries, etcd!.lateness])).toEqual([
+  expect(work.map(({ cells: { 2: etcd } }) => [etcd!.state, etcd!.bestMs, etcd!.tries, etcd!.lateness])).toEqual([
     ['met', 12 * minuteMs, 7, 'late'],
     ['open', null, 6, 'overdue'],
     ['open', null, 5, 'overdue'],
   ]);
   expect(
-    work.flatMap(({ cells }) => cells.slice(0, 5)).filter(({ state, tries }) => state !== 'open' || tries > 0),
+    work.flatMap(({ cells }) => cells.toSpliced(2, 1)).filter(({ state, tries }) => state !== 'open' || tries > 0),
   ).toEqual([]);
   expect(times.map((one) => one.kata).slice(1, 4)).toEqual(['raft-election', kata, 'idempotent-payments']);
   expect(times[2]).toMatchObject({ limitMs: 30 * minuteMs, timesMs: [12 * minuteMs] });

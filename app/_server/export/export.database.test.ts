@@ -153,13 +153,14 @@ describe('an export', () => {
     expect(await partsIn('submissions.csv', 'part')).toEqual(['process', 'process']);
   });
 
-  it('an export has the same figures as the board', async () => {
+  it('an export has the same counts as the board', async () => {
     const { rows } = (await selectOptionalBoard(instructor, cohort))!;
     for (const line of await linesOf('matrix.csv')) {
       const work = rows.find(({ id }) => id === line['account_id'])!.work;
-      expect(line['requirements_met']).toBe(work === null ? '' : String(work.met));
-      for (const [index, { number }] of standard.entries())
-        expect(line[`requirement_${number}_state`]).toBe(work?.cells[index]!.state ?? '');
+      for (const [index, { number }] of standard.slice(0, 4).entries()) {
+        expect(line[`requirement_${number}_counted`]).toBe(String(work?.cells[index]!.have ?? ''));
+        expect(line[`requirement_${number}_tries`]).toBe(String(work?.cells[index]!.tries ?? ''));
+      }
     }
   });
 

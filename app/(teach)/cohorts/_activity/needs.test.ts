@@ -8,7 +8,14 @@ const nowMs = 1000 * hourMs;
 function learner(name: string, hoursAgo: number | null, { stuck = hoursAgo !== null, atWork = false } = {}): BoardRow {
   const seenMs = hoursAgo === null ? null : nowMs - hoursAgo * hourMs;
   const reasons = stuck ? [{ mark: '6 tries', why: 'The last 6 tries failed.' }] : [];
-  return { id: name, name, atWork, work: { cells: [], met: 0, points: null, seenMs, stuck: reasons } };
+  return {
+    id: name,
+    name,
+    section: null,
+    left: false,
+    atWork,
+    work: { cells: [], met: 0, points: 0, seenMs, stuck: reasons },
+  };
 }
 
 const rows = [
@@ -19,7 +26,8 @@ const rows = [
   learner('Fir', 0.1),
   learner('Hickory', null),
   learner('Oak', 0, { stuck: false }),
-  { id: 'Pine', name: 'Pine', atWork: false, work: null },
+  { ...learner('Pine', null), work: null },
+  { ...learner('Rowan', null), left: true },
 ];
 const request = {
   id: 'one',

@@ -46,7 +46,7 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
           <Link href={href} className="quiet truncate" data-stop="name" tabIndex={tabbable ? 0 : -1}>
             <bdi>{visibleText(name)}</bdi>
           </Link>
-          {left && <span className="tag">left</span>}
+          {left && <span className="tag"> left</span>}
           {reason && (
             <Tip
               tip={[reason, ...others].map(({ why }) => (

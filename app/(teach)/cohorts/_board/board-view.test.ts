@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { courseOf } from '#content/course/course.ts';
-import { syllabusOf } from '#content/course/syllabus.ts';
-import type { BoardCell, BoardRow } from '#server/board/board.ts';
-import { columnsOf } from '#server/board/select-board.ts';
-import { countShown, queryOf, rowsOf, viewOf } from './board-view.ts';
+import type { BoardCell, BoardColumn, BoardRow } from '#server/board/board.ts';
+import { countShown, queryOf, rowsOf, sectionsOf, viewOf } from './board-view.ts';
 import { packRows, unpackRows } from './packed-rows.ts';
 
 const cell = (over: Partial<BoardCell> = {}): BoardCell => ({
   state: 'open',
   have: 0,
-  need: 1,
+  points: 0,
+  adjusted: 'no',
+  missing: [],
   bestMs: null,
   stage: null,
   tries: 0,
@@ -26,11 +25,13 @@ const learner = (
 ): BoardRow => ({
   id: name,
   name,
+  section: name < 'C' ? 'Lab 10' : 'Lab 2',
+  left: false,
   atWork: name === 'Novák',
   work: {
-    cells: [cell(clocks), cell(), cell(), cell(), cell(), cell(etcd), cell(), cell(), cell()],
-    points: null,
-    met: clocks.state === 'met' ? 5 : 0,
+    cells: [cell(clocks), cell(etcd)],
+    points: 0,
+    met: clocks.state === 'met' ? 1 : 0,
     seenMs: 1,
     stuck: [],
     ...over,
@@ -42,14 +43,19 @@ const rows: BoardRow[] = [
   learner('Aiko', { state: 'met', bestMs: 900 }),
   learner('Ben', { tries: 4, lateness: 'overdue', stage: 0 }, { stuck, seenMs: 9 }),
   learner('Clara', { state: 'met', bestMs: 500 }, { seenMs: null }),
-  { id: 'Dan', name: 'Dan', atWork: false, work: null },
+  { id: 'Dan', name: 'Dan', section: null, left: false, atWork: false, work: null },
   learner('Novák', { state: 'in-review' }, {}, { state: 'met', lateness: 'excused', pasted: true }),
 ];
-const columns = columnsOf(
-  syllabusOf(courseOf({ languages: [], incidents: [], datesOnly: false, assignments: [] })),
-  'UTC',
-  new Map(),
-);
+const columns = ['clocks', 'election-on-etcd'].map((id): BoardColumn => ({
+  id,
+  title: id,
+  hint: id,
+  kata: id,
+  stages: [],
+  counts: id === 'clocks',
+  due: null,
+  points: 10,
+}));
 const names = (query: string, table = { columns, rows }) =>
   rowsOf(table, viewOf(new URLSearchParams(query))).map(({ name }) => name);
 
@@ -61,37 +67,59 @@ describe('the board', () => {
 
   it('the board filters and counts learners who are stuck, late, at work or complete', () => {
     expect(names('show=stuck')).toEqual(['Ben']);
-    expect(names('show=late')).toEqual(['Ben']);
+    expect(names('show=late')).toEqual(['Ben', 'Novák']);
     expect(names('show=at-work')).toEqual(['Novák']);
     expect(names('show=complete')).toEqual(['Aiko', 'Clara']);
-    expect(countShown({ columns, rows }, 'standard')).toEqual({
+    expect(countShown({ columns, rows }, '')).toEqual({
       all: 5,
       'not-started': 1,
       stuck: 1,
-      late: 1,
+      late: 2,
       'at-work': 1,
       complete: 2,
     });
   });
 
-  it('the board sorts by a variant, and counts lateness only in the columns shown', () => {
-    expect(names('columns=variants&sort=election-on-etcd')[0]).toBe('Novák');
-    expect(names('columns=variants&show=late')).toEqual(['Novák']);
+  it('a section narrows the other filters and their counts', () => {
+    expect(sectionsOf(rows)).toEqual(['Lab 2', 'Lab 10']);
+    expect(names('section=Lab+2')).toEqual(['Clara', 'Novák']);
+    expect(names('section=Lab+2&show=late')).toEqual(['Novák']);
+    expect(names('section=Lab+2&find=ben')).toEqual([]);
+    expect(countShown({ columns, rows }, 'Lab 2')).toMatchObject({ all: 2, stuck: 0, late: 1, complete: 1 });
   });
 
-  it('the board sorts by points if the course has them', () => {
+  it('a kata sorts by its points before its state', () => {
+    const scored = [learner('Aiko', { state: 'met', adjusted: 'yes' }), learner('Ben', { points: 2.5 })];
+    expect(names('sort=clocks', { columns, rows: scored })).toEqual(['Ben', 'Aiko']);
+  });
+
+  it('the board sorts by the total of points', () => {
     const scored = [learner('Aiko', { state: 'met' }, { points: 10 }), learner('Ben', {}, { points: 40 })];
     expect(names('sort=met', { columns, rows: scored })).toEqual(['Ben', 'Aiko']);
   });
 
-  it('an old link opens although the course no longer has its columns', () => {
-    const table = { columns: columns.slice(0, 1), rows };
-    expect(names('columns=variants&sort=raft', table)).toEqual(['Aiko', 'Ben', 'Clara', 'Novák', 'Dan']);
-    expect(names('columns=variants&show=late', table)).toEqual(['Ben']);
+  it('an old link opens although its view, column or section is gone', () => {
+    expect(names('columns=variants&sort=election-on-etcd')[0]).toBe('Novák');
+    expect(names('sort=raft')).toEqual(['Aiko', 'Ben', 'Clara', 'Novák', 'Dan']);
+    expect(names('sort=-sentences&section=Lab+3')).toEqual(names(''));
   });
 
-  it('the board’s rows reach the browser unchanged', () => {
-    expect(unpackRows(packRows(rows))).toEqual(rows);
+  it('the board’s rows reach the browser unchanged, even if cells differ in one field', () => {
+    const other: BoardCell = {
+      state: 'returned',
+      points: 3.33,
+      adjusted: 'overtaken',
+      missing: ['new-argument'],
+      lateness: 'late',
+      have: 1,
+      bestMs: 0,
+      tries: 2,
+      pasted: true,
+      stage: 0,
+    };
+    const varied = Object.entries(other).map(([field, value]) => learner(field, { [field]: value }, { stuck }));
+    const all = [...rows, ...varied, { ...learner('Zoe'), left: true, section: '__proto__' }];
+    expect(unpackRows(packRows(all))).toEqual(all);
   });
 
   it('the search finds any part of a name, without its accents', () => {
@@ -99,7 +127,7 @@ describe('the board', () => {
     expect(names('find=A+a')).toEqual(['Aiko', 'Clara', 'Dan', 'Novák']);
   });
 
-  it('a requirement sorts by state, then time, and learners who share nothing always come last', () => {
+  it('equal points sort by state, then time, and learners who share nothing always come last', () => {
     expect(names('sort=clocks')).toEqual(['Clara', 'Aiko', 'Novák', 'Ben', 'Dan']);
     expect(names('sort=-clocks')).toEqual(['Ben', 'Novák', 'Aiko', 'Clara', 'Dan']);
   });
@@ -110,7 +138,7 @@ describe('the board', () => {
 });
 
 describe('a view’s address', () => {
-  it.each(['', '?show=stuck', '?columns=variants&sort=election-on-etcd', '?show=at-work&find=no+k&sort=-seen'])(
+  it.each(['', '?show=stuck', '?section=A%26B+%231&sort=election-on-etcd', '?show=at-work&find=no+k&sort=-seen'])(
     'the query %j survives being read and written',
     (query) => {
       expect(queryOf(viewOf(new URLSearchParams(query)))).toBe(query);

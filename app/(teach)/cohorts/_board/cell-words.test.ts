@@ -1,84 +1,60 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { BoardCell } from '#server/board/board.ts';
-import { agoText, cellWords, lateWords, lineWords } from './cell-words.ts';
+import { agoText, cellWords } from './cell-words.ts';
 
 const blank: BoardCell = {
   state: 'open',
   have: 0,
-  need: 2,
+  points: 0,
+  adjusted: 'no',
+  missing: ['pass'],
   bestMs: null,
   tries: 0,
   stage: null,
   pasted: false,
   lateness: 'not-late',
 };
-const words = (cell: Partial<BoardCell>) => cellWords({ ...blank, ...cell });
+const met = { state: 'met', points: 20, missing: [], have: 1, bestMs: 664_000, stage: 'passed' } as const;
+const passed = { ...met, points: 0 };
 
-describe('a cell', () => {
-  it('a met requirement’s cell shows the fastest time and the number of tries', () => {
-    const met = { state: 'met', have: 2, bestMs: 664_000 } as const;
-    expect(words({ ...met, tries: 3 })).toEqual({ figure: '11:04', aside: '×3', spoken: 'met, 11:04, 3 tries' });
-    expect(words({ ...met, tries: 1, pasted: true })).toEqual({
-      figure: '11:04',
-      aside: '',
-      spoken: 'met, 11:04, 1 try, pasted',
-    });
-  });
-
-  it('a cell shows the progress of written or half-done work', () => {
-    expect(words({ state: 'met', have: 2, tries: 2 })).toMatchObject({ figure: '2 of 2', aside: '×2' });
-    expect(words({ state: 'in-review', have: 1 }).spoken).toBe('in review, 1 of 2');
-    expect(words({ state: 'in-review', tries: 1 }).figure).toBe('0 of 2');
-  });
-
-  it('a cell falls back on the number of tries, and is empty without any', () => {
-    expect(words({ tries: 7 })).toEqual({ figure: '7 tries', aside: '', spoken: 'not met, 7 tries' });
-    expect(words({ tries: 1 }).figure).toBe('1 try');
-    expect(words({})).toEqual({ figure: '', aside: '', spoken: 'not met' });
-  });
-});
-
-it('a cell tells overdue, late and excused work apart in words', () => {
-  const met = { state: 'met', have: 2, bestMs: 664_000, tries: 3 } as const;
-  expect(words({ state: 'partly', have: 1, tries: 3, lateness: 'overdue' })).toEqual({
-    figure: 'overdue',
-    aside: '×3',
-    spoken: 'partly met, overdue, 1 of 2, 3 tries',
-  });
-  expect(words({ ...met, lateness: 'late' })).toEqual({
-    figure: '11:04',
-    aside: 'late',
-    spoken: 'met, submitted late, 11:04, 3 tries',
-  });
-  expect(words({ ...met, lateness: 'excused' })).toMatchObject({
-    aside: 'excused',
-    spoken: 'met, lateness excused, 11:04, 3 tries',
-  });
-  expect(words({ lateness: 'excused' })).toEqual({ figure: '', aside: 'excused', spoken: 'not met, lateness excused' });
-  expect(lateWords({ ...blank, lateness: 'overdue' }, { title: 'Raft' })).toBe(', Raft overdue');
-});
-
-it('a cell says that a kata’s points only wait for its explanation', () => {
-  const passed = { have: 2, bestMs: 664_000, tries: 1 };
-  expect(words({ ...passed, state: 'partly' })).toMatchObject({
-    figure: 'to explain',
-    spoken: 'partly met, 11:04, 1 try, explanation missing',
-  });
-  expect(words({ ...passed, state: 'in-review' }).spoken).toBe('in review, 11:04, 1 try, explanation in review');
+it.each<[shown: string, spoken: string, cell: Partial<BoardCell>]>([
+  ['', 'not met', {}],
+  ['1 try', 'not met, 1 try', { tries: 1 }],
+  ['20 11:04 ×3', 'met, 20 of 20 points, 11:04, 3 tries, pasted', { ...met, tries: 3, pasted: true }],
+  ['20 11:04 late', 'met, 20 of 20 points, submitted late, 11:04', { ...met, lateness: 'late' }],
+  ['overdue', 'not met, overdue', { lateness: 'overdue' }],
+  ['excused', 'not met, lateness excused', { lateness: 'excused' }],
+  ['3.33 Logs', 'partly met, 3.33 of 20 points, at stage Logs, needs a timed pass', { points: 3.33, stage: 1 }],
+  ['All stages hold', 'not met, all stages hold', { stage: 'passed' }],
+  ['18.5*', 'not met, 18.5 of 20 points, adjusted', { points: 18.5, adjusted: 'yes' }],
+  [
+    '0* 11:04 now earns more',
+    'met, 0 of 20 points, adjusted, and the work now earns more, 11:04',
+    { ...passed, adjusted: 'overtaken' },
+  ],
+  [
+    '0 11:04 no sentence',
+    'partly met, 0 of 20 points, 11:04, needs the one-sentence explanation',
+    { ...passed, state: 'no-sentence', missing: ['sentence'] },
+  ],
+  [
+    '0 11:04 to revise',
+    'partly met, 0 of 20 points, 11:04, needs a revised argument',
+    { ...passed, state: 'returned', missing: ['new-argument'] },
+  ],
+  [
+    '0 11:04 in review',
+    'in review, 0 of 20 points, 11:04, needs an instructor’s review',
+    { ...passed, state: 'in-review', missing: ['review'] },
+  ],
+])('a cell shows %j, and says %j', (shown, said, cell) => {
+  const { spoken, ...parts } = cellWords({ ...blank, ...cell }, { points: 20, stages: ['Votes', 'Logs'] });
+  expect(Object.values(parts).filter(Boolean).join(' ')).toBe(shown);
+  expect(spoken).toBe(said);
 });
 
 it('the board says roughly when a learner was last seen', () => {
   const ago = (minutes: number) => agoText(0, minutes * 60_000);
   expect([1, 12, 60, 23 * 60, 24 * 60, 9 * 24 * 60].map(ago)).toEqual(['now', '12 min', '1 h', '23 h', '1 d', '9 d']);
   expect(agoText(null, 0)).toBe('');
-});
-
-it('on a phone, a learner’s row spells out a variant’s time or tries, and a kata’s stage', () => {
-  const cell: BoardCell = { ...blank, need: 1 };
-  const cells: BoardCell[] = [cell, { ...cell, tries: 3 }, { ...cell, state: 'met', have: 1, bestMs: 664_000 }];
-  const etcd = { title: 'etcd', set: 'variants', stages: [] } as const;
-  const clocks = { title: 'Clocks', set: 'standard', stages: ['Process', 'simulate'] } as const;
-  expect(cells.map((one) => lineWords(one, etcd))).toEqual(['', ', etcd: 3 tries', ', etcd: 11:04']);
-  expect(cells.map((one) => lineWords(one, clocks))).toEqual(['', '', '']);
-  expect(lineWords({ ...cell, stage: 1 }, clocks)).toBe(', Clocks at “simulate”');
 });
