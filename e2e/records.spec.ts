@@ -82,17 +82,17 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
     await signIn(teaching, installation, other);
     const instructor = await teaching.newPage();
     await instructor.goto(`/cohorts/${cohort}`);
-    await expect(instructor.getByRole('link', { name: 'Review 6' })).toBeVisible();
+    await expect(instructor.getByRole('link', { name: 'Review 7' })).toBeVisible();
     const raft = { accountId: account.id, kind: 'explanation' as const, kata: 'raft-election' };
     await instructor.goto(`/reviews/${(await database.writing.findFirstOrThrow({ where: raft })).id}`);
-    await expect(instructor.getByText('Self-assessed:')).toHaveCount(6);
+    await expect(instructor.getByText('Self-assessed:')).toHaveCount(7);
     await expect(instructor.getByText('they have seen the key')).toBeVisible();
     await expect(instructor.getByText('0 of 3 marked')).toBeVisible();
     await takeScreenshots(instructor, 'review-self-assessed');
     await instructor.keyboard.press('r');
     await instructor.getByRole('dialog').getByLabel('Reasons').fill('Say why two leaders are impossible.');
     await instructor.keyboard.press('Control+Enter');
-    await expect(instructor.getByText('Self-assessed:')).toHaveCount(5);
+    await expect(instructor.getByText('Self-assessed:')).toHaveCount(6);
     await teaching.close();
 
     await page.reload();

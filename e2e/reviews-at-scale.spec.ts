@@ -43,6 +43,7 @@ test('an instructor filters the queue, reuses a remark and accepts a page of exp
     await expect(page.getByRole('radio').first()).toBeEnabled();
     await page.keyboard.press('r');
     const reasons = page.getByRole('dialog').getByLabel('Reasons');
+    await expect(reasons).toHaveAccessibleDescription(/their points for this kata stay at 0 of 1/);
     await reasons.fill(remark);
     await page.keyboard.press('Control+s');
     await expect(page.getByText('Saved. Type / to insert it')).toBeVisible();

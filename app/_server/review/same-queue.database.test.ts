@@ -47,6 +47,8 @@ async function writeHistory(random: Random, accountId: string, cohorts: string[]
             createdAt: new Date(ms + turn),
           });
         }
+        // Nobody can replace a finished text that has no review.
+        if (complete && reviews.at(-1)?.writingId !== id) break;
       }
   await database().writing.createMany({ data: writings });
   await database().review.createMany({ data: reviews });

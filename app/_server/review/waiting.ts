@@ -8,13 +8,15 @@ import type { QueueFilter } from './queue-filter.ts';
 
 const { sql, empty } = Prisma;
 
-/** Each learner's section `s`, from the roster's row that gradebook/students.ts picks. Unused, it costs nothing. */
-const sections = sql`
-  left join (
-    select distinct on ("cohortId", "accountId") "cohortId", "accountId", section from "Invitation"
-    where "accountId" is not null
-    order by "cohortId", "accountId", "unlistedAt" desc nulls first, "invitedAt" desc, id desc
-  ) as s on s."cohortId" = l."cohortId" and s."accountId" = l."accountId"`;
+/**
+ * The section of the learner `l`, from the roster's row that gradebook/students.ts picks: an object keeps a key's last
+ * value. PostgreSQL builds the object once, whereas a join is slow until a new roster has statistics.
+ */
+const sectionOfLearner = (actor: Actor): Prisma.Sql => sql`((
+  select jsonb_object_agg("accountId"::text || "cohortId", section order by "unlistedAt" nulls last, "invitedAt", id)
+  from "Invitation" where "accountId" is not null and "cohortId" = any(array(
+    select "cohortId" from "Membership" where "accountId" = ${actor.id}::uuid and role = 'instructor'))
+) ->> (l."accountId"::text || l."cohortId"))`;
 
 /**
  * Whether the review `r` ends the wait of `w` in the cohort of `l`, by the rules of content/standing/cohort-count.ts.
@@ -26,6 +28,13 @@ const settles = sql`case
   else r.outcome = 'accepted' or l."cohortId" = any(r."cohortIds") or r."cohortIds" = '{}'
     or (r."createdAt" < l."joinedAt" and w.kind <> 'argument') end`;
 
+/** Whether the cohort of `l` sees a later version of `w`. Only a reviewed text can have one, so few texts need this. */
+const isReplaced = sql`exists (
+  select from "Writing" n
+  where n."accountId" = w."accountId" and n.kind = w.kind and n.kata = w.kata and n."createdAt" > w."createdAt"
+    and n.incident is not distinct from w.incident and n."attemptId" is not distinct from w."attemptId"
+    and n.complete and (l."leftAt" is null or n."createdAt" < l."leftAt"))`;
+
 /**
  * Pairs each waiting text `w` with each membership `l` through which this actor reviews it. Only the newest version that
  * a cohort sees can wait there. A removed account's texts wait until it is restored.
@@ -33,21 +42,15 @@ const settles = sql`case
 const waitingFor = (actor: Actor, { cohort, section, kind, incident, kata }: QueueFilter): Prisma.Sql => sql`
   from "Membership" i
   join "Cohort" c on c.id = i."cohortId" and c."closedAt" is null
-  join "Membership" l on l."cohortId" = c.id and l.role = 'learner' ${sections}
+  join "Membership" l on l."cohortId" = c.id and l.role = 'learner'
   join "Account" a on a.id = l."accountId" and a."removedAt" is null
   join "Writing" w on w."accountId" = l."accountId" and w.complete
     and (l."leftAt" is null or (l."joinedAt" <= w."createdAt" and l."leftAt" > w."createdAt"))
   where i."accountId" = ${actor.id}::uuid and i.role = 'instructor' and i."leftAt" is null
     and w."accountId" <> i."accountId" and ${reviewableIn(sql`w.incident`, sql`l."cohortId"`)}
-    and not exists (select from "Review" r where r."writingId" = w.id and ${settles})
-    and not exists (
-      select from "Writing" n
-      where n."accountId" = w."accountId" and n.kind = w.kind and n.kata = w.kata and n."createdAt" > w."createdAt"
-        and n.incident is not distinct from w.incident and n."attemptId" is not distinct from w."attemptId"
-        and n.complete and (l."leftAt" is null or n."createdAt" < l."leftAt")
-    )
+    and not exists (select from "Review" r where r."writingId" = w.id and (${settles} or ${isReplaced}))
     ${cohort === undefined ? empty : sql`and c.id = ${cohort}::uuid`}
-    ${section === undefined ? empty : sql`and s.section = ${section}`}
+    ${section === undefined ? empty : sql`and ${sectionOfLearner(actor)} = ${section}`}
     ${kind === undefined ? empty : sql`and w.kind = ${kind}::"WritingKind"`}
     ${incident === undefined ? empty : sql`and w.incident = ${incident}`}
     ${kata === undefined ? empty : sql`and w.kata = ${kata}`}`;
@@ -81,7 +84,8 @@ export interface Tally {
 export const tallyWaiting = (actor: Actor): Promise<Tally[]> => database().$queryRaw<Tally[]>`
   select cohorts, sections, kind::text, kata, incident, count(*)::int as count
   from (
-    select array_agg(c.id::text) as cohorts, array_agg(coalesce(s.section, '')) as sections, w.kind, w.kata, w.incident
+    select array_agg(c.id::text) as cohorts, array_agg(coalesce(${sectionOfLearner(actor)}, '')) as sections,
+      w.kind, w.kata, w.incident
     ${waitingFor(actor, {})} group by w.id
   ) as waiting
   group by cohorts, sections, kind, kata, incident`;
