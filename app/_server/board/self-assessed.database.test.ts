@@ -101,7 +101,7 @@ describe('work that a learner assessed before joining', () => {
     const place = (await selectOptionalPlace(cohort.instructor, cohort.id, learner.id))!;
     const { work, writings } = await selectLearnerSheet(cohort.instructor, place);
     expect(work!.standing.requirements.map(({ state }) => state)).toEqual(states);
-    expect(writings.filter(({ review }) => review.kind === 'accepted').map(({ kind }) => kind)).toEqual(['argument']);
+    expect(writings.filter(({ review }) => review.kind !== 'waiting')).toEqual([]);
   });
 
   it('self-assessed work is in review in the exports', async () => {
@@ -118,8 +118,8 @@ describe('work that a learner assessed before joining', () => {
   });
 
   it('self-assessed work waits, marked as such, in the instructors’ queue and in no operator’s', async () => {
-    const { cohort, analyses, sentences } = await joinedComplete();
-    expect((await cohort.queue()).toSorted()).toEqual([...analyses, ...sentences].toSorted());
+    const { cohort, argument, analyses, sentences } = await joinedComplete();
+    expect((await cohort.queue()).toSorted()).toEqual([argument, ...analyses, ...sentences].toSorted());
     for (const waiting of await listWaiting(cohort.instructor))
       expect(waiting).toMatchObject({ selfAssessed: true, again: false });
     const operator = await someActor(true);
@@ -128,9 +128,9 @@ describe('work that a learner assessed before joining', () => {
   });
 
   it('self-assessed work counts once an instructor accepts it, and the cohort’s page hears of that', async () => {
-    const { cohort, learner, analyses, sentences } = await joinedComplete();
+    const { cohort, learner, argument, analyses, sentences } = await joinedComplete();
     const pulse = await selectOptionalPulse(cohort.instructor, cohort.id);
-    for (const id of [...analyses, ...sentences]) await cohort.review(id, 'accepted');
+    for (const id of [argument, ...analyses, ...sentences]) await cohort.review(id, 'accepted');
     expect(await selectOptionalPulse(cohort.instructor, cohort.id)).not.toBe(pulse);
     expect([(await cohort.work()).met, await cohort.queue()]).toEqual([4, []]);
     expect((await selectNextStep(learner)).kind).toBe('complete');
