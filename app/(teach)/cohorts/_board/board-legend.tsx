@@ -32,7 +32,7 @@ export function BoardLegend({ columns }: { columns: readonly BoardColumn[] }) {
       <span>
         <b>5*</b> adjusted
       </span>
-      <span>11:04 best time (min:s)</span>
+      <span>11:04 best time</span>
       <span>×3 tries</span>
       <span>
         <u>11:04</u> pasted

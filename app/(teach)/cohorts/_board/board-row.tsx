@@ -99,8 +99,17 @@ function KataCell({ cell, column }: { cell: BoardCell; column: BoardColumn }) {
       <div aria-hidden="true" title={spoken} data-kata={column.title}>
         <CellGlyph state={shownState(cell)} lateness={cell.lateness} />
         {points && <b>{points}</b>}
-        {time && <small>{cell.pasted ? <u>{time}</u> : time}</small>}
-        {tries && <small>{tries}</small>}
+        {(time || tries) && (
+          <small>
+            {cell.pasted ? (
+              <>
+                <u>{time}</u> {tries}
+              </>
+            ) : (
+              `${time} ${tries}`
+            )}
+          </small>
+        )}
         {warning && <small className="board-warning">{warning}</small>}
         {note && <small className="board-note">{note}</small>}
       </div>

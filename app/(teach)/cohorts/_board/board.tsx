@@ -56,6 +56,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
   return (
     <section
       className="board"
+      style={{ '--katas': columns.length } as React.CSSProperties}
       data-crowded={columns.length > roomyColumnsMax || undefined}
       aria-label="Progress in the course"
     >

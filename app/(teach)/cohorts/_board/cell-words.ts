@@ -46,7 +46,7 @@ export interface CellWords {
   points: string;
   /** The fastest that counts. */
   time: string;
-  /** "×3" after the points or a time, and "3 tries" alone. */
+  /** "×3" after a time, and "3 tries" alone. */
   tries: string;
   /** Its lateness, and whether the work has overtaken an adjustment. */
   warning: string;
@@ -67,7 +67,7 @@ export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points' | 
   return {
     points,
     time,
-    tries: points === '' ? triesText : tries < 2 ? '' : `×${tries}`,
+    tries: time === '' ? triesText : tries < 2 ? '' : `×${tries}`,
     warning: listed(lateness !== 'not-late' && lateness, adjusted === 'overtaken' && 'now earns more'),
     note: lackWords[state] ?? stage ?? (holds ? 'All stages hold' : ''),
     spoken: listed(
