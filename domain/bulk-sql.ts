@@ -11,3 +11,10 @@ export const dateOf = (momentMs: number | null): Date | null => (momentMs === nu
 
 /** A `uuid[]` as one parameter. */
 export const uuids = (ids: readonly string[]): Prisma.Sql => Prisma.sql`${`{${ids.join()}}`}::uuid[]`;
+
+/** A query's rows in its order, sent as one JSON text. Select timestamps with `ms`. */
+export async function readBulk<Row>(reading: Reading, query: Prisma.Sql): Promise<Row[]> {
+  const [{ text }] = await reading.$queryRaw<[{ text: string }]>`
+    select to_json(array(select found from (${query}) as found))::text as text`;
+  return JSON.parse(text) as Row[];
+}

@@ -26,7 +26,24 @@ export function gradesOf(work: readonly WorkItem[], course: DatedCourse, learner
     const due = dueOf(credit.kata, course, learner);
     const points = set?.points ?? credit.earned;
     const adjusted = set === undefined ? 'no' : credit.earned > Math.max(set.earned, points) ? 'overtaken' : 'yes';
-    return { points, adjusted, adjustments, lateness: latenessOf(credit.submittedMs, due, nowMs), ...due, ...credit };
+    // Spreading `credit` and `due` would cost a large cohort's page more than the rest of this function.
+    return {
+      kata: credit.kata,
+      outOf: credit.outOf,
+      earned: credit.earned,
+      state: credit.state,
+      missing: credit.missing,
+      shares: credit.shares,
+      metMs: credit.metMs,
+      submittedMs: credit.submittedMs,
+      dueMs: due.dueMs,
+      movedMinutes: due.movedMinutes,
+      excused: due.excused,
+      points,
+      adjusted,
+      adjustments,
+      lateness: latenessOf(credit.submittedMs, due, nowMs),
+    };
   });
 }
 

@@ -62,7 +62,9 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
   );
   const measured = [...members.values()];
   const stages = await readStages((kata) =>
-    commonestLanguage(measured.flatMap((learner) => triesAt(kata, learner).at(-1)?.language ?? [])),
+    commonestLanguage(
+      measured.map((learner) => triesAt(kata, learner).at(-1)?.language).filter((one) => one !== undefined),
+    ),
   );
   const columns = columnsOf(syllabus, stages);
   const terms = { columns, stages, nameOf: quoted(titleOf) };

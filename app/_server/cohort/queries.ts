@@ -1,6 +1,7 @@
 /** Cohort queries for pages. */
 import { cache } from 'react';
-import { ms } from '#domain/bulk-sql.ts';
+import { ms, readBulk } from '#domain/bulk-sql.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
@@ -77,7 +78,7 @@ export const selectOptionalCohort = cache(async (actor: Actor, id: string): Prom
   if (!isUuid(id)) return null;
   const [cohort] = await listCohorts(actor, id);
   if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
-  const rows = await database().$queryRaw<MemberRow[]>`
+  const query = Prisma.sql`
     select a.id, a.name, a.email, m.role::text, ${ms('m."joinedAt"')} as "joinedMs", a."removedAt" is not null as removed,
       m.role = 'learner' and m."sharesSince" is not null as shares,
       m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", ${ms('m."leftAt"')} as "leftMs"
@@ -85,8 +86,9 @@ export const selectOptionalCohort = cache(async (actor: Actor, id: string): Prom
     where m."cohortId" = ${id}::uuid and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null)
     order by m.role desc, m."joinedAt", a.id`;
   const detail: CohortDetail = { ...cohort, members: [], former: [] };
-  for (const { joinedMs, leftMs, ...row } of rows) {
-    const member = { ...row, joinedAt: new Date(joinedMs) };
+  for (const row of await readBulk<MemberRow>(database(), query)) {
+    const { name, email, role, removed, shares, gradesStay, joinedMs, leftMs } = row;
+    const member = { id: row.id, name, email, role, removed, shares, gradesStay, joinedAt: new Date(joinedMs) };
     if (leftMs === null) detail.members.push(member);
     else detail.former.push({ ...member, leftAt: new Date(leftMs) });
   }

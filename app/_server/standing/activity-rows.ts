@@ -1,5 +1,6 @@
 /** Reads when many learners were last active, and what they have open. Checks no policy. Moments are in ms since 1970. */
-import { ms, uuids } from '#domain/bulk-sql.ts';
+import { ms, readBulk, uuids } from '#domain/bulk-sql.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
 /** An attempt that has not ended. */
@@ -22,8 +23,9 @@ export interface ActivityRow {
  * Returns one row per learner. It looks up only the drafts that can be newer than the start of their latest attempt: an
  * attempt that has ended takes no more drafts, unless it expired.
  */
-export const readActivity = (ids: readonly string[]): Promise<ActivityRow[]> =>
-  database().$queryRaw`
+export const readActivity = (ids: readonly string[]): Promise<ActivityRow[]> => readBulk(database(), activityOf(ids));
+
+const activityOf = (ids: readonly string[]): Prisma.Sql => Prisma.sql`
     with latest as (
       select "accountId", max("startedAt") as at from "Attempt" where "accountId" = any(${uuids(ids)}) group by 1
     ), drafted as (

@@ -1,6 +1,7 @@
 /** Reads what a cohort's learners have earned, done and are doing. */
 import type { DatedCourse } from '#content/course/due.ts';
 import type { Activity, Tried } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
 import type { OpenAttempt } from '#content/trouble/stuck.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
 import { dateOf } from '#domain/bulk-sql.ts';
@@ -40,11 +41,7 @@ function factsOf(
   at: Date,
 ): Activity {
   if (leftMs !== null) return { grades, work, katas: [], open: [], seenAt: null };
-  const seenMs = Math.max(
-    activeMs ?? -Infinity,
-    ...katas.map(({ triedAt }) => triedAt.getTime()),
-    ...work.map((item) => item.at.getTime()),
-  );
+  const seenMs = Math.max(activeMs ?? -Infinity, ...katas.map(({ triedAt }) => triedAt.getTime()), latestMs(work));
   return {
     grades,
     work,
@@ -53,6 +50,8 @@ function factsOf(
     seenAt: seenMs === -Infinity ? null : new Date(seenMs),
   };
 }
+
+const latestMs = remembered((work: Activity['work']): number => Math.max(...work.map(({ at }) => at.getTime())));
 
 /** Null if the learner is no longer at work on it. */
 function openAttempt(row: UnendedRow, katas: readonly Tried[], at: Date): OpenAttempt | null {
