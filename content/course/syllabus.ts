@@ -35,10 +35,9 @@ function followsStandard(course: Course): boolean {
 }
 
 /** What a course asks of a kata that has no requirement of its own. */
-export function onePass({ slug, title, shortTitle }: Kata): Requirement {
+export function onePass({ slug, title }: Kata): Requirement {
   const sentence = 'A pass within the time limit.';
-  const column = { id: slug, title: shortTitle };
-  return { number: 0, demand: 'pass', katas: [slug], title, sentence, column, plainWords: { title, task: sentence } };
+  return { number: 0, demand: 'pass', katas: [slug], title, sentence, plainWords: { title, task: sentence } };
 }
 
 /** The kata that a requirement is about. Null for the explanations. */

@@ -12,8 +12,6 @@ export interface Requirement {
   /** A few words, for lists. */
   title: string;
   sentence: string;
-  /** Its column on the cohort board. Links to a sorted board contain the id. */
-  column: { id: string; title: string };
   /**
    * How a record of completion describes it to an outsider, such as an employer. It names no time limit, because the
    * learner may have had extra time.
@@ -21,7 +19,11 @@ export interface Requirement {
   plainWords: { title: string; task: string };
 }
 
-export type KataRequirement = Omit<Requirement, 'katas' | 'demand'> & { demand: Exclude<Demand, 'explanations'> };
+export interface KataRequirement extends Omit<Requirement, 'katas'> {
+  demand: Exclude<Demand, 'explanations'>;
+  /** Its column on the cohort board. Links to a sorted board contain the id. */
+  column: { id: string; title: string };
+}
 
 /** A learner earns it with a pass within the time limit in which a bonus rule held. */
 export interface BonusDistinction {

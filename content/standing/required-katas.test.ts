@@ -41,12 +41,18 @@ test.each(['coming', 'open'] as const)('a new kata that is %s changes no one’s
 
 // Failing this is the last warning before a change takes completion away from everyone who has it.
 test('the released standard keeps its katas, its numbers and its columns', () => {
-  expect(standard.map(({ number, column, katas }) => [number, column.id, ...katas].join(' '))).toEqual([
-    '1 clocks logical-clocks',
-    '2 raft raft-election',
-    '3 payments idempotent-payments',
-    '4 postmortems outage-postmortem',
-    '5 sentences logical-clocks raft-election idempotent-payments outage-postmortem',
+  expect(catalogue.flatMap(({ requirement }) => requirement?.column.id ?? [])).toEqual([
+    'clocks',
+    'raft',
+    'payments',
+    'postmortems',
+  ]);
+  expect(standard.map(({ number, katas }) => [number, ...katas].join(' '))).toEqual([
+    '1 logical-clocks',
+    '2 raft-election',
+    '3 idempotent-payments',
+    '4 outage-postmortem',
+    '5 logical-clocks raft-election idempotent-payments outage-postmortem',
   ]);
 });
 

@@ -16,8 +16,6 @@ const everyExplanation: Requirement = {
   katas: requiredKatas,
   title: 'Each technique in one sentence',
   sentence: 'An accepted one-sentence explanation of each required kata’s core technique.',
-  // The id is part of the address of a sorted cohort page, so it cannot follow the title.
-  column: { id: 'sentences', title: 'Explanations' },
   plainWords: {
     title: 'Explaining it simply',
     task: 'Explain each of these techniques in one sentence, to a reader who does not know it.',

@@ -1,4 +1,5 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
+import { findKata } from '#content/catalogue.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
@@ -104,13 +105,13 @@ function hasBegun({ columns, rows }: BoardTable, { course, unopened }: CohortSyl
 
 function columnsOf({ course, set, requirements }: CohortSyllabus, stages: KataStages): BoardColumn[] {
   return course.katas.map(({ kata, due, points }, index) => {
-    const requirement = set[index]!;
+    const { requirement, shortTitle } = findKata(kata)!;
     return {
-      ...requirement.column,
-      hint: requirement.title,
+      ...(requirement?.column ?? { id: kata, title: shortTitle }),
+      hint: set[index]!.title,
       kata,
       stages: stages.get(kata)?.map(({ title }) => title) ?? [],
-      counts: requirements.includes(requirement),
+      counts: requirements.includes(set[index]!),
       due: due ? { wall: due, atMs: course.duesMs.get(kata)! } : null,
       points,
     };
