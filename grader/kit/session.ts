@@ -14,6 +14,7 @@ import { type Concluding, conclusionOf, type Found } from './conclusion.ts';
 import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { stageBehindCrash } from './crash-stage.ts';
 import { eventBudget, seededMin } from './event-limits.ts';
+import { maskedBreach } from './masked-breach.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { playOnce } from './scenario/playing.ts';
@@ -98,7 +99,15 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     return (course = { staging, scheduleAt });
   }
 
-  function* exploreOne({ play, seed }: Scheduled, staging: StageSheet): Steps<void> {
+  function* exploreOne(scheduled: Scheduled, staging: StageSheet): Steps<void> {
+    const hasFailed = yield* playAndNote(scheduled, staging);
+    if (!hasFailed || reached || replayed || stageOf(stages, scheduled.play) >= staging.firstBroken()) return;
+    const plainer = yield* maskedBreach(options, scheduled, staging);
+    if (plainer) yield* playAndNote(plainer, staging);
+  }
+
+  /** Returns whether the schedule crashed or broke a required rule. */
+  function* playAndNote({ play, seed }: Scheduled, staging: StageSheet): Steps<boolean> {
     const before = log.events;
     const outcome = yield* playOnce(options, play, seed, log);
     explored += 1;
@@ -106,7 +115,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (busiest === undefined || played > busiest.events) busiest = { play, seed, events: played };
     if (outcome.kind === 'crashed' && outcome.crash instanceof Overrun) {
       reached = { ceiling: played - 1, per: 'execution', busiest };
-      return;
+      return true;
     }
     // Later schedules do not count, so that asking for more of them changes no verdict.
     if (next <= compulsory && log.events > ceiling) reached = { ceiling, per: 'verdict', busiest };
@@ -119,7 +128,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     // consequence, and says less.
     if (staging.firstBroken() < brokenBefore)
       crashed = outcome.kind === 'crashed' ? { play, seed, crash: outcome.crash } : undefined;
-    if (outcome.kind === 'crashed') return;
+    if (outcome.kind === 'crashed') return true;
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
       const stage = stageOf(stages, play, id, finding);
@@ -132,6 +141,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       firstFailure = next;
       eventsAtFailure = log.events;
     }
+    return staging.brokenBy(play, outcome.findings).length > 0;
   }
 
   const session = {

@@ -59,6 +59,8 @@ export function stageOf(
 export interface StageSheet {
   /** The scenarios to leave out. */
   unplayed: ReadonlySet<Play['plan']>;
+  /** The index of the stage that each required rule's finding breaks. It records nothing. */
+  brokenBy(play: Play, findings: ReadonlyMap<string, Finding>): number[];
   /** Records an explored schedule. */
   note(play: Play, findings: ReadonlyMap<string, Finding>): void;
   /** `stage` is an id, if the crash belongs to a later stage than its schedule. */
@@ -88,11 +90,15 @@ export function stageSheet(
     return isSkipped || ladder.some((step) => untried.has(step)) ? 'not-reached' : 'held';
   }
 
+  const brokenBy: StageSheet['brokenBy'] = (play, findings) =>
+    [...findings].filter(([id]) => !bonus.has(id)).map(([id, finding]) => stageOf(stages, play, id, finding));
+
   return {
     unplayed,
+    brokenBy,
     note(play, findings) {
       waiting.delete(play);
-      for (const [id, finding] of findings) if (!bonus.has(id)) broken.add(stageOf(stages, play, id, finding));
+      for (const stage of brokenBy(play, findings)) broken.add(stage);
     },
     noteCrash(play, stage) {
       waiting.delete(play);

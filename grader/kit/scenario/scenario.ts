@@ -62,7 +62,8 @@ export interface Plan<Schedule, Observed> {
   causeOf?(observed: Observed, ruleId: string, findings: ReadonlyMap<string, Finding>): BrokenRule | null;
   /**
    * If a schedule also runs the code of later stages: that schedule without them, one more at a time from the last. A
-   * crash belongs to the stage whose removal ends it.
+   * crash belongs to the stage whose removal ends it. If a later stage's mistake spoils a schedule, these test its own
+   * stage instead, so a right program must pass them.
    */
   without?(schedule: Schedule): [stage: string, Schedule][];
   /** Smaller schedules that might fail in the same way, boldest first. */

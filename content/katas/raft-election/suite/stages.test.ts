@@ -17,6 +17,7 @@ function leadIn(source: string) {
 }
 
 const neverLoads: Edit = ['environment.disk.load()', 'null'];
+const misreadsDisk: Edit = ['environment.disk.load()', 'JSON.parse(environment.disk.load())'];
 const countsReplies: Edit[] = [
   ['this.votes = new Set()', 'this.votes = []'],
   ['this.votes.add(voter).size', 'this.votes.push(voter)'],
@@ -33,10 +34,17 @@ describe('stages', { timeout: 60_000 }, () => {
   test.each([
     ['never loads', 3, builtUp(4, neverLoads)],
     ['neither saves nor loads', 3, builtUp(3, neverLoads)],
+    ['never replaces a leader, and never loads', 1, builtUp(1, neverLoads)],
+    ['never replaces a leader, and throws on reading its disk', 1, builtUp(1, misreadsDisk)],
+    [
+      'never replaces a leader, and throws on a log',
+      1,
+      builtUp(1, ['saved?.log ?? []', 'saved?.log[0]?.no.log ?? []']),
+    ],
     ['loads no log', 4, builtUp(4, ['saved?.log ?? []', '[]'])],
     ['compares logs, but misstates its own', 4, builtUp(5, ['...this.logEnd()', 'lastLogIndex: 0, lastLogTerm: 0'])],
     ['throws on reading its log', 4, builtUp(5, ['this.log.at(-1)?.term', '(this.log[0] && this.log[99].term)'])],
-    ['throws on reading its disk', 3, builtUp(5, ['environment.disk.load()', 'JSON.parse(environment.disk.load())'])],
+    ['throws on reading its disk', 3, builtUp(5, misreadsDisk)],
     ['throws once it is deposed', 2, builtUp(5, ["'Leader') this.wait();", "'Leader') this.wiat();"])],
     ['counts every vote that arrives', 2, builtUp(5, ...countsReplies, countsOldVotes)],
     [
