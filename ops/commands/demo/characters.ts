@@ -9,6 +9,7 @@ import { findStory } from '#content/spotting/stories/stories.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { analyse } from './analysis.ts';
 import { minuteMs } from './calendar.ts';
+import type { Exception } from './course.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';
 import { solve } from './solving.ts';
@@ -32,9 +33,8 @@ const asking =
   (step: Step, question: string, answer?: string): Step =>
   (learner, at) => {
     step(learner, at);
-    const { id: accountId, instructorId, rows, random } = learner;
+    const { id: accountId, cohortId, instructorId, rows, random } = learner;
     const { id: submissionId, program, createdAt } = rows.submissions.at(-1)!;
-    const { cohortId } = rows.memberships.findLast((membership) => membership.accountId === accountId)!;
     const lead = leadOf(program.verdict);
     const line = lead?.cause?.line ?? lead?.line ?? 1;
     const askedAt = new Date(createdAt.getTime() + minuteMs);
@@ -77,6 +77,7 @@ export interface Character {
   /** They joined before work was shared, and were not asked yet. */
   underOldTerms?: boolean;
   pastes?: boolean;
+  exception?: Exception;
 }
 
 const explain =
@@ -118,18 +119,25 @@ const gotHelp = asking(
   'It is where it shows. Step through the counterexample, and compare `currentTerm` in memory and on disk at each event.',
 );
 
+const joinedLate: Exception = { kata: 'logical-clocks', dueDaysAgo: -7, reason: 'You joined after this was due.' };
+const passedInPractice: Exception = {
+  kata: 'raft-election',
+  points: 22.5,
+  reason: 'You passed in practice by mistake, and then talked me through your code.',
+};
+
 /** Twenty per cohort. Larger cohorts repeat them. */
 export const characters: readonly (readonly Character[])[] = [
   [
     ...gettingOn(17, 17, 17, 17, 16, 15, 14, 14, 13, 12, 9, 8),
     { steps: 14, underOldTerms: true },
     { steps: 12, pastes: true },
-    { steps: 2, joinedDaysAgo: 6 },
+    { steps: 2, joinedDaysAgo: 6, exception: joinedLate },
     { steps: paymentsPractised, atWork: writesPayments },
     { steps: beforeElection, daysAgo: 0, last: waitsForHelp },
     { steps: electionPractised, atWork: runsOutOfTime },
     { steps: beforeElection, atWork: isSilentAfterFailure },
-    { steps: 6, daysAgo: 12 },
+    { steps: 6, daysAgo: 12, exception: passedInPractice },
   ],
   [
     ...gettingOn(17, 17, 17, 16, 15, 14, 13, 13, 12, 10, 8, 7),

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { levelSets } from '#content/level-sets.ts';
 import { withClock } from '#domain/clock.ts';
+import { readGrades } from '#domain/grade/read-grades.ts';
 import { installationIsNew } from '#server/account/queries.ts';
 import { selectOptionalBoard } from '#server/board/select-board.ts';
 import { joinCohort } from '#server/cohort/members.ts';
@@ -62,6 +63,27 @@ async function threeToFiveStuck(): Promise<void> {
   }
   await removeDemo(database());
 }
+
+it('the demo’s course shows partial credit and adjustments, and removing it takes them along', async () => {
+  const before = await everything();
+  await seedDemo(database(), { learners: 40 }, someApproaches);
+  const { cohortId } = await database().adjustment.findFirstOrThrow();
+  const { learners } = await readGrades(database(), cohortId);
+  const grades = [...learners.values()].flatMap((learner) => learner.grades);
+  const partial = grades.filter(({ earned, outOf }) => earned > 0 && earned < outOf);
+  expect(new Set(partial.map(({ kata }) => kata))).toEqual(new Set(['raft-election']));
+  const adjusted = grades.filter(({ adjustments }) => adjustments.length > 0).toSorted((a, b) => a.points - b.points);
+  expect(adjusted).toMatchObject([
+    { kata: 'logical-clocks', earned: 0, adjusted: 'no' },
+    { kata: 'raft-election', earned: 0, adjusted: 'yes', points: 22.5 },
+  ]);
+  expect(await database().membership.count({ where: { cohortId, gradesStaySince: { not: null } } })).toBe(
+    learners.size,
+  );
+  expect(await database().review.count({ where: { cohortIds: { isEmpty: true } } })).toBe(0);
+  await removeDemo(database());
+  expect(await everything()).toEqual(before);
+});
 
 it('the site accepts the demo’s wins', async () => {
   await seedDemo(database(), { learners: 10 }, someApproaches);

@@ -6,6 +6,7 @@ import type { Rows } from './rows.ts';
 
 export interface Learner {
   id: string;
+  cohortId: string;
   instructorId: string;
   random: Random;
   /** Collects everything that they do. */

@@ -42,6 +42,8 @@ export interface Rows {
   cohorts: Prisma.CohortCreateManyInput[];
   assignments: Prisma.AssignmentCreateManyInput[];
   memberships: Prisma.MembershipCreateManyInput[];
+  adjustments: Prisma.AdjustmentCreateManyInput[];
+  changes: Prisma.ChangeCreateManyInput[];
   attempts: AttemptRow[];
   grants: Prisma.GrantCreateManyInput[];
   drafts: DraftRow[];
@@ -60,6 +62,8 @@ export const noRows = (): Rows => ({
   cohorts: [],
   assignments: [],
   memberships: [],
+  adjustments: [],
+  changes: [],
   attempts: [],
   grants: [],
   drafts: [],

@@ -3,10 +3,10 @@
  * attempts.
  */
 import type { Language } from '#contract/language/languages.ts';
-import { ownWall } from '#contract/text/wall-time.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import { dayBefore, dayMs, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';
+import { adjust, assignmentsOf } from './course.ts';
 import type { Learner } from './learner.ts';
 import { instructorEmail, nameOf } from './names.ts';
 import type { Approach } from './programs.ts';
@@ -27,14 +27,6 @@ export interface TermOptions {
 }
 
 const termDays = 9 * 7;
-
-/** How many days ago each kata was due. Negative means in the future. */
-const dueDaysAgo: Readonly<Record<string, number>> = {
-  'logical-clocks': 35,
-  'raft-election': 7,
-  'idempotent-payments': -7,
-  'outage-postmortem': -21,
-};
 
 const cohorts: readonly { name: string; timetable: Timetable }[] = [
   { name: 'Distributed systems, mornings (demo)', timetable: { weekdays: [2, 4], hour: 10 } },
@@ -69,10 +61,7 @@ function tell(options: TermOptions, tries: number): Rows {
   for (const [index, { name, timetable }] of cohorts.entries()) {
     const cohortId = idAt(random, begin);
     rows.cohorts.push({ id: cohortId, name, joinCode: joinCodes[index]!, timeZone, createdAt: begin, demo: true });
-    for (const [kata, daysAgo] of Object.entries(dueDaysAgo)) {
-      const day = ownWall(dayBefore(now, daysAgo).getTime()).slice(0, 10);
-      rows.assignments.push({ cohortId, kata, due: `${day}T23:59` });
-    }
+    rows.assignments.push(...assignmentsOf(cohortId, now));
     rows.memberships.push({ cohortId, accountId: instructorId, role: 'instructor', joinedAt: begin });
     const own = places.filter((place) => place % cohorts.length === index);
     for (const [place, number] of own.entries()) {
@@ -80,16 +69,16 @@ function tell(options: TermOptions, tries: number): Rows {
       const { name: called, email } = nameOf(number);
       const id = account(called, email, passwordHashes.learner);
       const joinedAt = dayBefore(now, character.joinedDaysAgo ?? termDays);
-      const sharesSince = character.underOldTerms ? null : joinedAt;
-      rows.memberships.push({ cohortId, accountId: id, role: 'learner', joinedAt, sharesSince });
-      const common = { id, instructorId, rows, tries, today, now, random: random.split(number) };
+      const terms = character.underOldTerms ? {} : { sharesSince: joinedAt, gradesStaySince: joinedAt };
+      rows.memberships.push({ cohortId, accountId: id, role: 'learner', joinedAt, ...terms });
+      const common = { id, cohortId, instructorId, rows, tries, today, now, random: random.split(number) };
       live(learnerOf(common, character, options), character, timetable, joinedAt);
     }
   }
   return rows;
 }
 
-type Common = Pick<Learner, 'id' | 'instructorId' | 'rows' | 'tries' | 'today' | 'now' | 'random'>;
+type Common = Pick<Learner, 'id' | 'cohortId' | 'instructorId' | 'rows' | 'tries' | 'today' | 'now' | 'random'>;
 
 function learnerOf(common: Common, character: Character, { approaches, contentHashes }: TermOptions): Learner {
   const numbers = new Map<string, number>();
@@ -124,6 +113,7 @@ function live(learner: Learner, character: Character, timetable: Timetable, from
   learner.until = new Date(today.getTime() - daysAgo * dayMs);
   const times = spread(startTimes(random, timetable, { from, until: learner.until }), steps.length);
   for (const [index, at] of times.entries()) steps[index]!(learner, at);
+  if (character.exception) adjust(learner, character.exception);
   character.atWork?.(learner, now);
 }
 

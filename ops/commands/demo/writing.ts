@@ -40,7 +40,7 @@ function write({ id: accountId, random, rows }: Learner, about: About, prose: Pr
 
 /** `returned`: the reason, or null if the text is accepted. */
 function review(
-  { instructorId, random, rows }: Learner,
+  { cohortId, instructorId, random, rows }: Learner,
   writing: About & { id: string },
   at: Date,
   returned: string | null,
@@ -52,6 +52,7 @@ function review(
     writingId: writing.id,
     reviewerId: instructorId,
     selfAssessed: false,
+    cohortIds: [cohortId],
     outcome: returned === null ? 'accepted' : 'returned',
     marks: Object.fromEntries(
       lines.map(({ id }, index) => [
