@@ -85,6 +85,8 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
       expect(await findRule(slug, rule), rule).toMatchObject({ bonus: true });
   });
 
+  test('kata.ts lists the stages of its suite, in order', timeout, () => expected.namesItsStages());
+
   test('starters and solutions type-check against the contract, as in the editor @slow', timeout, async () => {
     // The compiler takes most of a second to load, which the quick run can save.
     const { typeProblems } = await import('./type-problems.ts');
@@ -107,6 +109,10 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
     test(slowIf(isVariant || index > 0, `the judge admits the ${language} starter and does not pass it`), timeout, () =>
       expected.starterFails(language),
     );
+
+  test.each(languages)('the %s signatures of an attempt from memory earn no share @slow', timeout, (language) =>
+    expected.signaturesEarnNothing(language),
+  );
 
   for (const [index, solution] of solutions.entries())
     test(

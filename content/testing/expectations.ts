@@ -2,6 +2,7 @@
 import { afterAll, expect } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
@@ -9,6 +10,7 @@ import { createJudge } from '#grader/judge.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
 import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
+import { heldStages } from '../course/shares.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
 import { suiteFiles } from '../kata-files/suite-files.ts';
@@ -21,6 +23,8 @@ import { furtherLanguagesOf, isFurtherLanguage, type Program } from './solutions
 
 export const timeout = { timeout: 300_000 };
 const otherSeed = 7301;
+/** Enough for code that does nothing to break its first stage. */
+const schedulesForSignatures = 160;
 
 export const slowIf = (isSlow: boolean, title: string): string => (isSlow ? `${title} @slow` : title);
 
@@ -29,6 +33,10 @@ export type ExpectTypical = (sample: Trace) => void;
 export interface Expectations {
   /** The starter is admitted, and gets exactly as far as the first language's. */
   starterFails(language: Language): Promise<void>;
+  /** The start of an attempt from memory is admitted, and earns no partial credit. */
+  signaturesEarnNothing(language: Language): Promise<void>;
+  /** `Kata.stages` has the ids of the suite's stages. */
+  namesItsStages(): Promise<void>;
   /** If `original` is given, it must get the same trace hashes. */
   passes(solution: Program, original?: Program): Promise<void>;
   /** If `compared`, or in a variant, another process must return the same bytes at full depth. */
@@ -119,6 +127,20 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     expect(idsOf(verdict, 'held').length).toBeLessThan(verdict.invariants / 2);
   }
 
+  async function signaturesEarnNothing(language: Language): Promise<void> {
+    const source = (await readKataTexts(slug)).signatures[language]!;
+    const request = { kata: slug, part: kata.fromMemory?.part, language, source, seed: 1 };
+    const verdict = await judge.grade({ ...request, schedules: byDepth(schedulesForSignatures, kata.schedules) });
+    expect(['failed', 'crashed'], outcomeOf(verdict)).toContain(verdict.kind);
+    expect(heldStages(kata, stagesOf(verdict))).toBe(0);
+    // Otherwise further schedules could still make the first stage hold.
+    if (!isUnfinished(verdict)) expect(stagesOf(verdict)[0]?.outcome).not.toBe('not-reached');
+  }
+
+  async function namesItsStages(): Promise<void> {
+    expect(kata.stages ?? []).toEqual((await loadSuite()).stages.map(({ id }) => id));
+  }
+
   async function passes(solution: Program, original?: Program): Promise<void> {
     const verdicts = await judgeWith(solution, [2, otherSeed], true);
     for (const verdict of verdicts) {
@@ -168,5 +190,5 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     else await isKilledLegibly(mutant, false);
   }
 
-  return { starterFails, passes, isKilledLegibly, isKilled };
+  return { starterFails, signaturesEarnNothing, namesItsStages, passes, isKilledLegibly, isKilled };
 }

@@ -17,13 +17,13 @@ import { findTwins } from './twins.ts';
 const quickKata = 'raft-election';
 
 export async function testLanguageOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
-  const { slug, fromMemory } = kata;
+  const { slug } = kata;
   const { name, optional } = languageTraits[language];
   const engine = engineOf(language);
   const solutions = solutionsOf(slug, engine);
   const mutants = await mutantsOf(slug, engine);
   const twins = await findTwins(slug, engine);
-  const { contracts, signatures } = await readKataTexts(slug);
+  const { contracts } = await readKataTexts(slug);
 
   test(`the kata has at least three solutions and ten mutants in ${name}, and one mirrors a JavaScript solution`, () => {
     expect(solutions.length).toBeGreaterThanOrEqual(3);
@@ -34,16 +34,9 @@ export async function testLanguageOf(kata: Kata, language: Language, expected: E
   describe(optional ? `in ${name} @${language}` : slowIf(slug !== quickKata, `in ${name}`), () => {
     test('the judge admits the starter and does not pass it', timeout, () => expected.starterFails(language));
 
-    test('the judge admits the signatures of an attempt from memory', timeout, async () => {
-      const request = {
-        kata: slug,
-        language,
-        source: signatures[language]!,
-        ...(fromMemory && { part: fromMemory.part }),
-      };
-      const report = await judge.run(request);
-      expect(['ran', 'crashed'], JSON.stringify(report).slice(0, 500)).toContain(report.kind);
-    });
+    test('the signatures of an attempt from memory earn no share', timeout, () =>
+      expected.signaturesEarnNothing(language),
+    );
 
     const isTwin = ({ file }: { file: string }) => file === twins?.twin.file;
     test.each(solutions.filter((solution) => isFull || isTwin(solution)))(
