@@ -150,6 +150,8 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await takeScreenshots(page, 'editor-no-points');
 
   await test.step('a later change first says whose points it moves', async () => {
+    // The stored pass is older than the practice attempt, and takes its number.
+    await database.attempt.updateMany({ where: { accountId: other.id }, data: { number: 2 } });
     await passCodingKatas(database, other, { bothClocks: false });
     await page.goto('/robots.txt');
     await signIn(context, installation, account);
