@@ -106,7 +106,7 @@ it('a cohort’s limit holds against two instructors who add at once', async () 
   expect(answers.map(({ kind }) => kind).toSorted()).toEqual(['done', 'refused']);
 });
 
-it('the page counts the learners who have analysed each incident', async () => {
+it('the page counts the learners whose points an untick would take away', async () => {
   const [one, other] = [await someActor(), await someActor()];
   const { cohort, instructor } = await someCohort(one, other);
   const foreign = await added(await someCohort(one));
@@ -114,4 +114,5 @@ it('the page counts the learners who have analysed each incident', async () => {
   await received(other, await drafted(other, first));
   const page = await selectOptionalCohortIncidents(instructor, cohort);
   expect(page?.choices.filter(({ analysedBy }) => analysedBy > 0)).toMatchObject([{ slug: first, analysedBy: 2 }]);
+  expect(page?.analysesFromElsewhere).toBe(1);
 });

@@ -35,6 +35,8 @@ export interface CohortIncidents {
   cohort: ManagedCohort;
   /** `analysedBy`: how many of its learners have submitted a timed analysis. Zero while the cohort is archived. */
   choices: (IncidentChoice & { analysedBy: number })[];
+  /** Timed analyses of incidents that other cohorts set. They earn points here only while everything is ticked. */
+  analysesFromElsewhere: number;
 }
 
 /** Null unless the cohort exists and the actor manages it. */
@@ -45,12 +47,14 @@ export async function selectOptionalCohortIncidents(actor: Actor, cohortId: stri
     readChoices(database(), cohortId),
     cohort.archived ? [] : countAnalysers(cohortId),
   ]);
+  const foreign = counts.filter(({ slug }) => !choices.some((choice) => choice.slug === slug));
   return {
     cohort,
     choices: choices.map((choice) => ({
       ...choice,
       analysedBy: counts.find(({ slug }) => slug === choice.slug)?.learners ?? 0,
     })),
+    analysesFromElsewhere: foreign.reduce((sum, { learners }) => sum + learners, 0),
   };
 }
 

@@ -37,7 +37,7 @@ export function ConfirmChanges({ preview, pending, onConfirm, onClose }: Confirm
             {outdatedBy === 'course' ? (
               'Someone else has just changed the course. Check this new list, then save again.'
             ) : (
-              <GradesChanged names={newlyAffected(first.moved, moved)} />
+              <GradesChanged names={newlyAffected([...first.moved, ...first.kept], [...moved, ...kept])} />
             )}
           </p>
         )}

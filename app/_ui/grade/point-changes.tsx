@@ -30,7 +30,7 @@ export function ChangeGroups({ groups, one, many, className = '' }: ChangeGroups
   const ids = groups.flatMap(({ learners }) => learners.map(({ id }) => id));
   if (ids.length === 0) return null;
   return (
-    <section className="mt-4 text-ink">
+    <section className="mt-4 text-ink [&_summary]:py-1">
       <h3 className={`side-head text-14 ${className}`}>
         {counted(new Set(ids).size, `learner ${one}`, `learners ${many}`)}
       </h3>

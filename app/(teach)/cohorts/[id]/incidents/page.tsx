@@ -22,7 +22,7 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
   const actor = await requireTeacher();
   const found = await selectOptionalCohortIncidents(actor, (await params).id);
   if (found === null) notFound();
-  const { cohort, choices } = found;
+  const { cohort, choices, analysesFromElsewhere } = found;
   const titles = await selectIncidentTitles(actor);
   const rows = choices.map(({ own, ...choice }) => ({
     ...choice,
@@ -40,7 +40,12 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
             ? 'This cohort is archived. Until you restore it, you can’t change its incidents, and learners don’t see them.'
             : 'Learners earn the postmortem’s points by analysing two of the ticked incidents. The others count only towards the completion standard.'}
         </p>
-        <ChoiceForm cohort={cohort.id} rows={rows} archived={cohort.archived} />
+        <ChoiceForm
+          cohort={cohort.id}
+          rows={rows}
+          analysesFromElsewhere={analysesFromElsewhere}
+          archived={cohort.archived}
+        />
       </main>
     </>
   );

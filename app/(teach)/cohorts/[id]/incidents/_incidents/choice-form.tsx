@@ -3,6 +3,7 @@
 import { Plus } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
+import { counted } from '#contract/text/counted.ts';
 import type { Preview } from '#server/assignment/preview.ts';
 import { chooseIncidents } from '#server/incident/actions.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
@@ -15,17 +16,37 @@ import { ChoiceTable, type ChoiceRow } from './choice-table.tsx';
 import { useSending } from './use-sending.ts';
 import './choice-form.css';
 
+type Row = Pick<ChoiceRow, 'ticked' | 'analysedBy'>;
+
+/**
+ * Warns of the analyses that would stop counting. The save's dialog misses those that have earned nothing yet. `saved`
+ * and `shown` hold the same incidents in the same order. Null if there are none.
+ */
+export function lossWords(saved: readonly Row[], shown: readonly Row[], analysesFromElsewhere: number): string | null {
+  const unticked = saved.filter(({ ticked }, index) => ticked && !shown[index]!.ticked);
+  if (unticked.length === 0) return null;
+  const here = unticked.reduce((sum, { analysedBy }) => sum + analysedBy, 0);
+  const elsewhere = saved.every(({ ticked }) => ticked) ? analysesFromElsewhere : 0;
+  const lost = [
+    here > 0 && `${counted(here, 'analysis', 'analyses')} of the incidents that you unticked`,
+    elsewhere > 0 && `${counted(elsewhere, 'analysis', 'analyses')} of other cohorts’ own incidents`,
+  ].filter(Boolean);
+  return lost.length === 0 ? null : `If you save, learners get no points for ${lost.join(' and ')}.`;
+}
+
 interface ChoiceFormProps {
   cohort: string;
   rows: readonly ChoiceRow[];
+  analysesFromElsewhere: number;
   archived: boolean;
 }
 
-export function ChoiceForm({ cohort, rows, archived }: ChoiceFormProps) {
+export function ChoiceForm({ cohort, rows, analysesFromElsewhere, archived }: ChoiceFormProps) {
   const { shown, dirty, saved, pending, refusal, preview, tick, save, decline } = useTicks(cohort, rows);
   const [own, published] = [shown.filter(({ edit }) => edit), shown.filter(({ edit }) => !edit)];
   const allPublished = published.every(({ ticked }) => ticked);
   const onTick = (slug: string, ticked: boolean) => tick([slug], ticked);
+  const loss = lossWords(rows, shown, analysesFromElsewhere);
   return (
     <form
       className="max-w-[48rem]"
@@ -73,10 +94,12 @@ export function ChoiceForm({ cohort, rows, archived }: ChoiceFormProps) {
           <span className="text-ink-2">
             {shown.filter(({ ticked }) => ticked).length} of {shown.length} ticked{dirty && ', not saved yet'}.
           </span>{' '}
-          {refusal !== null && (
+          {refusal !== null ? (
             <span className="text-shu">
               <RefusalText message={refusal} />
             </span>
+          ) : (
+            loss && <span className="text-ochre">{loss}</span>
           )}
           {saved && <Held small>Saved.</Held>}
         </p>
