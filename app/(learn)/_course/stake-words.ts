@@ -33,12 +33,13 @@ export function dueVerb({ lateness, owed }: Stake): string | null {
 }
 
 /** What the remaining points depend on. Empty if nothing can change them. */
-export function outlookWords({ outOf, missing, shares, adjustedPoints }: Stake): string {
+export function outlookWords({ outOf, state, missing, shares, languages, adjustedPoints }: Stake): string {
   if (adjustedPoints !== null || missing.length === 0) return '';
   const only = missing.length === 1 ? missing[0] : null;
   if (only === 'review') return 'An instructor has yet to review your written work.';
-  if (only === 'pass' && shares === null) return `Only a timed pass earns ${outOf === 1 ? 'it' : 'them'}.`;
-  return `${sharesWords(shares)} Still missing: ${missingWords(missing)}.`.trim();
+  const condition = languages !== null && state === 'open' ? ` The code must be in ${languages}.` : '';
+  if (only === 'pass' && shares === null) return `Only a timed pass earns ${outOf === 1 ? 'it' : 'them'}.${condition}`;
+  return `${sharesWords(shares)} Still missing: ${missingWords(missing)}.${condition}`.trim();
 }
 
 function sharesWords(shares: Stake['shares']): string {

@@ -86,6 +86,15 @@ it('the page after a pass gives the points instead of the standard, and leads to
   expect(text).not.toContain('(no points)');
 });
 
+it('a learner who passed in another language reads which one earns the points', async () => {
+  const { cohortId, learner, read } = await setKata(redis);
+  await database().cohort.update({ where: { id: cohortId }, data: { languages: ['javascript'] } });
+  await judged(await pastAttempt(learner, { kata: redis }), 5, pass);
+  expect((await read()).text).toContain(
+    '0 of 20 points. Only a timed pass earns them. The code must be in JavaScript.',
+  );
+});
+
 it('the start page selects from memory once only that pass adds points', async () => {
   const { learner, read } = await setKata(clocks);
   await judged(await pastAttempt(learner), 5, pass);

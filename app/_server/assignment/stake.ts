@@ -1,4 +1,6 @@
 /** A learner's grade for one kata in one cohort, as their own pages get it. Pure. */
+import { findKata } from '#content/catalogue.ts';
+import { earningWords } from './earning-languages.ts';
 import type { Adjustment } from '#content/course/enrolment.ts';
 import type { Grade } from '#content/course/grade.ts';
 import type { Shares } from '#content/course/shares.ts';
@@ -21,6 +23,8 @@ export interface Stake extends Pick<
   cohort: string | null;
   /** Null without partial credit. */
   shares: Pick<Shares, 'held' | 'stages'> | null;
+  /** "TypeScript or Python". Null if every language earns the points. */
+  languages: string | null;
   /** The learner's own. */
   due: DateAt | null;
   /** Whether some of the work that the due time covers is not submitted yet. */
@@ -55,6 +59,7 @@ export function stakeOf(grade: Grade, course: OwnCourse, { inSeveral, attempts, 
     cohortId: course.enrolment.cohortId,
     cohort: inSeveral ? course.cohort : null,
     shares: shares && { held: shares.held, stages: shares.stages },
+    languages: earningWords(course, findKata(kata)!),
     due: course.terms.get(kata)!.due,
     owed: grade.submittedMs === null,
     adjustedPoints: inForce(adjustments.findLast((one) => one.points !== null)),
