@@ -46,7 +46,8 @@ export function stepForKata(
  * Every step that brings the standard closer, best first. Nearly finished work comes first: an argument to add to a
  * running attempt, a self-assessment, a returned text, a kata's explanation while it is fresh. Untouched requirements
  * follow, then partly met ones, because from memory means little on the day of the first pass. A course may leave a
- * kata out, so that `katas` no longer requires it. Its steps then come last, unless its clock is running.
+ * kata out, so that `katas` no longer requires it. Its steps then come last, unless its clock is running. An attempt
+ * whose points are nearly due comes before other attempts.
  */
 function neededSteps(
   requirements: readonly RequirementStanding[],
@@ -55,10 +56,12 @@ function neededSteps(
 ): RequirementStep[] {
   const unmet = requirements.filter(({ state }) => state !== 'met');
   const fresh = requirements.filter(({ state }) => state === 'met').flatMap(({ requirement }) => requirement.katas);
+  const unhurried = unmet.filter(({ clock }) => clock !== 'urgent');
   const inOrder = [
-    ...unmet.filter(({ state }) => state === 'open'),
-    ...unmet.filter(({ state }) => state === 'partly'),
-    ...unmet.filter(({ state }) => state === 'in-review'),
+    ...unmet.filter(({ clock }) => clock === 'urgent'),
+    ...unhurried.filter(({ state }) => state === 'open'),
+    ...unhurried.filter(({ state }) => state === 'partly'),
+    ...unhurried.filter(({ state }) => state === 'in-review'),
   ];
   const steps = [
     ...stepsOf(unmet, assess),

@@ -19,7 +19,8 @@ export function DueWarning({ stakes, limitMinutes, serverMs }: DueWarningProps) 
   if (first === undefined) return null;
   return (
     <span className="w-full text-13 wrap-anywhere text-ochre" data-if="timed from-memory">
-      The clock would run past the due time{inCohort(first)}. Work after that is marked late.
+      The clock would run past the due time{inCohort(first)}.{' '}
+      <span className="max-wide:hidden">Work after that is marked late.</span>
     </span>
   );
 }

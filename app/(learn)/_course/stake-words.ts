@@ -33,13 +33,16 @@ export function dueVerb({ lateness, owed }: Stake): string | null {
 }
 
 /** What the remaining points depend on. Empty if nothing can change them. */
-export function outlookWords({ outOf, state, missing, shares, languages, adjustedPoints }: Stake): string {
+export function outlookWords(stake: Stake): string {
+  const { outOf, state, missing, shares, languages, adjustedPoints } = stake;
   if (adjustedPoints !== null || missing.length === 0) return '';
   const only = missing.length === 1 ? missing[0] : null;
   if (only === 'review') return 'An instructor has yet to review your written work.';
   const condition = languages !== null && state === 'open' ? ` The code must be in ${languages}.` : '';
-  if (only === 'pass' && shares === null) return `Only a timed pass earns ${outOf === 1 ? 'it' : 'them'}.${condition}`;
-  return `${sharesWords(shares)} Still missing: ${missingWords(missing)}.${condition}`.trim();
+  const them = outOf === 1 ? 'it' : 'them';
+  if (only === 'pass' && shares === null) return `Only a timed pass earns ${them}.${condition}`;
+  const lead = isUnscored(stake) && shares === null ? `To earn ${them}, you need` : 'Still missing:';
+  return `${sharesWords(shares)} ${lead} ${missingWords(missing)}.${condition}`.trim();
 }
 
 function sharesWords(shares: Stake['shares']): string {

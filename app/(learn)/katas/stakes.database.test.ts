@@ -69,7 +69,7 @@ it('the page after a pass gives the points instead of the standard, and leads to
   const { learner, read } = await setKata(raft);
   await judged(await pastAttempt(learner, { kata: raft, ...untimed }), 5, pass);
   expect((await read(PassedPage)).text).toMatch(
-    /0 of 20 points\. Still missing: a timed pass.*What comes next Standing Raft leader election Pass it once/,
+    /0 of 20 points\. To earn them, you need a timed pass.*What comes next Standing Raft leader election Pass it once/,
   );
 
   await judged(await pastAttempt(learner, { kata: raft }), 5, pass);
@@ -124,7 +124,7 @@ it('each cohort gets a line, and an attempt from memory is not sent an adjustmen
   const adjustment = { points: 12.5, reason: 'Persist the vote', earned: 0, createdAt: new Date(0) };
   await database().adjustment.create({ data: { cohortId, accountId: learner.id, kata: raft, ...adjustment } });
   expect((await read()).text).toMatch(
-    /12.5 of 20 points in .Autumn.*further work doesn’t change them. Reason: “Persist the vote” 1 point in .Evening.\. Still missing/,
+    /12.5 of 20 points in .Autumn.*further work doesn’t change them. Reason: “Persist the vote” 1 point in .Evening.\. To earn it/,
   );
   await startClock(learner, raft, 'from_memory');
   expect((await read()).text).toContain('further work doesn’t change them');
@@ -135,7 +135,7 @@ it('the outage kata’s pages give its points, and say that an incident earns no
   const kata = 'outage-postmortem';
   const { cohortId, learner, read } = await setKata(kata);
   await database().cohort.update({ where: { id: cohortId }, data: { incidents: ['aws-s3-2017-02-28'] } });
-  expect((await read(ChoosePage)).text).toContain('20 points. Still missing: timed analyses of two incidents');
+  expect((await read(ChoosePage)).text).toContain('20 points. To earn them, you need timed analyses of two incidents');
   expect((await read(AnalysisPage)).text).toMatch(
     /20 points\..*earns no points in .your course.*Reviewed, but earns no points/,
   );

@@ -106,6 +106,12 @@ describe('the next step', () => {
     expect(stepIf(0.9, 0).text).toContain('You can practise first, without a clock.');
   });
 
+  test('a kata that is due today comes before overdue and untouched ones, even if it is partly done', () => {
+    const course = someCourse({ [raft]: { due: wall(-3) }, [clocks]: { due: wall(0.5) } });
+    expect(see([course]).step.href).toBe(`/katas/${clocks}?start=timed`);
+    expect(see([course], [submission(attempt(clocks, 'timed'))]).step.href).toBe(`/katas/${clocks}?start=from-memory`);
+  });
+
   test('the next step is never a locked kata, and the learner waits once nothing else is left', () => {
     const lock = { opens: wall(7), locked: true };
     const one = see([someCourse({ [clocks]: lock })]);

@@ -62,8 +62,10 @@ export function inOrderOfDates(
   requirements: readonly RequirementStanding[],
   dates: Readonly<Record<string, NextDate>>,
 ): RequirementStanding[] {
-  const rank = ({ requirement: { katas } }: RequirementStanding): [number, number] => {
+  const rank = ({ requirement: { katas }, clock }: RequirementStanding): [number, number] => {
     const date = katas.length === 1 ? dates[katas[0]!] : undefined;
+    // Work that can still just be in time comes before work that is late already.
+    if (date?.kind === 'due' && clock === 'urgent') return [-1, date.atMs];
     return date === undefined ? [1, 0] : [date.kind === 'opens' || date.kind === 'locked' ? 2 : 0, date.atMs];
   };
   return requirements.toSorted((one, other) => {
