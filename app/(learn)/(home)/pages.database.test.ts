@@ -143,7 +143,7 @@ it('the home page shows a cohort’s notice, and asks a learner who doesn’t sh
   await writtenBy(learner);
   const home = await readHome(learner);
   expect(home.text).toContain('We meet in room 4. Notice for Autumn');
-  expect(home.text).toContain('Share your work with the instructors of Autumn?');
+  expect(home.text).toContain('Share your work, and let your grades stay with Autumn?');
   expect(home.text).toContain('Waiting for review');
   expect(home.targetsOf('Raft leader election, explanation')).toEqual(['/explanations/raft-election']);
 });
