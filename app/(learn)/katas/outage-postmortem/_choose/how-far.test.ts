@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { countsAlready, howFar } from './how-far.ts';
 
 const at = (minute: number) => new Date(Date.UTC(2026, 0, 1, 0, minute));
-const review = { id: 'r', selfAssessed: false, by: 'Ada', reasons: '', at: at(9) };
+const review = { id: 'r', cohortIds: [], selfAssessed: false, by: 'Ada', reasons: '', at: at(9) };
 const accepted = { kind: 'accepted', review: { ...review, outcome: 'accepted' } } as const;
 const returned = { kind: 'returned', review: { ...review, outcome: 'returned' } } as const;
 const writing = (id: string, state: Parameters<typeof howFar>[1][number]['state'], minute: number, incident = 'a') => ({

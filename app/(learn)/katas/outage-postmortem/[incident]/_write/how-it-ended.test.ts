@@ -7,7 +7,15 @@ const ended = (end: Extract<AttemptState, { kind: 'ended' }>['end']) => ({
   id: 'a1',
   state: { kind: 'ended' as const, end, endedAt: new Date(0) },
 });
-const review = { id: 'r', outcome: 'returned', selfAssessed: false, by: 'I', reasons: '', at: new Date(0) } as const;
+const review = {
+  id: 'r',
+  outcome: 'returned',
+  cohortIds: [],
+  selfAssessed: false,
+  by: 'I',
+  reasons: '',
+  at: new Date(0),
+} as const;
 
 it('the page links to the drafts if the deadline found nothing to submit', () => {
   const { sentence, see } = howItEnded(ended('expired'), null);
