@@ -19,13 +19,13 @@ const sectionOfLearner = (actor: Actor): Prisma.Sql => sql`((
 ) ->> (l."accountId"::text || l."cohortId"))`;
 
 /**
- * Whether the review `r` ends the wait of `w` in the cohort of `l`, by the rules of content/standing/cohort-count.ts.
- * A test compares the two on random histories.
+ * Whether `r`, a return or a self-assessment, ends the wait of `w` in the cohort of `l`, by the rules of
+ * content/standing/cohort-count.ts. A test compares the two on random histories.
  */
 const settles = sql`case
   when r."selfAssessed" then r.outcome = 'returned' and w.kind <> 'argument'
     and not exists (select from "Review" other where other."writingId" = w.id and not other."selfAssessed")
-  else r.outcome = 'accepted' or l."cohortId" = any(r."cohortIds") or r."cohortIds" = '{}'
+  else l."cohortId" = any(r."cohortIds") or r."cohortIds" = '{}'
     or (r."createdAt" < l."joinedAt" and w.kind <> 'argument') end`;
 
 /** Whether the cohort of `l` sees a later version of `w`. Only a reviewed text can have one, so few texts need this. */
@@ -48,7 +48,12 @@ const waitingFor = (actor: Actor, { cohort, section, kind, incident, kata }: Que
     and (l."leftAt" is null or (l."joinedAt" <= w."createdAt" and l."leftAt" > w."createdAt"))
   where i."accountId" = ${actor.id}::uuid and i.role = 'instructor' and i."leftAt" is null
     and w."accountId" <> i."accountId" and ${reviewableIn(sql`w.incident`, sql`l."cohortId"`)}
-    and not exists (select from "Review" r where r."writingId" = w.id and (${settles} or ${isReplaced}))
+    -- An instructor's acceptance ends the wait in every cohort, which rules out most texts before any join.
+    and not exists (select from "Review" where "writingId" = w.id and outcome = 'accepted' and not "selfAssessed")
+    and not exists (
+      select from "Review" r
+      where r."writingId" = w.id and (r.outcome = 'returned' or r."selfAssessed") and (${settles} or ${isReplaced})
+    )
     ${cohort === undefined ? empty : sql`and c.id = ${cohort}::uuid`}
     ${section === undefined ? empty : sql`and ${sectionOfLearner(actor)} = ${section}`}
     ${kind === undefined ? empty : sql`and w.kind = ${kind}::"WritingKind"`}
