@@ -77,13 +77,13 @@ it.for(ways)(
 it.for(ways)('a return stands, and hides the key, after another cohort accepts the text $way', async ({ accept }) => {
   const { ann, sam, learner, id } = await inTwoCohorts();
   await decide(sam, id, 'returned', 'Name the disk.');
-  expect(await reviewersText(ann, id)).toContain('That doesn’t count in Autumn, where your review decides.');
-  expect(await writersText(learner, id)).toContain('In Autumn, it’s still awaiting review.');
+  expect(await reviewersText(ann, id)).toContain('That doesn’t count in “Autumn”, where your review decides.');
+  expect(await writersText(learner, id)).toContain('In “Autumn”, it’s still awaiting review.');
   await accept(ann, id);
-  expect(await reviewersText(sam, id)).toContain('In Spring, Sam’s return counts.');
+  expect(await reviewersText(sam, id)).toContain('In “Spring”, Sam’s return counts.');
   const text = await writersText(learner, id);
   expect(text).toMatch(
-    /Returned By Sam, Name the disk\. In Autumn, it still counts .*In Spring, .*no points.*Resubmit/,
+    /Returned By Sam, Name the disk\. In “Autumn”, it still counts .*In “Spring”, .*no points.*Resubmit/,
   );
   expect(await selectOptionalWriting(learner, id)).toMatchObject({ rubric: null });
   expect(await listWritings(learner)).toMatchObject([{ state: { kind: 'returned' } }]);
@@ -97,7 +97,7 @@ it('an instructor returns what another cohort accepted, and the learner reads ev
   await decide(sam, id, 'accepted');
   expect(await reviewersText(ann, id)).toContain('Sam’s acceptance from another cohort counts until you review');
   await decide(ann, id, 'returned', 'Name the term.');
-  expect(await writersText(learner, id)).toContain('In Spring, it still counts as accepted. Resubmit');
+  expect(await writersText(learner, id)).toContain('In “Spring”, it still counts as accepted. Resubmit');
   await decide(sam, id, 'returned', 'Name the disk.');
   expect(await writersText(learner, id)).toMatch(/Name the term.*Name the disk/);
 });

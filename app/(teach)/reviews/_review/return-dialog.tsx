@@ -82,7 +82,7 @@ function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & 
       {costs.map(({ cohort, before, after, outOf }, index) => (
         <span key={index}>
           {' '}
-          In <bdi>{visibleText(cohort)}</bdi>, their points for this kata{' '}
+          In “<bdi>{visibleText(cohort)}</bdi>”, their points for this kata{' '}
           {after < before ? (
             <b className="text-ink">
               fall from {before} to {after}

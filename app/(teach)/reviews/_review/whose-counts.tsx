@@ -16,7 +16,11 @@ export function WhoseCounts({ writing: { cohorts, reviews } }: { writing: Writin
 }
 
 function Counted({ cohort: { id, name, review } }: { cohort: CohortView }) {
-  const cohort = <bdi>{visibleText(name)}</bdi>;
+  const cohort = (
+    <>
+      “<bdi>{visibleText(name)}</bdi>”
+    </>
+  );
   if (review === null)
     return <>Another cohort returned this text. That doesn’t count in {cohort}, where your review decides.</>;
   const counted = (

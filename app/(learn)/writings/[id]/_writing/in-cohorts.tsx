@@ -7,7 +7,7 @@ export function InCohorts({ writing }: { writing: WritingDetail }) {
   if (writing.used?.mode === 'practice') return null;
   return writing.cohorts.map((cohort) => (
     <p key={cohort.id} className="mt-2 text-13 wrap-anywhere text-ink-2">
-      In <bdi>{visibleText(cohort.name)}</bdi>, {meaningIn(cohort, writing)}.
+      In “<bdi>{visibleText(cohort.name)}</bdi>”, {meaningIn(cohort, writing)}.
       {cohort.left && ' You’re no longer in that cohort, so a new version counts there only if you rejoin.'}
     </p>
   ));
@@ -17,7 +17,7 @@ function meaningIn({ id, review }: CohortView, { kind, reviews }: WritingDetail)
   if (review?.outcome === 'accepted') return 'it still counts as accepted';
   if (kind === 'argument')
     return review?.cohortIds.includes(id)
-      ? 'this argument earns no points until you submit a new one. You don’t need another attempt'
+      ? 'this argument earns no points until you submit a new one, which has no time limit'
       : 'this costs you no points';
   if (review === null && reviews.some(({ selfAssessed }) => !selfAssessed)) return 'it’s still awaiting review';
   return `this ${kind} earns no points until a new version is accepted`;
