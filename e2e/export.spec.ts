@@ -86,7 +86,9 @@ test('an instructor exports the gradebook and adjusts a grade, which reaches Can
   await expect(dialog.getByRole('checkbox', { name: '20 of 20' })).not.toBeChecked();
   await takeScreenshots(page, 'adjust-several', expectAccessible);
   await dialog.getByRole('button', { name: 'Undo: Set to 20 points' }).press('Enter');
-  await dialog.getByRole('button', { name: 'Yes, undo it' }).press('Enter');
+  const confirm = dialog.getByRole('button', { name: 'Yes, undo it' });
+  await expect(confirm).toBeInViewport();
+  await confirm.press('Enter');
   await expect(dialog).toContainText('None for this kata.');
 
   await page.goto(`/cohorts/${cohortId}/learners/${other.id}`);

@@ -172,7 +172,7 @@ test('a former member gets points only if their grades stay, and a private membe
     { name: 'Ada', left: false, katas: { [raft]: { points: 0, due: courseDue, adjusted: false } } },
     { name: 'Ben' },
     { name: 'Cy', left: true, section: 'A', katas: { [raft]: { points: 20, adjusted: true } } },
-    { name: 'Ed', katas: { [raft]: { points: null, due } } },
+    { name: 'Ed', katas: { [raft]: { points: null, due, adjusted: false } } },
   ]);
   expect(await logOf(unshared)).toMatchObject([{ detail: { points: null } }]);
 });

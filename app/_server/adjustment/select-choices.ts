@@ -25,6 +25,7 @@ export interface Present {
   /** Null if they do not share their work. */
   points: number | null;
   due: string | null;
+  /** Whether an instructor has set the points. */
   adjusted: boolean;
   /** The dialog sends it back, so that the server notices a change in between. */
   mark: string;
@@ -108,7 +109,7 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
 const presentOf = (learner: Learner, set: SetKata, zone: string): Present => ({
   points: gradeIn(learner, set)?.points ?? null,
   due: typedDueIn(learner, set),
-  adjusted: adjustmentsIn(learner, set).length > 0,
+  adjusted: adjustmentsIn(learner, set).some(({ points }) => points !== null),
   mark: markOf(learner, set, zone),
 });
 

@@ -25,8 +25,9 @@ export function AdjustButton({ cohort, learner }: AdjustButtonProps) {
       </Button>
       {open && (
         // It hangs from the top, so that no field moves when it grows.
-        <Modal label={{ id }} onClose={close} className="mt-[4dvh] max-h-[92dvh] w-[38rem]">
-          <div className="p-5">
+        <Modal label={{ id }} onClose={close} className="mt-[4dvh] max-h-none w-[38rem]">
+          {/* A press on the dialog's own scrollbar would count as a click outside. */}
+          <div className="max-h-[92dvh] overflow-y-auto p-5">
             <h2 id={id} className="wrap-anywhere">
               Adjust points or a due time
               {learner && (

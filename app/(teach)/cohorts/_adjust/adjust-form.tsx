@@ -15,6 +15,7 @@ import { AdjustFields } from './adjust-fields.tsx';
 import { answered, unreachable } from './answered.ts';
 import { LearnerPicker } from './learner-picker.tsx';
 import { PresentGrade } from './present-grade.tsx';
+import { reveal } from './reveal.ts';
 import { blank, faultOf, lossWords, requestOf, type Typed } from './typed.ts';
 
 export interface AdjustFormProps {
@@ -110,14 +111,18 @@ export function AdjustForm({ cohort, account, choices, kata, typed, onType, relo
         </p>
       )}
       <AdjustFields typed={typed} kata={kata} zone={choices.zone} invalid={refusal?.field} onType={type} />
-      <RefusalNote message={refusal && visibleText(refusal.message)} className="wrap-anywhere" />
+      <RefusalNote ref={reveal} message={refusal && visibleText(refusal.message)} className="wrap-anywhere" />
       <div className="flex flex-wrap items-center gap-2">
         <Button type="submit" look="primary" aria-disabled={sending}>
           {chosen.length > 1 ? `Save for ${counted(chosen.length, 'learner')}` : 'Save'}
         </Button>
         <Button onClick={onClose}>Close</Button>
         <p role="status" className="grow basis-56 text-13 font-medium">
-          {outcome?.kind === 'saved' && `Saved for ${counted(outcome.count, 'learner')}.`}
+          {outcome?.kind === 'saved' && (
+            <span ref={reveal} className="scroll-mb-6">
+              Saved for {counted(outcome.count, 'learner')}.
+            </span>
+          )}
           {kata && <span className="text-ochre">{lossWords(typed, kata, chosen)}</span>}
         </p>
       </div>

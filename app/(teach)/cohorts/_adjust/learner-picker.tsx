@@ -44,7 +44,7 @@ export function LearnerPicker({ choices: { learners, today }, kata, typed, onTic
           type="search"
           className="input min-w-0"
           aria-label="Find learners"
-          placeholder="Name, email or student ID"
+          placeholder="Name, email or ID"
           autoComplete="off"
           maxLength={254}
           value={find}

@@ -10,6 +10,7 @@ import { undoAdjustments, undoExcuse } from '#server/adjustment/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { answered } from './answered.ts';
+import { reveal } from './reveal.ts';
 
 export type UndoTarget = { cohort: string; kata: string } & ({ adjustments: string[] } | { account: string });
 
@@ -51,11 +52,11 @@ export function Undoable({ name, target, onUndone, children }: UndoableProps) {
         </Button>
       </div>
       {asking && (
-        <div className="mt-2 print:hidden">
+        <div ref={reveal} className="mt-2 scroll-mb-4 print:hidden">
           <Button aria-disabled={sending} onClick={() => sending || startSending(undo)}>
             Yes, undo it{count > 1 && ` for ${counted(count, 'learner')}`}
           </Button>
-          <RefusalNote message={refusal} className="mt-2" />
+          <RefusalNote ref={reveal} message={refusal} className="mt-2" />
         </div>
       )}
     </div>
