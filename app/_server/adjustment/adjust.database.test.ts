@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { adjustmentSchema } from '#contract/teaching/adjustment.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -230,8 +231,8 @@ test('an open cohort’s page notices an adjustment and its undoing', async () =
   expect([before, await pulse()]).not.toContain(adjusted);
 });
 
-test('600 learners take as many statements as two', async () => {
-  const many = Array.from({ length: 600 }, () => ({ id: randomUUID() }));
+test('a whole class takes as many statements as two learners', async () => {
+  const many = Array.from({ length: byDepth(30, 600) }, () => ({ id: randomUUID() }));
   await database().account.createMany({
     data: many.map(({ id }) => ({ id, name: 'Somebody', email: `${id}@example.test`, passwordHash: '' })),
   });
