@@ -63,3 +63,9 @@ test('a cohort counts what a learner submitted before leaving, and nothing later
   expect(gradeIn(kata, [one], { leftMs: one.at.getTime() + 1 }).points).toBe(20);
   expect(gradeIn(kata, [one], { leftMs: one.at.getTime() - 1 }).points).toBe(0);
 });
+
+test('a return that was overruled before the upgrade stays overruled', () => {
+  expect(gradeIn(raft, [pass, sentence('earlier returned, theirs accepted'), sentence('ours returned')]).points).toBe(
+    20,
+  );
+});

@@ -60,7 +60,7 @@ function cohortReview(text: WritingItem, work: readonly WorkItem[], stay: Stay):
 
 /** Nobody can review a replaced version, so another's acceptance of it ends once the cohort reviews a newer one. */
 function answeredReturn(text: WritingItem, work: readonly WorkItem[], stay: Stay): InstructorReview | undefined {
-  const returned = text.reviews.findLast(({ outcome }) => outcome === 'returned');
+  const returned = text.reviews.findLast(({ outcome, cohortIds }) => outcome === 'returned' && cohortIds.length > 0);
   if (returned === undefined) return undefined;
   return work.some((other) => replaces(other, text) && ownReview(other.reviews, stay.cohortId)) ? returned : undefined;
 }
