@@ -24,8 +24,12 @@ export async function enrol(database: PrismaClient, size: number): Promise<Cohor
     insert into "Membership" ("cohortId", "accountId", role)
     select ${id}::uuid, id, (case id when ${instructor}::uuid then 'instructor' else 'learner' end)::"CohortRole"
     from unnest(${people}::uuid[]) as id`;
-  await database.$executeRaw`
-    update "Membership" set "sharesSince" = "joinedAt", "gradesStaySince" = "joinedAt" where "cohortId" = ${id}::uuid`;
+  // An earlier commit's database has fewer terms to agree to.
+  const terms = await database.$queryRaw<{ name: string }[]>`
+    select column_name::text as name from information_schema.columns
+    where table_name = 'Membership' and column_name in ('sharesSince', 'gradesStaySince')`;
+  for (const { name } of terms)
+    await database.$executeRawUnsafe(`update "Membership" set "${name}" = "joinedAt" where "cohortId" = $1::uuid`, id);
   return { id, instructor, learners };
 }
 
