@@ -15,31 +15,32 @@ export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
   excused: readonly string[] | null;
 }
 
-export const enrolmentColumns = sql`${ms('m."joinedAt"')} as "joinedMs", ${ms('m."leftAt"')} as "leftMs",
-  m."extraPercent", m."extraMinutes", granted, adjustments, excused`;
-
 /**
- * The memberships `m`, with the tables behind `enrolmentColumns`. Few learners have an excuse or a grant, but all may
- * be adjusted at once. Adjustments are therefore found by account: for a cohort that is newer than its statistics,
- * PostgreSQL would group all of them again for each learner.
+ * Of the memberships `m`, all of which belong to this cohort or account. These are subqueries, because with a join and
+ * outdated statistics, PostgreSQL groups a whole table again for each learner.
  */
-export const enrolmentTables = sql`"Membership" m
-  left join (
-    select "cohortId", "accountId", array_agg(kata) as excused from "Excuse" group by 1, 2
-  ) as excuses using ("cohortId", "accountId")
-  left join lateral (
-    select json_agg(json_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
+export function enrolmentColumns(of: { cohortId: string } | { accountId: string }): Prisma.Sql {
+  const accounts =
+    'accountId' in of
+      ? sql`${of.accountId}::uuid`
+      : sql`any(array(select "accountId" from "Membership" where "cohortId" = ${of.cohortId}::uuid))`;
+  return sql`${ms('m."joinedAt"')} as "joinedMs", ${ms('m."leftAt"')} as "leftMs", m."extraPercent", m."extraMinutes",
+    (select array_agg(kata) from "Excuse" where "cohortId" = m."cohortId" and "accountId" = m."accountId") as excused,
+    (select json_agg(json_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
         'earned', earned, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id)
-      filter (where "cohortId" = m."cohortId") as adjustments
-    from "Adjustment" where "accountId" = m."accountId"
-  ) as adjusted on true
-  left join (
-    select "accountId", json_agg(json_build_object('kata', kata, 'minutes', minutes, 'atMs', ${ms('at')})) as granted
+      filter (where "cohortId" = m."cohortId") from "Adjustment" where "accountId" = m."accountId") as adjustments,
+    (${grantsByAccount(accounts)}) -> m."accountId"::text as granted`;
+}
+
+/** One object for all learners, because few of their attempts have a grant. */
+const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
+  select jsonb_object_agg("accountId", granted) from (
+    select "accountId", jsonb_agg(jsonb_build_object('kata', kata, 'minutes', minutes, 'atMs', ${ms('at')})) as granted
     from (
-      select "accountId", a.id, kata, sum(minutes) as minutes, max("grantedAt") as at
-      from "Grant" join "Attempt" a on a.id = "attemptId" group by 1, 2
+      select "accountId", kata, sum(minutes) as minutes, max("grantedAt") as at
+      from "Grant" join "Attempt" a on a.id = "attemptId" where "accountId" = ${accounts} group by a.id
     ) as attempts group by 1
-  ) as grants using ("accountId")`;
+  ) as accounts`;
 
 /** Converting a date is slow, and a whole section may have the same personal one. */
 export function enrolmentsOf(cohortId: string, zone: string, rows: readonly EnrolmentRow[]): Enrolment[] {
@@ -67,7 +68,7 @@ export async function readEnrolments(
 ): Promise<Map<string, Enrolment>> {
   const [{ text }] = await reading.$queryRaw<[{ text: string | null }]>`
     select json_agg(found)::text as text from (
-      select m."accountId", ${enrolmentColumns} from ${enrolmentTables}
+      select m."accountId", ${enrolmentColumns({ cohortId: id })} from "Membership" m
       where m."cohortId" = ${id}::uuid and m.role = 'learner' and m."sharesSince" is not null
         and (m."leftAt" is null or m."gradesStaySince" is not null)
         ${among ? sql`and m."accountId" = any(${uuids(among)})` : empty}) as found`;

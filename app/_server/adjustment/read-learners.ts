@@ -4,7 +4,7 @@ import type { SetKata } from '#content/course/course.ts';
 import type { DatedCourse } from '#content/course/due.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { uuids, type Reading } from '#domain/bulk-sql.ts';
-import { enrolmentColumns, enrolmentTables, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
+import { enrolmentColumns, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 
@@ -30,8 +30,8 @@ export interface Learners {
 export async function readLearners(reading: Reading, cohortId: string, among?: readonly string[]): Promise<Learners> {
   const { course, learners: graded } = await readGrades(reading, cohortId, among);
   const rows = await reading.$queryRaw<LearnerRow[]>`
-    select person.id, person.name, person.email, person."removedAt" is not null as removed, ${enrolmentColumns}
-    from ${enrolmentTables} join "Account" person on person.id = m."accountId"
+    select person.id, person.name, person.email, person."removedAt" is not null as removed, ${enrolmentColumns({ cohortId })}
+    from "Membership" m join "Account" person on person.id = m."accountId"
     where m."cohortId" = ${cohortId}::uuid and m.role = 'learner'
       ${among ? Prisma.sql`and m."accountId" = any(${uuids(among)})` : Prisma.empty}`;
   const learners = rows.map((row) => [row.id, { ...row, grades: graded.get(row.id)?.grades ?? null }] as const);

@@ -1,7 +1,7 @@
 /** The cohorts that a user is in. A page asks several questions about them, which one statement answers. */
 import { cache } from 'react';
 import { courseColumns, type CourseRow } from '#domain/grade/read-course.ts';
-import { enrolmentColumns, enrolmentTables, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
+import { enrolmentColumns, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
 import type { Prisma, CohortRole } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
@@ -30,8 +30,8 @@ export const readMemberships = (
   select c.id, c.name, c."closedAt" is not null as archived, m.role::text,
     (m."gradesStaySince" is not null or m."gradesDeclinedAt" is not null) as "answeredSharing",
     m."sharesSince" is not null as shares,
-    m."extraById", c.notice, c."noticeAt", ${courseColumns}, ${enrolmentColumns}
-  from ${enrolmentTables} join "Cohort" c on c.id = m."cohortId"
+    m."extraById", c.notice, c."noticeAt", ${courseColumns}, ${enrolmentColumns({ accountId })}
+  from "Membership" m join "Cohort" c on c.id = m."cohortId"
   where m."accountId" = ${accountId}::uuid and m."leftAt" is null
   order by c.name, c.id`;
 
