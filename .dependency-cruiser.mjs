@@ -124,6 +124,7 @@ export default {
     may(domain, contract, prisma, publicContent, keys),
     packages(domain, 'zod', 'pg-boss', '@node-rs/argon2'),
     packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
+    packages('^domain/cohort/', 'temporal-polyfill'),
     core(domain),
 
     may(worker, contract, prisma, judge, publicContent, domain),
@@ -139,7 +140,6 @@ export default {
     packages('^app/_server/session/', 'bowser'),
     packages('^app/_server/sign-on/', 'openid-client'),
     packages('^app/_server/attempt/', 'dataloader'),
-    packages('^app/_server/cohort/', 'temporal-polyfill'),
     packages('^app/_server/installation/', 'prom-client'),
     packages('^app/_server/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
     packages('^app/_server/gradebook/', 'write-excel-file'),

@@ -3,21 +3,7 @@ import { titleOf } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { uuids, type Reading } from '../bulk-sql.ts';
 import type { PointChange } from './point-changes.ts';
-
-export interface NamedLearner {
-  id: string;
-  /** Safe to show as it is. */
-  name: string;
-  left: boolean;
-}
-
-/** The learners whose points in one kata change in the same way, by name. */
-export interface ChangeGroup {
-  title: string;
-  from: number;
-  to: number;
-  learners: readonly NamedLearner[];
-}
+import type { ChangeGroup, NamedLearner } from '#contract/teaching/point-changes.ts';
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 

@@ -21,7 +21,7 @@ import {
 } from './read-learners.ts';
 
 /** What a learner has in one kata. */
-export interface Present {
+interface Present {
   /** Null if they do not share their work. */
   points: number | null;
   due: string | null;

@@ -1,10 +1,10 @@
 'use server';
 /** The forms with which instructors plan a cohort's course. */
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import type { FormState } from '#contract/site/form-state.ts';
 import { answerForm } from '../request/form-action.ts';
 import { requireActor } from '../session/session.ts';
 import { planFormSchema } from './plan-form.ts';
-import type { Preview } from './preview.ts';
 import { setPlan } from './set-plan.ts';
 
 /** A refusal has a `preview` if the save only waits for the instructor to confirm it. */

@@ -1,10 +1,10 @@
+import type { ChangeGroup, Preview } from '#contract/teaching/point-changes.ts';
 import { expect, it } from 'vitest';
 import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import { findKata } from '#content/catalogue.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
-import type { ChangeGroup } from '#domain/grade/name-changes.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { newlyAffected } from '#ui/grade/newly-affected.ts';
@@ -18,7 +18,6 @@ import { someActor, withServerDatabase } from '../testing/database.ts';
 import { failure, judged, pass, pastAttempt, untimed } from '../testing/stored-work.ts';
 import type { Unconfirmed } from './change-course.ts';
 import { planFormSchema } from './plan-form.ts';
-import type { Preview } from './preview.ts';
 import { selectOptionalPlan } from './select-plan.ts';
 import { setPlan } from './set-plan.ts';
 

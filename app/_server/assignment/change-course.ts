@@ -1,9 +1,10 @@
 /** The one way to change a cohort's course or its incidents, so that nobody's points change unannounced. */
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { previewUnlessConfirmed, type Preview } from './preview.ts';
+import { previewUnlessConfirmed } from './preview.ts';
 
 /** Nothing was stored. The same save goes through if it carries the preview's `confirmation`. */
 export type Unconfirmed = Refused & { preview: Preview };

@@ -4,19 +4,10 @@ import { z } from 'zod';
 import type { DatedCourse } from '#content/course/due.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
-import { nameChanges, type ChangeGroup } from '#domain/grade/name-changes.ts';
+import { nameChanges } from '#domain/grade/name-changes.ts';
 import { pointChanges, type PointChange } from '#domain/grade/point-changes.ts';
 import { readGradesUnder, type CohortGrades } from '#domain/grade/read-grades.ts';
-
-export interface Preview {
-  moved: readonly ChangeGroup[];
-  /** Adjusted points, which stay as they are while their kata's worth changes. */
-  kept: readonly ChangeGroup[];
-  /** Why the instructor is asked again: what has changed since the preview that they confirmed. */
-  outdatedBy: 'course' | 'grades' | null;
-  /** The fingerprints of the two courses and of the list, and the moment until which the list may differ. */
-  confirmation: string;
-}
+import type { Preview } from '#contract/teaching/point-changes.ts';
 
 export const confirmationSchema = z.string().max(200).optional();
 

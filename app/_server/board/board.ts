@@ -19,7 +19,7 @@ export interface BoardColumn {
 }
 
 /** The due date of a kata, in the cohort's time zone. */
-export interface BoardDue {
+interface BoardDue {
   wall: string;
   /** ms since 1970. */
   atMs: number;

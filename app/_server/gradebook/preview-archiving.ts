@@ -1,6 +1,7 @@
 /** What archiving or restoring a cohort would do to its grades. Changes nothing. */
+import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
-import { nameChanges, type ChangeGroup } from '#domain/grade/name-changes.ts';
+import { nameChanges } from '#domain/grade/name-changes.ts';
 import { pointChanges } from '#domain/grade/point-changes.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { selectOptionalCohort, type CohortDetail } from '../cohort/queries.ts';

@@ -1,8 +1,8 @@
 'use client';
 /** Shows whose points a save would change, and asks the instructor to confirm it. */
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import { useId, useState } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import type { Preview } from '#server/assignment/preview.ts';
 import { Button } from '../controls/button.tsx';
 import { Modal } from '../controls/modal.tsx';
 import { listedNames } from '../text/listed-names.ts';

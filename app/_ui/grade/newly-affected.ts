@@ -1,5 +1,5 @@
 /** Compares two lists of changes to points, so that an instructor need not read the second one whole. Pure. */
-import type { ChangeGroup } from '#domain/grade/name-changes.ts';
+import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 
 const linesOf = (groups: readonly ChangeGroup[]) =>
   groups.flatMap(({ title, from, to, learners }) =>

@@ -1,6 +1,6 @@
 /** Whose points change, in which kata, from what to what. A long list folds its names away. */
+import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { ChangeGroup } from '#domain/grade/name-changes.ts';
 import { Fold } from '../controls/fold.tsx';
 
 const unfoldedNamesMax = 24;

@@ -1,10 +1,10 @@
 'use client';
 /** Saves all ticks together. */
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import { Plus } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import type { Preview } from '#server/assignment/preview.ts';
 import { chooseIncidents } from '#server/incident/actions.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';

@@ -1,0 +1,26 @@
+/** What an instructor is shown before a change moves learners' points. */
+
+export interface NamedLearner {
+  id: string;
+  /** Safe to show as it is. */
+  name: string;
+  left: boolean;
+}
+
+/** The learners whose points in one kata change in the same way, by name. */
+export interface ChangeGroup {
+  title: string;
+  from: number;
+  to: number;
+  learners: readonly NamedLearner[];
+}
+
+export interface Preview {
+  moved: readonly ChangeGroup[];
+  /** Adjusted points, which stay as they are while their kata's worth changes. */
+  kept: readonly ChangeGroup[];
+  /** Why the instructor is asked again: what has changed since the preview that they confirmed. */
+  outdatedBy: 'course' | 'grades' | null;
+  /** The fingerprints of the two courses and of the list, and the moment until which the list may differ. */
+  confirmation: string;
+}
