@@ -55,8 +55,8 @@ export const attempts: Table<Row> = {
      */
     text_words: ({ words }) => words,
     /**
-     * The latest review's outcome, `accepted` or `returned`. This column and the next two are empty while the text
-     * awaits review, as an analysis does if only its writer has accepted it.
+     * The outcome of the cohort's own latest review, or else of anyone's: `accepted` or `returned`. This column and the
+     * next two are empty while the text awaits review, as an analysis does if only its writer has accepted it.
      */
     text_review: ({ review }) => review,
     /** The reviewer's name, which is the learner's own if they assessed an argument or marked a text as needing work. */
@@ -96,7 +96,7 @@ export const attempts: Table<Row> = {
         select outcome, coalesce(name, ${erasedName}) as name, "Review"."createdAt"
         from "Review" left join "Account" on "Account".id = "reviewerId"
         where "writingId" = w.id and not ("selfAssessed" and outcome = 'accepted' and w.kind <> 'argument')
-        order by "Review"."createdAt" desc, "Review".id desc limit 1
+        order by ${cohortId}::uuid = any("cohortIds") desc, "Review"."createdAt" desc, "Review".id desc limit 1
       ) r on true
       where not "hasLeft" or s.submissions > 0 or w.id is not null
       order by a."startedAt", a.id`;

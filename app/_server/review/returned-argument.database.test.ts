@@ -4,6 +4,7 @@ import { now } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { end } from '../attempt/end.ts';
 import { database } from '../database.ts';
+import { selectOptionalExport } from '../export/select-export.ts';
 import { received } from '../incident/testing/own-incident.ts';
 import type { Actor } from '../session/actor.ts';
 import { saved, started, submitted } from '../testing/attempt.ts';
@@ -103,3 +104,15 @@ it.for(['met', 'missing'])(
     expect(await points()).toBe(16);
   },
 );
+
+it('the export of attempts names the cohort’s own return, although another cohort accepted later', async () => {
+  const { instructor, cohortId, learner, writing } = await argued();
+  const other = await someActor();
+  await database().membership.create({
+    data: { cohortId: await cohortOf(other), accountId: learner.id, role: 'learner' },
+  });
+  await decide(instructor, writing, 'returned');
+  await decide(other, writing, 'accepted');
+  const file = await selectOptionalExport(instructor, cohortId, 'attempts.json');
+  expect(await new Response(file!.body).json()).toMatchObject([{ text_review: 'returned' }]);
+});
