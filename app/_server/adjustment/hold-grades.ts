@@ -1,18 +1,14 @@
 /** The transaction around every adjustment and every undo. */
 import { uuids } from '#domain/bulk-sql.ts';
-import { tell } from '#domain/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { CohortDone } from '../cohort/cohorts.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { database } from '../database.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { missing, refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 
 export const archived = refused('This cohort is archived. Restore it first.');
 export const notSet = refused('This kata is no longer in the course.');
-
-/** A busy server may have to read the work of 2,000 learners. */
-const timeoutMs = 60_000;
 
 /**
  * Runs `change` while nobody can archive the cohort, change its course, adjust its grades or erase these learners.
@@ -27,15 +23,10 @@ export async function holdGrades(
   if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort);
   // PostgreSQL reads an id in capitals as the same one.
   if (accountIds.some((id) => id.toLowerCase() === actor.id)) return refused('You can’t adjust your own grades.');
-  const held = async (transaction: Prisma.TransactionClient): Promise<CohortDone> => {
-    const [open] = await transaction.$queryRaw<{ id: string }[]>`
-      select id from "Cohort" where id = ${cohortId}::uuid and "closedAt" is null for no key update`;
-    if (open === undefined) return archived;
+  return holdCohort(cohortId, 'grades', async (transaction, isOpen) => {
+    if (!isOpen) return archived;
     await transaction.$executeRaw`
       select from "Account" where id = any(${uuids([actor.id, ...accountIds])}) order by id for key share`;
-    const outcome = await change(transaction);
-    if (outcome.kind === 'done') await tell(transaction, { kind: 'cohort', id: open.id });
-    return outcome;
-  };
-  return database().$transaction(held, { timeout: timeoutMs });
+    return change(transaction);
+  });
 }

@@ -2,7 +2,7 @@
 import type { Preview } from '#contract/teaching/point-changes.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { database } from '../database.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { previewUnlessConfirmed } from './preview.ts';
 
@@ -19,19 +19,13 @@ class RolledBack extends Error {
   }
 }
 
-/** A process that has not yet read a large cohort's work may need more than Prisma's 5 s on a busy server. */
-const timeoutMs = 60_000;
-
 /** Runs `write` under the cohort's lock, so that each save sees the one before. Checks no policy but the archive's. */
 export async function changeCourse<Answer>(
   { cohort, confirmation }: { cohort: string; confirmation?: string },
   write: (transaction: Prisma.TransactionClient) => Promise<Answer>,
 ): Promise<Answer | Refused | Unconfirmed> {
-  const change = async (transaction: Prisma.TransactionClient): Promise<Answer | Refused> => {
-    // `for update` would also hold up every new row that refers to the cohort.
-    const [{ archived }] = await transaction.$queryRaw<[{ archived: boolean }]>`
-      select "closedAt" is not null as archived from "Cohort" where id = ${cohort}::uuid for no key update`;
-    if (archived) return refused('This cohort is archived. Restore it first.');
+  const change = async (transaction: Prisma.TransactionClient, isOpen: boolean): Promise<Answer | Refused> => {
+    if (!isOpen) return refused('This cohort is archived. Restore it first.');
     const before = await readCourse(transaction, cohort);
     const answer = await write(transaction);
     const after = await readCourse(transaction, cohort);
@@ -40,7 +34,7 @@ export async function changeCourse<Answer>(
     return answer;
   };
   try {
-    return await database().$transaction(change, { timeout: timeoutMs });
+    return await holdCohort(cohort, 'grades', change);
   } catch (error) {
     if (error instanceof RolledBack) return { ...refused(error.message), preview: error.preview };
     throw error;

@@ -3,6 +3,7 @@ import { titleOf } from '#content/course/grade.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
 import { database } from '../database.ts';
+import { holdCohort } from './hold-cohort.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
@@ -102,7 +103,8 @@ export async function answerSharing(actor: Actor, cohortId: string, agrees: bool
   if (decision.kind === 'denied') return refused(decision.message);
   const at = now();
   // If two tabs both agree, the earlier time is kept.
-  await database().$transaction(async (transaction) => {
+  return holdCohort(cohortId, 'member', async (transaction, isOpen) => {
+    if (!isOpen) return refused('This cohort has just been archived.');
     await transaction.membership.updateMany({
       where: { ...present, sharesSince: null },
       data: agrees ? { sharesSince: at, declinedAt: null } : { declinedAt: at },
@@ -111,6 +113,6 @@ export async function answerSharing(actor: Actor, cohortId: string, agrees: bool
       where: { ...present, gradesStaySince: null },
       data: agrees ? { gradesStaySince: at, gradesDeclinedAt: null } : { gradesDeclinedAt: at },
     });
+    return { kind: 'done' };
   });
-  return { kind: 'done' };
 }

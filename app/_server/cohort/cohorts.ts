@@ -3,9 +3,9 @@ import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { dropFinalGrades, keepFinalGrades } from '#domain/grade/final-grades.ts';
-import { tell } from '#domain/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+import { holdCohort } from './hold-cohort.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
@@ -28,9 +28,6 @@ export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): 
 
 type Cohort = Prisma.CohortGetPayload<object>;
 
-/** A change may read the grades of thousands, on a busy machine. */
-const patient = { timeout: 60_000 };
-
 /** Applies `change` to a cohort that the actor manages, while holding a lock on it. */
 export async function manage<Value>(
   actor: Actor,
@@ -39,11 +36,10 @@ export async function manage<Value>(
 ): Promise<CohortDone<Value>> {
   const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
   if (decision.kind === 'denied') return refused(decision.message);
-  return database().$transaction(async (transaction) => {
-    await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
+  return holdCohort(cohortId, 'whole', async (transaction) => {
     const cohort = await transaction.cohort.findUnique({ where: { id: cohortId } });
     return cohort === null ? refused(missing.cohort) : change(transaction, cohort);
-  }, patient);
+  });
 }
 
 /** Refuses unless the actor manages the cohort. An unchanged name succeeds and is not logged. */
@@ -81,6 +77,5 @@ export const archiveCohort = (actor: Actor, cohortId: string, archived: boolean)
     await transaction.cohort.update({ where: { id: cohortId }, data: { archivedAt: archived ? at : null } });
     const kind = archived ? 'cohort-archived' : 'cohort-restored';
     await keepChange(transaction, { kind, detail: {}, by: actor.id, cohort: cohortId });
-    await tell(transaction, { kind: 'cohort', id: cohortId });
     return { kind: 'done' };
   });

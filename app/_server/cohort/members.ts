@@ -8,6 +8,7 @@ import { linkRows } from '#domain/cohort/link-rows.ts';
 import { tell } from '#domain/queue.ts';
 import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+import { holdCohort } from './hold-cohort.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
@@ -22,11 +23,12 @@ export async function joinCohort(actor: Actor, typed: string): Promise<CohortDon
   const decision = mayJoin(cohort && { archived: cohort.archivedAt !== null }, role);
   if (decision.kind === 'denied' || cohort === null)
     return refused(decision.kind === 'denied' ? decision.message : 'This join code isn’t valid.');
-  await database().$transaction(async (transaction) => {
+  return holdCohort(cohort.id, 'member', async (transaction, isOpen) => {
+    if (!isOpen) return refused('This join code isn’t valid.');
     await addLearner(transaction, cohort.id, actor);
     await linkRows(transaction, { accountId: actor.id });
+    return { kind: 'done', name: cohort.name };
   });
-  return { kind: 'done', name: cohort.name };
 }
 
 /** Adds a learner on today's terms, which every page that offers to join states. */
@@ -89,7 +91,7 @@ export async function appointInstructor(actor: Actor, cohortId: string, email: s
   const found = await findCandidate(actor, cohortId, email);
   if (found.kind === 'refused') return found;
   const { account } = found;
-  await database().$transaction(async (transaction) => {
+  await holdCohort(cohortId, 'member', async (transaction) => {
     await transaction.membership.upsert({
       where: { cohortId_accountId: { cohortId, accountId: account.id } },
       create: { cohortId, accountId: account.id, role: 'instructor', joinedAt: now() },
@@ -97,7 +99,6 @@ export async function appointInstructor(actor: Actor, cohortId: string, email: s
     });
     const kept = { by: actor.id, cohort: cohortId, about: account.id };
     await keepChange(transaction, { kind: 'instructor-appointed', detail: {}, ...kept });
-    await tell(transaction, { kind: 'cohort', id: cohortId });
   });
   return { kind: 'done' };
 }
@@ -113,7 +114,7 @@ async function findCandidate(actor: Actor, cohortId: string, email: string): Pro
 
 /** Removes the actor as a learner. Their terms decide what stays with the cohort (kept-work.ts). */
 export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone> =>
-  database().$transaction(async (transaction) => {
+  holdCohort(cohortId, 'member', async (transaction) => {
     const { count } = await transaction.membership.updateMany({
       where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },
       data: { leftAt: now() },
@@ -126,7 +127,6 @@ export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone>
       cohort: cohortId,
       about: actor.id,
     });
-    await tell(transaction, { kind: 'cohort', id: cohortId });
     return { kind: 'done' };
   });
 
@@ -175,5 +175,4 @@ async function end(transaction: Prisma.TransactionClient, cohortId: string, acco
     where: { cohortId_accountId: { cohortId, accountId } },
     data: { leftAt: now() },
   });
-  await tell(transaction, { kind: 'cohort', id: cohortId });
 }

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { extraWords, minutesMax, percentMax } from '#contract/teaching/extra-time.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
-import { database } from '../database.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused, missing } from '../refusal.ts';
 import type { Outcome } from '../request/form-action.ts';
 import type { Actor } from '../session/actor.ts';
@@ -29,7 +29,7 @@ export const extraTimeSchema = z.object({
 export async function setExtraTime(actor: Actor, given: z.infer<typeof extraTimeSchema>): Promise<Outcome> {
   const { cohort: cohortId, account: accountId, percent, minutes } = given;
   if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort);
-  return database().$transaction(async (transaction) => {
+  return holdCohort(cohortId, 'member', async (transaction) => {
     const { count } = await transaction.membership.updateMany({
       where: { cohortId, accountId, role: 'learner', leftAt: null },
       data: { extraPercent: percent, extraMinutes: minutes, extraById: actor.id },
