@@ -2,7 +2,7 @@
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { findKata } from '../catalogue.ts';
 import type { Course } from './course.ts';
-import type { Enrolment } from './enrolment.ts';
+import type { Enrolment, Granted } from './enrolment.ts';
 
 export interface DatedCourse extends Course {
   /** The IANA name of the zone that its dates are in. */
@@ -29,15 +29,25 @@ export function dueOf(kata: string, course: DatedCourse, learner: Enrolment): Du
   const setMs = personal?.dueMs ?? course.duesMs.get(kata);
   const excused = learner.excused.includes(kata);
   if (setMs === undefined) return { dueMs: null, movedMinutes: 0, excused };
-  const movedMinutes = minutesFor(kata, learner);
+  const movedMinutes = minutesFor(kata, setMs, learner);
   return { dueMs: setMs + movedMinutes * minuteMs, movedMinutes, excused };
 }
 
 /** The most that one attempt gets. A sum would let a learner with extra time move the date by starting again. */
-function minutesFor(kata: string, { extra, granted, joinedMs, leftMs }: Enrolment): number {
-  const here = granted.filter((one) => one.kata === kata && one.atMs >= joinedMs && one.atMs < (leftMs ?? Infinity));
-  return Math.max(extraMinutesOf(extra, findKata(kata)!.limitMinutes), ...here.map(({ minutes }) => minutes));
+function minutesFor(kata: string, setMs: number, learner: Enrolment): number {
+  const extra = extraMinutesOf(learner.extra, findKata(kata)!.limitMinutes);
+  const granted = learner.granted.filter((one) => one.kata === kata && isOfCohort(one, learner));
+  if (granted.length === 0) return extra;
+  const perAttempt = [...Map.groupBy(granted, ({ startedMs }) => startedMs)].map(([startedMs, grants]) => {
+    const minutes = grants.reduce((sum, one) => sum + one.minutes, 0);
+    // An attempt that is late even with them must not excuse an earlier one.
+    return startedMs <= setMs + minutes * minuteMs ? minutes : 0;
+  });
+  return Math.max(extra, ...perAttempt);
 }
+
+const isOfCohort = ({ atMs, cohortIds }: Granted, { cohortId, joinedMs, leftMs }: Enrolment): boolean =>
+  atMs >= joinedMs && atMs < (leftMs ?? Infinity) && (cohortIds?.includes(cohortId) ?? true);
 
 /** A due time names a minute, and work submitted during that minute is in time: 23:59 means "before midnight". */
 export function latenessOf(submittedMs: number | null, { dueMs, excused }: Due, nowMs: number): Lateness {

@@ -14,10 +14,20 @@ export interface Adjustment {
   earned: number;
 }
 
+/** Minutes for one attempt, whether granted live or as its extra time. */
+export interface Granted {
+  kata: string;
+  /** When the attempt began, which tells it from the kata's others. */
+  startedMs: number;
+  minutes: number;
+  atMs: number;
+  /** The cohorts that the granter instructs or did. Null for an operator or an erased account. */
+  cohortIds: readonly string[] | null;
+}
+
 export interface Enrolment extends Stay {
   extra: ExtraTime;
-  /** For each attempt that got more minutes, all of them: its extra time too. `atMs` is the latest grant's. */
-  granted: readonly { kata: string; minutes: number; atMs: number }[];
+  granted: readonly Granted[];
   /** Oldest first. */
   adjustments: readonly Adjustment[];
   /** The katas whose lateness was excused in an earlier version. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Adjustment, Enrolment } from './enrolment.ts';
+import type { Adjustment, Enrolment, Granted } from './enrolment.ts';
 import type { ReviewState, WorkItem } from '../standing/work.ts';
 import {
   accepted,
@@ -81,13 +81,26 @@ test('the latest adjusted points stand, and the grade says when later work earns
 test('a personal due time, extra time and granted minutes each keep a learner in time', () => {
   const early = pass.at.getTime() - 15 * minuteMs;
   const latenessWith = (terms: Partial<Enrolment>) => gradeIn(redis, [pass], { dueMs: early, ...terms }).lateness;
-  const grant = (minutes: number) => ({ kata: redis, minutes, atMs: 5 });
+  const grant = (minutes: number, more: Partial<Granted> = {}) => ({
+    kata: redis,
+    startedMs: 0,
+    minutes,
+    atMs: 5,
+    cohortIds: ['ours'],
+    ...more,
+  });
   expect(latenessWith({})).toBe('late');
   expect(latenessWith({ adjustments: [adjustment({ dueMs: pass.at.getTime() })] })).toBe('not-late');
   expect(latenessWith({ extra: { percent: 50, minutes: 0 } })).toBe('not-late');
   expect(latenessWith({ granted: [grant(15)] })).toBe('not-late');
-  // Neither starting again nor last year's minutes move the time.
-  expect(latenessWith({ extra: { percent: 0, minutes: 14 }, granted: [grant(14), grant(14)] })).toBe('late');
+  expect(latenessWith({ granted: [grant(10), grant(5, { cohortIds: null })] })).toBe('not-late');
+  expect(latenessWith({ granted: [grant(15), grant(1, { atMs: 9e12 })], leftMs: 8e12 })).toBe('not-late');
+  // Nothing moves for another cohort's minutes, a much later attempt's, a fresh start's or last year's.
+  expect(latenessWith({ granted: [grant(15, { cohortIds: ['theirs'] })] })).toBe('late');
+  expect(latenessWith({ granted: [grant(15, { startedMs: early + 16 * minuteMs })] })).toBe('late');
+  expect(latenessWith({ extra: { percent: 0, minutes: 14 }, granted: [grant(14), grant(14, { startedMs: 1 })] })).toBe(
+    'late',
+  );
   expect(latenessWith({ granted: [grant(15)], joinedMs: 6 })).toBe('late');
 });
 

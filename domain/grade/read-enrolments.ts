@@ -35,11 +35,11 @@ export function enrolmentColumns(of: { cohortId: string } | { accountId: string 
 /** One object for all learners, because few of their attempts have a grant. */
 const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
   select jsonb_object_agg("accountId", granted) from (
-    select "accountId", jsonb_agg(jsonb_build_object('kata', kata, 'minutes', minutes, 'atMs', ${ms('at')})) as granted
-    from (
-      select "accountId", kata, sum(minutes) as minutes, max("grantedAt") as at
-      from "Grant" join "Attempt" a on a.id = "attemptId" where "accountId" = ${accounts} group by a.id
-    ) as attempts group by 1
+    select a."accountId", jsonb_agg(jsonb_build_object('kata', kata, 'startedMs', ${ms('"startedAt"')},
+      'minutes', minutes, 'atMs', ${ms('"grantedAt"')}, 'cohortIds', (
+        select array_agg("cohortId") from "Membership" taught join "Account" granter on granter.id = taught."accountId"
+        where granter.id = "grantedById" and role = 'instructor' and not operator))) as granted
+    from "Grant" join "Attempt" a on a.id = "attemptId" where a."accountId" = ${accounts} group by 1
   ) as accounts`;
 
 /** Converting a date is slow, and a whole section may have the same personal one. */

@@ -7,7 +7,7 @@ it('a change names its kata, dates and time', () => {
     'Set the dates for Raft leader election: opens 2027-02-15 09:00',
   );
   expect(changeWords({ kind: 'extra-time-set', detail: { percent: 25, minutes: 10 } })).toBe(
-    'Set extra time for future attempts: 25% and 10 minutes',
+    'Set extra time: 25% and 10 minutes',
   );
   expect(changeWords({ kind: 'extra-time-set', detail: { percent: 0, minutes: 0 } })).toMatch(/: none$/);
   const granted = { kata: 'logical-clocks', attempt: 'an id', minutes: 1 };

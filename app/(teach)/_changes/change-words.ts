@@ -114,7 +114,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'incident-offered':
       return `Offered the incident “${detail.title}” again`;
     case 'extra-time-set':
-      return `Set extra time for future attempts: ${extraWords(detail) ?? 'none'}`;
+      return `Set extra time: ${extraWords(detail) ?? 'none'}`;
     case 'grade-adjusted':
       return `Adjusted ${adjustmentText(detail)}`;
     case 'adjustment-undone':

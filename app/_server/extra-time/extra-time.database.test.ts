@@ -39,7 +39,7 @@ describe('extra time in advance', () => {
     const { instructor, give } = await someCohort(learner);
     expect(await give(25, 3)).toEqual({
       kind: 'done',
-      message: 'Their future attempts get an extra 25% and 3 minutes.',
+      message: 'Their due times and future attempts get an extra 25% and 3 minutes.',
     });
     const { id: attempt } = await started(learner, 'timed');
     expect(await clockOf(learner)).toEqual({ deadlineAt: after(deadlineAt, 8 * minuteMs), granted: [8] });

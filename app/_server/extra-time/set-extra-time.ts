@@ -41,7 +41,9 @@ export async function setExtraTime(actor: Actor, given: z.infer<typeof extraTime
     return {
       kind: 'done',
       message:
-        words === null ? 'Their future attempts get no extra time.' : `Their future attempts get an extra ${words}.`,
+        words === null
+          ? 'Their due times and future attempts get no extra time.'
+          : `Their due times and future attempts get an extra ${words}.`,
     };
   });
 }
