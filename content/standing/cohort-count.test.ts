@@ -1,19 +1,21 @@
 import { expect, test } from 'vitest';
 import { gradeIn } from '../testing/grade-in.ts';
-import { accepted, argument, attempt, explanation, into, submission } from '../testing/work-items.ts';
+import { accepted, analysis, argument, attempt, explanation, into, submission } from '../testing/work-items.ts';
+import { forCohort } from './cohort-count.ts';
+import { ownSlug } from '../katas/outage-postmortem/own-incident.ts';
 import type { InstructorReview } from './work.ts';
 
 const raft = 'raft-election';
 const pass = submission(attempt(raft, 'timed'));
 
-/** Reads "ours accepted, theirs returned". The first review is at 1 ms, the second at 2, and so on. */
-const reviewsOf = (history: string): InstructorReview[] =>
+/** Reads "ours accepted, theirs returned". The reviews are a millisecond apart. */
+const reviewsOf = (history: string, fromMs = 1): InstructorReview[] =>
   history.split(', ').map((step, index) => {
     const [cohort, outcome] = step.split(' ') as [string, InstructorReview['outcome']];
     const cohortIds = cohort === 'earlier' ? [] : [cohort];
-    return { outcome, cohortIds, at: new Date(index + 1), by: { kind: 'instructor', name: '' } };
+    return { outcome, cohortIds, at: new Date(fromMs + index), by: { kind: 'instructor', name: '' } };
   });
-const sentence = (history: string) => explanation(raft, { reviews: reviewsOf(history) });
+const sentence = (history: string, fromMs?: number) => explanation(raft, { reviews: reviewsOf(history, fromMs) });
 
 test.for([
   ['theirs accepted', 'met'],
@@ -36,9 +38,9 @@ test('a cohort’s return of the revision ends another’s acceptance of the fir
   const first = sentence('theirs accepted, theirs returned');
   expect(gradeIn(raft, [pass, first, explanation(raft)]).points).toBe(20);
   expect(gradeIn(raft, [pass, first, sentence('theirs returned')]).points).toBe(20);
-  expect(gradeIn(raft, [pass, first, sentence('ours returned')]).points).toBe(0);
+  expect(gradeIn(raft, [pass, first, sentence('ours returned', 10)]).points).toBe(0);
   const disputed = sentence('theirs returned, third accepted');
-  expect(gradeIn(raft, [pass, disputed, sentence('ours returned')]).points).toBe(0);
+  expect(gradeIn(raft, [pass, disputed, sentence('ours returned', 10)]).points).toBe(0);
 });
 
 test('only a cohort’s own return of an argument withholds the points, until the next version', () => {
@@ -65,7 +67,20 @@ test('a cohort counts what a learner submitted before leaving, and nothing later
 });
 
 test('a return that was overruled before the upgrade stays overruled', () => {
-  expect(gradeIn(raft, [pass, sentence('earlier returned, theirs accepted'), sentence('ours returned')]).points).toBe(
-    20,
-  );
+  expect(
+    gradeIn(raft, [pass, sentence('earlier returned, theirs accepted'), sentence('ours returned', 10)]).points,
+  ).toBe(20);
+});
+
+test('a cohort that has returned the revision ignores a later acceptance of the first version', () => {
+  expect(gradeIn(raft, [pass, sentence('theirs accepted', 20), sentence('ours returned', 10)]).points).toBe(0);
+});
+
+test.for([
+  ['theirs returned', 'returned'],
+  ['theirs accepted, theirs returned', 'accepted'],
+])('on another cohort’s own incident, a cohort counts “%s” as %s', ([history, kind]) => {
+  const sitting = attempt('outage-postmortem', 'timed', { incident: ownSlug('01a2bfc7-e825-711b-bba0-a211b9969128') });
+  const work = [analysis(sitting, { reviews: reviewsOf(history!) })];
+  expect(forCohort(work, { cohortId: 'ours', joinedMs: 0, leftMs: null })).toMatchObject([{ review: { kind } }]);
 });

@@ -2,6 +2,7 @@
  * What a cohort counts. A learner's own standing counts their self-assessments too, but a cohort counts an analysis or
  * an explanation only once an instructor has accepted it. Pure.
  */
+import { isOwnIncident } from '../katas/outage-postmortem/own-incident.ts';
 import type { Standing } from './standing.ts';
 import type { InstructorReview, ReviewState, WorkItem, WritingItem } from './work.ts';
 
@@ -54,15 +55,22 @@ const ownReview = <Review extends Pick<Decided, 'cohortIds'>>(reviews: readonly 
 function cohortReview(text: WritingItem, work: readonly WorkItem[], stay: Stay): ReviewState {
   const own = ownReview(text.reviews, stay.cohortId);
   if (own?.outcome === 'returned') return { kind: 'returned', at: own.at, by: own.by, byCohort: true };
-  const decisive = own ?? answeredReturn(text, work, stay) ?? decidingReview(text, stay);
+  const decisive = own ?? otherReview(text, work, stay);
   return decisive ? { kind: decisive.outcome, at: decisive.at, by: decisive.by } : unreviewed(text);
 }
 
-/** Nobody can review a replaced version, so another's acceptance of it ends once the cohort reviews a newer one. */
-function answeredReturn(text: WritingItem, work: readonly WorkItem[], stay: Stay): InstructorReview | undefined {
-  const returned = text.reviews.findLast(({ outcome, cohortIds }) => outcome === 'returned' && cohortIds.length > 0);
-  if (returned === undefined) return undefined;
-  return work.some((other) => replaces(other, text) && ownReview(other.reviews, stay.cohortId)) ? returned : undefined;
+function otherReview(text: WritingItem, work: readonly WorkItem[], stay: Stay): InstructorReview | undefined {
+  if (text.reviews.length === 0) return undefined;
+  const ofNewer = work
+    .flatMap((other) => (replaces(other, text) ? other.reviews : []))
+    .filter(({ cohortIds }) => cohortIds.includes(stay.cohortId));
+  // Only the cohort that set an own incident can review it, so no other waits for a second opinion.
+  if (ofNewer.length === 0)
+    return decidingReview(text, stay) ?? (isOwnIncident(text.incident) ? text.reviews.at(-1) : undefined);
+  // Nobody can review a replaced version. So once the cohort reviews a newer one, the return that led to it counts, and
+  // nothing that others say afterwards does.
+  const earlier = text.reviews.filter(({ at }) => ofNewer.every((review) => at <= review.at));
+  return earlier.findLast(({ outcome, cohortIds }) => outcome === 'returned' && cohortIds.length > 0) ?? earlier.at(-1);
 }
 
 const replaces = (other: WorkItem, text: WritingItem): other is WritingItem =>

@@ -96,6 +96,10 @@ export const attempts: Table<Row> = {
         select outcome, coalesce(name, ${erasedName}) as name, "Review"."createdAt"
         from "Review" left join "Account" on "Account".id = "reviewerId"
         where "writingId" = w.id and not ("selfAssessed" and outcome = 'accepted' and w.kind <> 'argument')
+          -- As content/standing/cohort-count.ts, this skips other cohorts' returns since the learner joined.
+          and not (outcome = 'returned' and "cohortIds" <> '{}' and ${cohortId}::uuid <> all("cohortIds")
+            and "Review"."createdAt" >= (
+              select "joinedAt" from "Membership" where "cohortId" = ${cohortId}::uuid and "accountId" = a."accountId"))
         order by ${cohortId}::uuid = any("cohortIds") desc, "Review"."createdAt" desc, "Review".id desc limit 1
       ) r on true
       where not "hasLeft" or s.submissions > 0 or w.id is not null

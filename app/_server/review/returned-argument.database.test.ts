@@ -105,14 +105,17 @@ it.for(['met', 'missing'])(
   },
 );
 
-it('the export of attempts names the cohort’s own return, although another cohort accepted later', async () => {
+it('the export of attempts names the cohort’s own return, and not another cohort’s', async () => {
   const { instructor, cohortId, learner, writing } = await argued();
   const other = await someActor();
   await database().membership.create({
     data: { cohortId: await cohortOf(other), accountId: learner.id, role: 'learner' },
   });
+  const exported = async () =>
+    new Response((await selectOptionalExport(instructor, cohortId, 'attempts.json'))!.body).json();
+  await decide(other, writing, 'returned');
+  expect(await exported()).toMatchObject([{ text_review: null }]);
   await decide(instructor, writing, 'returned');
   await decide(other, writing, 'accepted');
-  const file = await selectOptionalExport(instructor, cohortId, 'attempts.json');
-  expect(await new Response(file!.body).json()).toMatchObject([{ text_review: 'returned' }]);
+  expect(await exported()).toMatchObject([{ text_review: 'returned' }]);
 });
