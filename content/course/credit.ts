@@ -43,7 +43,7 @@ export function creditsOf(all: readonly WorkItem[], course: Course): Credit[] {
     return {
       kata: slug,
       outOf: points,
-      earned: state === 'met' ? points : roundPoints(points * (shares ? fractionOf(shares) : 0)),
+      earned: roundPoints(points * fractionEarned({ state, shares })),
       state,
       missing: missingOf(counted, kata, parts),
       shares,
@@ -52,6 +52,9 @@ export function creditsOf(all: readonly WorkItem[], course: Course): Credit[] {
     };
   });
 }
+
+export const fractionEarned = ({ state, shares }: Pick<Credit, 'state' | 'shares'>): number =>
+  state === 'met' ? 1 : shares ? fractionOf(shares) : 0;
 
 function stateOf({ work, sentence }: Parts): Credit['state'] {
   if (work.kind === 'open') return 'open';

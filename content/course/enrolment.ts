@@ -10,8 +10,8 @@ export interface Adjustment {
   dueMs: number | null;
   reason: string;
   atMs: number;
-  /** What the learner's work earned then. */
-  earned: number;
+  /** How much of the kata's points the work earned then, from 0 to 1. The kata's worth may change. */
+  fraction: number;
 }
 
 /** Minutes for one attempt, whether granted live or as its extra time. */

@@ -65,7 +65,7 @@ const adjustment = (more: Partial<Adjustment>): Adjustment => ({
   dueMs: null,
   reason: 'An appeal.',
   atMs: 0,
-  earned: 0,
+  fraction: 0,
   ...more,
 });
 
@@ -73,8 +73,9 @@ test('the latest adjusted points stand, and the grade says when later work earns
   const adjustments = [adjustment({ points: 3 }), adjustment({ points: 7.5 }), adjustment({ dueMs })];
   expect(gradeIn(redis, [], { adjustments })).toMatchObject({ points: 7.5, earned: 0, adjusted: 'yes', dueMs });
   expect(gradeIn(redis, [pass], { adjustments })).toMatchObject({ points: 7.5, earned: 20, adjusted: 'overtaken' });
-  const copied = [adjustment({ points: 0, earned: 20 })];
-  expect(gradeIn(redis, [pass], { adjustments: copied })).toMatchObject({ points: 0, adjusted: 'yes' });
+  const copied = [adjustment({ points: 0, fraction: 1 })];
+  for (const points of [20, 40])
+    expect(gradeIn(redis, [pass], { adjustments: copied, points })).toMatchObject({ points: 0, adjusted: 'yes' });
   expect(gradeIn(kata, [], { adjustments })).toMatchObject({ points: 0, adjusted: 'no', dueMs: null });
 });
 

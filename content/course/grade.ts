@@ -5,6 +5,7 @@ import type { WorkItem } from '../standing/work.ts';
 import { creditsOf, type Credit } from './credit.ts';
 import { dueOf, latenessOf, type DatedCourse, type Due, type Lateness } from './due.ts';
 import type { Adjustment, Enrolment } from './enrolment.ts';
+import { roundPoints } from './points.ts';
 import { remembered } from './remembered.ts';
 
 /** The points, and what they rest on. */
@@ -25,7 +26,8 @@ export function gradesOf(work: readonly WorkItem[], course: DatedCourse, learner
     const set = adjustments.findLast(({ points }) => points !== null);
     const due = dueOf(credit.kata, course, learner);
     const points = set?.points ?? credit.earned;
-    const adjusted = set === undefined ? 'no' : credit.earned > Math.max(set.earned, points) ? 'overtaken' : 'yes';
+    const earnedThen = roundPoints(credit.outOf * (set?.fraction ?? 0));
+    const adjusted = set === undefined ? 'no' : credit.earned > Math.max(earnedThen, points) ? 'overtaken' : 'yes';
     // Spreading `credit` and `due` would cost a large cohort's page more than the rest of this function.
     return {
       kata: credit.kata,

@@ -27,7 +27,7 @@ export function enrolmentColumns(of: { cohortId: string } | { accountId: string 
   return sql`${ms('m."joinedAt"')} as "joinedMs", ${ms('m."leftAt"')} as "leftMs", m."extraPercent", m."extraMinutes",
     (select array_agg(kata) from "Excuse" where "cohortId" = m."cohortId" and "accountId" = m."accountId") as excused,
     (select json_agg(json_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
-        'earned', earned, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id)
+        'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id)
       filter (where "cohortId" = m."cohortId") from "Adjustment" where "accountId" = m."accountId") as adjustments,
     (${grantsByAccount(accounts)}) -> m."accountId"::text as granted`;
 }

@@ -121,7 +121,7 @@ it('each cohort gets a line, and an attempt from memory is not sent an adjustmen
     data: { name: 'Evening' },
   });
   await database().membership.create({ data: { cohortId: evening, accountId: learner.id, role: 'learner' } });
-  const adjustment = { points: 12.5, reason: 'Persist the vote', earned: 0, createdAt: new Date(0) };
+  const adjustment = { points: 12.5, reason: 'Persist the vote', fraction: 0, createdAt: new Date(0) };
   await database().adjustment.create({ data: { cohortId, accountId: learner.id, kata: raft, ...adjustment } });
   expect((await read()).text).toMatch(
     /12.5 of 20 points in .Autumn.*further work doesn’t change them. Reason: “Persist the vote” 1 point in .Evening.\. To earn it/,

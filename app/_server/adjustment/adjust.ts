@@ -1,5 +1,6 @@
 /** Sets the points, the due time or both, for one kata and any number of learners: for all of them, or for none. */
 import type { SetKata } from '#content/course/course.ts';
+import { fractionEarned } from '#content/course/credit.ts';
 import { misfitOf, type NewAdjustment } from '#contract/teaching/adjustment.ts';
 import { counted } from '#contract/text/counted.ts';
 import { keepChanges, type NewChange } from '#domain/change/keep-change.ts';
@@ -69,7 +70,10 @@ async function write(
 ): Promise<void> {
   const common = { cohortId, kata, points, due, reason, createdAt: await nextMoment(transaction, cohortId) };
   await transaction.adjustment.createMany({
-    data: chosen.map((learner) => ({ ...common, accountId: learner.id, earned: gradeIn(learner, set)?.earned ?? 0 })),
+    data: chosen.map((learner) => {
+      const grade = gradeIn(learner, set);
+      return { ...common, accountId: learner.id, fraction: grade ? fractionEarned(grade) : 0 };
+    }),
   });
   const changes = chosen.map((learner): NewChange => {
     const detail = {

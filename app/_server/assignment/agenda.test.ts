@@ -94,7 +94,7 @@ describe('the next step', () => {
 
   test.each([raft, etcd])('the next step passes over %s once an instructor has set its points', (kata) => {
     const terms = { [kata]: { due: wall(1) } };
-    const adjustments = [{ id: 'a', kata, points: 0, due: null, reason: 'Copied', atMs: 0, earned: 0 }];
+    const adjustments = [{ id: 'a', kata, points: 0, due: null, reason: 'Copied', atMs: 0, fraction: 0 }];
     expect(see([someCourse(terms)]).step.kata).toBe(kata);
     expect(see([someCourse(terms, { adjustments })]).step.kata).toBe(clocks);
   });

@@ -108,7 +108,7 @@ it('a new worth names the adjusted points that stay as they are', async () => {
   const { cohort, save, enrol } = await someCourse();
   const { id: accountId } = await enrol('Ada', failure);
   await database().adjustment.create({
-    data: { cohortId: cohort, accountId, kata, points: 37.5, earned: 0, reason: 'Appeal', createdAt: new Date() },
+    data: { cohortId: cohort, accountId, kata, points: 37.5, fraction: 0, reason: 'Appeal', createdAt: new Date() },
   });
   expect(await save({ 'points:raft-election': '10' })).toEqual(done);
   const preview = previewOf(await save({ [worth]: '10' }));

@@ -136,7 +136,7 @@ it('a missing sentence is work left, until an instructor gives all the points', 
   const { id, work } = await cohortOf([learner], { [raft]: {} });
   expect(work[0]).toMatchObject({ met: 0, stuck: [{ mark: 'inactive 8 days' }] });
   await database().adjustment.create({
-    data: { cohortId: id, accountId: learner.id, kata: raft, points: 1, earned: 0, reason: 'Oral.', createdAt: now },
+    data: { cohortId: id, accountId: learner.id, kata: raft, points: 1, fraction: 0, reason: 'Oral.', createdAt: now },
   });
   expect((await withClock(now, () => selectOptionalBoard(instructor, id)))!.rows[0]!.work!.stuck).toEqual([]);
 });

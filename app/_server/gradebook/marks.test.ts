@@ -25,7 +25,7 @@ const plain = (...work: WorkItem[]): Grade => gradeIn(raft, work, { dueMs });
 const partly = (...work: WorkItem[]): Grade => gradeIn(raft, work, { dueMs, partial: true });
 
 function adjusted(to: Partial<Adjustment>, ...work: WorkItem[]): Grade {
-  const adjustment = { id: '', kata: raft, points: null, dueMs: null, reason: 'Ill', atMs: 0, earned: 0, ...to };
+  const adjustment = { id: '', kata: raft, points: null, dueMs: null, reason: 'Ill', atMs: 0, fraction: 0, ...to };
   return gradeIn(raft, work, { dueMs, adjustments: [adjustment] });
 }
 

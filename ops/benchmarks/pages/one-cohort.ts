@@ -50,7 +50,7 @@ async function listOnRoster(database: PrismaClient, cohortId: string): Promise<v
         accountId,
         kata: 'logical-clocks',
         points: 12.5,
-        earned: 0,
+        fraction: 0,
         reason: 'Passed two minutes over.',
         createdAt: joinedAt,
       })),

@@ -33,7 +33,7 @@ export function adjust(learner: Learner, { kata, points, dueDaysAgo, reason }: E
   const at = new Date(dayBefore(now, 1).getTime() + 12 * 60 * minuteMs);
   const due = dueDaysAgo === undefined ? null : endOfDay(now, dueDaysAgo);
   const id = idAt(random, at);
-  rows.adjustments.push({ id, cohortId, accountId, kata, points, due, reason, earned: 0, createdAt: at });
+  rows.adjustments.push({ id, cohortId, accountId, kata, points, due, reason, fraction: 0, createdAt: at });
 
   const usualDue = endOfDay(now, setKatas.find((set) => set.kata === kata)!.dueDaysAgo);
   const change: ChangeOf<'grade-adjusted'> = {

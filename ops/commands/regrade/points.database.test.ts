@@ -161,7 +161,7 @@ it('an adjustment stands, and the preview and the log say so', async () => {
       accountId: learner.id,
       kata,
       points: 0,
-      earned: 0,
+      fraction: 0,
       reason: 'Copied',
       createdAt: startedAt,
     },

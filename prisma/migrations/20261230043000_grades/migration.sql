@@ -12,7 +12,7 @@ CREATE TABLE "Adjustment" (
     "points" DOUBLE PRECISION,
     "due" TEXT,
     "reason" TEXT NOT NULL,
-    "earned" DOUBLE PRECISION NOT NULL,
+    "fraction" DOUBLE PRECISION NOT NULL,
     "createdAt" TIMESTAMPTZ(3) NOT NULL,
 
     CONSTRAINT "Adjustment_pkey" PRIMARY KEY ("id")

@@ -211,7 +211,7 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
         accountId,
         kata: solution.kata,
         points: 0,
-        earned: 0,
+        fraction: 0,
         reason: 'Copied.',
         createdAt: new Date(),
       },

@@ -111,7 +111,7 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       spottings: { create: { story: marker, right: true, answeredAt: at } },
       wins: { create: { kata, level: marker, moveCount: 0, wonAt: at, firstWonAt: at } },
       savedRemarks: { create: { text: marker, savedAt: at } },
-      adjustments: { create: { cohortId, kata, points: 0, earned: 0, reason: marker, createdAt: at } },
+      adjustments: { create: { cohortId, kata, points: 0, fraction: 0, reason: marker, createdAt: at } },
       excuses: { create: { cohortId, kata, excusedAt: at } },
       jobShare: { create: { begunAt: at } },
       erasureRequest: { create: { askedAt: at } },

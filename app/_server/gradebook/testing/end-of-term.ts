@@ -18,7 +18,7 @@ export async function someEndOfTerm() {
   await pass(ada, raft, october);
   await explain(ada, october);
   await pass(cy, etcd, october);
-  const adjustment = { cohortId, accountId: ben.id, reason: 'Ben was ill.', earned: 0, createdAt: new Date(october) };
+  const adjustment = { cohortId, accountId: ben.id, reason: 'Ben was ill.', fraction: 0, createdAt: new Date(october) };
   await database().adjustment.createMany({
     data: [
       { ...adjustment, kata: etcd, points: 2.5 },
