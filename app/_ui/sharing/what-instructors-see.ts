@@ -33,7 +33,7 @@ export const reachOfSharing = {
 
 /** What outlasts a membership (app/_server/cohort/kept-work.ts). Every page that asks says this first. */
 export const whatStays =
-  'If you leave or are removed, the cohort’s instructors still see your grades, and what you submitted as a member: your code for the course’s katas, and your written work. They see no later work unless you rejoin. Once the cohort is archived, they see only your final grades.';
+  'If you leave or are removed, the cohort’s instructors still see your grades, and what you submitted as a member: your code for any kata that the course sets, and your written work. They see no later work unless you rejoin. While the cohort is archived, they see only your final grades, and how restoring it would change them.';
 
 /** The same for a learner who has not agreed to that. */
 export const whatStaysOnEarlierTerms =
