@@ -108,8 +108,8 @@ it('an instructor is sent from a learner’s text to its review, and can’t rev
 it('an analysis starts timed, with the learner’s extra minutes', async () => {
   const page = await readIncident(await (await someClass()).admit(undefined, { extraMinutes: 5 }), github);
   expect(page.checked()).toEqual(['timed']);
-  expect(page.text).toMatch(/Practice no clock .*Start the 65-minute clock/);
-  expect(page.text).not.toMatch(/already analysed|earns no points|still open/);
+  expect(page.text).toMatch(/Practice no clock Reviewed, but earns no points.*Start the 65-minute clock/);
+  expect(page.text).not.toMatch(/already analysed|earns no points in|still open/);
 });
 
 it('an open timed analysis keeps a learner from starting another', async () => {

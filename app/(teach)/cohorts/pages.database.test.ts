@@ -115,11 +115,11 @@ it('a cohort’s page leads to its own reviews, subpages and exports', () => {
     'Gradebook for Canvas': 'export/gradebook-canvas.csv',
     'Gradebook for Moodle': 'export/gradebook-moodle.csv',
     'Gradebook for Brightspace': 'export/gradebook-brightspace.csv',
+    Matrix: 'export/matrix.csv',
+    Attempts: 'export/attempts.csv',
+    Submissions: 'export/submissions.csv',
   };
   for (const [words, path] of Object.entries(paths)) expect(board.targetsOf(words)).toEqual([`${home}/${path}`]);
-  expect(board.targetsOf('JSON')).toEqual(
-    ['matrix', 'attempts', 'submissions'].map((name) => `${home}/export/${name}.json`),
-  );
 });
 
 it('a new cohort shows its notice and the first steps, but no board', async () => {
