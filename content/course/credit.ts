@@ -27,6 +27,8 @@ export interface Credit {
   metMs: number | null;
   /** When all that the due time covers was submitted, accepted or not. Null while some is missing. */
   submittedMs: number | null;
+  /** The same for just the work that earns stages' shares, and its sentence. Null if no stage earns one. */
+  sharedMs: number | null;
 }
 
 /** One credit per set kata. `all` must be as the cohort counts them. Only grade.ts calls this. */
@@ -40,6 +42,8 @@ export function creditsOf(all: readonly WorkItem[], course: Course): Credit[] {
     const shares = partial ? sharesOf(counted, kata, parts) : null;
     const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
     const coveredMs = course.datesOnly ? submittedMsOf(work) : lastMs;
+    const best = shares && counted.find(({ id }) => id === shares.submission);
+    const sentenceMs = course.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
     return {
       kata: slug,
       outOf: points,
@@ -49,6 +53,7 @@ export function creditsOf(all: readonly WorkItem[], course: Course): Credit[] {
       shares,
       metMs: state === 'met' ? lastMs : null,
       submittedMs: coveredMs < Infinity ? coveredMs : null,
+      sharedMs: best ? Math.max(best.at.getTime(), sentenceMs) : null,
     };
   });
 }

@@ -19,7 +19,7 @@ export interface Due {
   excused: boolean;
 }
 
-/** `overdue`: some work is still missing. `late`: all of it was submitted, but some after the due time. */
+/** `overdue`: the work for points is still missing. `late`: it was submitted, but some of it after the due time. */
 export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
 
 const minuteMs = 60_000;

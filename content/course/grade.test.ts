@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Adjustment, Enrolment, Granted } from './enrolment.ts';
+import { owesWork } from './grade.ts';
 import type { ReviewState, WorkItem } from '../standing/work.ts';
 import {
   accepted,
@@ -111,4 +112,29 @@ test('a grade lists what is missing', () => {
   expect(gradeFor([submission(sitting), explanation(kata)]).missing).toEqual(['argument', 'review']);
   expect(gradeFor([submission(attempt(clocks, 'timed'))], clocks).missing).toEqual(['from-memory', 'sentence']);
   expect(gradeFor([pass], redis).missing).toEqual([]);
+});
+
+test('shares are late only if the work behind them was', () => {
+  const raft = 'raft-election';
+  const timed = attempt(raft, 'timed');
+  const terms = { partial: true, dueMs: into(timed, 20).getTime(), nowMs: Infinity };
+  const holding = (held: number, minute: number) =>
+    submission(timed, { outcome: 'failed', held, at: into(timed, minute) });
+  const inTime = gradeIn(raft, [holding(3, 10), holding(3, 25)], terms);
+  expect([inTime.lateness, owesWork(inTime, terms.dueMs), owesWork(inTime, Infinity)]).toEqual([
+    'not-late',
+    true,
+    false,
+  ]);
+  expect(gradeIn(raft, [holding(3, 10), holding(4, 25)], terms).lateness).toBe('late');
+  expect(gradeIn(raft, [holding(3, 10), explanation(raft, { at: into(timed, 25) })], terms).lateness).toBe('late');
+  expect(gradeIn(raft, [holding(0, 10)], terms).lateness).toBe('overdue');
+});
+
+test('adjusted points are never overdue, and late only if the work before them was', () => {
+  const latenessOf = (work: WorkItem[], atMs: number) =>
+    gradeIn(redis, work, { dueMs: 0, nowMs: Infinity, adjustments: [adjustment({ points: 15, atMs })] }).lateness;
+  expect(latenessOf([], pass.at.getTime())).toBe('not-late');
+  expect(latenessOf([pass], pass.at.getTime() - 1)).toBe('not-late');
+  expect(latenessOf([pass], pass.at.getTime() + 1)).toBe('late');
 });

@@ -9,7 +9,7 @@ import { roundPoints } from './points.ts';
 import { remembered } from './remembered.ts';
 
 /** The points, and what they rest on. */
-export interface Grade extends Credit, Due {
+export interface Grade extends Omit<Credit, 'sharedMs'>, Due {
   /** What an instructor has set, or else what the work earns. */
   points: number;
   /** Whether an instructor has set them. `overtaken`: the work has since come to earn more, but they stand. */
@@ -44,10 +44,23 @@ export function gradesOf(work: readonly WorkItem[], course: DatedCourse, learner
       points,
       adjusted,
       adjustments,
-      lateness: latenessOf(credit.submittedMs, due, nowMs),
+      lateness: latenessOf(gradedMs(credit, set), due, nowMs),
     };
   });
 }
+
+/**
+ * When the work behind the points arrived, which decides lateness. Null while it is missing. Once an instructor has set
+ * the points, nothing is missing, and later work makes nobody late.
+ */
+function gradedMs({ submittedMs, sharedMs }: Credit, set: Adjustment | undefined): number | null {
+  const atMs = submittedMs ?? sharedMs;
+  return set && (atMs === null || atMs > set.atMs) ? -Infinity : atMs;
+}
+
+/** Whether the due time still asks for work. Once it has passed, shares or adjusted points settle that. */
+export const owesWork = (grade: Grade, nowMs: number): boolean =>
+  grade.submittedMs === null && grade.lateness === latenessOf(null, grade, nowMs);
 
 const credited = remembered(creditsOf);
 const counted = remembered((work: readonly WorkItem[], cohortId: string, joinedMs: number, leftMs: number | null) =>

@@ -1,7 +1,7 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
 import { stakeOf, type Stake } from './stake.ts';
 import { catalogue } from '#content/catalogue.ts';
-import { gradesOf, type Grade } from '#content/course/grade.ts';
+import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
@@ -43,7 +43,7 @@ export function courseProgressOf(
   katas: readonly Kata[] = catalogue,
 ): CourseProgress {
   const graded = courses.map((course) => ({ course, grades: gradesOf(work, course, course.enrolment, nowMs) }));
-  const dated = graded.map(({ course, grades }) => grades.flatMap((one) => datedWork(course, one)));
+  const dated = graded.map(({ course, grades }) => grades.flatMap((one) => datedWork(course, one, nowMs)));
   const dates = [...Map.groupBy(dated.flat(), ({ kata }) => kata)].flatMap(([kata, all]) => {
     const date = nextDateOf(all, lockedUntil(courses, kata, nowMs), nowMs);
     return date === null ? [] : [[kata, date] as const];
@@ -65,9 +65,10 @@ export function courseProgressOf(
 }
 
 /** Empty if the cohort gives the kata no date. */
-function datedWork(course: OwnCourse, { kata, submittedMs, lateness }: Grade): (DatedWork & { kata: string })[] {
+function datedWork(course: OwnCourse, grade: Grade, nowMs: number): (DatedWork & { kata: string })[] {
+  const { kata, lateness } = grade;
   const { opens, due } = course.terms.get(kata)!;
-  return opens === null && due === null ? [] : [{ kata, opens, due, owed: submittedMs === null, lateness }];
+  return opens === null && due === null ? [] : [{ kata, opens, due, owed: owesWork(grade, nowMs), lateness }];
 }
 
 const scoreOf = (course: OwnCourse, grades: readonly Grade[]): Score => ({

@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { earningWords } from './earning-languages.ts';
 import type { Adjustment } from '#content/course/enrolment.ts';
-import type { Grade } from '#content/course/grade.ts';
+import { owesWork, type Grade } from '#content/course/grade.ts';
 import type { Shares } from '#content/course/shares.ts';
 import type { AttemptItem } from '#content/standing/work.ts';
 import type { DateAt } from './next-date.ts';
@@ -61,7 +61,7 @@ export function stakeOf(grade: Grade, course: OwnCourse, { inSeveral, attempts, 
     shares: shares && { held: shares.held, stages: shares.stages },
     languages: earningWords(course, findKata(kata)!),
     due: course.terms.get(kata)!.due,
-    owed: grade.submittedMs === null,
+    owed: owesWork(grade, nowMs),
     adjustedPoints: inForce(adjustments.findLast((one) => one.points !== null)),
     adjustedDue: inForce(adjustments.findLast((one) => one.dueMs !== null)),
     clock: clockOf(grade, nowMs),
