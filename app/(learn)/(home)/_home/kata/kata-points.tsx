@@ -8,7 +8,7 @@ import { listedNames } from '#ui/text/listed-names.ts';
 
 /** The row's button already says how to begin, so a kata without a score gives only its worth. */
 export function Points({ stake }: { stake: Stake }) {
-  const words = pointsWords(stake);
+  const words = isUnscored(stake) ? `${pointsWords(stake)} to earn` : pointsWords(stake);
   const outlook = isUnscored(stake) ? '' : outlookWords(stake);
   return (
     <p className="flex min-w-0 flex-wrap items-center gap-x-1.5 text-13" data-points={stake.points}>
