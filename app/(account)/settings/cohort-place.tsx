@@ -98,12 +98,23 @@ function FinalGrade({ grades }: { grades: Place['finalGrades'] }) {
   if (grades.length === 0) return null;
   const possible = totalOf(grades.map(({ outOf }) => ({ points: outOf })));
   return (
-    <p>
+    <div>
       <b className="text-ink">
         Your final grade is {totalOf(grades)} out of {possible}:
-      </b>{' '}
-      {listed.format(grades.map(({ title, points }) => `${points} for ${title}`))}.
-    </p>
+      </b>
+      <ul className="list-disc pl-5 wrap-anywhere">
+        {grades.map(({ title, points, reason }) => (
+          <li key={title}>
+            {points} for {title}
+            {reason && (
+              <>
+                , set by an instructor: “<bdi>{visibleText(reason)}</bdi>”
+              </>
+            )}
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }
 

@@ -20,8 +20,8 @@ export type Place = {
   instructors: string[];
   /** Whether they have agreed that their grades and graded work stay with the cohort. */
   gradesStay: boolean;
-  /** One per set kata, if the cohort kept them when it was archived. */
-  finalGrades: { title: string; points: number; outOf: number }[];
+  /** One per set kata, if the cohort kept them when it was archived. `reason` is that of adjusted points. */
+  finalGrades: { title: string; points: number; outOf: number; reason?: string }[];
 } & (
   | { kind: 'instructs' }
   /** A learner in an archived cohort, whose instructors currently see no work. */
@@ -46,6 +46,7 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
       include: {
         cohort: {
           include: {
+            adjustments: { where: { accountId: actor.id, points: { not: null } }, orderBy: { createdAt: 'desc' } },
             memberships: {
               where: { role: 'instructor', leftAt: null, account: { removedAt: null } },
               select: { account: { select: { name: true } } },
@@ -62,7 +63,12 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
     const instructors = cohort.memberships.map(({ account }) => account.name);
     const gradesStay = membership.gradesStaySince !== null;
     const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];
-    const finalGrades = kept.map((grade) => ({ title: titleOf(grade), points: grade.points, outOf: grade.outOf }));
+    const finalGrades = kept.map((grade) => ({
+      title: titleOf(grade),
+      points: grade.points,
+      outOf: grade.outOf,
+      reason: cohort.adjustments.find(({ kata }) => kata === grade.kata)?.reason,
+    }));
     const place = { id: cohort.id, name: cohort.name, instructors, gradesStay, finalGrades };
     const { role, joinedAt, leftAt, sharesSince, declinedAt } = membership;
     const archived = cohort.archivedAt !== null;

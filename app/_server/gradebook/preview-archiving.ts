@@ -48,10 +48,11 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
   const onEarlierTerms = new Set(cohort.members.filter(({ gradesStay }) => !gradesStay).map(({ id }) => id));
   const graded = rows.filter(isGraded);
   const hidden = graded.filter(({ id }) => onEarlierTerms.has(id));
+  const kept = graded.filter(({ id }) => !onEarlierTerms.has(id));
   const unfinished = await readUnfinished(cohort.id);
   return {
     kind: 'archive',
-    kept: graded.length - hidden.length,
+    kept: kept.length,
     hidden: hidden.map(({ name }) => ({ name, katas: [] })),
     awaitingReview: affectedAmong(graded, awaitsReview),
     awaitingVerdict: affectedAmong(
@@ -59,7 +60,7 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
       ({ kata, state, adjusted }, { id }) =>
         state !== 'met' && adjusted === 'no' && (unfinished.get(id)?.includes(kata) ?? false),
     ),
-    notYetDue: affectedAmong(graded, (grade, { left }) => !left && stillHasTime(grade, atMs)),
+    notYetDue: affectedAmong(kept, (grade, { left }) => !left && stillHasTime(grade, atMs)),
   };
 }
 

@@ -1,6 +1,7 @@
 /** An archived cohort's grades. Nothing links to a learner's page, because their work is hidden. */
 import type { Lateness } from '#content/course/due.ts';
-import { titleOf, type Grade } from '#content/course/grade.ts';
+import { findKata } from '#content/catalogue.ts';
+import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { isGraded, type Gradebook, type GradebookRow, type Ungraded } from '#server/gradebook/gradebook.ts';
@@ -13,10 +14,10 @@ export function FinalGrades({ gradebook: { katas, rows, atMs } }: { gradebook: G
   const columns = [
     'Learner',
     columnOf('Total', totalOf(katas)),
-    ...katas.map((set) => columnOf(titleOf(set), set.points)),
+    ...katas.map((set) => columnOf(findKata(set.kata)!.shortTitle, set.points)),
   ];
   return (
-    <section className="min-w-0">
+    <section className="min-w-0" data-crowded={katas.length > 4 || undefined}>
       <h2 id="final-grades">Final grades</h2>
       <p className="mt-1 mb-4 text-ink-2">
         Archived <Moment ms={atMs} />. Restore the cohort to change a grade or see learners’ work.
