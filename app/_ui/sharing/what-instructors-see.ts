@@ -37,4 +37,4 @@ export const whatStays =
 
 /** The same for a learner who has not agreed to that. */
 export const whatStaysOnEarlierTerms =
-  'Once you leave, its instructors see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.';
+  'Once you leave, you have no grades there, and its instructors see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.';

@@ -78,7 +78,7 @@ function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & 
     <p className="mt-2 wrap-anywhere text-ink-2" id={id}>
       {costs.length === 0
         ? 'They have no grade for this kata in your cohort, so no points change.'
-        : `A returned ${kind} earns no points until ${until}.`}
+        : !costs.every(({ after, outOf }) => after === outOf) && `A returned ${kind} earns no points until ${until}.`}
       {costs.map(({ cohort, before, after, outOf }, index) => (
         <span key={index}>
           {' '}

@@ -20,5 +20,5 @@ function meaningIn({ id, review }: CohortView, { kind, reviews }: WritingDetail)
       ? 'this argument earns no points until you submit a new one, which has no time limit'
       : 'this costs you no points';
   if (review === null && reviews.some(({ selfAssessed }) => !selfAssessed)) return 'it’s still awaiting review';
-  return `this ${kind} earns no points until a new version is accepted`;
+  return `this version earns no points, because only an accepted ${kind} does`;
 }

@@ -32,7 +32,7 @@ export default async function CohortChangesPage({ params, searchParams }: Cohort
           </Link>
         </p>
         <h1>Changes</h1>
-        <p className="mt-1 text-ink-2">Changes made to this cohort by instructors and operators, newest first.</p>
+        <p className="mt-1 text-ink-2">Who changed what in this cohort, newest first.</p>
         <ChangeList {...found.page} path={`/cohorts/${id}/changes`} withCohort={false} />
       </main>
     </>

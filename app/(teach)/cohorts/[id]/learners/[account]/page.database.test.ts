@@ -56,7 +56,7 @@ it('a learner’s page gives their roster entry and extra time, and says what is
     'Written work and reviews',
     'Hints and extra time',
   ]);
-  expect(page.text).toMatch(/No attempts yet.*Nothing submitted yet.*No hints used/);
+  expect(page.text).toMatch(/No attempts yet.*No written work to show.*No hints used/);
   expect(section(page, 'Course')).toContain(
     'Not met Overdue Missing: a timed pass and the one-sentence explanation Due Mon 26 Oct, 00:14, including 15 extra minutes',
   );

@@ -24,7 +24,7 @@ export function TextsPanel({ writings, titles }: TextsProps) {
       <h2 id="texts" className="side-head">
         Written work and reviews
       </h2>
-      {writings.length === 0 && <p className="py-2 text-13 text-ink-3">Nothing submitted yet.</p>}
+      {writings.length === 0 && <p className="py-2 text-13 text-ink-3">No written work to show.</p>}
       <TextLines writings={writings.slice(0, shownMax)} titles={titles} />
       {older.length > 0 && (
         <details className="sheet-details text-13">
