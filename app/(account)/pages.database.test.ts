@@ -111,7 +111,7 @@ it('the settings state each learner’s own terms, and offer the new ones until 
   actor = await learnerIn(await cohortOf(actor));
   const where = { accountId: actor.id };
   await database().membership.updateMany({ where, data: { gradesStaySince: null } });
-  expect(await setting('Autumn')).toMatch(/Once you leave, its instructors see only.*Let your grades stay.*Agree/);
+  expect(await setting('Autumn')).toMatch(/Once you leave, you have no grades there.*Let your grades stay.*Agree/);
   await database().membership.updateMany({ where, data: { gradesStaySince: new Date() } });
   const agreed = await setting('Autumn');
   expect(agreed).toMatch(/still see your grades.*they’ve been able to see/);

@@ -77,11 +77,11 @@ it('the home page lists a course’s katas first, with their points and dates', 
   expect(home.text).toMatch(
     /Your cohort: \u2068Autumn\u2069 .*Your course 3 of 43 points .*Not part of your course .*Outage postmortem/,
   );
-  expect(home.rowOf(clocks)).toMatch(/10 points Late ?was due/);
+  expect(home.rowOf(clocks)).toMatch(/10 points to earn Late ?was due/);
   expect(home.rowOf('Raft')).toMatch(
     /0 of 25 points Still missing: the one-sentence explanation.*etcd .*3 of 3 points/,
   );
-  expect(home.rowOf('Idempotent payments API')).toContain('5 points Locked until');
+  expect(home.rowOf('Idempotent payments API')).toContain('5 points to earn Locked until');
   expect(home.text).not.toMatch(/Share your work|Optional|A cohort counts/);
 });
 

@@ -115,9 +115,9 @@ it('a cohort’s page leads to its own reviews, subpages and exports', () => {
     'Gradebook for Canvas': 'export/gradebook-canvas.csv',
     'Gradebook for Moodle': 'export/gradebook-moodle.csv',
     'Gradebook for Brightspace': 'export/gradebook-brightspace.csv',
-    Matrix: 'export/matrix.csv',
-    Attempts: 'export/attempts.csv',
-    Submissions: 'export/submissions.csv',
+    'Matrix as CSV': 'export/matrix.csv',
+    'Attempts as CSV': 'export/attempts.csv',
+    'Submissions as CSV': 'export/submissions.csv',
   };
   for (const [words, path] of Object.entries(paths)) expect(board.targetsOf(words)).toEqual([`${home}/${path}`]);
 });

@@ -88,7 +88,7 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
           <span className={`mr-1 ${state === 'met' ? 'text-ai' : 'text-ink-2'}`}>{word}</span>{' '}
           {lateWords[lateness] && <span className="tag tag-ochre font-medium">{lateWords[lateness]}</span>}
         </p>
-        {shares && state !== 'met' && <SharesLine shares={shares} submissions={submissions} />}
+        {shares && grade.earned > 0 && state !== 'met' && <SharesLine shares={shares} submissions={submissions} />}
         {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(missing)}</p>}
         {dueMs !== null && (
           <p className="text-ink-3">
