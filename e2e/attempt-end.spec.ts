@@ -1,8 +1,8 @@
 // @slow
-import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { tutorialCode } from '#ops/commands/pictures/tours.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { firstLines, newestOf } from './harness/data/attempts.ts';
+import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { correct } from './harness/data/sources.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';
 import { Workbench } from './harness/pages/workbench.ts';

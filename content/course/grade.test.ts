@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Adjustment, Enrolment, Granted } from './enrolment.ts';
-import { owesWork } from './grade.ts';
 import type { ReviewState, WorkItem } from '../standing/work.ts';
+import { gradeIn } from '../testing/grade-in.ts';
 import {
   accepted,
   analysis,
@@ -13,7 +12,8 @@ import {
   submission,
   waiting,
 } from '../testing/work-items.ts';
-import { gradeIn } from '../testing/grade-in.ts';
+import type { Adjustment, Enrolment, Granted } from './enrolment.ts';
+import { owesWork } from './grade.ts';
 
 const kata = 'idempotent-payments';
 const sitting = attempt(kata, 'timed');

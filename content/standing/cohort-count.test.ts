@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { ownSlug } from '../katas/outage-postmortem/own-incident.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 import { accepted, analysis, argument, attempt, explanation, into, submission } from '../testing/work-items.ts';
 import { forCohort } from './cohort-count.ts';
-import { ownSlug } from '../katas/outage-postmortem/own-incident.ts';
 import type { InstructorReview } from './work.ts';
 
 const raft = 'raft-election';

@@ -1,9 +1,9 @@
 /** Puts names to changes of points, and groups them so that an instructor can read a large cohort's. Checks no policy. */
 import { titleOf } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import type { ChangeGroup, NamedLearner } from '#contract/teaching/point-changes.ts';
 import { uuids, type Reading } from '../bulk-sql.ts';
 import type { PointChange } from './point-changes.ts';
-import type { ChangeGroup, NamedLearner } from '#contract/teaching/point-changes.ts';
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 

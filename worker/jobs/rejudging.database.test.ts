@@ -4,10 +4,10 @@ import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import { readPasses } from '#domain/grade/work-rows.ts';
 import { end } from '#server/attempt/end.ts';
 import { database } from '#server/database.ts';
-import { readPasses } from '#domain/grade/work-rows.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { selectStanding } from '#server/standing/work.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import {

@@ -2,8 +2,8 @@
 import { uuids } from '#domain/bulk-sql.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { CohortDone } from '../cohort/cohorts.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
 import { missing, refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 

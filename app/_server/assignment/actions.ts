@@ -1,7 +1,7 @@
 'use server';
 /** The forms with which instructors plan a cohort's course. */
-import type { Preview } from '#contract/teaching/point-changes.ts';
 import type { FormState } from '#contract/site/form-state.ts';
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import { answerForm } from '../request/form-action.ts';
 import { requireActor } from '../session/session.ts';
 import { planFormSchema } from './plan-form.ts';

@@ -1,7 +1,6 @@
 /** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
-import { countedIn } from '#content/course/grade.ts';
-import type { Stake } from './stake.ts';
 import { inCourse } from '#content/course/course.ts';
+import { countedIn } from '#content/course/grade.ts';
 import { kataOf, onePass, syllabusOf } from '#content/course/syllabus.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
@@ -13,6 +12,7 @@ import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
 import { inOrderOfDates } from './next-date.ts';
 import type { OwnCourse } from './own-course.ts';
+import type { Stake } from './stake.ts';
 
 export interface Agenda {
   /** The standard's requirements and the variants that a course still asks for, in the order in which they are due. */

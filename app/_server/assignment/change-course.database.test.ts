@@ -1,8 +1,8 @@
-import type { ChangeGroup, Preview } from '#contract/teaching/point-changes.ts';
 import { expect, it } from 'vitest';
 import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import { findKata } from '#content/catalogue.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import type { ChangeGroup, Preview } from '#contract/teaching/point-changes.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';

@@ -1,5 +1,4 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
-import { stakeOf, type Stake } from './stake.ts';
 import { catalogue } from '#content/catalogue.ts';
 import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
@@ -10,6 +9,7 @@ import { bestLanguages } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
 import { setting, type OwnCourse } from './own-course.ts';
+import { stakeOf, type Stake } from './stake.ts';
 
 export interface Score {
   /** The cohort's name. */

@@ -2,8 +2,8 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
-import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { wallAt } from '#domain/cohort/moment-of.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { earliest, hasOpened, type DateAt } from './next-date.ts';
 import type { OwnCourse } from './own-course.ts';
 

@@ -2,12 +2,12 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import type { DatedCourse } from '#content/course/due.ts';
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
 import { pointChanges, type PointChange } from '#domain/grade/point-changes.ts';
 import { readGradesUnder, type CohortGrades } from '#domain/grade/read-grades.ts';
-import type { Preview } from '#contract/teaching/point-changes.ts';
 
 export const confirmationSchema = z.string().max(200).optional();
 

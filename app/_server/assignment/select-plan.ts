@@ -4,11 +4,11 @@ import { dateRoles, firstTermsOf, type KataDates, type KataTerms, type Plan } fr
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
+import { nextClockChange, oddHourOf, wallAt, type ClockChange } from '#domain/cohort/moment-of.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { isOffered } from '../account/offered-languages.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
-import { nextClockChange, oddHourOf, wallAt, type ClockChange } from '#domain/cohort/moment-of.ts';
-import { storedZone } from '#domain/cohort/time-zone.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { plannedKatas } from './plan-form.ts';

@@ -1,10 +1,10 @@
 /** A learner's grade for one kata in one cohort, as their own pages get it. Pure. */
 import { findKata } from '#content/catalogue.ts';
-import { earningWords } from './earning-languages.ts';
 import type { Adjustment } from '#content/course/enrolment.ts';
 import { owesWork, type Grade } from '#content/course/grade.ts';
 import type { Shares } from '#content/course/shares.ts';
 import type { AttemptItem } from '#content/standing/work.ts';
+import { earningWords } from './earning-languages.ts';
 import type { DateAt } from './next-date.ts';
 import type { OwnCourse } from './own-course.ts';
 

@@ -10,12 +10,12 @@ import { clearestOf } from '#content/trouble/clearest.ts';
 import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
 import { uuids } from '#domain/bulk-sql.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { listSharing, selectManagedCohort, type ManagedCohort, type SharingLearner } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
-import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readTries } from '../standing/tries.ts';
 import { brokenIn } from './broken-rules.ts';
 

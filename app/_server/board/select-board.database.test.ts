@@ -4,8 +4,8 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Submission } from '#prisma/generated/client.ts';
-import { database } from '../database.ts';
 import { selectOptionalCohort } from '../cohort/queries.ts';
+import { database } from '../database.ts';
 import { matrix } from '../export/matrix.ts';
 import type { Actor } from '../session/actor.ts';
 import {

@@ -1,13 +1,13 @@
 /** Reads what a cohort's pages measure its learners against. Checks no policy. */
 import { cache } from 'react';
 import type { DatedCourse } from '#content/course/due.ts';
-import { remembered } from '#content/course/remembered.ts';
-import { database } from '../database.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
 import { syllabusOf, type Syllabus } from '#content/course/syllabus.ts';
 import { now } from '#domain/clock.ts';
-import { readCourse } from '#domain/grade/read-course.ts';
 import { momentOf } from '#domain/cohort/moment-of.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import { database } from '../database.ts';
 
 export interface CohortSyllabus extends Syllabus {
   course: DatedCourse;

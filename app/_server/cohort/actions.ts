@@ -5,6 +5,7 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { emailSchema, nameSchema } from '#contract/account/fields.ts';
 import type { FormState } from '#contract/site/form-state.ts';
+import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { answerForm, type Outcome } from '../request/form-action.ts';
@@ -23,7 +24,6 @@ import {
 } from './members.ts';
 import { mayMakeCohort } from './policy.ts';
 import { withTerms } from './with-terms.ts';
-import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
 
 const cohort = z.uuid(missing.cohort);
 const yesOrNo = z.enum(['yes', 'no']);

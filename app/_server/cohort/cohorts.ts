@@ -5,9 +5,9 @@ import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { dropFinalGrades, keepFinalGrades } from '#domain/grade/final-grades.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { holdCohort } from './hold-cohort.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
+import { holdCohort } from './hold-cohort.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
 import { roleIn } from './roles.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { database } from '../database.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { database } from '../database.ts';
 import { setExtraTime } from '../extra-time/set-extra-time.ts';
 import { someTerm } from '../gradebook/testing/term.ts';
 import type { Actor } from '../session/actor.ts';

@@ -8,10 +8,10 @@ import { linkRows } from '#domain/cohort/link-rows.ts';
 import { tell } from '#domain/queue.ts';
 import type { Account, Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { holdCohort } from './hold-cohort.ts';
 import { refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
+import { holdCohort } from './hold-cohort.ts';
 import { mayBeAppointed, mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
 import { roleIn } from './roles.ts';
 

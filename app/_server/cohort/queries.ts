@@ -1,12 +1,12 @@
 /** Cohort queries for pages. */
 import { cache } from 'react';
 import { ms, readBulk } from '#domain/bulk-sql.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { mayManageCohort, type Role } from './policy.ts';
-import { storedZone } from '#domain/cohort/time-zone.ts';
 
 export type CohortRow = {
   id: string;

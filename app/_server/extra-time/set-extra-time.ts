@@ -5,8 +5,8 @@
 import { z } from 'zod';
 import { extraWords, minutesMax, percentMax } from '#contract/teaching/extra-time.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
 import { refused, missing } from '../refusal.ts';
 import type { Outcome } from '../request/form-action.ts';
 import type { Actor } from '../session/actor.ts';

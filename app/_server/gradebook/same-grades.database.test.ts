@@ -1,8 +1,8 @@
 /** The gradebook, the cohort's page, a learner's page and their home must agree, for any history. */
 import { beforeAll, expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
-import { totalOf } from '#content/course/points.ts';
 import type { Lateness } from '#content/course/due.ts';
+import { totalOf } from '#content/course/points.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
 import { withClock } from '#domain/clock.ts';
 import { randomOf } from '#grader/sim/random.ts';

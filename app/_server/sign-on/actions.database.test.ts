@@ -9,10 +9,10 @@ import { database } from '../database.ts';
 import { signOnByLink, signUpByLink } from '../roster/join-actions.ts';
 import { actorOf } from '../session/actor.ts';
 import { currentSession, optionalActor, ownFixedEnd } from '../session/session.ts';
+import { jar } from '../testing/browser.ts';
 import { linkSignOn, signUpBySignOn, unlinkSignOn } from './actions.ts';
 import { thisArrival } from './cookies.ts';
 import { problemPath, problems } from './problems.ts';
-import { jar } from '../testing/browser.ts';
 import { password, post, signOn, signUpAs, someoneWithPassword, withProvider } from './testing/journey.ts';
 
 vi.mock('next/cache', () => ({ refresh: () => undefined }));

@@ -2,8 +2,8 @@
 import { wild } from '#content/generated/wild.ts';
 import type { WildMistake } from '#content/kata-definition/kata.ts';
 import { brokenRulesOf } from '#content/trouble/broken-rules.ts';
-import { database } from '../database.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import { database } from '../database.ts';
 import { readTries } from '../standing/tries.ts';
 
 export interface RuleInTheWild {

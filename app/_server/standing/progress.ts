@@ -1,6 +1,6 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their courses. */
-import type { Kata } from '#content/kata-definition/kata.ts';
 import { countedIn } from '#content/course/grade.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { nextBestStep } from '#content/standing/next-best-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';

@@ -3,10 +3,10 @@ import type { Tried } from '#content/course/measure.ts';
 import type { TryInLanguage } from '#content/trouble/rule-language.ts';
 import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
 import { languageSchema } from '#contract/language/languages.ts';
-import { Prisma } from '#prisma/generated/client.ts';
 import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
-import { database } from '../database.ts';
 import { rowsByLearner, type Versions } from '#domain/grade/rows-by-learner.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '../database.ts';
 
 interface Row {
   kata: string;

@@ -1,6 +1,6 @@
 /** Turns the demo's two cohorts into one course for credit, in which an instructor has fallen behind. */
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Size } from '#ops/commands/demo/seed.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 
 export const large: Size = { learners: 600, submissions: 40_000 };
 

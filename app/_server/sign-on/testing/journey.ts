@@ -8,10 +8,10 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { optionalActor } from '#server/session/session.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { jar } from '../../testing/browser.ts';
 import { signUpBySignOn } from '../actions.ts';
 import { thisArrival } from '../cookies.ts';
 import { answerReturn, answerStart } from '../requests.ts';
-import { jar } from '../../testing/browser.ts';
 import { type Member, startProvider, type TestProvider } from './provider.ts';
 
 /** Nothing listens here: the tests call the routes directly. */

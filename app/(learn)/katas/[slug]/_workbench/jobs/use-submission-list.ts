@@ -1,7 +1,7 @@
 'use client';
 /** Keeps the list of submissions up to date. A verdict seldom changes anything else, so the page is seldom refreshed. */
-import { mayRaise } from '#app/(learn)/_course/at-stake.ts';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { mayRaise } from '#app/(learn)/_course/at-stake.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';

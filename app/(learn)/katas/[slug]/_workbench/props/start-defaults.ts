@@ -1,8 +1,8 @@
 /** What the start page offers first. Pure. */
 import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
-import type { Stake } from '#server/assignment/stake.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import type { Stake } from '#server/assignment/stake.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 
 /** Practice until a first pass or until points are nearly due, then the clock that earns them. */

@@ -1,9 +1,9 @@
 /** What a kata's page gives its workbench. */
-import type { Stake } from '#server/assignment/stake.ts';
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
+import type { Stake } from '#server/assignment/stake.ts';
 import type { StartTerms } from '#server/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';

@@ -1,11 +1,11 @@
 /** What an incident's page gives its desk. */
-import type { Stake } from '#server/assignment/stake.ts';
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
+import type { Stake } from '#server/assignment/stake.ts';
 import type { Lock } from '#server/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import type { WritingRow } from '#server/writing/queries.ts';

@@ -1,8 +1,8 @@
 'use client';
 /** Sends the course form, and sends it again once the instructor has confirmed what it does to learners' points. */
-import type { Preview } from '#contract/teaching/point-changes.ts';
 import { startTransition, useActionState, useRef, useState, type SubmitEvent } from 'react';
 import { idle } from '#contract/site/form-state.ts';
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import { setDatesByForm, type CourseFormState } from '#server/assignment/actions.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 
