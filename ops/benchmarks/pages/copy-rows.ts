@@ -7,11 +7,17 @@ const rowsAtOnce = 1000;
 const unhurried = { timeout: 20 * 60_000 };
 
 export async function copyRows(from: PrismaClient, to: PrismaClient): Promise<void> {
+  // A table comes after those that its foreign keys lead to.
   const tables = await to.$queryRaw<{ name: string; columns: string }[]>`
+    with recursive chain (child, length) as (
+      select conrelid, 1 from pg_constraint where contype = 'f' and connamespace = 'public'::regnamespace
+      union select conrelid, length + 1 from pg_constraint join chain on confrelid = child and conrelid <> child
+    )
     select quote_ident(table_name) as name, string_agg(quote_ident(column_name), ', ') as columns
     from information_schema.columns
     where table_schema = 'public' and is_generated = 'NEVER' and table_name <> all(${ownTables}::text[])
-    group by table_name`;
+    group by table_name
+    order by (select max(length) from chain where child = to_regclass(quote_ident(table_name))) nulls first`;
   for (const table of tables) await copyTable(from, to, table);
   await to.$executeRaw`vacuum analyze`;
 }
@@ -26,13 +32,9 @@ const copyTable = (
     for (;;) {
       const rows = await reading.$queryRawUnsafe<{ row: string }[]>(`fetch ${rowsAtOnce} from copied`);
       if (rows.length === 0) return;
-      await to.$transaction(async (writing) => {
-        // This skips the foreign keys, so the tables can come in any order.
-        await writing.$executeRaw`set local session_replication_role = replica`;
-        await writing.$executeRawUnsafe(
-          `insert into ${name} (${columns}) select ${columns} from json_populate_recordset(null::${name}, $1::text::json)`,
-          `[${rows.map(({ row }) => row).join()}]`,
-        );
-      }, unhurried);
+      await to.$executeRawUnsafe(
+        `insert into ${name} (${columns}) select ${columns} from json_populate_recordset(null::${name}, $1::text::json)`,
+        `[${rows.map(({ row }) => row).join()}]`,
+      );
     }
   }, unhurried);
