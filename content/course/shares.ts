@@ -44,7 +44,9 @@ export function sharesOf(work: readonly WorkItem[], kata: Kata, parts: Parts): S
   for (const { id, outcome, attempt, held = 0 } of submissions) {
     const rest = restOf(work, kata, parts, attempt);
     const shares = { held: outcome === 'passed' ? stages : held, stages, rest, submission: id };
-    if (shares.held > 0 && fractionOf(shares) > fractionOf(best)) best = shares;
+    // More stages break a tie, so no failure beats a pass.
+    const gain = fractionOf(shares) - fractionOf(best) || shares.held - best.held;
+    if (shares.held > 0 && gain > 0) best = shares;
   }
   if (parts.sentence?.kind !== 'in-review') return best;
   const ifAccepted = sharesOf(work, kata, { ...parts, sentence: { ...parts.sentence, kind: 'met' } })!;

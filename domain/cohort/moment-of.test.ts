@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { momentOf, nextClockChange, oddHourOf, wallAt } from './moment-of.ts';
+import { momentOf, nextClockChange, oddHourOf, wallAt, wallDatesIn } from './moment-of.ts';
 
 const newYork = 'America/New_York';
 const utc = (text: string) => Date.parse(`${text}Z`);
@@ -38,3 +38,12 @@ it('the site knows the next clock change, and which zones have none', () => {
   expect(nextClockChange(january, 'Asia/Taipei')).toBeNull();
   expect(nextClockChange(january, 'UTC')).toBeNull();
 });
+
+it.each(['Europe/Berlin', 'Australia/Lord_Howe'])(
+  'many dates in %s agree with single ones, across a clock change',
+  (zone) => {
+    const wallDate = wallDatesIn(zone);
+    for (let ms = Date.parse('2026-10-01'); ms < Date.parse('2026-11-01'); ms += 7_654_321)
+      expect(wallDate(ms)).toEqual(new Date(`${wallAt(ms, zone)}Z`));
+  },
+);

@@ -23,6 +23,25 @@ export const wallAt = (ms: number, zone: string): string =>
     .toPlainDateTime()
     .toString({ smallestUnit: 'minute' });
 
+const minuteMs = 60_000;
+const dayMs = 86_400_000;
+
+/**
+ * As `wallAt`, for thousands of instants: a date whose UTC fields hold the wall-clock time. It asks the library only
+ * once for a day on which the clocks do not change.
+ */
+export function wallDatesIn(zone: string): (ms: number) => Date {
+  const offsetAt = (ms: number): number =>
+    Temporal.Instant.fromEpochMilliseconds(ms).toZonedDateTimeISO(zone).offsetNanoseconds / 1e6;
+  const known = new Map<number, number>();
+  const offsetOn = (day: number): number => known.get(day) ?? known.set(day, offsetAt(day * dayMs)).get(day)!;
+  return (ms) => {
+    const day = Math.floor(ms / dayMs);
+    const offsetMs = offsetOn(day) === offsetOn(day + 1) ? offsetOn(day) : offsetAt(ms);
+    return new Date(Math.floor((ms + offsetMs) / minuteMs) * minuteMs);
+  };
+}
+
 /** Whether the functions here accept `zone`. Intl accepts more names than they do. */
 export function computesWith(zone: string): boolean {
   try {

@@ -1,7 +1,7 @@
 /** Reads what cohorts hold about their learners. Checks no policy. */
 import type { Adjustment, Enrolment } from '#content/course/enrolment.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { ms, uuids, type Reading } from '../bulk-sql.ts';
+import { ms, readBulk, uuids, type Reading } from '../bulk-sql.ts';
 import { momentOf } from '../cohort/moment-of.ts';
 
 const { sql, empty } = Prisma;
@@ -16,30 +16,31 @@ export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
 }
 
 /**
- * Of the memberships `m`, all of which belong to this cohort or account. These are subqueries, because with a join and
- * outdated statistics, PostgreSQL groups a whole table again for each learner.
+ * Of the memberships `m`, all of which belong to this cohort or account. Each list comes from an object that PostgreSQL
+ * builds once. With a join and outdated statistics, it would group a whole table again for each learner.
  */
 export function enrolmentColumns(of: { cohortId: string } | { accountId: string }): Prisma.Sql {
-  const accounts =
-    'accountId' in of
-      ? sql`${of.accountId}::uuid`
-      : sql`any(array(select "accountId" from "Membership" where "cohortId" = ${of.cohortId}::uuid))`;
+  const scope = 'accountId' in of ? sql`"accountId" = ${of.accountId}::uuid` : sql`"cohortId" = ${of.cohortId}::uuid`;
+  const key = 'accountId' in of ? sql`"cohortId"` : sql`"accountId"`;
+  const listIn = (table: Prisma.Sql, items: Prisma.Sql): Prisma.Sql => sql`(
+    select jsonb_object_agg(key, list)
+    from (select ${key} as key, jsonb_agg(${items}) as list from ${table} where ${scope} group by 1) as lists
+  ) -> m.${key}::text`;
   return sql`${ms('m."joinedAt"')} as "joinedMs", ${ms('m."leftAt"')} as "leftMs", m."extraPercent", m."extraMinutes",
-    (select array_agg(kata) from "Excuse" where "cohortId" = m."cohortId" and "accountId" = m."accountId") as excused,
-    (select json_agg(json_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
-        'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id)
-      filter (where "cohortId" = m."cohortId") from "Adjustment" where "accountId" = m."accountId") as adjustments,
-    (${grantsByAccount(accounts)}) -> m."accountId"::text as granted`;
+    ${listIn(sql`"Excuse"`, sql`kata`)} as excused, ${listIn(sql`"Adjustment"`, adjustmentItems)} as adjustments,
+    (${grantsByAccount(sql`select "accountId" from "Membership" where ${scope}`)}) -> m."accountId"::text as granted`;
 }
 
-/** One object for all learners, because few of their attempts have a grant. */
+const adjustmentItems = sql`jsonb_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
+  'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
+
 const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
   select jsonb_object_agg("accountId", granted) from (
     select a."accountId", jsonb_agg(jsonb_build_object('kata', kata, 'startedMs', ${ms('"startedAt"')},
       'minutes', minutes, 'atMs', ${ms('"grantedAt"')}, 'cohortIds', (
         select array_agg("cohortId") from "Membership" taught join "Account" granter on granter.id = taught."accountId"
         where granter.id = "grantedById" and role = 'instructor' and not operator))) as granted
-    from "Grant" join "Attempt" a on a.id = "attemptId" where a."accountId" = ${accounts} group by 1
+    from "Grant" join "Attempt" a on a.id = "attemptId" where a."accountId" in (${accounts}) group by 1
   ) as accounts`;
 
 /** Converting a date is slow, and a whole section may have the same personal one. */
@@ -66,12 +67,12 @@ export async function readEnrolments(
   { id, zone }: { id: string; zone: string },
   among?: readonly string[],
 ): Promise<Map<string, Enrolment>> {
-  const [{ text }] = await reading.$queryRaw<[{ text: string | null }]>`
-    select json_agg(found)::text as text from (
-      select m."accountId", ${enrolmentColumns({ cohortId: id })} from "Membership" m
+  const rows = await readBulk<EnrolmentRow & { accountId: string }>(
+    reading,
+    sql`select m."accountId", ${enrolmentColumns({ cohortId: id })} from "Membership" m
       where m."cohortId" = ${id}::uuid and m.role = 'learner' and m."sharesSince" is not null
         and (m."leftAt" is null or m."gradesStaySince" is not null)
-        ${among ? sql`and m."accountId" = any(${uuids(among)})` : empty}) as found`;
-  const rows = JSON.parse(text ?? '[]') as (EnrolmentRow & { accountId: string })[];
+        ${among ? sql`and m."accountId" = any(${uuids(among)})` : empty}`,
+  );
   return new Map(enrolmentsOf(id, zone, rows).map((enrolment, index) => [rows[index]!.accountId, enrolment]));
 }

@@ -22,22 +22,26 @@ export interface CohortGrades {
   course: DatedCourse;
   /** By account id, for those who have grades (read-enrolments.ts). */
   learners: ReadonlyMap<string, GradedLearner>;
-  /** For reading more about the same learners. */
-  versions: Versions;
 }
 
 /**
- * `among` narrows the learners to some accounts. A caller that has read the course passes it as `known`, so that the
- * grades match it even if an instructor has just changed it. Inside a transaction, it sees that transaction's changes.
+ * What a caller has read already. The grades then match its course, even if an instructor has just changed it, and it
+ * can read more about the same learners meanwhile.
  */
+interface Known {
+  course?: DatedCourse;
+  versions?: Promise<Versions>;
+}
+
+/** `among` narrows the learners to some accounts. Inside a transaction, it sees that transaction's changes. */
 export async function readGrades(
   reading: Reading,
   cohortId: string,
   among?: readonly string[],
-  known?: DatedCourse,
+  known: Known = {},
 ): Promise<CohortGrades> {
-  const course = known ?? (await readCourse(reading, cohortId));
-  const [grades] = await readGradesUnder(reading, cohortId, [course], among);
+  const course = known.course ?? (await readCourse(reading, cohortId));
+  const [grades] = await readGradesUnder(reading, cohortId, [course], among, known.versions);
   return grades!;
 }
 
@@ -50,9 +54,11 @@ export async function readGradesUnder(
   cohortId: string,
   courses: readonly [DatedCourse, ...DatedCourse[]],
   among?: readonly string[],
+  knownVersions?: Promise<Versions>,
 ): Promise<CohortGrades[]> {
-  const enrolments = await readEnrolments(reading, { id: cohortId, zone: courses[0].zone }, among);
-  const versions = await readVersions(reading, [...enrolments.keys()]);
+  const enrolling = readEnrolments(reading, { id: cohortId, zone: courses[0].zone }, among);
+  const ids = among ?? [...(await enrolling).keys()];
+  const [enrolments, versions] = await Promise.all([enrolling, knownVersions ?? readVersions(reading, ids)]);
   const work = await readWork(reading, versions, { ...courses[0], katas: courses.flatMap(({ katas }) => katas) });
   const nowMs = now().getTime();
   return courses.map((course) => {
@@ -61,6 +67,6 @@ export async function readGradesUnder(
       const grades = gradesOf(own, course, enrolment, nowMs);
       return [id, { grades, work: countedIn(own, enrolment), leftMs: enrolment.leftMs }] as const;
     });
-    return { course, learners: new Map(learners), versions };
+    return { course, learners: new Map(learners) };
   });
 }

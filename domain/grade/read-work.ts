@@ -36,7 +36,9 @@ const workOf = remembered(
   (passes: readonly PassRow[], writings: readonly WritingRow[], failures: readonly FailureRow[] | undefined) => [
     ...passes.map(passItem),
     ...(failures ?? []).map(failureItem),
-    ...writings.map(writingItem),
+    ...Map.groupBy(writings, ({ id }) => id)
+      .values()
+      .map(writingItem),
   ],
 );
 
@@ -74,12 +76,16 @@ function failureItem(row: FailureRow): SubmissionItem {
   return { ...passItem(row), outcome: row.outcome, held: heldStages(findKata(row.kata), results) };
 }
 
-function writingItem(row: WritingRow): WorkItem {
+function writingItem(rows: readonly WritingRow[]): WorkItem {
+  const row = rows[0]!;
+  const all = rows.filter((one) => one.outcome !== null);
+  if (all.length > 1)
+    all.sort((one, other) => one.reviewedMs - other.reviewedMs || (one.reviewId < other.reviewId ? -1 : 1));
   const { kind, id, kata, incident, words } = row;
   const at = new Date(row.atMs);
   const attempt = row.attemptId === null ? null : attemptItem(row);
   const used = attempt && usedMs(attempt, at);
-  const reviews = row.reviews?.filter(({ selfAssessed }) => !selfAssessed).map(instructorReview) ?? [];
+  const reviews = all.filter(({ selfAssessed }) => !selfAssessed).map(instructorReview);
   return {
     kind,
     id,
@@ -90,24 +96,24 @@ function writingItem(row: WritingRow): WorkItem {
     attempt,
     usedMs: used,
     sentence: null,
-    review: beforeReviews(row),
+    review: beforeReviews(row, all),
     reviews,
   };
 }
 
 /** The instructor's name is not read and stays empty. */
-const instructorReview = ({ outcome, cohortIds, atMs }: ReviewRow): InstructorReview => ({
+const instructorReview = ({ outcome, cohortIds, reviewedMs }: ReviewRow): InstructorReview => ({
   outcome,
   cohortIds,
-  at: new Date(atMs),
+  at: new Date(reviewedMs),
   by: { kind: 'instructor', name: '' },
 });
 
 /** Its state without the instructors' reviews, among which each cohort picks for itself. */
-function beforeReviews({ complete, reviews }: WritingRow): ReviewState {
+function beforeReviews({ complete }: WritingRow, reviews: readonly ReviewRow[]): ReviewState {
   if (!complete) return { kind: 'incomplete' };
-  const own = reviews?.findLast(({ selfAssessed }) => selfAssessed);
+  const own = reviews.findLast(({ selfAssessed }) => selfAssessed);
   return own
-    ? { kind: own.outcome, at: new Date(own.atMs), by: { kind: 'writer' } }
+    ? { kind: own.outcome, at: new Date(own.reviewedMs), by: { kind: 'writer' } }
     : { kind: 'waiting', for: 'instructor' };
 }

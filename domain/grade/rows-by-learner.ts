@@ -6,7 +6,7 @@
 import type { Prisma } from '#prisma/generated/client.ts';
 import { uuids, type Reading } from '../bulk-sql.ts';
 
-/** By account id: a text that changes whenever one of the learner's attempts, submissions, texts or reviews does. */
+/** By account id: a text that changes with any of the learner's attempts, submissions, texts, reviews or departures. */
 export type Versions = ReadonlyMap<string, string>;
 
 /**
@@ -22,12 +22,13 @@ export async function readVersions(reading: Reading, ids: readonly string[]): Pr
       select "accountId", concat('/', count(*), '/', sum(writer::text::bigint)) as written from (
         select "accountId", xmin as writer from "Attempt"
         union all select "accountId", xmin from "Writing"
+        union all select "accountId", xmin from "Membership" where "leftAt" is not null
         union all select "accountId", r.xmin from "Review" r join "Writing" w on w.id = r."writingId"
         union all select "accountId", r.xmin from "Regrade" r join "Submission" s on s.id = r."submissionId"
         union all select "accountId", xmin from "Submission" where state in ('queued', 'running') or "rejudgeAt" is not null) as work
       where "accountId" in (select id from learner) group by 1) as rows on "accountId" = learner.id`;
   const found = JSON.parse(versions ?? '{}') as Record<string, string>;
-  return new Map(ids.map((id) => [id, found[id]!]));
+  return new Map(Object.entries(found));
 }
 
 interface Held<Row> {

@@ -40,18 +40,27 @@ export type FailureRow = PassRow & {
   outcomes: string[];
 };
 
+/** The condition of the index `Submission_shares_idx`. */
+const holdsAStage = Prisma.sql`"judgedPart" is null and progress->'stages'->>0 = 'held'`;
+
 /**
  * Reads the failures that may earn partial credit: each attempt's first with the same language and stages. Its best
- * would not do, because that may come after the time limit, or after the learner left.
+ * would not do, because that may come after the time limit, or after the learner left. A pass in time makes its
+ * language's failures needless, unless the learner had left a cohort by then.
  */
 export const readFailures = rowsByLearner<FailureRow>(
   (ids) => Prisma.sql`
+    with unpassed as materialized (
+      select distinct "accountId", kata, language from "Submission" where "accountId" = any(${ids}) and ${holdsAStage}
+      except select s."accountId", s.kata, s.language from "Submission" s join "Attempt" a on a.id = s."attemptId"
+      where s."accountId" = any(${ids}) and outcome = 'passed' and "judgedPart" is null
+        and a.mode <> 'practice' and s."createdAt" <= a."deadlineAt"
+        and not exists (select from "Membership" where "accountId" = s."accountId" and "leftAt" <= s."createdAt"))
     select distinct on (a.id, s.language, stages, outcomes) a."accountId", s.id, s.kata, s.language, s.outcome,
       ${ms('s."createdAt"')} as "atMs", s.outline->'stages' as stages, s.progress->'stages' as outcomes,
       s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}
-    from "Submission" s join "Attempt" a on a.id = s."attemptId"
-    where a."accountId" = any(${ids}) and a.mode <> 'practice' and s."judgedPart" is null
-      and s.progress->'stages'->>0 = 'held'
+    from unpassed join "Submission" s using ("accountId", kata, language) join "Attempt" a on a.id = s."attemptId"
+    where a.mode <> 'practice' and ${holdsAStage}
     order by a.id, s.language, stages, outcomes, s."createdAt", s.id`,
 );
 
@@ -59,25 +68,25 @@ export interface ReviewRow {
   outcome: 'accepted' | 'returned';
   selfAssessed: boolean;
   cohortIds: string[];
-  atMs: number;
+  reviewedMs: number;
+  reviewId: string;
 }
 
 export type WritingRow = Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' | 'words'> & {
   accountId: string;
   atMs: number;
   complete: boolean;
-  /** Oldest first. Null if it has none. */
-  reviews: ReviewRow[] | null;
-} & ({ attemptId: null } | AttemptColumns);
+} & (ReviewRow | { outcome: null }) &
+  ({ attemptId: null } | AttemptColumns);
 
-/** Reads each submitted writing with its reviews and its attempt, but without its text. */
+/** Reads each submitted writing with its attempt, but without its text: once for each review. */
 export const readWritings = rowsByLearner<WritingRow>(
   (ids) => Prisma.sql`
     select w."accountId", w.id, w.kind::text, w.kata, w.incident, ${ms('w."createdAt"')} as "atMs", w.words, w.complete,
-      (select json_agg(json_build_object('outcome', outcome, 'selfAssessed', "selfAssessed", 'cohortIds', "cohortIds",
-          'atMs', ${ms('r."createdAt"')}) order by r."createdAt", r.id)
-        from "Review" r where "writingId" = w.id) as reviews, ${attemptColumns}
-    from "Writing" w left join "Attempt" a on a.id = w."attemptId"
-    where w."accountId" = any(${ids})
-    order by w.id`,
+      r.id as "reviewId", r.outcome::text, r."selfAssessed", r."cohortIds", ${ms('r."createdAt"')} as "reviewedMs",
+      ${attemptColumns}
+    from "Writing" w
+    left join "Attempt" a on a.id = w."attemptId"
+    left join "Review" r on r."writingId" = w.id
+    where w."accountId" = any(${ids})`,
 );

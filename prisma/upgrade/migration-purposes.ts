@@ -39,4 +39,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
     'Rewrites every submission to derive its stages’ ids and the rule that its verdict opens with.',
   '20261230043000_grades': 'Adds adjustments, partial credit and final grades, and notes each review’s cohorts.',
   '20261230044100_regrade_stages': 'Lets a regrade supply the stages that older verdicts lack.',
+  '20261230061000_shares_index': 'Indexes the submissions that may earn partial credit.',
 };

@@ -6,7 +6,7 @@ import type { Lateness } from '#content/course/due.ts';
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallDatesIn } from '#domain/cohort/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
@@ -27,7 +27,8 @@ const lateWords: Record<Lateness, string> = { 'not-late': 'no', overdue: 'yes', 
 
 export function plainColumns({ katas, zone, rows }: Gradebook): Column[] {
   const clashes = findClashes(rows);
-  const wallOf = (ms: number | null): Date | null => (ms === null ? null : new Date(`${wallAt(ms, zone)}Z`));
+  const wallDate = wallDatesIn(zone);
+  const wallOf = (ms: number | null): Date | null => (ms === null ? null : wallDate(ms));
   return [
     { name: 'student_id', heading: 'Student ID', cellOf: ({ studentId }) => studentId },
     { name: 'section', heading: 'Section', cellOf: ({ section }) => section },

@@ -7,6 +7,7 @@ import { isAtWork } from '#domain/attempt/state.ts';
 import { dateOf } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { readGrades, type GradedLearner } from '#domain/grade/read-grades.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { database } from '../database.ts';
 import { readActivity, type ActivityRow, type UnendedRow } from './activity-rows.ts';
 import { readTries } from './tries.ts';
@@ -20,11 +21,12 @@ export async function listLearnerFacts(
   ids: readonly string[],
   course?: DatedCourse,
 ): Promise<Map<string, Activity>> {
-  const [{ learners, versions }, activity] = await Promise.all([
-    readGrades(database(), cohortId, ids, course),
+  const versions = readVersions(database(), ids);
+  const [{ learners }, tries, activity] = await Promise.all([
+    readGrades(database(), cohortId, ids, { course, versions }),
+    versions.then(readTries),
     readActivity(ids),
   ]);
-  const tries = await readTries(versions);
   const at = now();
   return new Map(
     activity.flatMap((row) => {
