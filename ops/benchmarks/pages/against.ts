@@ -21,7 +21,9 @@ export interface Comparison {
 }
 
 const pages = ['/cohorts/ID', '/cohorts/ID/export/gradebook.csv', '/cohorts/ID/export/gradebook.xlsx'];
-const warmUps = 10;
+/** A page's time keeps falling for about this many requests after a start. */
+const firstRequests = 100;
+const warmUps = 5;
 const requests = 20;
 
 export async function comparePages(commit: string, log: (line: string) => void): Promise<Comparison[]> {
@@ -41,6 +43,8 @@ async function compare(own: RunningSite, other: RunningSite): Promise<Comparison
   const { id: instructorId } = await database.account.findUniqueOrThrow({ where: { email: instructorEmail } });
   const cohortId = await makeOneCohort(database, instructorId);
   await copyRows(database, other.database);
+  for (let request = 0; request < firstRequests; request += 1)
+    for (const site of [own, other]) await timePage(site, `/cohorts/${cohortId}`, instructorId, false);
   const comparisons: Comparison[] = [];
   for (const partial of [false, true]) {
     await database.assignment.updateMany({ data: { partial } });
