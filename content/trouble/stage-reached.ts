@@ -11,8 +11,8 @@ type Stages = readonly { id: string }[];
  * the rest, and only stands in until one of the whole kata does. `tries` are oldest first.
  */
 export function stageReached(tries: readonly Try[], today: Stages): StageReached {
-  const telling = tries.filter(({ outcome, stages }) => outcome === 'passed' || stages);
-  const last = telling.findLast(({ isPart }) => !isPart) ?? telling.at(-1);
+  const tells = ({ outcome, stages }: Try): boolean => outcome === 'passed' || Boolean(stages);
+  const last = tries.findLast((one) => tells(one) && !one.isPart) ?? tries.findLast(tells);
   if (last === undefined) return null;
   return last.outcome === 'passed' && !last.isPart ? 'passed' : stageAt(last, today);
 }
