@@ -81,6 +81,7 @@ async function expectFilesToAgree(entry: Entry): Promise<void> {
 
 async function expectPagesToAgree({ cohort, learner, grade, left, archived }: Entry): Promise<void> {
   const { kata, points, state, lateness } = grade;
+  await database().personalToken.deleteMany({ where: { accountId: cohort.instructor.id } });
   const client = await clientOf(cohort.instructor, 'read');
   const row = (await client.all(`/cohorts/${cohort.id}/gradebook`)).find(({ email }) => email === learner.email);
   expect(row.total).toBe(points);
