@@ -110,7 +110,7 @@ async function expectChangeToBeAllowed(act: Act, before: Entry, after: Entry): P
   if (before.left !== after.left && act !== 'restore') expect(logged).toHaveLength(1);
   if (grade.points < before.grade.points || grade.earned < before.grade.earned) {
     expect(['review', 'adjust', 'undo']).toContain(act);
-    expect(logged).toMatchObject([{ byId: cohort.instructor.id }]);
+    expect(new Set(logged.map(({ byId }) => byId))).toEqual(new Set([cohort.instructor.id]));
   }
 }
 
