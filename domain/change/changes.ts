@@ -99,6 +99,19 @@ export const changeDetails = {
   'comment-written': z.object({ kata: z.string(), submission: z.string() }),
   'request-closed': z.object({ kata: z.string(), submission: z.string() }),
   'text-reviewed': z.object({ kata: z.string(), writing: z.string(), outcome: z.enum(['accepted', 'returned']) }),
+
+  // Exams.
+  'exam-set': z.object({ kata: z.string(), minutes: z.int(), fromMemory: z.boolean(), hints: z.boolean() }),
+  'exam-unset': z.object({ kata: z.string() }),
+  /** Without the code. */
+  'room-code-set': z.object({ kata: z.string() }),
+  'room-code-removed': z.object({ kata: z.string() }),
+  /** Without a section, the window is that of the learner whom the change is about. */
+  'window-set': z.object({ kata: z.string(), section: z.string().nullable(), opens: z.string(), closes: z.string() }),
+  'window-removed': z.object({ kata: z.string(), section: z.string().nullable() }),
+  'browser-admitted': z.object({ kata: z.string(), attempt: z.string() }),
+  'exam-reopened': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
+  'resit-allowed': z.object({ kata: z.string(), opens: z.string(), closes: z.string() }),
 } as const satisfies Record<string, z.ZodType>;
 
 export type ChangeKind = keyof typeof changeDetails;

@@ -102,6 +102,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     under('Draft.attemptId', their('Attempt')),
     under('HintUse.attemptId', their('Attempt')),
     under('Grant.attemptId', their('Attempt')),
+    under('ExamBrowser.attemptId', their('Attempt')),
     own('Attempt', 'Attempts and their drafts'),
     own('LeisureDraft', 'Unsent texts'),
     own('Spotting', 'Spotting answers'),
@@ -114,7 +115,8 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     deleted('Invitation.accountId', isTheirInvitation, 'Roster entries'),
     own('Identity', 'Links to single sign-on'),
     own('PersonalToken', 'API tokens'),
-    ...['Adjustment', 'Excuse', 'Session', 'PasswordLink', 'Mail', 'ErasureRequest'].map((table) => own(table)),
+    ...['Adjustment', 'Excuse', 'ExamWindow'].map((table) => own(table)),
+    ...['Session', 'PasswordLink', 'Mail', 'ErasureRequest'].map((table) => own(table)),
     ...['Run', 'Inspection', 'JudgingShare', 'QuotaUse'].map((table) => own(table)),
 
     // What other people rest on.

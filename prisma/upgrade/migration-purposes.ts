@@ -40,4 +40,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261230043000_grades': 'Adds adjustments, partial credit and final grades, and notes each review’s cohorts.',
   '20261230044100_regrade_stages': 'Lets a regrade supply the stages that older verdicts lack.',
   '20261230061000_shares_index': 'Indexes the submissions that may earn partial credit.',
+  '20261230073744_exams': 'Adds exams, with their windows, attempts and browsers.',
 };

@@ -135,8 +135,32 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Marked a question on ${kataTitle(detail.kata)} as answered`;
     case 'text-reviewed':
       return `${detail.outcome === 'accepted' ? 'Accepted' : 'Returned'} written work on ${kataTitle(detail.kata)}`;
+    case 'exam-set':
+      return `Made ${kataTitle(detail.kata)} an exam: ${counted(detail.minutes, 'minute')}, ${detail.fromMemory ? 'from memory' : 'timed'}, hints ${detail.hints ? 'on' : 'off'}`;
+    case 'exam-unset':
+      return `Made ${kataTitle(detail.kata)} an ordinary kata again`;
+    case 'room-code-set':
+      return `Set the room code for ${kataTitle(detail.kata)}`;
+    case 'room-code-removed':
+      return `Removed the room code for ${kataTitle(detail.kata)}`;
+    case 'window-set':
+      return `Set ${windowName(detail)}: ${windowText(detail)}`;
+    case 'window-removed':
+      return `Removed ${windowName(detail)}`;
+    case 'browser-admitted':
+      return `Admitted another browser to the exam in ${kataTitle(detail.kata)}`;
+    case 'exam-reopened':
+      return `Reopened the exam in ${kataTitle(detail.kata)} for ${counted(detail.minutes, 'minute')}`;
+    case 'resit-allowed':
+      return `Allowed a resit of ${kataTitle(detail.kata)}: ${windowText(detail)}`;
   }
 }
+
+const windowName = ({ kata, section }: ChangeOf<'window-removed'>['detail']): string =>
+  `${section === null ? 'a personal window' : `the window of section “${section}”`} for ${kataTitle(kata)}`;
+
+const windowText = ({ opens, closes }: { opens: string; closes: string }): string =>
+  `${opens.replace('T', ' ')} to ${closes.replace('T', ' ')}`;
 
 function adjustmentText({ kata, points, due, reason }: ChangeOf<'grade-adjusted'>['detail']): string {
   const time = (wall: string | null): string => wall?.replace('T', ' ') ?? 'none';
