@@ -1,7 +1,16 @@
 /** What a cohort's instructors have set. It decides points and lateness, but never a learner's standing. Pure. */
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { catalogue } from '../catalogue.ts';
 import type { WorkItem } from '../standing/work.ts';
+
+/** An exam's rules. Its room code is no part of a course, so that no learner's page can carry it. */
+export interface Exam {
+  minutes: number;
+  mode: Exclude<Mode, 'practice'>;
+  /** Never from memory. */
+  hints: boolean;
+}
 
 export interface SetKata {
   kata: string;
@@ -13,6 +22,8 @@ export interface SetKata {
   points: number;
   /** Whether stages earn a share of the points (shares.ts). */
   partial: boolean;
+  /** Set if only an exam earns the points. `opens` and `due` are then its usual window (exam.ts). */
+  exam?: Exam;
 }
 
 export interface Course {
@@ -34,7 +45,14 @@ export interface StoredCourse {
   languages: readonly string[];
   incidents: readonly string[];
   datesOnly: boolean;
-  assignments: readonly (SetKata & { isSet: boolean })[];
+  assignments: readonly StoredAssignment[];
+}
+
+interface StoredAssignment extends Omit<SetKata, 'exam'> {
+  isSet: boolean;
+  examMinutes?: number | null;
+  examFromMemory?: boolean;
+  examHints?: boolean;
 }
 
 /** A kata's terms until an instructor changes them. */
@@ -46,9 +64,10 @@ export const usualTerms = { opens: null, due: null, locked: false, points: 1, pa
 /** A kata without a row is set if the completion standard requires it, so a new cohort's course is the standard. */
 export function courseOf(stored: StoredCourse): Course {
   const katas = catalogue.flatMap(({ slug: kata, required }): SetKata[] => {
-    const row = stored.assignments.find((one) => one.kata === kata) ?? { ...usualTerms, isSet: required };
+    const row = stored.assignments.find((one) => one.kata === kata) ?? { ...usualTerms, kata, isSet: required };
     const { opens, due, locked, points, partial } = row;
-    return row.isSet ? [{ kata, opens, due, locked, points, partial }] : [];
+    const exam = examIn(row);
+    return row.isSet ? [{ kata, opens, due, locked, points, partial, ...(exam && { exam }) }] : [];
   });
   return {
     katas,
@@ -56,6 +75,11 @@ export function courseOf(stored: StoredCourse): Course {
     incidents: stored.incidents.length > 0 ? stored.incidents : null,
     datesOnly: stored.datesOnly,
   };
+}
+
+function examIn({ examMinutes: minutes, examFromMemory, examHints = false }: StoredAssignment): Exam | null {
+  if (!minutes) return null;
+  return examFromMemory ? { minutes, mode: 'from-memory', hints: false } : { minutes, mode: 'timed', hints: examHints };
 }
 
 /** Drops code in other languages and analyses of other incidents. */

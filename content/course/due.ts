@@ -2,13 +2,15 @@
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { findKata } from '../catalogue.ts';
 import type { Course } from './course.ts';
-import type { Enrolment, Granted } from './enrolment.ts';
+import type { Enrolment, ExamWindow, Granted } from './enrolment.ts';
 
 export interface DatedCourse extends Course {
   /** The IANA name of the zone that its dates are in. */
   zone: string;
   /** By slug, in ms since 1970, for the set katas that have a due date. */
   duesMs: ReadonlyMap<string, number>;
+  /** Each exam's usual window. */
+  windows: readonly ExamWindow[];
 }
 
 export interface Due {

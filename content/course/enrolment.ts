@@ -25,6 +25,26 @@ export interface Granted {
   cohortIds: readonly string[] | null;
 }
 
+/** When an exam can be sat, before any extra time. Unlike a due time, it closes as its minute begins. */
+export interface ExamWindow {
+  kata: string;
+  opensMs: number;
+  closesMs: number;
+  /** The number of the sitting that it is for. */
+  sitting: number;
+}
+
+/** A learner's attempt at one of the cohort's exams. */
+export interface Sitting {
+  kata: string;
+  /** 1, and then one more for each resit. */
+  number: number;
+  attempt: string;
+  startedMs: number;
+  deadlineMs: number;
+  endedMs: number | null;
+}
+
 export interface Enrolment extends Stay {
   extra: ExtraTime;
   granted: readonly Granted[];
@@ -32,4 +52,8 @@ export interface Enrolment extends Stay {
   adjustments: readonly Adjustment[];
   /** The katas whose lateness was excused in an earlier version. */
   excused: readonly string[];
+  /** Their own windows, and then their section's. */
+  windows: readonly ExamWindow[];
+  /** Oldest first. */
+  sittings: readonly Sitting[];
 }

@@ -20,12 +20,14 @@ const member: Enrolment = {
   granted: [],
   adjustments: [],
   excused: [],
+  windows: [],
+  sittings: [],
 };
 
 export function gradeIn(kata: string, work: readonly WorkItem[], terms: Terms = {}): Grade {
   const { points = 20, partial = false, datesOnly = false, dueMs, nowMs = 0, ...learner } = terms;
   const katas = [{ ...usualTerms, kata, points, partial }];
   const duesMs = new Map(dueMs === undefined ? [] : [[kata, dueMs]]);
-  const course = { katas, languages: null, incidents: null, datesOnly, zone: 'UTC', duesMs };
+  const course = { katas, languages: null, incidents: null, datesOnly, zone: 'UTC', duesMs, windows: [] };
   return gradesOf(work, course, { ...member, ...learner }, nowMs)[0]!;
 }

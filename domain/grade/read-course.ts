@@ -5,12 +5,14 @@ import { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { momentOf } from '../cohort/moment-of.ts';
 import { storedZone } from '../cohort/time-zone.ts';
+import { windowOf } from './exam-windows.ts';
 
 export type CourseRow = StoredCourse & { timeZone: string };
 
-/** Of the cohort `c`. */
+/** Of the cohort `c`. Learners' pages read them too, so they leave out the room codes. */
 export const courseColumns = Prisma.sql`c."timeZone", c.languages, c.incidents, c."datesOnly",
-  (select coalesce(json_agg(a order by kata), '[]') from "Assignment" a where a."cohortId" = c.id) as assignments`;
+  (select coalesce(json_agg(to_jsonb(a) - 'roomCode' order by kata), '[]')
+    from "Assignment" a where a."cohortId" = c.id) as assignments`;
 
 /** Throws if the cohort does not exist. */
 export async function readCourse(reading: Reading, cohortId: string): Promise<DatedCourse> {
@@ -31,7 +33,10 @@ export function datedCourseOf(row: CourseRow): DatedCourse {
   if (known) return known;
   const zone = storedZone(row.timeZone);
   const dues = course.katas.flatMap(({ kata, due }) => (due ? [[kata, momentOf(due, zone, 'due')] as const] : []));
-  const dated = { ...course, zone, duesMs: new Map(dues) };
+  const windows = course.katas.flatMap(({ kata, opens, due, exam }) =>
+    exam && opens && due ? [windowOf({ kata, opens, closes: due, sitting: 1 }, zone)] : [],
+  );
+  const dated = { ...course, zone, duesMs: new Map(dues), windows };
   if (courses.size > coursesMax) courses.clear();
   courses.set(key, dated);
   return dated;

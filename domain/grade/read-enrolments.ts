@@ -1,8 +1,9 @@
 /** Reads what cohorts hold about their learners. Checks no policy. */
-import type { Adjustment, Enrolment } from '#content/course/enrolment.ts';
+import type { Adjustment, Enrolment, ExamWindow } from '#content/course/enrolment.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { ms, readBulk, uuids, type Reading } from '../bulk-sql.ts';
 import { momentOf } from '../cohort/moment-of.ts';
+import { learnersWindows, windowOf, type StoredWindow } from './exam-windows.ts';
 
 const { sql, empty } = Prisma;
 
@@ -13,6 +14,8 @@ export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
   granted: Enrolment['granted'] | null;
   adjustments: (Omit<Adjustment, 'dueMs'> & { due: string | null })[] | null;
   excused: readonly string[] | null;
+  windows: readonly StoredWindow[] | null;
+  sittings: Enrolment['sittings'] | null;
 }
 
 /**
@@ -28,11 +31,20 @@ export function enrolmentColumns(of: { cohortId: string } | { accountId: string 
   ) -> m.${key}::text`;
   return sql`${ms('m."joinedAt"')} as "joinedMs", ${ms('m."leftAt"')} as "leftMs", m."extraPercent", m."extraMinutes",
     ${listIn(sql`"Excuse"`, sql`kata`)} as excused, ${listIn(sql`"Adjustment"`, adjustmentItems)} as adjustments,
+    ${listIn(learnersWindows, windowItems)} as windows, ${listIn(sittings, sittingItems)} as sittings,
     (${grantsByAccount(sql`select "accountId" from "Membership" where ${scope}`)}) -> m."accountId"::text as granted`;
 }
 
 const adjustmentItems = sql`jsonb_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
   'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
+
+const windowItems = sql`jsonb_build_object('kata', kata, 'opens', opens, 'closes', closes, 'sitting', sitting)
+  order by section nulls first`;
+
+const sittings = sql`(select "examCohortId" as "cohortId", * from "Attempt" where sitting is not null) as sittings`;
+
+const sittingItems = sql`jsonb_build_object('kata', kata, 'number', sitting, 'attempt', id,
+  'startedMs', ${ms('"startedAt"')}, 'deadlineMs', ${ms('"deadlineAt"')}, 'endedMs', ${ms('"endedAt"')}) order by sitting`;
 
 const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
   select jsonb_object_agg("accountId", granted) from (
@@ -47,6 +59,12 @@ const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
 export function enrolmentsOf(cohortId: string, zone: string, rows: readonly EnrolmentRow[]): Enrolment[] {
   const dues = new Set(rows.flatMap(({ adjustments }) => adjustments ?? []).map(({ due }) => due));
   const duesMs = new Map([...dues].map((due) => [due, due === null ? null : momentOf(due, zone, 'due')]));
+  const windows = new Map<string, ExamWindow>();
+  const dated = (stored: StoredWindow): ExamWindow => {
+    const key = JSON.stringify(stored);
+    if (!windows.has(key)) windows.set(key, windowOf(stored, zone));
+    return windows.get(key)!;
+  };
   return rows.map((row) => ({
     cohortId,
     joinedMs: row.joinedMs,
@@ -55,6 +73,8 @@ export function enrolmentsOf(cohortId: string, zone: string, rows: readonly Enro
     granted: row.granted ?? [],
     adjustments: row.adjustments?.map(({ due, ...rest }) => ({ ...rest, dueMs: duesMs.get(due) ?? null })) ?? [],
     excused: row.excused ?? [],
+    windows: row.windows?.map(dated) ?? [],
+    sittings: row.sittings ?? [],
   }));
 }
 
