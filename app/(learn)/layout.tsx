@@ -12,7 +12,7 @@ import { SignedIn } from '#ui/shell/signed-in.tsx';
 export default async function LearnLayout({ children }: { children: ReactNode }) {
   const isRoot = (await headers()).get(ownPathHeader)?.split('?')[0] === '/';
   if (isRoot && (await optionalActor()) === null) return children;
-  const actor = await requireActor();
+  const actor = await requireActor('seated');
   return (
     <SignedIn operator={actor.operator} teaching={await selectTeaching(actor)}>
       {children}

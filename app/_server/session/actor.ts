@@ -14,26 +14,55 @@ export type Actor = {
   operator: boolean;
   /** The optional languages on offer (`isOffered`). They come with the actor, to spare each page a query. */
   addedLanguages?: readonly string[];
+  /** The session that made the request. A token has none. */
+  sessionId?: string;
+  /** Their running exam. Only code that asks for such an actor gets one (`DuringExam`). */
+  seat?: Seat | null;
 };
+
+export interface Seat {
+  attempt: string;
+  kata: string;
+  cohort: string;
+  /** Whether the attempt belongs to the session that made the request. */
+  isHere: boolean;
+}
+
+/** Whom a page, route or action serves while the account sits an exam: nobody, the exam's session, or any session. */
+export type DuringExam = 'closed' | 'seated' | 'open';
+
+export const passesExamGate = ({ seat }: Actor, during: DuringExam): boolean =>
+  !seat || during === 'open' || (during === 'seated' && seat.isHere);
 
 /** The sender of a form that needs no account. Rate limits count by their network address. */
 export type Visitor = { address: string };
 
 /**
- * Looks up a session's owner. Returns null if the session has ended, its version is outdated, or the account was
- * removed.
+ * Looks up a session's owner. Returns null if the session has ended, its version is outdated, the account was
+ * removed, or their exam keeps them out.
  */
-export async function actorOf(session: Session | null): Promise<Actor | null> {
+export async function actorOf(session: Session | null, during: DuringExam = 'closed'): Promise<Actor | null> {
   if (session === null) return null;
   const [actor] = await database().$queryRaw<Actor[]>`
-    select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages"
+    select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages",
+      ${session.id}::text as "sessionId", (
+        select json_build_object('attempt', exam.id, 'kata', exam.kata, 'cohort', exam."examCohortId",
+          'isHere', exam."sessionId" = ${session.id}::uuid) ${runningExam}) as seat
     from "Account" where ${ownsSession(session)}`;
-  return actor ?? null;
+  return actor && passesExamGate(actor, during) ? actor : null;
 }
 
-/** `actorOf` as an SQL condition, for a statement that checks the session and does its work in one. */
-export const sessionHolds = (session: Session | SessionColumns): Prisma.Sql =>
-  Prisma.sql`exists (select from "Account" where ${ownsSession(session)})`;
+/** The running exam of the row `"Account"`. The index `Attempt_running_exam_key` allows at most one, and finds it. */
+const runningExam = Prisma.sql`from "Attempt" as exam
+  where exam."accountId" = "Account".id and exam.sitting is not null and exam."endedAt" is null`;
+
+/**
+ * `actorOf` as an SQL condition, for a statement that checks the session and does its work in one. During an exam it
+ * holds only for the exam's session, and only if `isOfExam` does: a condition on the attempt's row, named `exam`.
+ */
+export const sessionHolds = (session: Session | SessionColumns, isOfExam = Prisma.sql`false`): Prisma.Sql =>
+  Prisma.sql`exists (select from "Account" where ${ownsSession(session)} and not exists (
+    select ${runningExam} and (exam."sessionId" = ${session.id}::uuid and (${isOfExam})) is not true))`;
 
 /** For a statement that checks many sessions. */
 type SessionColumns = Record<'id' | 'accountId' | 'version', Prisma.Sql>;

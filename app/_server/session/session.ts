@@ -10,7 +10,7 @@ import { ownPathHeader } from '#contract/site/site-process.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { addressOf } from '../limit/address.ts';
-import { actorOf, type Actor, type Visitor } from './actor.ts';
+import { actorOf, passesExamGate, type Actor, type DuringExam, type Visitor } from './actor.ts';
 import { rememberBrowser } from './known-browser.ts';
 import { sessionCookie, sessionSecret, sessionIn } from './session-cookie.ts';
 import { keepSeen, listOwnSessions, recordSession, type OwnSession } from './session-rows.ts';
@@ -24,7 +24,7 @@ export type { Actor } from './actor.ts';
  */
 const present = cache(async (): Promise<{ session: Session; actor: Actor } | null> => {
   const session = await ownSession();
-  const actor = await actorOf(session);
+  const actor = await actorOf(session, 'open');
   return session && actor && { session, actor };
 });
 
@@ -32,9 +32,9 @@ const present = cache(async (): Promise<{ session: Session; actor: Actor } | nul
  * The user who calls an action or a route, or null if nobody is signed in. Renews the session once a day, so that a
  * daily user stays signed in, up to any fixed end (`sessionLasts`).
  */
-export async function currentActor(): Promise<Actor | null> {
+export async function currentActor(during: DuringExam = 'closed'): Promise<Actor | null> {
   const found = await present();
-  if (found === null) return null;
+  if (found === null || !passesExamGate(found.actor, during)) return null;
   if (isDueForRenewal(found.session, now())) await renew(found.session);
   return found.actor;
 }
@@ -44,19 +44,20 @@ export async function currentActor(): Promise<Actor | null> {
  * cookie, even that of an ended session.
  */
 export async function tellSession(): Promise<{ expires?: Date; accountId?: string; version?: number }> {
-  if ((await currentActor()) === null) return {};
+  if ((await currentActor('open')) === null) return {};
   const { endsAt, accountId, version } = (await ownSession())!;
   return { expires: endsAt, accountId, version };
 }
 
 /**
  * The user who requests a page or posts one of its forms. Redirects a signed-out user to sign in, and then back to that
- * page.
+ * page. Redirects a user whose exam keeps them out to that exam.
  */
-export async function requireActor(): Promise<Actor> {
+export async function requireActor(during: DuringExam = 'closed'): Promise<Actor> {
   const found = await present();
-  if (found !== null) return found.actor;
-  redirect(signInPath((await headers()).get(ownPathHeader)));
+  if (found === null) redirect(signInPath((await headers()).get(ownPathHeader)));
+  if (!passesExamGate(found.actor, during)) redirect('/exam');
+  return found.actor;
 }
 
 /** The signed-in user, if they are an operator. Other users get a 404. */
