@@ -5,6 +5,7 @@
 import { bodyTooLarge, rosterLimit } from '#contract/access/body-limits.ts';
 import { refused, signedOut, type Refused } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
+import { isActor, type Caller } from '../session/caller.ts';
 import { runSteps, type Steps } from './action-steps.ts';
 
 interface JsonSteps<Input, Subject, Answer> extends Steps<Input, Actor, Subject, Answer> {
@@ -16,17 +17,18 @@ interface JsonSteps<Input, Subject, Answer> extends Steps<Input, Actor, Subject,
   signedOutFirst?: true;
 }
 
-/** Runs `steps` on `given`, which may be anything. `actor` is null if nobody is signed in. */
+/** Runs `steps` on `given`, which may be anything. */
 export async function answerJson<Input, Subject, Answer>(
   steps: JsonSteps<Input, Subject, Answer>,
-  actor: Actor | null,
+  caller: Caller,
   given: unknown,
 ): Promise<Answer | Refused> {
-  if (actor === null && steps.signedOutFirst) return steps.signedOut ?? signedOut;
+  if (caller !== null && !isActor(caller)) return caller;
+  if (caller === null && steps.signedOutFirst) return steps.signedOut ?? signedOut;
   if (isInflated(given)) return refused(bodyTooLarge);
   return runSteps(steps, {
     given,
-    who: () => actor,
+    who: () => caller,
     invalid: (issue) => refused(steps.invalid ?? issue.message),
     signedOut: steps.signedOut,
   });

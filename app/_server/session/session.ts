@@ -11,6 +11,7 @@ import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { addressOf } from '../limit/address.ts';
 import { actorOf, passesExamGate, type Actor, type DuringExam, type Visitor } from './actor.ts';
+import { atExamGate, type Caller } from './caller.ts';
 import { rememberBrowser } from './known-browser.ts';
 import { sessionCookie, sessionSecret, sessionIn } from './session-cookie.ts';
 import { keepSeen, listOwnSessions, recordSession, type OwnSession } from './session-rows.ts';
@@ -38,6 +39,10 @@ export async function currentActor(during: DuringExam = 'closed'): Promise<Actor
   if (isDueForRenewal(found.session, now())) await renew(found.session);
   return found.actor;
 }
+
+/** As `currentActor`, for `answerJson` and `turnAway`. */
+export const currentCaller = async (during: DuringExam = 'closed'): Promise<Caller> =>
+  atExamGate(await currentActor('open'), during);
 
 /**
  * The body for next-auth's session endpoint, or `{}` without a session. We answer it because next-auth would renew any
