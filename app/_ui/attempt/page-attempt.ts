@@ -23,6 +23,8 @@ export interface PageAttempt {
   hintsOpened: readonly number[];
   draft: ServerDraft | null;
   serverNow: number;
+  /** Only in an exam. `sitting` is null in an instructor's trial. */
+  exam?: { cohort: string; sitting: number | null } | null;
 }
 
 /** Applies news from the attempt's event stream. It ignores the draft, because news carries no text. */

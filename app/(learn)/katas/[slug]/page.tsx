@@ -2,7 +2,7 @@
 import { listStakes } from '#server/standing/stakes.ts';
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { now } from '#domain/clock.ts';
@@ -52,7 +52,8 @@ export async function generateMetadata({ params }: WorkbenchPageProps): Promise<
 export default async function WorkbenchPage({ params, searchParams }: WorkbenchPageProps) {
   const kata = findKata((await params).slug);
   if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
-  const actor = await requireActor();
+  const actor = await requireActor('seated');
+  if (actor.seat && actor.seat.kata !== kata.slug) redirect(`/katas/${actor.seat.kata}`);
   const [texts, attempt, answer, attempts, extraMinutes, terms, cookieStore] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     selectOpenAttempt(actor, kata.slug),
