@@ -45,3 +45,13 @@ export function ownWall(ms: number): string {
   const day = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
   return `${day}T${two(at.getHours())}:${two(at.getMinutes())}`;
 }
+
+/** On the clock's face, whatever a clock change does meanwhile. NaN if a date is incomplete. */
+export const minutesBetween = (from: string, to: string): number =>
+  (Date.parse(`${to}Z`) - Date.parse(`${from}Z`)) / 60_000;
+
+/** Likewise on the clock's face. Empty if the date is incomplete. */
+export function minutesAfter(wall: string, minutes: number): string {
+  const ms = Date.parse(`${wall}Z`) + minutes * 60_000;
+  return Number.isNaN(ms) ? '' : new Date(ms).toISOString().slice(0, 16);
+}

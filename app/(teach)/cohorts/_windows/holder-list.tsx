@@ -1,0 +1,86 @@
+'use client';
+/** The sections, and the learners who have a window of their own. A search finds the others. */
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { grouped } from '#contract/text/counted.ts';
+import { plain } from '../_board/board-view.ts';
+import { hasUnusedWindow, spanWords, type Holder } from './holders.ts';
+
+interface HolderListProps {
+  holders: readonly Holder[];
+  today: string;
+  onChoose: (key: string) => void;
+}
+
+const shownMax = 50;
+
+export function HolderList({ holders, today, onChoose }: HolderListProps) {
+  const search = useRef<HTMLInputElement>(null);
+  const [find, setFind] = useState('');
+  useEffect(() => search.current?.focus(), []);
+  const words = plain(find).split(/\s+/).filter(Boolean);
+  const found = holders.filter((one) =>
+    words.length === 0
+      ? one.window !== null || 'section' in one.for
+      : words.every((word) => plain(`${one.name} ${one.detail}`).includes(word)),
+  );
+  const chooseTheOnly = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || event.nativeEvent.isComposing || found.length !== 1) return;
+    // The same key would otherwise submit the form that it opens.
+    event.preventDefault();
+    onChoose(found[0]!.key);
+  };
+  return (
+    <>
+      <label className="field mt-4">
+        <span className="field-label">Find a learner or a section</span>
+        <input
+          ref={search}
+          type="search"
+          className="input"
+          placeholder="Name or email"
+          autoComplete="off"
+          maxLength={254}
+          value={find}
+          onChange={({ target }) => setFind(target.value)}
+          onKeyDown={chooseTheOnly}
+        />
+      </label>
+      <ul className="mt-2 h-64 overflow-y-auto border-b border-line-strong text-13">
+        {found.slice(0, shownMax).map((holder) => (
+          <li key={holder.key} className="border-b border-line">
+            <button
+              type="button"
+              className="flex min-h-12 w-full cursor-pointer items-center gap-3 px-1 text-left -outline-offset-2 hover:bg-hover"
+              onClick={() => onChoose(holder.key)}
+            >
+              <span className="min-w-0 flex-1">
+                <bdi className="block truncate font-medium text-ai">{holder.name}</bdi>{' '}
+                <bdi className="block truncate text-12 text-ink-3">{holder.detail}</bdi>
+              </span>{' '}
+              <span className="max-w-3/5 text-right">
+                {holder.window && spanWords(holder.window, today)}{' '}
+                <span className="block text-12 text-ink-3">{stateWords(holder)}</span>
+              </span>
+            </button>
+          </li>
+        ))}
+        {found.length === 0 && (
+          <li className="px-1 py-3 text-ink-2">
+            {words.length > 0
+              ? 'Nobody matches.'
+              : 'Everyone has the usual window. Find a learner to give them another, or a resit. Sections come from the roster.'}
+          </li>
+        )}
+        {found.length > shownMax && (
+          <li className="px-1 py-3 text-ink-2">Narrow the search to find {grouped(found.length - shownMax)} more.</li>
+        )}
+      </ul>
+    </>
+  );
+}
+
+function stateWords(holder: Holder): string {
+  if (holder.window === null) return holder.next > 1 ? 'has started or sat it' : 'no window of their own';
+  const kind = holder.window.sitting > 1 ? 'resit' : 'own window';
+  return hasUnusedWindow(holder) ? kind : `${kind}, used`;
+}
