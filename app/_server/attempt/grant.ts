@@ -1,18 +1,26 @@
 /** Grants extra minutes during an attempt. The deadline's job notices the extra time by itself. */
+import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { deadlineOf } from '#domain/attempt/state.ts';
-import { keepChange } from '#domain/change/keep-change.ts';
+import { uuids } from '#domain/bulk-sql.ts';
+import { keepChanges } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { tell } from '#domain/queue.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { tellAll } from '#domain/queue.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
 import { cohortBetween, instructsLearner } from '../cohort/roles.ts';
 import { database } from '../database.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { lockAttempt } from './open.ts';
 import { mayGrant } from './policy.ts';
 
-const grantSchema = z.object({ attempt: z.uuid(), minutes: z.number().int().min(1).max(240) });
+const minutesAdvice = 'Enter a whole number of minutes from 1 to 240.';
+export const minutesSchema = z.int(minutesAdvice).min(1, minutesAdvice).max(240, minutesAdvice);
+
+const grantSchema = z.object({ attempt: z.uuid(), minutes: minutesSchema });
 export type GrantMinutes = z.infer<typeof grantSchema>;
 
 export type Granted = { kind: 'granted'; deadlineAt: Date } | Refused;
@@ -21,42 +29,84 @@ export type Granted = { kind: 'granted'; deadlineAt: Date } | Refused;
  * Extends the attempt's limit. Enough minutes reopen an attempt that ran out within its grace period, or that no worker
  * has ended yet.
  */
-export const grant = (actor: Actor | null, given: unknown): Promise<Granted> =>
+export const grant = (caller: Caller, given: unknown): Promise<Granted> =>
   answerJson(
     {
       schema: grantSchema,
-      invalid: 'Enter a whole number of minutes from 1 to 240.',
+      invalid: minutesAdvice,
       signedOut: refused('You’re signed out.'),
       find: {
-        subject: (_actor, { attempt: id }) =>
-          database().attempt.findUnique({ where: { id }, select: { accountId: true } }),
+        subject: (_actor, { attempt: id }) => database().attempt.findUnique({ where: { id } }),
         orSay: missing.attempt,
       },
-      may: async (actor, _input, attempt) =>
-        mayGrant(actor, attempt, { instructs: await instructsLearner(actor, attempt.accountId) }),
+      may: (actor, _input, attempt) => mayGrantTo(actor, attempt),
       limit: 'grants',
-      act: (actor, input, { accountId }) => addMinutes(actor, accountId, input),
+      act: (actor, { minutes }, attempt) => grantToOne(actor, attempt, minutes),
     },
-    actor,
+    caller,
     given,
   );
 
-function addMinutes(actor: Actor, learnerId: string, { attempt: attemptId, minutes }: GrantMinutes): Promise<Granted> {
+async function mayGrantTo(actor: Actor, attempt: Attempt): Promise<Decision> {
+  if (attempt.sitting === null)
+    return mayGrant(actor, attempt, { instructs: await instructsLearner(actor, attempt.accountId) });
+  if (attempt.accountId === actor.id) return denied('You can’t grant minutes to your own exam.');
+  const cohort = await selectManagedCohort(actor, attempt.examCohortId!);
+  return cohort && !cohort.archived
+    ? allowed
+    : denied('Only an instructor in this exam’s cohort can grant extra time.');
+}
+
+function grantToOne(actor: Actor, { id, accountId }: Attempt, minutes: number): Promise<Granted> {
   return database().$transaction(async (transaction) => {
-    // The lock ensures that concurrent grants both count, and that none lands after the worker has ended the attempt.
-    const attempt = await lockAttempt(transaction, learnerId, attemptId);
+    const attempt = await lockAttempt(transaction, accountId, id);
     if (attempt === null) return refused(missing.attempt);
     if (attempt.endedAt !== null) return refused('This attempt has ended.');
     if (attempt.limitSeconds === null) return refused('This attempt has no time limit.');
-    await transaction.grant.create({ data: { attemptId, minutes, grantedById: actor.id, grantedAt: now() } });
-    const grants = await transaction.grant.findMany({ where: { attemptId }, select: { minutes: true } });
-    const granted = grants.map((each) => each.minutes);
-    const deadlineAt = deadlineOf(attempt.startedAt, attempt.limitSeconds, granted)!;
-    await transaction.attempt.update({ where: { id: attemptId }, data: { deadlineAt } });
-    const detail = { kata: attempt.kata, attempt: attemptId, minutes };
-    const cohort = await cohortBetween(transaction, actor.id, learnerId);
-    await keepChange(transaction, { kind: 'minutes-granted', detail, by: actor.id, cohort, about: learnerId });
-    await tell(transaction, { kind: 'attempt', id: attemptId });
-    return { kind: 'granted', deadlineAt };
+    const cohort = attempt.examCohortId ?? (await cohortBetween(transaction, actor.id, accountId));
+    const [extended] = await addMinutes(transaction, [id], { minutes, by: actor.id, cohort, key: randomUUID() });
+    return { kind: 'granted', deadlineAt: extended!.deadlineAt };
   });
+}
+
+interface Addition {
+  minutes: number;
+  by: string;
+  /** The cohort whose log gets the entries. */
+  cohort: string | undefined;
+  /** Names the request. It decides the grants' ids, so a repeated request adds nothing. */
+  key: string;
+}
+
+type Extended = Pick<Attempt, 'id' | 'accountId' | 'kata'> & { deadlineAt: Date };
+
+/**
+ * Extends any number of open, timed attempts in five statements. Lock them first, so that no grant lands after the
+ * worker has ended its attempt. An exam's deadline does not follow from its limit, so this adds to the deadline.
+ */
+export async function addMinutes(
+  transaction: Prisma.TransactionClient,
+  attempts: readonly string[],
+  { minutes, by, cohort, key }: Addition,
+): Promise<Extended[]> {
+  const extended = await transaction.$queryRaw<Extended[]>`
+    with granted as (
+      insert into "Grant" (id, "attemptId", minutes, "grantedById", "grantedAt")
+      select left(encode(sha256(uuid_send(${key}::uuid) || uuid_send(attempt)), 'hex'), 32)::uuid,
+        attempt, ${minutes}::int, ${by}::uuid, ${now()}::timestamptz
+      from unnest(${uuids(attempts)}) as attempt
+      on conflict do nothing returning "attemptId", minutes * interval '1 minute' as added)
+    update "Attempt" set "deadlineAt" = "deadlineAt" + added, "standardDeadlineAt" = "standardDeadlineAt" + added
+    from granted where id = "attemptId" returning id, "accountId", kata, "deadlineAt"`;
+  const changes = extended.map(({ id: attempt, accountId, kata }) => ({
+    kind: 'minutes-granted' as const,
+    detail: { kata, attempt, minutes },
+    by,
+    cohort,
+    about: accountId,
+  }));
+  await keepChanges(transaction, changes);
+  const news = extended.map(({ id }) => ({ kind: 'attempt' as const, id }));
+  await tellAll(transaction, news);
+  return extended;
 }
