@@ -68,5 +68,6 @@ export function isAtWork(
   return row.deadlineAt !== null || now.getTime() - (workedAt ?? row.startedAt).getTime() <= practiceMsMax;
 }
 
-/** Whether a kata's newest attempt still accepts work: it is open, or expired and in overtime. */
-export const takesWork = (row: AttemptTimes): boolean => row.endedAt === null || row.end === 'expired';
+/** Whether a kata's newest attempt still accepts work: it is open, or expired and in overtime. An exam has none. */
+export const takesWork = (row: AttemptTimes & { examCohortId?: string | null }): boolean =>
+  row.endedAt === null || (row.end === 'expired' && !row.examCohortId);

@@ -1,4 +1,5 @@
-/** Whether a learner's cohorts let them start an attempt at a kata. An attempt that is open never asks. Pure. */
+/** Whether a learner's cohorts let them start an attempt at a kata, or work on in an open one. Pure. */
+import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
@@ -6,6 +7,7 @@ import { wallAt } from '#domain/cohort/moment-of.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { earliest, hasOpened, type DateAt } from './next-date.ts';
 import type { OwnCourse } from './own-course.ts';
+import { examClosing, ownExamsOf } from './own-exams.ts';
 
 /** When the lock ends, which is when the first of the cohorts opens the kata. Null if it is not locked. */
 export function lockedUntil(courses: readonly OwnCourse[], kata: string, nowMs: number): DateAt | null {
@@ -15,9 +17,22 @@ export function lockedUntil(courses: readonly OwnCourse[], kata: string, nowMs: 
 }
 
 /** The server does not know the learner's time zone, so a refusal names the cohort's. */
-export function mayOpenAttempt(courses: readonly OwnCourse[], { slug, title }: Kata, nowMs: number): Decision {
-  const until = lockedUntil(courses, slug, nowMs);
-  if (until === null) return allowed;
-  const when = `${wallWords(until.wall, wallAt(nowMs, until.zone))} ${placeOf(until.zone)}`;
-  return denied(`Your cohort has locked “${title}” until ${when}.`);
+export const zonedWords = (atMs: number, zone: string, nowMs: number): string =>
+  `${wallWords(wallAt(atMs, zone), wallAt(nowMs, zone))} ${placeOf(zone)}`;
+
+/** Unlike a lock, an exam that is due also stops the work in an open attempt. */
+export function mayPractise(courses: readonly OwnCourse[], { slug }: Kata, nowMs: number): Decision {
+  const exam = examClosing(ownExamsOf(courses, nowMs), slug);
+  if (exam === null) return allowed;
+  return denied(
+    `This kata is closed until you’ve sat your exam in “${findKata(exam.kata)!.title}”. Start the exam from the home page.`,
+  );
+}
+
+/** Covers every attempt but an exam's. */
+export function mayOpenAttempt(courses: readonly OwnCourse[], kata: Kata, nowMs: number): Decision {
+  const decision = mayPractise(courses, kata, nowMs);
+  const until = lockedUntil(courses, kata.slug, nowMs);
+  if (decision.kind === 'denied' || until === null) return decision;
+  return denied(`Your cohort has locked “${kata.title}” until ${zonedWords(until.atMs, until.zone, nowMs)}.`);
 }

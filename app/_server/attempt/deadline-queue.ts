@@ -1,6 +1,6 @@
 /** The site's own pg-boss, which only ever sends deadlines. */
 import { PgBoss, type PrismaTransactionLike } from 'pg-boss';
-import type { Deadline } from '#contract/job/queue.ts';
+import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
 import { queueDeadline } from '#domain/queue.ts';
 import { poolOptions } from '#prisma/connection.ts';
 import { databaseUrl } from '../database.ts';
@@ -32,9 +32,15 @@ async function open(): Promise<PgBoss> {
   return boss.start();
 }
 
-/** Has a worker check the attempt once `at` has passed, as part of `transaction`. */
-export const enqueueDeadline = async (transaction: PrismaTransactionLike, job: Deadline, at: Date): Promise<void> =>
-  queueDeadline(await queue(), transaction, job, at);
+/** Has a worker check the attempt once its deadline has passed, if it has one, as part of `transaction`. */
+export async function awaitDeadline(
+  transaction: PrismaTransactionLike,
+  { id, deadlineAt }: { id: string; deadlineAt: Date | null },
+): Promise<void> {
+  const closes = closesAt(deadlineAt);
+  if (closes === null) return;
+  await queueDeadline(await queue(), transaction, { attempt: id }, new Date(closes.getTime() + settleMs));
+}
 
 /** Closes the queue's connection, before the process or the database ends. */
 export async function closeQueue(): Promise<void> {

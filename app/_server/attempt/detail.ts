@@ -7,6 +7,7 @@ import type { Work } from '#contract/attempt/newest-draft.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
+import { readLanguages } from '#domain/attempt/exam-languages.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { attemptState, type AttemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
@@ -40,7 +41,21 @@ export type DraftDetail = {
 
 type MinutesGranted = { minutes: number; /** The granter's name. */ by: string; at: Date };
 
+interface ExamDetail {
+  /** The cohort's id. */
+  cohort: string;
+  /** An instructor is trying the exam, without a grade. */
+  isTrial: boolean;
+  /** 1, and one more for each resit. Null for a trial. */
+  sitting: number | null;
+  hintsOff: boolean;
+  /** Those of the kata's languages that the course accepts. */
+  languages: readonly Language[];
+}
+
 export type AttemptDetail = AttemptSummary & {
+  /** Null for an ordinary attempt. */
+  exam: ExamDetail | null;
   limitSeconds: number | null;
   minutesGranted: MinutesGranted[];
   /** The prompt, contract or starters have changed since this attempt began. */
@@ -60,16 +75,18 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   // Attempts outlive the catalogue, so a kata may be gone from it.
   const texts = kata && (await readKataTexts(kata.slug));
   const mode = modeOf(row.mode);
-  const { id, number, limitSeconds } = row;
+  const { id, number, limitSeconds, examCohortId: cohort, sitting, hintsOff } = row;
+  const languages = kata ? await readLanguages(database(), row, kata) : [];
   const [{ grants, hintsOpened, ...draft }, work] = await Promise.all([
     readParts(id),
     kata && texts
-      ? selectWork(row.accountId, kata, texts, { id, number, mode })
+      ? selectWork(row.accountId, { ...kata, languages }, texts, { id, number, mode })
       : { language: null, sources: {}, prose: null },
   ]);
   const serverNow = now();
   return {
     ...attemptSummary(row, serverNow),
+    exam: cohort === null ? null : { cohort, isTrial: sitting === null, sitting, hintsOff, languages },
     limitSeconds,
     minutesGranted: grants.map(({ at, ...grant }) => ({ ...grant, at: new Date(at) })),
     // An empty hash means that the attempt began before hashes were recorded.

@@ -1,7 +1,7 @@
 /** Locks the attempt that receives new work, or opens one: on request, or when work arrives outside any. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { closesAt, settleMs, type Mode } from '#contract/attempt/attempt.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
 import { contentHash } from '#domain/attempt/content-hash.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
@@ -12,7 +12,7 @@ import { ownCoursesOf } from '../assignment/own-course.ts';
 import { readMemberships } from '../cohort/own-memberships.ts';
 import { findExtraMinutes } from '../extra-time/queries.ts';
 import { refused, type Refused } from '../refusal.ts';
-import { enqueueDeadline } from './deadline-queue.ts';
+import { awaitDeadline } from './deadline-queue.ts';
 
 export interface Opening {
   accountId: string;
@@ -23,7 +23,7 @@ export interface Opening {
   at: Date;
 }
 
-/** Refused if the learner's cohorts have locked the kata. Nothing has changed then. */
+/** Refused if the learner's cohorts have locked the kata, or an exam has closed it. Nothing has changed then. */
 export type Opened = { kind: 'open'; attempt: Attempt } | Refused;
 
 /**
@@ -44,26 +44,35 @@ export async function openAttempt(
   }
   const limitSeconds = mode === 'practice' ? null : kata.limitMinutes * 60;
   const extra = limitSeconds === null ? null : await findExtraMinutes(transaction, memberships, kata.limitMinutes);
-  const deadlineAt = deadlineOf(at, limitSeconds, extra === null ? [] : [extra.minutes]);
+  const row = {
+    accountId,
+    kata: kata.slug,
+    incident,
+    mode: storedMode(mode),
+    number: (newest?.number ?? 0) + 1,
+    startedAt: at,
+    limitSeconds,
+    deadlineAt: deadlineOf(at, limitSeconds, extra === null ? [] : [extra.minutes]),
+  };
+  return { kind: 'open', attempt: await createAttempt(transaction, row, extra) };
+}
+
+/** Checks no policy. The row's deadline already includes `extra`, which is recorded as a grant. */
+export async function createAttempt(
+  transaction: Prisma.TransactionClient,
+  row: Omit<Prisma.AttemptCreateManyInput, 'contentHash'>,
+  extra: { minutes: number; by: string | null } | null,
+): Promise<Attempt> {
   const attempt = await transaction.attempt.create({
     data: {
-      accountId,
-      kata: kata.slug,
-      incident,
-      mode: storedMode(mode),
-      number: (newest?.number ?? 0) + 1,
-      startedAt: at,
-      limitSeconds,
-      deadlineAt,
-      contentHash: contentHash(await readKataTexts(kata.slug)),
-      ...(extra && { grants: { create: { minutes: extra.minutes, grantedById: extra.by, grantedAt: at } } }),
+      ...row,
+      contentHash: contentHash(await readKataTexts(row.kata)),
+      ...(extra && { grants: { create: { minutes: extra.minutes, grantedById: extra.by, grantedAt: row.startedAt } } }),
     },
   });
   await tell(transaction, { kind: 'attempt', id: attempt.id });
-  const closes = closesAt(deadlineAt);
-  if (closes !== null)
-    await enqueueDeadline(transaction, { attempt: attempt.id }, new Date(closes.getTime() + settleMs));
-  return { kind: 'open', attempt };
+  await awaitDeadline(transaction, attempt);
+  return attempt;
 }
 
 /**
@@ -90,6 +99,15 @@ export async function attemptForWork(
 async function takeTurn(transaction: Prisma.TransactionClient, accountId: string, kata: string): Promise<void> {
   const turn = `attempts of ${kata} by ${accountId}`;
   await transaction.$executeRaw`select pg_advisory_xact_lock(hashtextextended(${turn}, 0))`;
+}
+
+/**
+ * The same for all of a learner's exams, and the index `Attempt_running_exam_key`. Returns the sitting that is running,
+ * if any. Call it before locking an attempt.
+ */
+export async function takeExamTurn(transaction: Prisma.TransactionClient, accountId: string): Promise<Attempt | null> {
+  await takeTurn(transaction, accountId, 'any exam');
+  return transaction.attempt.findFirst({ where: { accountId, sitting: { not: null }, endedAt: null } });
 }
 
 /**

@@ -2,6 +2,7 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { argumentLeastWords } from '#content/prose/argument.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { missing } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
@@ -16,6 +17,12 @@ export function mayStart(kata: Kata, mode: Mode): Decision {
   if (mode === 'from-memory' && kata.languages.length === 0)
     return denied(`“${kata.title}” is a written kata, so you can’t do it from memory.`);
   return allowed;
+}
+
+/** `accepted` are an exam's languages. */
+export function mayUseLanguage(accepted: readonly Language[], language: Language): Decision {
+  if (accepted.includes(language)) return allowed;
+  return denied(`This exam doesn’t accept ${languageTraits[language].name}. Choose another language.`);
 }
 
 /** Hints are available in every mode except from memory. */

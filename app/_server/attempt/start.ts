@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes } from '#contract/attempt/attempt.ts';
-import { languageSchema } from '#contract/language/languages.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -49,10 +49,14 @@ export const start = (actor: Actor | null, given: unknown): Promise<Started> =>
     given,
   );
 
+export const mayStartIn = (actor: Actor, language: Language | undefined): Decision =>
+  language && !isOffered(actor, language) ? denied(`${notOfferedWords(language)} Choose another language.`) : allowed;
+
 async function mayStartWith(actor: Actor, kata: Kata, { mode, language, incident }: Start): Promise<Decision> {
   const decision = mayStart(kata, mode);
   if (decision.kind === 'denied') return decision;
-  if (language && !isOffered(actor, language)) return denied(`${notOfferedWords(language)} Choose another language.`);
+  const offered = mayStartIn(actor, language);
+  if (offered.kind === 'denied') return offered;
   if (kata.prose !== 'analysis') return incident === undefined ? allowed : denied('This kata has no incidents.');
   if (incident === undefined) return denied('Choose an incident first.');
   return mayAnalyse(await selectOptionalShown(actor, incident));
@@ -86,10 +90,13 @@ export type StartPosted =
  */
 export async function startByForm(actor: Actor | null, data: FormData): Promise<StartPosted> {
   const given = Object.fromEntries(['kata', 'mode', 'incident'].map((name) => [name, data.get(name) ?? undefined]));
-  const answer = await start(actor, { ...given, language: languageSchema.safeParse(data.get('language')).data });
-  if (answer.kind === 'refused') return answer;
-  const { kata, incident } = answer.attempt;
-  const language = findKata(kata)?.languages.find((one) => one === data.get('language'));
+  const language = languageSchema.safeParse(data.get('language')).data;
+  const answer = await start(actor, { ...given, language });
+  return answer.kind === 'refused' ? answer : { kind: 'open', path: begunPath(answer.attempt, language) };
+}
+
+/** `StartPosted`'s path. It names the language only if the kata has it. */
+export function begunPath({ kata, incident }: AttemptDetail, language: Language | undefined): string {
   const page = incident === null ? `/katas/${kata}` : `/katas/${kata}/${incident}`;
-  return { kind: 'open', path: `${page}${language === undefined ? '' : `?language=${language}`}#begun` };
+  return `${page}${language && findKata(kata)?.languages.includes(language) ? `?language=${language}` : ''}#begun`;
 }

@@ -44,7 +44,11 @@ export const limits = {
   apiExports: createLimiter('api-export', 30, minute),
   /** Sources that an editor has compiled, for its marks or to format them. */
   inspections: createLocalLimiter('inspection', inspectionsPerMinute, minute),
+  /** Reports from an exam's open pages. */
+  presence: createLocalLimiter('presence', 240, minute),
   attempts: createLimiter('attempt', 30, minute),
+  /** Wrong room codes, per account: a hall shares one address. The wait is short, because the exam's window runs on. */
+  roomCodes: createLimiter('room-code', 5, minute),
   grants: createLimiter('grant', 300, minute),
   /** Adjustments saved or undone, each for any number of learners. */
   adjustments: createLimiter('adjustment', 60, minute),
