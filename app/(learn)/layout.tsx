@@ -14,7 +14,11 @@ export default async function LearnLayout({ children }: { children: ReactNode })
   if (isRoot && (await optionalActor()) === null) return children;
   const actor = await requireActor('seated');
   return (
-    <SignedIn operator={actor.operator} teaching={await selectTeaching(actor)}>
+    <SignedIn
+      operator={actor.operator}
+      teaching={await selectTeaching(actor)}
+      examinee={actor.seat ? actor.name : null}
+    >
       {children}
     </SignedIn>
   );

@@ -19,7 +19,7 @@ import { PasswordForm } from './password-form.tsx';
 import { Sessions } from './sessions.tsx';
 import { SignOn } from './sign-on.tsx';
 import { SignOutEverywhere } from './sign-out-everywhere.tsx';
-import { ThemeChoice } from './theme-choice.tsx';
+import { ThemeChoice } from '#ui/theme/theme-choice.tsx';
 import { Tokens } from './tokens.tsx';
 
 export const metadata: Metadata = { title: 'Settings' };

@@ -1,11 +1,11 @@
 'use client';
 /** The signed-in user's name and account actions. */
 import { Activity, CircleHelp, FileText, GraduationCap, LogOut, ScrollText, Settings, Users } from 'lucide-react';
-import { Disclosure, panelItem } from '../controls/disclosure.tsx';
+import { panelItem } from '../controls/disclosure.tsx';
 import { Link } from '../controls/link.tsx';
 import { icon } from '../signs/icon.ts';
 import { signOut } from './auth-client.ts';
-import { initialsOf } from './initials.ts';
+import { AvatarMenu } from './avatar-menu.tsx';
 
 export interface Person {
   name: string;
@@ -14,16 +14,8 @@ export interface Person {
 }
 
 export function AccountMenu({ person }: { person: Person }) {
-  const initials = initialsOf(person.name);
   return (
-    <Disclosure
-      label={`${initials}, account menu for ${person.name}`}
-      button={
-        <span className="grid size-7 place-items-center rounded-full border border-line-strong text-11 font-semibold text-ink-2">
-          {initials}
-        </span>
-      }
-    >
+    <AvatarMenu name={person.name}>
       <p className="mb-1 border-b border-line px-2 pb-2">
         <bdi className="block truncate font-medium">{person.name}</bdi>
         <bdi className="block truncate text-12 text-ink-3">{person.email}</bdi>
@@ -56,6 +48,6 @@ export function AccountMenu({ person }: { person: Person }) {
       <button type="button" className={panelItem} onClick={() => void signOut()}>
         <LogOut {...icon} /> Sign out
       </button>
-    </Disclosure>
+    </AvatarMenu>
   );
 }

@@ -10,7 +10,7 @@ const answerSchema = z.object({ url: z.string() });
 
 export type SignInAnswer = { kind: 'signed-in' } | { kind: 'refused'; message: string };
 
-const unreachable = 'Couldn’t reach the server. Try again in a moment.';
+export const unreachable = 'Couldn’t reach the server. Try again in a moment.';
 
 /** A refusal is a sentence to show. Never throws. */
 export async function signIn(email: string, password: string): Promise<SignInAnswer> {

@@ -1,7 +1,9 @@
+'use client';
 /**
  * The logo: five nodes on a ring. Three are joined, which is a quorum, and the stroke between the other two makes a Q.
  */
 import { Link } from '../controls/link.tsx';
+import { useInExam } from './examinee.ts';
 
 /** `ground`: the colour behind it, which shows through the two open nodes. */
 export function Mark({ ground = 'panel' }: { ground?: 'panel' | 'page' }) {
@@ -33,12 +35,19 @@ export function Mark({ ground = 'panel' }: { ground?: 'panel' | 'page' }) {
   );
 }
 
-/** Links to the home page. `compact` shows the name only to screen readers, to leave room in the bar. */
+/** Links to the home page, except in an exam. `compact` shows the name only to screen readers, to leave room in the bar. */
 export function Brand({ compact = false }: { compact?: boolean }) {
-  return (
-    <Link href="/" className="quiet flex items-center gap-2 whitespace-nowrap font-semibold tracking-[-0.005em]">
+  const look = 'quiet flex items-center gap-2 whitespace-nowrap font-semibold tracking-[-0.005em]';
+  const logo = (
+    <>
       <Mark />
       <span className={compact ? 'sr-only' : undefined}>Quorum Dojo</span>
+    </>
+  );
+  if (useInExam()) return <span className={look}>{logo}</span>;
+  return (
+    <Link href="/" className={look}>
+      {logo}
     </Link>
   );
 }

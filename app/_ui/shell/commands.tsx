@@ -4,6 +4,7 @@ import { usePathname, useRouter } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { isWriting, isShortcut } from '../keyboard/shortcut.ts';
 import { type Destination, mainPages, type Teaching } from './destinations.ts';
+import { Examinee } from './examinee.ts';
 import { GoTo } from './go-to.tsx';
 import { KeySheet } from './key-sheet.tsx';
 
@@ -25,15 +26,18 @@ const chordMs = 1200;
 export function CommandsProvider({
   destinations,
   teaching,
+  examinee,
   children,
 }: {
   destinations: readonly Destination[];
   teaching: Teaching;
+  examinee: string | null;
   children: ReactNode;
 }) {
   const [open, setOpen] = useState<'go-to' | 'keys' | null>(null);
   const router = useRouter();
   const path = usePathname();
+  const mayLeave = examinee === null;
   const chordAt = useRef(-Infinity);
   const commands = useMemo(
     () => ({ goTo: () => setOpen('go-to'), showKeys: () => setOpen('keys'), teaching }),
@@ -42,7 +46,7 @@ export function CommandsProvider({
 
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (isShortcut(event, 'Ctrl+k')) {
+      if (mayLeave && isShortcut(event, 'Ctrl+k')) {
         // Handled in the capture phase, because both the editor and the browser also use Ctrl+K.
         event.preventDefault();
         event.stopPropagation();
@@ -51,7 +55,7 @@ export function CommandsProvider({
       }
       if (isWriting(event.target)) return;
       if (isShortcut(event, '?')) setOpen('keys');
-      else if (event.timeStamp - chordAt.current < chordMs) {
+      else if (mayLeave && event.timeStamp - chordAt.current < chordMs) {
         const page = mainPages.find(({ key }) => isShortcut(event, key.toLowerCase()));
         if (page) {
           // Some pages have their own shortcuts for these letters.
@@ -63,13 +67,15 @@ export function CommandsProvider({
     };
     document.addEventListener('keydown', onKey, { capture: true });
     return () => document.removeEventListener('keydown', onKey, { capture: true });
-  }, [router]);
+  }, [router, mayLeave]);
 
   return (
     <CommandsContext value={commands}>
-      {children}
-      {open === 'go-to' && <GoTo destinations={destinations} onClose={() => setOpen(null)} />}
-      {open === 'keys' && <KeySheet path={path} onClose={() => setOpen(null)} />}
+      <Examinee value={examinee}>
+        {children}
+        {open === 'go-to' && <GoTo destinations={destinations} onClose={() => setOpen(null)} />}
+        {open === 'keys' && <KeySheet path={path} onClose={() => setOpen(null)} />}
+      </Examinee>
     </CommandsContext>
   );
 }

@@ -3,6 +3,7 @@
 import { useId } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Modal } from '../controls/modal.tsx';
+import { useInExam } from './examinee.ts';
 import {
   cohorts,
   diagram,
@@ -21,6 +22,7 @@ import {
 
 export function KeySheet({ path, onClose }: { path: string; onClose: () => void }) {
   const id = useId();
+  const inExam = useInExam();
   const afterPass = path.endsWith('/passed');
   // In an attempt, the viewer or a game covers the workbench without changing the address.
   const inGame = document.querySelector('.game') !== null;
@@ -30,7 +32,7 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
     <Modal label={{ id }} onClose={onClose} className="w-[26rem]">
       <div className="p-5">
         <h2 id={id}>Keyboard shortcuts</h2>
-        <Section title="Everywhere" keys={everywhere} />
+        {!inExam && <Section title="Everywhere" keys={everywhere} />}
         {inWorkbench && <Section title="Workbench" keys={workbench} />}
         {inWorkbench && <Section title="Diagram" keys={diagram} />}
         {(inWorkbench || /^\/submissions\/[^/]+$/.test(path)) && <Section title="Verdict" keys={verdict} />}

@@ -10,13 +10,15 @@ import { destinationsFor, type Teaching } from './destinations.ts';
 interface SignedInProps {
   operator: boolean;
   teaching: Teaching;
+  /** The user's name, if they sit an exam. */
+  examinee?: string | null;
   children: ReactNode;
 }
 
-export function SignedIn({ operator, teaching, children }: SignedInProps) {
+export function SignedIn({ operator, teaching, examinee = null, children }: SignedInProps) {
   const open = catalogue.filter((kata) => kata.status === 'open').map(({ slug, title }) => ({ slug, title }));
   return (
-    <CommandsProvider destinations={destinationsFor(open, operator, teaching)} teaching={teaching}>
+    <CommandsProvider destinations={destinationsFor(open, operator, teaching)} teaching={teaching} examinee={examinee}>
       <a className="skip" href="#main">
         Skip to content
       </a>

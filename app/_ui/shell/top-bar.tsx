@@ -10,8 +10,26 @@ import { AccountMenu, type Person } from './account-menu.tsx';
 import { Brand } from './brand.tsx';
 import { useCommands } from './commands.tsx';
 import { isWithin, mainPages, teachingPages } from './destinations.ts';
+import { ExamMenu } from './exam-menu.tsx';
+import { useInExam } from './examinee.ts';
 
 export function TopBar({ person }: { person: Person }) {
+  return useInExam() ? <ExamBar /> : <SiteBar person={person} />;
+}
+
+function ExamBar() {
+  return (
+    <header className="topbar">
+      <Brand />
+      <nav className="flex-1 text-14" aria-label="Main">
+        <Link href="/exam">Back to the exam</Link>
+      </nav>
+      <ExamMenu />
+    </header>
+  );
+}
+
+function SiteBar({ person }: { person: Person }) {
   const path = usePathname();
   const commands = useCommands();
   const taught = commands ? teachingPages(commands.teaching) : [];

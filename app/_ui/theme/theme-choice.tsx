@@ -4,7 +4,7 @@
  * scheme.
  */
 import { useState } from 'react';
-import { type Theme, themeCookie, themes } from '#ui/theme/theme.ts';
+import { type Theme, themeCookie, themes } from './theme.ts';
 
 const names: Record<Theme, string> = { system: 'System', light: 'Light', dark: 'Dark' };
 const yearSeconds = 31_536_000;
