@@ -8,6 +8,7 @@ export const errorStatuses = {
   invalid: 400,
   unauthenticated: 401,
   'wrong-scope': 403,
+  'in-exam': 403,
   'not-found': 404,
   'wrong-method': 405,
   'attempt-open': 409,

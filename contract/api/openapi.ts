@@ -30,7 +30,15 @@ const components: Record<string, z.ZodType> = {
   Error: errorSchema,
 };
 
-const everywhere = ['invalid', 'unauthenticated', 'wrong-scope', 'too-large', 'rate-limited', 'unavailable'] as const;
+const everywhere = [
+  'invalid',
+  'unauthenticated',
+  'wrong-scope',
+  'in-exam',
+  'too-large',
+  'rate-limited',
+  'unavailable',
+] as const;
 
 const options = {
   // As output, an object would forbid further fields, and a later release could add none.

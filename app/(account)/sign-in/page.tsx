@@ -3,7 +3,7 @@ import { redirect } from 'next/navigation';
 import { ownPath, signInPath } from '#contract/account/own-path.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { selectOptionalDemo, installationIsNew } from '#server/account/queries.ts';
-import { currentActor } from '#server/session/session.ts';
+import { optionalActor } from '#server/session/session.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
@@ -18,7 +18,7 @@ type Props = { searchParams: Promise<Record<string, string | string[] | undefine
 export default async function SignInPage({ searchParams }: Props) {
   const { to: asked, as } = await searchParams;
   const to = ownPath(typeof asked === 'string' ? asked : null);
-  if (await currentActor()) redirect(to);
+  if (await optionalActor('open')) redirect(to);
   const [isNew, demo] = await Promise.all([installationIsNew(), selectOptionalDemo()]);
   if (passwordsAreOff())
     return (

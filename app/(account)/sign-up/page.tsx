@@ -5,7 +5,7 @@ import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { signUp } from '#server/account/actions.ts';
 import { maySignUp } from '#server/account/policy.ts';
 import { installationIsNew } from '#server/account/queries.ts';
-import { currentActor } from '#server/session/session.ts';
+import { optionalActor } from '#server/session/session.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
@@ -19,7 +19,7 @@ type Props = { searchParams: Promise<Record<string, string | string[] | undefine
 export default async function SignUpPage({ searchParams }: Props) {
   const { to: asked } = await searchParams;
   const to = ownPath(typeof asked === 'string' ? asked : null);
-  if (await currentActor()) redirect(to);
+  if (await optionalActor('open')) redirect(to);
   const decision = maySignUp({ isNew: await installationIsNew(), signUp: signUpSetting() });
   return (
     <EnterPage>

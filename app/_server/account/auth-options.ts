@@ -11,6 +11,7 @@ import { rememberBrowser, thisBrowser } from '../session/known-browser.ts';
 import { sessionCookie } from '../session/session-cookie.ts';
 import { recordSession } from '../session/session-rows.ts';
 import { sessionMaxAgeSeconds, sessionOf } from '../session/session-token.ts';
+import { examSessionId } from '../session/session.ts';
 import { dropArrival, markSignedOut } from '../session/shared-computer.ts';
 import { authenticate } from './authenticate.ts';
 
@@ -49,11 +50,9 @@ export const authOptions = (): NextAuthOptions => ({
         const { accountId, sessionVersion: version } = outcome;
         await rememberBrowser(accountId);
         await dropArrival();
-        const session = await recordSession(
-          database(),
-          { accountId, version },
-          told['user-agent'] as string | undefined,
-        );
+        const session =
+          (await examSessionId(accountId)) ??
+          (await recordSession(database(), { accountId, version }, told['user-agent'] as string | undefined));
         return { id: accountId, sessionVersion: version, session };
       },
     }),

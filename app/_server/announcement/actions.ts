@@ -6,7 +6,7 @@ import { noticeTextSchema, ruleNoteTextSchema } from '#contract/teaching/announc
 import type { CohortDone } from '../cohort/cohorts.ts';
 import { missing } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
-import { currentActor } from '../session/session.ts';
+import { currentCaller } from '../session/session.ts';
 import { writeNotice, writeRuleNote } from './announce.ts';
 
 const noSuchRule = 'Rule not found.';
@@ -17,7 +17,7 @@ const notice = z.object({ cohort, text: noticeTextSchema });
 const ruleNote = z.object({ cohort, kata: slug, rule: slug, text: ruleNoteTextSchema });
 
 export async function setNotice(input: z.input<typeof notice>): Promise<CohortDone> {
-  return answerJson({ schema: notice, limit: 'announcements', act: writeNotice }, await currentActor(), input);
+  return answerJson({ schema: notice, limit: 'announcements', act: writeNotice }, await currentCaller(), input);
 }
 
 export async function setRuleNote(input: z.input<typeof ruleNote>): Promise<CohortDone> {
@@ -28,7 +28,7 @@ export async function setRuleNote(input: z.input<typeof ruleNote>): Promise<Coho
       limit: 'announcements',
       act: writeRuleNote,
     },
-    await currentActor(),
+    await currentCaller(),
     input,
   );
 }

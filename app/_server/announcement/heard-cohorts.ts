@@ -2,7 +2,7 @@
 import type { Announcement, HeardCohort, Notice } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { StoredNotice } from '../cohort/own-memberships.ts';
-import { hasJoined, isFromMemory, ownCohorts } from './audience.ts';
+import { hasJoined, isFromMemory, ownCohorts, sitsElsewhere } from './audience.ts';
 
 /** An expression for `HeardCohort.notesMark`. */
 export const notesMark = (cohortId: Prisma.Sql, kata: string | Prisma.Sql): Prisma.Sql => Prisma.sql`(
@@ -12,7 +12,10 @@ export const notesMark = (cohortId: Prisma.Sql, kata: string | Prisma.Sql): Pris
 export const noticeOf = ({ notice, noticeAt }: StoredNotice): Notice | null =>
   notice === null || noticeAt === null ? null : { text: notice, at: noticeAt.getTime() };
 
-/** An expression for the `HeardCohort`s in which this account learns, by name. Null if it has joined none. */
+/**
+ * An expression for the `HeardCohort`s in which this account learns, by name. Null if it has joined none. During an
+ * exam, it hears only the exam's cohort.
+ */
 export const heardCohorts = (accountId: Prisma.Sql, kata: Prisma.Sql): Prisma.Sql => Prisma.sql`
   case when ${hasJoined(accountId)} then (
     select coalesce(json_agg(json_build_object('id', own.id, 'name', name,
@@ -20,7 +23,7 @@ export const heardCohorts = (accountId: Prisma.Sql, kata: Prisma.Sql): Prisma.Sq
         then json_build_object('text', notice, 'at', (extract(epoch from "noticeAt") * 1000)::bigint) end,
       'notesMark', case when not ${isFromMemory(accountId)} then ${notesMark(Prisma.sql`own.id`, kata)} end
     ) order by name, own.id), '[]')
-    from (${ownCohorts(accountId)}) as own) end`;
+    from (${ownCohorts(accountId)}) as own where not ${sitsElsewhere(accountId, Prisma.sql`own.id`)}) end`;
 
 /** The cohort after its announcement, for an attempt at `kata`. */
 export function afterAnnouncement(cohort: HeardCohort, announced: Announcement, kata: string): HeardCohort {

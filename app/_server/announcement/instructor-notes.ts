@@ -1,6 +1,6 @@
 /**
  * The only way from a note on a rule to a learner. A note may give the answer away, so a learner gets it only with a
- * submission of their own that breaks the rule, and never while they work from memory.
+ * submission of their own that breaks the rule, and never while they work from memory or sit an exam.
  */
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { breaksRules, type InstructorNote } from '#contract/teaching/announcements.ts';

@@ -51,6 +51,8 @@ async function perform({ name, operation, params }: Found, request: Request): Pr
   const { scopes, answer, status = 200 } = operation;
   const bearer = await bearerOf(request.headers.get('authorization'));
   if (bearer.kind === 'refused') return failure('unauthenticated', bearer.message, { 'WWW-Authenticate': 'Bearer' });
+  if (bearer.kind === 'in-exam')
+    return failure('in-exam', 'You’re sitting an exam. Your tokens will work again when it ends.');
   const tooMany = await failureOfLimit(limits.apiRequests, bearer.actor.id, 'requests');
   if (tooMany !== null) return tooMany;
   if (!scopes.includes(bearer.token.scope))

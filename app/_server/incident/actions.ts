@@ -4,17 +4,17 @@ import { z } from 'zod';
 import type { FormState } from '#contract/site/form-state.ts';
 import { missing } from '../refusal.ts';
 import { answerForm } from '../request/form-action.ts';
-import { currentActor, requireActor } from '../session/session.ts';
+import { currentCaller, requireActor } from '../session/session.ts';
 import { choose, type Chosen } from './choose.ts';
 import { saveOwn, type OwnSaved } from './save-own.ts';
 import { setWithdrawn } from './withdraw.ts';
 
 export async function chooseIncidents(given: unknown): Promise<Chosen> {
-  return choose(await currentActor(), given);
+  return choose(await currentCaller(), given);
 }
 
 export async function saveOwnIncident(given: unknown): Promise<OwnSaved> {
-  return saveOwn(await currentActor(), given);
+  return saveOwn(await currentCaller(), given);
 }
 
 const withdrawalSchema = z.object({ incident: z.uuid(missing.incident), withdrawn: z.enum(['yes', 'no']) });

@@ -9,6 +9,7 @@ import { selectManagedCohort } from '../cohort/managed.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { readChoices } from './select-choice.ts';
 
 const slugs = z.array(z.string().max(fieldLimits.incident)).max(200);
@@ -18,7 +19,7 @@ const choiceSchema = z.object({ cohort: z.uuid(), tick: slugs, untick: slugs, co
 
 export type Chosen = { kind: 'done' } | Refused | Unconfirmed;
 
-export const choose = (actor: Actor | null, given: unknown): Promise<Chosen> =>
+export const choose = (actor: Caller, given: unknown): Promise<Chosen> =>
   answerJson(
     {
       schema: choiceSchema,

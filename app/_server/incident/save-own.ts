@@ -13,7 +13,7 @@ import { changeCourse } from '../assignment/change-course.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
-import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { readChoices } from './select-choice.ts';
 import { fieldsOf, versionOf } from './select-own.ts';
 
@@ -30,7 +30,7 @@ export type OwnSaved =
   | { kind: 'changed-elsewhere'; version: string }
   | Refused;
 
-export const saveOwn = (actor: Actor | null, given: unknown): Promise<OwnSaved> =>
+export const saveOwn = (actor: Caller, given: unknown): Promise<OwnSaved> =>
   answerJson(
     {
       schema: saveSchema,

@@ -3,6 +3,7 @@ import type { InspectionReply, Postponement } from '#contract/language/inspectin
 import { inspectionSchema } from '#contract/language/inspection.ts';
 import { siteNews } from '../event-stream/news.ts';
 import { signedOut } from '../refusal.ts';
+import { callerOf, isActor } from '../session/caller.ts';
 import { collectAnswer, leaveLine, queueInspection, type Asked } from './rows.ts';
 import { withoutContract } from './without-contract.ts';
 
@@ -25,8 +26,12 @@ export const notYet = (retryInMs: number): Outcome => ({ ...postponed('busy'), r
 export async function inspect(asked: Asked, { lineMs, workMs }: Timeouts): Promise<Outcome> {
   const bell = bellFor(asked.id);
   try {
-    const { signedIn, served, hidden, written, restMs } = await queueInspection(asked, lineMs);
-    if (!signedIn) return { reply: signedOut };
+    const { allowed, served, hidden, written, restMs } = await queueInspection(asked, lineMs);
+    if (!allowed) {
+      const caller = await callerOf(asked.session);
+      // If the exam has ended in between, the editor asks again.
+      return isActor(caller) ? postponed('busy') : { reply: caller ?? signedOut };
+    }
     if (!served) return postponed('no-worker');
     if (!written) return notYet(restMs ?? 0);
     const answerWithin = async (ms: number) => {

@@ -7,7 +7,7 @@ import { languageTraits, languageSchema } from '#contract/language/languages.ts'
 import { byteLength } from '#contract/text/codec.ts';
 import { limits } from '../limit/limits.ts';
 import { missing, refused, signedOut } from '../refusal.ts';
-import { json } from '../request/answers.ts';
+import { gateStatus, json } from '../request/answers.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
 import type { Session } from '../session/session-token.ts';
 import { inspect, notYet, type Outcome, type Timeouts } from './inspect.ts';
@@ -23,7 +23,7 @@ function statusOf({ reply, retryInMs }: Outcome): number {
   if (reply.kind === 'postponed' && reply.reason === 'failed') return 503;
   // Busy workers are no error. As one, a class at work would fill the log and raise an operator's alerts.
   if (reply.kind !== 'refused') return 200;
-  return reply === signedOut ? 401 : reply === tooLarge ? 413 : 422;
+  return gateStatus(reply) ?? (reply === tooLarge ? 413 : 422);
 }
 
 function respond(outcome: Outcome, status = statusOf(outcome)): Response {

@@ -18,7 +18,8 @@ export interface Asked {
 }
 
 interface Queued {
-  signedIn: boolean;
+  /** False if the session has ended, or an exam keeps it from this kata. */
+  allowed: boolean;
   /** Whether a running worker has the language. */
   served: boolean;
   /** Whether a from-memory attempt hides the contract. */
@@ -37,7 +38,7 @@ export async function queueInspection({ id, session, kata, language, source }: A
       select mode, "endedAt", "end" from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata}
       order by number desc limit 1
     ), facts as (
-      select ${sessionHolds(session)} as "signedIn",
+      select ${sessionHolds(session, Prisma.sql`exam.kata = ${kata}`)} as allowed,
         ${language}::text <> all(${Prisma.raw(lackedByAll)}) as served,
         exists (select from latest where mode = 'from-memory' and "endedAt" is null) as hidden,
         -- As for a run, overtime is still from memory.
@@ -46,14 +47,14 @@ export async function queueInspection({ id, session, kata, language, source }: A
       insert into "Inspection" as own ("accountId", id, kata, language, "fromMemory", source, "busyUntil")
       select ${accountId}::uuid, ${id}::uuid, ${kata}::text, ${language}::text, "fromMemory",
         ${encodeText(source)}::bytea, now() + ${lineMs}::int * interval '1 ms'
-      from facts where "signedIn" and served
+      from facts where allowed and served
       on conflict ("accountId") do update set id = excluded.id, kata = excluded.kata, language = excluded.language,
         "fromMemory" = excluded."fromMemory", source = excluded.source, "busyUntil" = excluded."busyUntil",
         state = 'queued', answer = null
       where own."busyUntil" <= now()
       returning pg_notify(${jobChannel}, ${inspectionWaits})::text
     )
-    select "signedIn", served, hidden, exists (select from written) as written,
+    select allowed, served, hidden, exists (select from written) as written,
       (select (extract(epoch from "busyUntil" - now()) * 1000)::int from "Inspection"
         where "accountId" = ${accountId}::uuid and state = 'done') as "restMs"
     from facts`;

@@ -11,12 +11,12 @@ import { importRoster } from '../roster/import-roster.ts';
 import { removeInvitation, replaceLink } from '../roster/invitation.ts';
 import { mailInvitations, withDeliveries } from '../roster/mail-invitations.ts';
 import { listPeople } from '../roster/queries.ts';
-import { currentActor } from '../session/session.ts';
+import { currentCaller } from '../session/session.ts';
 import { someActor } from '../testing/database.ts';
 import { readMailFigures } from './queries.ts';
 import { deliver, down, inMinutes, setMail, withOutbox } from './testing/outbox.ts';
 
-vi.mock('../session/session.ts', () => ({ currentActor: vi.fn() }));
+vi.mock('../session/session.ts', () => ({ currentCaller: vi.fn() }));
 withOutbox();
 
 const day = 24 * 60;
@@ -66,7 +66,7 @@ it('the mail worker drops an invitation that was removed, used, readdressed or u
 
 it('the site limits imports that send mail, but not those that send none', async () => {
   const instructor = await someActor();
-  vi.mocked(currentActor).mockResolvedValue(instructor);
+  vi.mocked(currentCaller).mockResolvedValue(instructor);
   const roster = {
     cohort: await cohortOf(instructor),
     rows: [{ row: 1, name: 'ada', email: emailOf('ada') }],

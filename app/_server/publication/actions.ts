@@ -7,7 +7,7 @@ import { type Done, removeText, undoText } from '#domain/publication/keep-text.t
 import { database } from '../database.ts';
 import type { Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
-import { currentActor } from '../session/session.ts';
+import { currentCaller } from '../session/session.ts';
 import { mayManagePublications } from './policy.ts';
 import { verbatimOf } from './queries.ts';
 
@@ -32,7 +32,7 @@ export async function checkQuotation(given: unknown): Promise<QuotationChecked> 
       act: async (actor, { incident, quotation }) =>
         ({ kind: 'checked', state: await verbatimOf(actor, incident, quotation) }) as const,
     },
-    await currentActor(),
+    await currentCaller(),
     given,
   );
   return answer.kind === 'refused' ? { kind: 'later' } : answer;
@@ -62,7 +62,7 @@ async function asOperator<Input>(
       may: mayManagePublications,
       act: (actor, input) => act(input, actor.id),
     },
-    await currentActor(),
+    await currentCaller(),
     given,
   );
 }

@@ -4,10 +4,11 @@ import { fileLimitBytes, fileTooLarge, type Refused, refused } from '#contract/t
 import { type Done, type Doubted, keepText } from '#domain/publication/keep-text.ts';
 import { readApart } from '#domain/publication/reading/read-apart.ts';
 import { database } from '../database.ts';
-import { signedOut, missing } from '../refusal.ts';
+import { missing } from '../refusal.ts';
+import { turnAwayAsJson } from '../request/answers.ts';
 import { boundedBytes } from '../request/bounded-body.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
-import type { Actor } from '../session/actor.ts';
+import { isActor, type Caller } from '../session/caller.ts';
 import { mayManagePublications } from './policy.ts';
 
 export type Uploaded = Done | Doubted | Refused;
@@ -18,9 +19,9 @@ const answer = (outcome: Uploaded, status = 200): Response => Response.json(outc
  * The body is the file. The query has its `name`, and `confirmed=true` once the operator has overruled the doubts.
  * Status 200 means that the file was examined, and the answer's `kind` says with what result.
  */
-export async function answerUpload(actor: Actor | null, slug: string, request: Request): Promise<Response> {
+export async function answerUpload(actor: Caller, slug: string, request: Request): Promise<Response> {
   if (!isSameOrigin(request)) return answer(refused('Upload the file on the Publications page.'), 403);
-  if (actor === null) return answer(signedOut, 401);
+  if (!isActor(actor)) return turnAwayAsJson(actor);
   const decision = mayManagePublications(actor);
   if (decision.kind === 'denied') return answer(refused(decision.message), 403);
   const incident = findIncident(slug);

@@ -7,6 +7,7 @@ import { database } from '../database.ts';
 import { missing, refused, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { mayReview } from '../writing/policy.ts';
 import { changeSince, type ChangeSince } from '../writing/state.ts';
 import { announceReviews } from './announce.ts';
@@ -30,7 +31,7 @@ export type PageAccepted =
   { kind: 'done'; accepted: number; passedOver: PassedOver[]; unavailable: number } | Refused;
 
 /** The reviews have no marks, because the reviewer judged each sentence as a whole and gave none. */
-export const acceptExplanations = (actor: Actor | null, given: unknown): Promise<PageAccepted> =>
+export const acceptExplanations = (actor: Caller, given: unknown): Promise<PageAccepted> =>
   answerJson({ schema, signedOutFirst: true, act: accept }, actor, given);
 
 const accept = (actor: Actor, { shown }: z.infer<typeof schema>): Promise<PageAccepted> =>

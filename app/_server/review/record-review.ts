@@ -7,6 +7,7 @@ import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { refused, missing } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { nextReview } from '../writing/judgement.ts';
 import { mayReview, maySelfAssess } from '../writing/policy.ts';
 import { revisionField } from '../writing/standalone-drafts.ts';
@@ -27,7 +28,7 @@ const reviewSchema = z.object({
 export type ReviewGiven = z.infer<typeof reviewSchema>;
 
 /** Records an instructor's review, logs it as a change and notifies the writer's open pages. */
-export const recordReview = (actor: Actor | null, given: unknown): Promise<Reviewed> =>
+export const recordReview = (actor: Caller, given: unknown): Promise<Reviewed> =>
   answerJson({ schema: reviewSchema, signedOutFirst: true, act: review }, actor, given);
 
 const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
@@ -76,7 +77,7 @@ export type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
 /**
  * Records the marks of a writer who has no instructor. The marks determine the outcome: the writer cannot choose it.
  */
-export const recordSelfAssessment = (actor: Actor | null, given: unknown): Promise<Reviewed> =>
+export const recordSelfAssessment = (actor: Caller, given: unknown): Promise<Reviewed> =>
   answerJson({ schema: selfAssessmentSchema, act: selfAssess }, actor, given);
 
 const selfAssess = (actor: Actor, given: SelfAssessmentGiven): Promise<Reviewed> =>

@@ -10,6 +10,7 @@ import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 
 export type SavedRemark = { id: string; text: string };
 
@@ -32,7 +33,7 @@ const mayKeepRemarks = async (actor: Actor): Promise<Decision> =>
 const saveSchema = z.object({ text: plainText('a remark', remarkLengthMax) });
 
 /** Saving a remark again moves it to the top. */
-export const keepRemark = (actor: Actor | null, given: unknown): Promise<RemarksKept> =>
+export const keepRemark = (actor: Caller, given: unknown): Promise<RemarksKept> =>
   answerJson({ schema: saveSchema, may: mayKeepRemarks, act: keep }, actor, given);
 
 const keep = (actor: Actor, { text }: z.infer<typeof saveSchema>): Promise<RemarksKept> =>
@@ -52,7 +53,7 @@ const keep = (actor: Actor, { text }: z.infer<typeof saveSchema>): Promise<Remar
 const removeSchema = z.object({ id: z.uuid('Saved remark not found.') });
 
 /** A remark that is already gone is no error. */
-export const dropRemark = (actor: Actor | null, given: unknown): Promise<RemarksKept> =>
+export const dropRemark = (actor: Caller, given: unknown): Promise<RemarksKept> =>
   answerJson({ schema: removeSchema, may: mayKeepRemarks, act: drop }, actor, given);
 
 async function drop(actor: Actor, { id }: z.infer<typeof removeSchema>): Promise<RemarksKept> {

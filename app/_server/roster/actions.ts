@@ -16,7 +16,7 @@ import { overLimit } from '../limit/over-limit.ts';
 import { refused, missing } from '../refusal.ts';
 import { answerForm, type Outcome } from '../request/form-action.ts';
 import { answerJson } from '../request/json-action.ts';
-import { currentActor, requireActor, type Actor } from '../session/session.ts';
+import { currentCaller, requireActor, type Actor } from '../session/session.ts';
 import { correctInvitation } from './correct-invitation.ts';
 import { importRoster, type Imported } from './import-roster.ts';
 import { removeInvitation, replaceLink, selectOptionalInvitation, type Invitation } from './invitation.ts';
@@ -63,7 +63,7 @@ export async function readRoster(given: unknown): Promise<Read> {
       limit: 'rosters',
       act: (_actor, { list, choice }) => readApart(list, choice),
     },
-    await currentActor(),
+    await currentCaller(),
     given,
   );
 }
@@ -102,7 +102,7 @@ export async function inviteRoster(given: unknown): Promise<Imported> {
         (roster.mail ? await overLimit('mailings', actor.id) : null) ??
         importRoster(actor.id, { cohortId: cohort, ...roster }),
     },
-    await currentActor(),
+    await currentCaller(),
     given,
   );
 }

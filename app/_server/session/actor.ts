@@ -53,7 +53,7 @@ export async function actorOf(session: Session | null, during: DuringExam = 'clo
 }
 
 /** The running exam of the row `"Account"`. The index `Attempt_running_exam_key` allows at most one, and finds it. */
-const runningExam = Prisma.sql`from "Attempt" as exam
+export const runningExam = Prisma.sql`from "Attempt" as exam
   where exam."accountId" = "Account".id and exam.sitting is not null and exam."endedAt" is null`;
 
 /**
@@ -67,12 +67,13 @@ export const sessionHolds = (session: Session | SessionColumns, isOfExam = Prism
 /** For a statement that checks many sessions. */
 type SessionColumns = Record<'id' | 'accountId' | 'version', Prisma.Sql>;
 
-const ownsSession = ({ id, accountId, version }: Session | SessionColumns): Prisma.Sql => Prisma.sql`
+export const ownsSession = ({ id, accountId, version }: Session | SessionColumns): Prisma.Sql => Prisma.sql`
   id = ${accountId}::uuid and "sessionVersion" = ${version}::int and "removedAt" is null and ${sessionLasts(id)}`;
 
 /**
  * An SQL condition on the row `"Account"`: its session `id` was not signed out, and has not reached its end. Only a
- * timed attempt that was running at that end postpones it, so a chain of attempts cannot keep a session alive.
+ * timed attempt that was running at that end postpones it, or the session's own exam, so a chain of attempts cannot
+ * keep a session alive.
  *
  * A sign-on session has that fixed end because a provider never tells us that it has disabled somebody.
  */
@@ -82,7 +83,8 @@ export function sessionLasts(id: string | Prisma.Sql): Prisma.Sql {
   const lastsUntil = (end: Prisma.Sql) => Prisma.sql`not exists (${row} and (
     "endedAt" is not null or (${end} <= ${at}::timestamptz and not exists (
       select from "Attempt" as running
-      where running."accountId" = "Session"."accountId" and running."startedAt" <= ${end}
+      where running."accountId" = "Session"."accountId"
+        and (running."startedAt" <= ${end} or (running.sitting is not null and running."sessionId" = "Session".id))
         and (running."endedAt" is null or running."endedAt" > ${end})
         and running."deadlineAt" >= ${new Date(at.getTime() - graceMs)}::timestamptz))))`;
   if (!passwordsAreOff()) return lastsUntil(Prisma.sql`"endsBy"`);

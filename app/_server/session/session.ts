@@ -54,15 +54,16 @@ export async function tellSession(): Promise<{ expires?: Date; accountId?: strin
   return { expires: endsAt, accountId, version };
 }
 
-/**
- * The user who requests a page or posts one of its forms. Redirects a signed-out user to sign in, and then back to that
- * page. Redirects a user whose exam keeps them out to that exam.
- */
+/** The user who requests a page that also opens for visitors, or null. Redirects to their exam if it keeps them out. */
+export async function optionalActor(during: DuringExam = 'closed'): Promise<Actor | null> {
+  const actor = (await present())?.actor ?? null;
+  if (actor !== null && !passesExamGate(actor, during)) redirect('/exam');
+  return actor;
+}
+
+/** As `optionalActor`, for other pages and their forms. Redirects a signed-out user to sign in, and then back. */
 export async function requireActor(during: DuringExam = 'closed'): Promise<Actor> {
-  const found = await present();
-  if (found === null) redirect(signInPath((await headers()).get(ownPathHeader)));
-  if (!passesExamGate(found.actor, during)) redirect('/exam');
-  return found.actor;
+  return (await optionalActor(during)) ?? redirect(signInPath((await headers()).get(ownPathHeader)));
 }
 
 /** The signed-in user, if they are an operator. Other users get a 404. */
@@ -122,10 +123,16 @@ function setSessionCookie(jar: Awaited<ReturnType<typeof cookies>>, token: strin
   jar.set(name, token, { ...options, maxAge: sessionMaxAgeSeconds });
 }
 
-/** The user who requests a page that also opens for visitors, or null. */
-export const optionalActor = async (): Promise<Actor | null> => (await present())?.actor ?? null;
+/**
+ * This browser's session, if the account's exam runs in it. Signing in again, from a tab that was left open, must keep
+ * that session, because a new one would wait for an instructor.
+ */
+export async function examSessionId(accountId: string): Promise<string | undefined> {
+  const actor = await optionalActor('open');
+  return actor?.id === accountId && actor.seat?.isHere ? actor.sessionId : undefined;
+}
 
-/** The request's session, unless it has ended. */
+/** The request's session, unless it has ended. It ignores exams, so it is only for signing in and for a known actor. */
 export const currentSession = async (): Promise<Session | null> => (await present())?.session ?? null;
 
 /** Identifies the sender of a form that needs no account by network address, even if they are signed in. */

@@ -2,16 +2,17 @@
 import { now } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { endSession } from '../session/end-sessions.ts';
-import { beginSession, currentSession } from '../session/session.ts';
+import { beginSession, currentSession, examSessionId } from '../session/session.ts';
 import { markSignedOut } from '../session/shared-computer.ts';
 import { signOnSettings } from '../settings.ts';
 import { keepSignOn } from './identities.ts';
 import type { Person } from './person.ts';
 
-/** Gives this browser a session with a fixed end, in place of any that it had. */
+/** Gives this browser a session with a fixed end, in place of any that it had, unless that is their exam's. */
 export async function enter(accountId: string, person: Person): Promise<void> {
   const earlier = await currentSession();
   await keepSignOn(accountId, person);
+  if (await examSessionId(accountId)) return;
   // If they had asked the operator for a password, they are no longer locked out.
   const { sessionVersion } = await database().account.update({
     where: { id: accountId },

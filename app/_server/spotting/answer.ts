@@ -11,6 +11,7 @@ import { database } from '../database.ts';
 import type { Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { listAnswers } from './queries.ts';
 
 export interface SpottingResult {
@@ -43,7 +44,7 @@ const answerSchema = z.object({
 });
 
 /** Takes one answer each time a question is due. A repeat gets the first answer's result. `given` may be anything. */
-export const answerStory = (learner: Actor | null, given: unknown): Promise<Answered> =>
+export const answerStory = (learner: Caller, given: unknown): Promise<Answered> =>
   answerJson(
     {
       schema: answerSchema,

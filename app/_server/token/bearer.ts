@@ -5,7 +5,7 @@ import { hashToken } from '#domain/hash-token.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused, type Refused } from '../refusal.ts';
-import type { Actor } from '../session/actor.ts';
+import { runningExam, type Actor } from '../session/actor.ts';
 import { signOnSettings } from '../settings.ts';
 
 export interface Bearer {
@@ -14,21 +14,22 @@ export interface Bearer {
   token: { name: string; scope: Scope; expiresAt: Date };
 }
 
-type Row = Bearer['token'] & { id: string; usedAt: Date | null; works: boolean; actor: Actor };
+type Row = Bearer['token'] & { id: string; usedAt: Date | null; works: boolean; inExam: boolean; actor: Actor };
 
 /** A program that polls should not rewrite its token's row each time. */
 const noteUseEveryMs = 60_000;
 
 /** `authorization` is the request's header. Notes the token's use. */
-export async function bearerOf(authorization: string | null): Promise<Bearer | Refused> {
+export async function bearerOf(authorization: string | null): Promise<Bearer | Refused | { kind: 'in-exam' }> {
   const text = /^Bearer +(.+)$/i.exec(authorization ?? '')?.[1];
   if (text === undefined) return refused('Send a token from Settings in the header “Authorization: Bearer TOKEN”.');
   const [row] = isToken(text) ? await selectRows(text) : [];
   if (row === undefined) return refused('This token is mistyped or was revoked. Create a new one in Settings.');
-  const { id, usedAt, works, actor, ...token } = row;
+  const { id, usedAt, works, inExam, actor, ...token } = row;
   const at = now();
   if (token.expiresAt <= at) return refused('This token has expired. Create a new one in Settings.');
   if (!works) return refused('Sign in to the site with single sign-on, and this token will work again.');
+  if (inExam) return { kind: 'in-exam' };
   if (usedAt === null || at.getTime() - usedAt.getTime() >= noteUseEveryMs)
     await database().personalToken.updateMany({ where: { id }, data: { usedAt: at } });
   return { kind: 'bearer', actor, token };
@@ -36,6 +37,7 @@ export async function bearerOf(authorization: string | null): Promise<Bearer | R
 
 const selectRows = (text: string): Promise<Row[]> => database().$queryRaw<Row[]>`
   select token.id, token.name, scope::text, token."expiresAt", token."usedAt", ${tokensWork()} as works,
+    exists (select ${runningExam}) as "inExam",
     json_build_object('id', "Account".id, 'name', "Account".name, 'email', email, 'operator', operator,
       'addedLanguages', array(select language from "AddedLanguage")) as actor
   from "PersonalToken" as token join "Account" on "Account".id = token."accountId"

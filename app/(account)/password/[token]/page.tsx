@@ -5,7 +5,7 @@ import { selectPasswordLink } from '#domain/account/password-link.ts';
 import { mailsLinks, shutLinkWords } from '#server/account/password-links.ts';
 import { database } from '#server/database.ts';
 import { linkToken } from '#server/request/link-token.ts';
-import { currentActor } from '#server/session/session.ts';
+import { optionalActor } from '#server/session/session.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { isLinked } from '#server/sign-on/identities.ts';
 import { Link } from '#ui/controls/link.tsx';
@@ -23,7 +23,7 @@ export default async function PasswordLinkPage({ params }: Props) {
   const token = linkToken((await params).token);
   const link = await selectPasswordLink(database(), token);
   if (link.kind !== 'open') return <Shut {...shutLinkWords(link.kind)} />;
-  const actor = await currentActor();
+  const actor = await optionalActor('open');
   const byPassword = mayUsePassword(link);
   const signOn = signOnSettings();
   const unlinks = byPassword && signOn !== null && (await isLinked(link.accountId, signOn.issuer));

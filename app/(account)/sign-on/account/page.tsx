@@ -19,7 +19,7 @@ export const metadata: Metadata = { title: 'Your account' };
 type Props = { searchParams: Promise<Record<string, string | string[] | undefined>> };
 
 export default async function ArrivalPage({ searchParams }: Props) {
-  const [{ link }, arrival, actor] = await Promise.all([searchParams, thisArrival(), optionalActor()]);
+  const [{ link }, arrival, actor] = await Promise.all([searchParams, thisArrival(), optionalActor('open')]);
   if (arrival === null) redirect(actor ? '/' : problemPath('stale'));
   const decision = link !== undefined || arrival.purpose === 'link' ? null : await mayHaveNewAccount(arrival.person);
   if (decision?.kind === 'allowed')

@@ -15,7 +15,7 @@ type Props = { searchParams: Promise<Record<string, string | string[] | undefine
 const personal: readonly Problem[] = ['denied', 'outsider', 'unverified', 'removed'];
 
 export default async function SignOnFailedPage({ searchParams }: Props) {
-  const [{ why, to: asked }, actor] = await Promise.all([searchParams, optionalActor()]);
+  const [{ why, to: asked }, actor] = await Promise.all([searchParams, optionalActor('open')]);
   const to = ownPath(typeof asked === 'string' ? asked : null);
   const problem = isProblem(why) ? why : 'stale';
   return (

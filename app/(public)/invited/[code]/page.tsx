@@ -4,7 +4,7 @@ import { headers } from 'next/headers';
 import { cache } from 'react';
 import { addressOf } from '#server/limit/address.ts';
 import { lookUpInvitation } from '#server/roster/look-up.ts';
-import { currentActor } from '#server/session/session.ts';
+import { optionalActor } from '#server/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
@@ -18,7 +18,7 @@ interface InvitedPageProps {
 
 /** Cached so that the title and the page count as one try between them. */
 const lookUp = cache(async (code: string) =>
-  lookUpInvitation(code, await currentActor(), addressOf((await headers()).get('x-forwarded-for'))),
+  lookUpInvitation(code, await optionalActor(), addressOf((await headers()).get('x-forwarded-for'))),
 );
 
 /** The link is a secret, so search engines must not index it and linked pages get no referrer. */
@@ -32,7 +32,7 @@ export async function generateMetadata({ params }: InvitedPageProps): Promise<Me
 }
 
 export default async function InvitedPage({ params }: InvitedPageProps) {
-  const [{ code }, actor] = await Promise.all([params, currentActor()]);
+  const [{ code }, actor] = await Promise.all([params, optionalActor()]);
   const link = await lookUp(code);
   return (
     <>

@@ -8,6 +8,7 @@ import { addressOf } from '#server/limit/address.ts';
 import { inWords } from '#server/limit/in-words.ts';
 import { selectSharedRecord } from '#server/record/queries.ts';
 import { linkToken } from '#server/request/link-token.ts';
+import { optionalActor } from '#server/session/session.ts';
 import { publicUrl } from '#server/settings.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';
 import { RecordSheet } from './_record/record-sheet.tsx';
@@ -17,9 +18,11 @@ interface Params {
 }
 
 /** Cached per request, because each failed lookup counts against the visitor's address. */
-const selectOnce = cache(async (token: string) =>
-  selectSharedRecord(linkToken(token), addressOf((await headers()).get('x-forwarded-for'))),
-);
+const selectOnce = cache(async (token: string) => {
+  // A record quotes earlier work, so it is closed to an account in an exam.
+  await optionalActor();
+  return selectSharedRecord(linkToken(token), addressOf((await headers()).get('x-forwarded-for')));
+});
 
 const describe = (count: string): string =>
   `${count[0]!.toUpperCase()}${count.slice(1)} completed exercises in distributed systems, with the evidence for each.`;

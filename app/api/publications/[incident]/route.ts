@@ -1,9 +1,9 @@
 import { answerUpload } from '#server/publication/upload.ts';
-import { currentActor } from '#server/session/session.ts';
+import { currentCaller } from '#server/session/session.ts';
 
 export const dynamic = 'force-dynamic';
 
 /** A route, because all server actions share one size limit, and only operators may send files this large. */
 export async function POST(request: Request, { params }: { params: Promise<{ incident: string }> }): Promise<Response> {
-  return answerUpload(await currentActor(), (await params).incident, request);
+  return answerUpload(await currentCaller(), (await params).incident, request);
 }

@@ -1,6 +1,8 @@
 import { downloadOf } from '#server/export/exported-file.ts';
 import { selectCohortFile } from '#server/gradebook/select-gradebook.ts';
-import { currentActor } from '#server/session/session.ts';
+import { turnAway } from '#server/request/answers.ts';
+import { isActor } from '#server/session/caller.ts';
+import { currentCaller } from '#server/session/session.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
@@ -11,8 +13,9 @@ interface Context {
 
 /** Downloads a cohort's gradebook, matrix, attempts or submissions. */
 export async function GET(_request: Request, { params }: Context): Promise<Response> {
-  const [{ id, file }, actor] = await Promise.all([params, currentActor()]);
+  const [{ id, file }, actor] = await Promise.all([params, currentCaller()]);
   if (actor === null) return missingFile();
+  if (!isActor(actor)) return turnAway(actor);
   const found = await selectCohortFile(actor, id, file);
   return found === null || 'message' in found ? missingFile(found?.message) : downloadOf(found);
 }

@@ -1,13 +1,17 @@
 import { selectOptionalLinks } from '#server/export/invitation-links.ts';
-import { currentActor } from '#server/session/session.ts';
+import { turnAway } from '#server/request/answers.ts';
+import { isActor } from '#server/session/caller.ts';
+import { currentCaller } from '#server/session/session.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
 /** Downloads the links of invited people who have not joined, as CSV for a mail merge. */
 export async function GET({ headers }: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
-  const [{ id }, actor] = await Promise.all([params, currentActor()]);
-  const file = actor && (await selectOptionalLinks(actor, id, headers));
+  const [{ id }, actor] = await Promise.all([params, currentCaller()]);
+  if (actor === null) return missingFile();
+  if (!isActor(actor)) return turnAway(actor);
+  const file = await selectOptionalLinks(actor, id, headers);
   if (!file) return missingFile();
   return new Response(file, {
     headers: {
