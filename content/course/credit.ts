@@ -1,11 +1,12 @@
 /** What a learner's work earns in a course: the part of a grade that needs neither an instructor nor a clock. Pure. */
+import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { findKata } from '../catalogue.ts';
-import type { WorkItem } from '../standing/work.ts';
-import { inCourse, type Course } from './course.ts';
+import type { SubmissionItem, WorkItem } from '../standing/work.ts';
+import { inCourse, type Course, type SetKata } from './course.ts';
 import type { Missing } from './missing-words.ts';
 import { missingOf } from './missing.ts';
 import { roundPoints } from './points.ts';
-import { fractionOf, sharesOf, type Shares } from './shares.ts';
+import { fractionOf, isWithinLimit, sharesOf, type Shares } from './shares.ts';
 import { sentenceOf, submittedMsOf, workOf, type Parts } from './submitted.ts';
 
 export interface Credit {
@@ -19,7 +20,7 @@ export interface Credit {
    * sentence is missing.
    */
   state: 'met' | 'in-review' | 'returned' | 'no-sentence' | 'open';
-  /** Empty once it is met. */
+  /** Empty once it is met, and for an exam. */
   missing: readonly Missing[];
   /** Null without partial credit. */
   shares: Shares | null;
@@ -29,33 +30,51 @@ export interface Credit {
   submittedMs: number | null;
   /** The same for just the work that earns stages' shares, and its sentence. Null if no stage earns one. */
   sharedMs: number | null;
+  /** Set while the points may be too low through no fault of the learner. */
+  pending?: Pending | undefined;
 }
 
-/** One credit per set kata. `all` must be as the cohort counts them. Only grade.ts calls this. */
+/** One credit per set kata, as if none were an exam. `all` must be as the cohort counts them. Only grade.ts calls this. */
 export function creditsOf(all: readonly WorkItem[], course: Course): Credit[] {
   const counted = inCourse(all, course);
-  return course.katas.map(({ kata: slug, points, partial }) => {
-    const kata = findKata(slug)!;
-    const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
-    const parts = { work, sentence: kata.explanation ? sentenceOf(counted, slug) : null };
-    const state = stateOf(parts);
-    const shares = partial ? sharesOf(counted, kata, parts) : null;
-    const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
-    const coveredMs = course.datesOnly ? submittedMsOf(work) : lastMs;
-    const best = shares && counted.find(({ id }) => id === shares.submission);
-    const sentenceMs = course.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
-    return {
-      kata: slug,
-      outOf: points,
-      earned: roundPoints(points * fractionEarned({ state, shares })),
-      state,
-      missing: missingOf(counted, kata, parts),
-      shares,
-      metMs: state === 'met' ? lastMs : null,
-      submittedMs: coveredMs < Infinity ? coveredMs : null,
-      sharedMs: best ? Math.max(best.at.getTime(), sentenceMs) : null,
-    };
+  const unjudged = counted.filter((item) => item.kind === 'submission').filter(isUnjudged);
+  return course.katas.map((set) => {
+    const credit = creditOf(counted, set, course);
+    const awaited = unjudged.filter((one) => one.kata === set.kata && isWithinLimit(one));
+    if (awaited.length === 0) return credit;
+    const atBest = creditOf([...counted, ...awaited.map(asPass)], set, course);
+    // A pass that would leave only a review to wait for is worth points too.
+    const couldGain = atBest.earned > credit.earned || (atBest.state === 'in-review' && credit.state === 'open');
+    return couldGain ? { ...credit, pending: pendingAmong(awaited) } : credit;
   });
+}
+
+function asPass(submission: SubmissionItem): SubmissionItem {
+  const asked = submission.attempt.mode === 'from-memory' ? findKata(submission.kata)!.fromMemory : undefined;
+  return { ...submission, outcome: 'passed', part: asked?.part ?? null };
+}
+
+function creditOf(counted: readonly WorkItem[], { kata: slug, points, partial }: SetKata, course: Course): Credit {
+  const kata = findKata(slug)!;
+  const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
+  const parts = { work, sentence: kata.explanation ? sentenceOf(counted, slug) : null };
+  const state = stateOf(parts);
+  const shares = partial ? sharesOf(counted, kata, parts) : null;
+  const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
+  const coveredMs = course.datesOnly ? submittedMsOf(work) : lastMs;
+  const best = shares && counted.find(({ id }) => id === shares.submission);
+  const sentenceMs = course.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
+  return {
+    kata: slug,
+    outOf: points,
+    earned: roundPoints(points * fractionEarned({ state, shares })),
+    state,
+    missing: missingOf(counted, kata, parts),
+    shares,
+    metMs: state === 'met' ? lastMs : null,
+    submittedMs: coveredMs < Infinity ? coveredMs : null,
+    sharedMs: best ? Math.max(best.at.getTime(), sentenceMs) : null,
+  };
 }
 
 export const fractionEarned = ({ state, shares }: Pick<Credit, 'state' | 'shares'>): number =>

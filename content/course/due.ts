@@ -1,4 +1,5 @@
 /** When a kata is due for one learner, and whether they were late. Pure. */
+import { examOf } from './exam.ts';
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { findKata } from '../catalogue.ts';
 import type { Course } from './course.ts';
@@ -26,7 +27,11 @@ export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
 
 const minuteMs = 60_000;
 
+/** An exam is due when the learner's own window closes. */
 export function dueOf(kata: string, course: DatedCourse, learner: Enrolment): Due {
+  // The time decides only an exam's state.
+  const exam = course.windows.length > 0 && examOf(kata, course, learner, 0);
+  if (exam) return { dueMs: exam.closesMs, movedMinutes: exam.extraMinutes, excused: false };
   const personal = learner.adjustments.findLast((one) => one.kata === kata && one.dueMs !== null);
   const setMs = personal?.dueMs ?? course.duesMs.get(kata);
   const excused = learner.excused.includes(kata);

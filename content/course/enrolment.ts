@@ -56,4 +56,6 @@ export interface Enrolment extends Stay {
   windows: readonly ExamWindow[];
   /** Oldest first. */
   sittings: readonly Sitting[];
+  /** Set for instructors if the cohort holds nothing of this learner but their exams. */
+  examsOnly?: true;
 }

@@ -1,5 +1,5 @@
 /** Partial credit: an equal share for each stage, and one more for all else that a kata asks for. Pure. */
-import { arrivedInTime } from '#contract/attempt/attempt.ts';
+import { countsInTime } from '../standing/evidence.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import type { AttemptItem, SubmissionItem, WorkItem } from '../standing/work.ts';
 import { argumentOf, type Parts } from './submitted.ts';
@@ -38,7 +38,7 @@ export function sharesOf(work: readonly WorkItem[], kata: Kata, parts: Parts): S
   if (stages === 0) return null;
   const submissions = work
     .filter((item) => item.kind === 'submission')
-    .filter((item) => item.kata === kata.slug && canEarn(item))
+    .filter((item) => item.kata === kata.slug && item.part === null && isWithinLimit(item))
     .toSorted((one, other) => one.at.getTime() - other.at.getTime());
   let best: Shares = { held: 0, stages, rest: restOf(work, kata, parts, null), submission: null };
   for (const { id, outcome, attempt, held = 0 } of submissions) {
@@ -53,8 +53,8 @@ export function sharesOf(work: readonly WorkItem[], kata: Kata, parts: Parts): S
   return fractionOf(ifAccepted) > fractionOf(best) ? { ...best, awaitsReview: true } : best;
 }
 
-const canEarn = ({ part, attempt, at }: SubmissionItem): boolean =>
-  part === null && attempt.mode !== 'practice' && arrivedInTime(attempt.deadlineAt, at);
+export const isWithinLimit = ({ attempt, at }: SubmissionItem): boolean =>
+  attempt.mode !== 'practice' && countsInTime(attempt, at);
 
 /** An argument is about its own attempt's code, so it counts only beside that. */
 function restOf(work: readonly WorkItem[], kata: Kata, parts: Parts, attempt: AttemptItem | null): Shares['rest'] {

@@ -2,10 +2,9 @@
  * When a learner had submitted everything that a kata asks for. Only the times of submissions enter, so a slow review
  * makes nobody late: a returned text keeps the date of its first version, even if another analysis replaces it. Pure.
  */
-import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import type { KataRequirement } from '../kata-definition/requirement.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
-import { analysesOf, attemptsOf, explanationsOf, isWhole } from '../standing/evidence.ts';
+import { analysesOf, attemptsOf, countsInTime, explanationsOf, isWhole } from '../standing/evidence.ts';
 import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
 import type { AttemptItem, WorkItem, WritingItem } from '../standing/work.ts';
 
@@ -83,7 +82,7 @@ export function argumentOf(work: Work, attempt: AttemptItem): Submitted {
   const versions = textsOf(work, 'argument')
     .filter((text) => text.attempt?.id === attempt.id && text.words >= argumentLeastWords)
     .toSorted((one, other) => one.at.getTime() - other.at.getTime());
-  const atMs = earliestMs(versions.filter(({ at }) => arrivedInTime(attempt.deadlineAt, at)));
+  const atMs = earliestMs(versions.filter(({ at }) => countsInTime(attempt, at)));
   const review = versions.at(-1)?.review;
   return submitted(atMs, review?.kind === 'returned' && review.byCohort ? 'returned' : 'met');
 }

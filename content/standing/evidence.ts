@@ -28,11 +28,15 @@ export const isGivenUp = ({ mode, end }: Pick<AttemptItem, 'mode' | 'end'>): boo
 export const isWhole = (evidence: Evidence): boolean =>
   evidence.kind !== 'attempt' || evidence.submission.part === null;
 
+/** Whether work is in time for the standard and for ordinary points. A longer exam gives no more time for those. */
+export const countsInTime = (attempt: Pick<AttemptItem, 'deadlineAt' | 'standardDeadlineAt'>, at: Date): boolean =>
+  arrivedInTime(attempt.standardDeadlineAt ?? attempt.deadlineAt, at);
+
 /** Why work submitted in this attempt at `at` can't count. Null if it can. */
 function barOf(attempt: AttemptItem, at: Date): WhyNot | null {
   if (attempt.mode === 'practice') return 'practice';
   if (isGivenUp(attempt)) return 'given-up';
-  return arrivedInTime(attempt.deadlineAt, at) ? null : 'overtime';
+  return countsInTime(attempt, at) ? null : 'overtime';
 }
 
 function countingOfSubmission({ attempt, at, outcome }: SubmissionItem): Counting {
@@ -80,7 +84,7 @@ export function attemptsWithArgument(work: readonly WorkItem[], kata: string): A
   return sorted(
     attemptsOf(work, kata).map((evidence) => {
       const own = inTimeOrder(written.filter(({ attempt }) => attempt?.id === evidence.attempt.id));
-      const timely = own.filter(({ at }) => arrivedInTime(evidence.attempt.deadlineAt, at));
+      const timely = own.filter(({ at }) => countsInTime(evidence.attempt, at));
       const argument =
         timely.findLast(({ words }) => words >= argumentLeastWords) ?? timely.at(-1) ?? own.at(-1) ?? null;
       return {
@@ -95,7 +99,7 @@ export function attemptsWithArgument(work: readonly WorkItem[], kata: string): A
 
 function countingOfArgument(attempt: AttemptItem, argument: WritingItem | null): Counting {
   if (argument === null) return not('no-argument');
-  if (!arrivedInTime(attempt.deadlineAt, argument.at)) return not('argument-in-overtime');
+  if (!countsInTime(attempt, argument.at)) return not('argument-in-overtime');
   return argument.words >= argumentLeastWords ? counts : not('argument-too-short');
 }
 

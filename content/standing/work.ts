@@ -15,6 +15,8 @@ export interface AttemptItem {
   startedAt: Date;
   /** Includes extra time, but not the grace period. Null in practice. */
   deadlineAt: Date | null;
+  /** Only in an exam: later work may earn the exam's points, but counts for nothing else. */
+  standardDeadlineAt?: Date | null;
   endedAt: Date | null;
   /** Null while it is open. */
   end: End | null;

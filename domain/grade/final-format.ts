@@ -26,6 +26,13 @@ const missingSchema = z.enum([
   'review',
 ]);
 
+const examSchema = z.object({
+  state: z.enum(['upcoming', 'due', 'running', 'sat', 'missed']),
+  sitting: z.int().nullable(),
+  attempt: z.string().nullable(),
+  submission: z.string().nullable(),
+});
+
 /** The fields mean the same as in a `Grade`. */
 const gradeSchema = z.object({
   kata: z.string(),
@@ -42,6 +49,9 @@ const gradeSchema = z.object({
   movedMinutes: z.number(),
   excused: z.boolean(),
   lateness: z.enum(['not-late', 'overdue', 'late', 'excused']),
+  pending: z.enum(['verdict', 'our-error', 'attempt', 'window', 'exam-ahead']).optional(),
+  exam: examSchema.optional(),
+  hidden: z.literal(true).optional(),
 });
 
 export const finalGradesSchema = z.object({

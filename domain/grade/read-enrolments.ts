@@ -79,20 +79,30 @@ export function enrolmentsOf(cohortId: string, zone: string, rows: readonly Enro
 }
 
 /**
- * By account id, for the learners who have grades: members who share their work, and former members whose grades stay.
- * `among` narrows them to some accounts.
+ * By account id, for the learners who have grades: members who share their work, former members whose grades stay, and
+ * anybody who has started one of its exams. `among` narrows them to some accounts.
  */
 export async function readEnrolments(
   reading: Reading,
   { id, zone }: { id: string; zone: string },
   among?: readonly string[],
 ): Promise<Map<string, Enrolment>> {
-  const rows = await readBulk<EnrolmentRow & { accountId: string }>(
+  const rows = await readBulk<EnrolmentRow & { accountId: string; shares: boolean }>(
     reading,
-    sql`select m."accountId", ${enrolmentColumns({ cohortId: id })} from "Membership" m
-      where m."cohortId" = ${id}::uuid and m.role = 'learner' and m."sharesSince" is not null
-        and (m."leftAt" is null or m."gradesStaySince" is not null)
+    sql`select m."accountId", ${sharesGrades} as shares, ${enrolmentColumns({ cohortId: id })} from "Membership" m
+      where m."cohortId" = ${id}::uuid and m.role = 'learner' and (${sharesGrades} or m."accountId" in (${examinedIn(id)}))
         ${among ? sql`and m."accountId" = any(${uuids(among)})` : empty}`,
   );
-  return new Map(enrolmentsOf(id, zone, rows).map((enrolment, index) => [rows[index]!.accountId, enrolment]));
+  return new Map(
+    enrolmentsOf(id, zone, rows).map((enrolment, index) => {
+      const { accountId, shares } = rows[index]!;
+      return [accountId, shares ? enrolment : { ...enrolment, examsOnly: true }];
+    }),
+  );
 }
+
+const sharesGrades = sql`(m."sharesSince" is not null and (m."leftAt" is null or m."gradesStaySince" is not null))`;
+
+const examinedIn = (cohortId: string): Prisma.Sql => sql`
+  select "accountId" from ${sittings} join "Assignment" using ("cohortId", kata)
+  where "cohortId" = ${cohortId}::uuid and "isSet" and "examMinutes" is not null`;

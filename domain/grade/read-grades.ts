@@ -58,6 +58,8 @@ export async function readGradesUnder(
 ): Promise<CohortGrades[]> {
   const enrolling = readEnrolments(reading, { id: cohortId, zone: courses[0].zone }, among);
   const ids = among ?? [...(await enrolling).keys()];
+  // A sitting ends as its last draft is submitted. Work that was read before that would pass for the final work.
+  if (courses.some(({ windows }) => windows.length > 0)) await enrolling;
   const [enrolments, versions] = await Promise.all([enrolling, knownVersions ?? readVersions(reading, ids)]);
   const work = await readWork(reading, versions, { ...courses[0], katas: courses.flatMap(({ katas }) => katas) });
   const nowMs = now().getTime();

@@ -8,44 +8,60 @@ import { usedMs } from '../attempt/state.ts';
 import { dateOf, type Reading } from '../bulk-sql.ts';
 import type { Versions } from './rows-by-learner.ts';
 import {
+  readExamined,
   readFailures,
   readPasses,
   readWritings,
   type AttemptColumns,
-  type FailureRow,
   type PassRow,
   type ReviewRow,
+  type SubmissionRow,
   type WritingRow,
 } from './work-rows.ts';
 
-/** By account id: their passes with a clock, their texts, and their failures if the course gives partial credit. */
+/**
+ * By account id: their passed and unjudged submissions with a clock, their texts, and their failures if the course has
+ * partial credit or an exam.
+ */
 export async function readWork(
   reading: Reading,
   versions: Versions,
   course: Course,
 ): Promise<Map<string, readonly WorkItem[]>> {
-  const [passes, writings, failures] = await Promise.all([
-    readPasses(reading, versions),
-    readWritings(reading, versions),
-    course.katas.some(({ partial }) => partial) ? readFailures(reading, versions) : null,
+  const [passes, writings] = await Promise.all([readPasses(reading, versions), readWritings(reading, versions)]);
+  // Only now, so that a submission which fails meanwhile is read either as waiting or with its stages.
+  const [failures, examined] = await Promise.all([
+    course.katas.some(({ partial, exam }) => partial && !exam) ? readFailures(reading, versions) : null,
+    course.katas.some(({ exam }) => exam) ? readExamined(reading, versions) : null,
   ]);
-  return new Map([...passes].map(([id, own]) => [id, workOf(own, writings.get(id)!, failures?.get(id))]));
+  return new Map(
+    [...passes].map(([id, own]) => [id, workOf(own, writings.get(id)!, failures?.get(id), examined?.get(id))]),
+  );
 }
 
-const workOf = remembered(
-  (passes: readonly PassRow[], writings: readonly WritingRow[], failures: readonly FailureRow[] | undefined) => [
-    ...passes.map(passItem),
-    ...(failures ?? []).map(failureItem),
-    ...Map.groupBy(writings, ({ id }) => id)
-      .values()
-      .map(writingItem),
-  ],
-);
+type Rows = readonly SubmissionRow[];
+
+const workOf = remembered((passes: Rows, writings: readonly WritingRow[], failures: Rows = [], examined: Rows = []) => {
+  const submissions = new Map([...passes, ...failures, ...examined].map((row) => [row.id, row]));
+  const texts = Map.groupBy(writings, ({ id }) => id);
+  return [...submissions.values().map(submissionItem), ...texts.values().map(writingItem)];
+});
 
 function attemptItem(row: AttemptColumns): AttemptItem {
   const { attemptId: id, kata, incident, mode, number, end } = row;
   const [startedAt, deadlineAt, endedAt] = [new Date(row.startedMs), dateOf(row.deadlineMs), dateOf(row.endedMs)];
-  return { id, kata, incident, mode, number, startedAt, deadlineAt, endedAt, end };
+  return {
+    id,
+    kata,
+    incident,
+    mode,
+    number,
+    startedAt,
+    deadlineAt,
+    standardDeadlineAt: dateOf(row.standardMs),
+    endedAt,
+    end,
+  };
 }
 
 /** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
@@ -71,8 +87,9 @@ export function passItem(row: PassRow): SubmissionItem {
   };
 }
 
-function failureItem(row: FailureRow): SubmissionItem {
-  const results = row.stages.map((id, index) => ({ id, outcome: row.outcomes[index]! }));
+function submissionItem(row: SubmissionRow): SubmissionItem {
+  if (row.outcome === 'passed') return passItem(row);
+  const results = (row.outcomes ?? []).map((outcome, index) => ({ id: row.stages![index]!, outcome }));
   return { ...passItem(row), outcome: row.outcome, held: heldStages(findKata(row.kata), results) };
 }
 

@@ -11,34 +11,43 @@ export type AttemptColumns = Pick<AttemptItem, 'kata' | 'end' | 'mode' | 'number
   attemptId: string;
   startedMs: number;
   deadlineMs: number | null;
+  standardMs: number | null;
   endedMs: number | null;
 };
 
 /** Of the attempt `a`. */
 export const attemptColumns = Prisma.sql`a.id as "attemptId", a."end"::text, a.mode::text, a.number,
-  ${ms('a."startedAt"')} as "startedMs", ${ms('a."deadlineAt"')} as "deadlineMs", ${ms('a."endedAt"')} as "endedMs"`;
+  ${ms('a."startedAt"')} as "startedMs", ${ms('a."deadlineAt"')} as "deadlineMs", ${ms('a."endedAt"')} as "endedMs",
+  ${ms('a."standardDeadlineAt"')} as "standardMs"`;
 
 export type PassRow = AttemptColumns &
   Pick<SubmissionItem, 'id' | 'language' | 'pastedPercent' | 'part'> & { accountId: string; atMs: number };
 
+export type SubmissionRow = PassRow & {
+  outcome: SubmissionItem['outcome'];
+  /** The ids of a failure's stages, and their outcomes in the same order. */
+  stages?: string[] | null;
+  outcomes?: string[] | null;
+};
+
+/** Of the submission `s` and its attempt `a`. */
+const submissionColumns = Prisma.sql`a."accountId", s.id, s.kata, ${ms('s."createdAt"')} as "atMs", s.language,
+  coalesce(s.outcome, s.state::text) as outcome, s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}`;
+
+const stageColumns = Prisma.sql`s.outline->'stages' as stages, s.progress->'stages' as outcomes`;
+
 /**
  * Reads the first pass per language of each attempt that has a clock, because a course may count only some languages.
+ * Likewise the first that may yet be a pass, since it waits for its verdict or met an error of ours.
  */
-export const readPasses = rowsByLearner<PassRow>(
+export const readPasses = rowsByLearner<SubmissionRow>(
   (ids) => Prisma.sql`
-    select distinct on (a.id, s.language) a."accountId", s.id, s.kata, ${ms('s."createdAt"')} as "atMs", s.language,
-      s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}
+    select distinct on (a.id, s.language, s.outcome) ${submissionColumns}
     from "Submission" s join "Attempt" a on a.id = s."attemptId"
-    where a."accountId" = any(${ids}) and s.outcome = 'passed' and a.mode <> 'practice'
-    order by a.id, s.language, s."createdAt", s.id`,
+    where s."accountId" = any(${ids}) and (s.outcome in ('passed', 'internal-error') or s.outcome is null)
+      and a.mode <> 'practice'
+    order by a.id, s.language, s.outcome, s."createdAt", s.id`,
 );
-
-export type FailureRow = PassRow & {
-  outcome: SubmissionItem['outcome'];
-  /** The ids of its verdict's stages, and their outcomes in the same order. */
-  stages: string[];
-  outcomes: string[];
-};
 
 /** The condition of the index `Submission_shares_idx`. */
 const holdsAStage = Prisma.sql`"judgedPart" is null and progress->'stages'->>0 = 'held'`;
@@ -48,20 +57,27 @@ const holdsAStage = Prisma.sql`"judgedPart" is null and progress->'stages'->>0 =
  * would not do, because that may come after the time limit, or after the learner left. A pass in time makes its
  * language's failures needless, unless the learner had left a cohort by then.
  */
-export const readFailures = rowsByLearner<FailureRow>(
+export const readFailures = rowsByLearner<SubmissionRow>(
   (ids) => Prisma.sql`
     with unpassed as materialized (
       select distinct "accountId", kata, language from "Submission" where "accountId" = any(${ids}) and ${holdsAStage}
       except select s."accountId", s.kata, s.language from "Submission" s join "Attempt" a on a.id = s."attemptId"
       where s."accountId" = any(${ids}) and outcome = 'passed' and "judgedPart" is null
-        and a.mode <> 'practice' and s."createdAt" <= a."deadlineAt"
+        and a.mode <> 'practice' and s."createdAt" <= coalesce(a."standardDeadlineAt", a."deadlineAt")
         and not exists (select from "Membership" where "accountId" = s."accountId" and "leftAt" <= s."createdAt"))
-    select distinct on (a.id, s.language, stages, outcomes) a."accountId", s.id, s.kata, s.language, s.outcome,
-      ${ms('s."createdAt"')} as "atMs", s.outline->'stages' as stages, s.progress->'stages' as outcomes,
-      s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}
+    select distinct on (a.id, s.language, stages, outcomes) ${submissionColumns}, ${stageColumns}
     from unpassed join "Submission" s using ("accountId", kata, language) join "Attempt" a on a.id = s."attemptId"
     where a.mode <> 'practice' and ${holdsAStage}
     order by a.id, s.language, stages, outcomes, s."createdAt", s.id`,
+);
+
+/** Reads each sitting's first submission with the same outcome and stages. No pass elsewhere makes them needless. */
+export const readExamined = rowsByLearner<SubmissionRow>(
+  (ids) => Prisma.sql`
+    select distinct on (a.id, s.outcome, stages, outcomes) ${submissionColumns}, ${stageColumns}
+    from "Attempt" a join "Submission" s on s."attemptId" = a.id
+    where a."accountId" = any(${ids}) and a.sitting is not null
+    order by a.id, s.outcome, stages, outcomes, s."createdAt", s.id`,
 );
 
 export interface ReviewRow {

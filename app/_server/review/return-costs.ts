@@ -19,7 +19,7 @@ export interface ReturnCost {
   outOf: number;
 }
 
-/** One for each of the reviewer's cohorts that sets the kata, and in which the writer has a grade. */
+/** One for each of the reviewer's cohorts that sets the kata but not as an exam, and in which the writer has a grade. */
 export async function listReturnCosts(writing: WritingDetail): Promise<ReturnCost[]> {
   if (!writing.may.review) return [];
   const costs = await Promise.all(writing.cohorts.map((cohort) => costIn(cohort, writing)));
@@ -31,9 +31,9 @@ async function costIn(
   { id: textId, writerId, kata }: WritingDetail,
 ): Promise<ReturnCost | null> {
   const course = await readCourse(database(), id);
-  if (!course.katas.some((set) => set.kata === kata)) return null;
+  if (!course.katas.some((set) => set.kata === kata && !set.exam)) return null;
   const enrolment = (await readEnrolments(database(), { id, zone: course.zone }, [writerId])).get(writerId);
-  if (enrolment === undefined) return null;
+  if (enrolment === undefined || enrolment.examsOnly) return null;
   const work = (await readWork(database(), await readVersions(database(), [writerId]), course)).get(writerId) ?? [];
   const review: InstructorReview = {
     outcome: 'returned',

@@ -68,7 +68,12 @@ async function readAttempts(accountId: string, kata: string | null): Promise<Att
     where: { accountId, ...(kata !== null && { kata }) },
     orderBy: [{ startedAt: 'asc' }, { id: 'asc' }],
   });
-  return rows.map((row) => ({ ...attemptFields(row), endedAt: row.endedAt, end: row.end && endOf(row.end) }));
+  return rows.map((row) => ({
+    ...attemptFields(row),
+    endedAt: row.endedAt,
+    end: row.end && endOf(row.end),
+    ...(row.standardDeadlineAt && { standardDeadlineAt: row.standardDeadlineAt }),
+  }));
 }
 
 type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &

@@ -1,0 +1,118 @@
+/** What an exam earns: the best timely verdict of one sitting in this cohort, and nothing else. Pure. */
+import { arrivedInTime } from '#contract/attempt/attempt.ts';
+import { findKata } from '../catalogue.ts';
+import type { SubmissionItem, WorkItem } from '../standing/work.ts';
+import type { SetKata } from './course.ts';
+import { fractionEarned, type Credit } from './credit.ts';
+import type { DatedCourse } from './due.ts';
+import type { Adjustment, Enrolment, Sitting } from './enrolment.ts';
+import { examOf, type ExamState } from './exam.ts';
+import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
+import { roundPoints } from './points.ts';
+import type { Shares } from './shares.ts';
+
+/** What an exam's points rest on. */
+export interface ExamBasis {
+  /** Of the latest sitting, or of the one to come. `missed` means absent. */
+  state: ExamState['kind'];
+  /** The number of the sitting that counts, and below it its attempt's id. Null until the learner starts. */
+  sitting: number | null;
+  attempt: string | null;
+  /** The id of its best timely submission. Null if none has a verdict. */
+  submission: string | null;
+}
+
+interface ExamCredit extends Credit {
+  exam: ExamBasis;
+  /** Those that still count. A resit replaces the whole earlier grade, with any points that an instructor had set. */
+  adjustments: readonly Adjustment[];
+}
+
+/** One sitting's result so far. */
+interface Result {
+  sitting: Sitting;
+  best: SubmissionItem | undefined;
+  /** Nothing beats a pass, so no other verdict is awaited beside one. */
+  awaited: Pending | undefined;
+}
+
+/** `work` is all of the learner's own: a sitting counts even after they left, and in any language that it accepted. */
+export function examCreditOf(
+  work: readonly WorkItem[],
+  { kata, points, partial }: SetKata,
+  course: DatedCourse,
+  learner: Enrolment,
+  nowMs: number,
+): ExamCredit {
+  const { kind } = examOf(kata, course, learner, nowMs)!.state;
+  const results = learner.sittings.filter((one) => one.kata === kata).map((one) => resultOf(one, work));
+  const counted = results.findLast(isJudged) ?? results[0];
+  const best = counted?.best;
+  const state = best?.outcome === 'passed' ? 'met' : 'open';
+  const shares = partial && best ? sharesIn(best) : null;
+  const adjustments = learner.adjustments.filter(
+    (one) => one.kata === kata && one.points !== null && !isResitSince(one, counted),
+  );
+
+  const pendingNow = (): Pending | undefined => {
+    const set = adjustments.at(-1);
+    if (set ? set.points === points || !isResitSince(set, results.at(-1)) : state === 'met') return undefined;
+    if (kind === 'running') return 'attempt';
+    if (kind === 'due') return 'window';
+    if (counted) return results.slice(results.indexOf(counted)).findLast(({ awaited }) => awaited)?.awaited;
+    if (kind === 'missed') return undefined;
+    return nowMs < course.windows.find((one) => one.kata === kata)!.opensMs ? 'exam-ahead' : 'window';
+  };
+  return {
+    kata,
+    outOf: points,
+    earned: roundPoints(points * fractionEarned({ state, shares })),
+    state,
+    missing: [],
+    shares,
+    metMs: best?.outcome === 'passed' ? best.at.getTime() : null,
+    submittedMs: best?.at.getTime() ?? null,
+    sharedMs: null,
+    pending: pendingNow(),
+    adjustments,
+    exam: {
+      state: kind,
+      sitting: counted?.sitting.number ?? null,
+      attempt: counted?.sitting.attempt ?? null,
+      submission: best?.id ?? null,
+    },
+  };
+}
+
+/** A resit that submitted nothing has no verdict, so it replaces no grade: its browser may never have worked. */
+const isJudged = ({ sitting, best, awaited }: Result): boolean =>
+  sitting.endedMs !== null && best !== undefined && awaited === undefined;
+
+const isResitSince = ({ atMs }: Adjustment, result: Result | undefined): boolean =>
+  result !== undefined && result.sitting.number > 1 && result.sitting.startedMs > atMs;
+
+function resultOf(sitting: Sitting, work: readonly WorkItem[]): Result {
+  const deadlineAt = new Date(sitting.deadlineMs);
+  const timely = work
+    .filter((item) => item.kind === 'submission')
+    .filter(({ attempt, at }) => attempt.id === sitting.attempt && arrivedInTime(deadlineAt, at));
+  const [best] = timely
+    .filter((one) => !isUnjudged(one))
+    .toSorted((one, other) => heldIn(other) - heldIn(one) || one.at.getTime() - other.at.getTime());
+  return { sitting, best, awaited: best?.outcome === 'passed' ? undefined : pendingAmong(timely) };
+}
+
+/** A kata's part is a single stage. */
+function stagesIn({ kata: slug, attempt }: SubmissionItem): number {
+  const { fromMemory, stages } = findKata(slug)!;
+  return fromMemory && attempt.mode === 'from-memory' ? 1 : (stages?.length ?? 1);
+}
+
+/** Only a pass holds every stage. */
+const heldIn = (submission: SubmissionItem): number =>
+  submission.outcome === 'passed' ? stagesIn(submission) : Math.min(submission.held ?? 0, stagesIn(submission) - 1);
+
+function sharesIn(best: SubmissionItem): Shares {
+  const held = heldIn(best);
+  return { held, stages: stagesIn(best), rest: null, submission: held > 0 ? best.id : null };
+}
