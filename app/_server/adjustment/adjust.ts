@@ -33,7 +33,7 @@ export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> 
     const chosen = ids.flatMap((id) => learners.get(id) ?? []).filter(isAdjustable);
     if (chosen.length < ids.length)
       return refused('Nothing was saved. A learner you chose is no longer in this cohort.');
-    const ungraded = chosen.filter(({ grades }) => grades === null);
+    const ungraded = chosen.filter((learner) => gradeIn(learner, set) === null);
     if (given.points !== null && ungraded.length > 0)
       return refused(`Only learners who share their work can get points. Leave out ${named(ungraded)}.`);
 

@@ -43,7 +43,7 @@ export const isAdjustable = ({ removed, leftMs, grades }: Learner): boolean =>
   !removed && (leftMs === null || grades !== null);
 
 export const gradeIn = ({ grades }: Learner, set: SetKata): Grade | null =>
-  grades?.find(({ kata }) => kata === set.kata) ?? null;
+  grades?.find(({ kata, hidden }) => kata === set.kata && !hidden) ?? null;
 
 /** Oldest first. */
 export const adjustmentsIn = ({ adjustments }: Learner, set: SetKata): NonNullable<Learner['adjustments']> =>

@@ -109,7 +109,7 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
 const presentOf = (learner: Learner, set: SetKata, zone: string): Present => ({
   points: gradeIn(learner, set)?.points ?? null,
   due: typedDueIn(learner, set),
-  adjusted: adjustmentsIn(learner, set).some(({ points }) => points !== null),
+  adjusted: (gradeIn(learner, set)?.adjustments ?? adjustmentsIn(learner, set)).some(({ points }) => points !== null),
   mark: markOf(learner, set, zone),
 });
 

@@ -40,39 +40,46 @@ export function AdjustFields({ typed, kata, zone, invalid, onType }: AdjustField
             />
           </label>
           <p id={`${id}-points`} className="hint">
-            They replace what the work earns, and later work won’t change them.
+            They replace what the work earns, and{' '}
+            {kata?.exam ? 'stand until a resit is judged' : 'later work won’t change them'}.
           </p>
         </div>
-        <div>
-          <div className="grid grid-cols-[minmax(0,5fr)_minmax(0,4fr)] gap-2">
-            <label className="field">
-              <span className="field-label">Due date</span>
-              <input
-                name="due"
-                type="date"
-                min="2000-01-01"
-                max="2099-12-31"
-                className="input px-2"
-                value={typed.day}
-                onChange={({ target }) => onType({ day: target.value })}
-                {...about('due')}
-              />
-            </label>
-            <label className="field">
-              <span className="field-label">Time</span>
-              <input
-                type="time"
-                className="input px-2"
-                value={timeIn(typed, kata)}
-                onChange={({ target }) => onType({ time: target.value })}
-                {...about('due')}
-              />
-            </label>
+        {kata?.exam ? (
+          <p className="hint wide:mt-6">
+            An exam has no personal due time. To give a learner another window or a resit, go to the exam’s room.
+          </p>
+        ) : (
+          <div>
+            <div className="grid grid-cols-[minmax(0,5fr)_minmax(0,4fr)] gap-2">
+              <label className="field">
+                <span className="field-label">Due date</span>
+                <input
+                  name="due"
+                  type="date"
+                  min="2000-01-01"
+                  max="2099-12-31"
+                  className="input px-2"
+                  value={typed.day}
+                  onChange={({ target }) => onType({ day: target.value })}
+                  {...about('due')}
+                />
+              </label>
+              <label className="field">
+                <span className="field-label">Time</span>
+                <input
+                  type="time"
+                  className="input px-2"
+                  value={timeIn(typed, kata)}
+                  onChange={({ target }) => onType({ time: target.value })}
+                  {...about('due')}
+                />
+              </label>
+            </div>
+            <p id={`${id}-due`} className="hint">
+              Leave both empty to keep the due time. Times are {placeOf(zone)}, and extra minutes come on top.
+            </p>
           </div>
-          <p id={`${id}-due`} className="hint">
-            Leave both empty to keep the due time. Times are {placeOf(zone)}, and extra minutes come on top.
-          </p>
-        </div>
+        )}
       </div>
       <div>
         <label className="field-label" htmlFor={id}>

@@ -22,6 +22,8 @@ export interface AdjustFormProps {
   cohort: string;
   /** The only learner, on their own page. */
   account: string | undefined;
+  /** It gets the focus. */
+  firstField: AdjustmentFault['field'];
   choices: Choices;
   /** Undefined until the instructor chooses one. */
   kata: KataChoice | undefined;
@@ -38,12 +40,22 @@ type Outcome =
 const focusIn = (form: HTMLFormElement | null, field: AdjustmentFault['field']): void =>
   form?.querySelector<HTMLElement>(`[name="${field}"]`)?.focus();
 
-export function AdjustForm({ cohort, account, choices, kata, typed, onType, reload, onClose }: AdjustFormProps) {
+export function AdjustForm({
+  cohort,
+  account,
+  firstField,
+  choices,
+  kata,
+  typed,
+  onType,
+  reload,
+  onClose,
+}: AdjustFormProps) {
   const router = useRouter();
   const form = useRef<HTMLFormElement>(null);
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const [sending, startSending] = useTransition();
-  useEffect(() => focusIn(form.current, 'kata'), []);
+  useEffect(() => focusIn(form.current, firstField), [firstField]);
   const chosen = choices.learners.filter(({ id }) => account !== undefined || typed.ticked.has(id));
   const refusal = outcome?.kind === 'refused' ? outcome : null;
 

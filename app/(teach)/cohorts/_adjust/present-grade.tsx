@@ -16,9 +16,11 @@ export function PresentGrade({ learner, kata, today }: PresentGradeProps) {
         {points === null ? 'Not shared' : `${points} of ${kata.points}`}
         {adjusted && <span className="font-normal text-ink-2">, adjusted</span>}
       </span>{' '}
-      <span className={`text-12 ${due === kata.due ? 'text-ink-3' : 'font-medium'}`}>
-        {due === null ? 'no due date' : `due ${wallWords(due, today)}`}
-      </span>
+      {!kata.exam && (
+        <span className={`text-12 ${due === kata.due ? 'text-ink-3' : 'font-medium'}`}>
+          {due === null ? 'no due date' : `due ${wallWords(due, today)}`}
+        </span>
+      )}
     </>
   );
 }

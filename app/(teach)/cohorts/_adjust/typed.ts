@@ -31,6 +31,7 @@ export function timeIn({ day, time }: Typed, kata: KataChoice | undefined): stri
 
 /** A time without its day is sent as it is, and refused: ignoring it would save less than the dialog shows. */
 function dueIn(typed: Typed, kata: KataChoice): string {
+  if (kata.exam) return '';
   const time = timeIn(typed, kata);
   return typed.day === '' && time === '' ? '' : `${typed.day}T${time}`;
 }
