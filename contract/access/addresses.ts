@@ -2,7 +2,7 @@
  * What each role gets at every page and route. Pages are named by their folders, and routes by their methods too. A
  * unit test checks that every address has a row, and a browser test checks each cell against the site.
  */
-import { all, managers, readers, rowOf, type Role, type Row } from './roles.ts';
+import { all, despiteExam, managers, partOfExam, readers, rowOf, type Role, type Row } from './roles.ts';
 
 /**
  * `sign-in`: a redirect to sign in, which leads back. `elsewhere`: a redirect to another page, which checks access
@@ -18,6 +18,7 @@ const api = (some: readonly Role[]): Row<Answer> =>
 const download = (some: readonly Role[]): Row<Answer> => rowOf<Answer>('not-found', all(some, 'opens'));
 
 const anybody = rowOf<Answer>('opens');
+const always = despiteExam(anybody);
 const visitorsPage = rowOf<Answer>('elsewhere', { 'signed out': 'opens' });
 const accountsPage = page({}, 'opens');
 const accountsApi = rowOf<Answer>('opens', { 'signed out': 'refused' });
@@ -29,26 +30,26 @@ const levelsApi = rowOf<Answer>('refused', all(instructors, 'opens'));
 
 export const addresses: Readonly<Record<string, Row<Answer>>> = {
   // For anybody.
-  '/set-up': anybody,
-  '/sign-in': visitorsPage,
-  '/sign-up': visitorsPage,
-  'GET /sign-on': rowOf<Answer>('elsewhere'),
-  'GET /sign-on/back': rowOf<Answer>('elsewhere'),
+  '/set-up': always,
+  '/sign-in': despiteExam(visitorsPage),
+  '/sign-up': despiteExam(visitorsPage),
+  'GET /sign-on': despiteExam(rowOf<Answer>('elsewhere')),
+  'GET /sign-on/back': despiteExam(rowOf<Answer>('elsewhere')),
   // It opens only for a person who has just come from the provider: thisArrival (sign-on/cookies.ts).
-  '/sign-on/account': rowOf<Answer>('elsewhere'),
-  '/sign-on/failed': anybody,
-  '/password': anybody,
-  '/password/[token]': anybody,
+  '/sign-on/account': despiteExam(rowOf<Answer>('elsewhere')),
+  '/sign-on/failed': always,
+  '/password': always,
+  '/password/[token]': always,
   '/records/[token]': anybody,
   '/invited/[code]': anybody,
-  'GET /api/auth/[...nextauth]': anybody,
-  'POST /api/auth/[...nextauth]': anybody,
-  'GET /api/health': anybody,
-  'GET /api/ready': anybody,
+  'GET /api/auth/[...nextauth]': always,
+  'POST /api/auth/[...nextauth]': always,
+  'GET /api/health': always,
+  'GET /api/ready': always,
 
   // For this machine, or a caller with the token. An account makes no difference: metricsAccess
   // (installation/monitor-requests.ts).
-  'GET /metrics': anybody,
+  'GET /metrics': always,
 
   // For everybody with an account, about their own work alone.
   // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches.
@@ -64,7 +65,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/join': accountsPage,
   '/join/[code]': accountsPage,
   '/katas': accountsPage,
-  '/katas/[slug]': accountsPage,
+  '/katas/[slug]': partOfExam(accountsPage),
   // It shows solutions only to instructors, and after one's own pass: accessToSolutions (solution/policy.ts).
   '/katas/[slug]/passed': accountsPage,
   '/katas/outage-postmortem': accountsPage,
@@ -74,10 +75,14 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /settings/data': accountsPage,
   '/spotting': accountsPage,
   '/standing': accountsPage,
-  'POST /api/submissions': accountsApi,
-  'POST /api/runs': accountsApi,
-  'POST /api/inspections': accountsApi,
-  'GET /api/katas/[slug]/submissions': accountsApi,
+  'POST /api/submissions': partOfExam(accountsApi),
+  'POST /api/runs': partOfExam(accountsApi),
+  'POST /api/inspections': partOfExam(accountsApi),
+  'GET /api/katas/[slug]/submissions': partOfExam(accountsApi),
+
+  // The way to one's running exam, where another session waits. Without an exam, the page leads home.
+  '/exam': despiteExam(page({}, 'elsewhere')),
+  'POST /api/exam/presence': despiteExam(accountsApi),
 
   // Levels open with their kata's solutions: askForLevel (level/policy.ts). These rows are for a kata that nobody passed.
   '/break-it/[kata]/[level]': page(all(instructors, 'opens'), 'elsewhere'),
@@ -96,15 +101,15 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/submissions/[id]/compare/[other]': readersPage,
   '/submissions/[id]/executions/[name]': readersPage,
   'GET /submissions/[id]/source': download(readers),
-  'GET /api/attempts/[id]': api(readers),
-  'GET /api/attempts/[id]/events': api(readers),
-  'GET /api/submissions/[id]/events': api(readers),
+  'GET /api/attempts/[id]': partOfExam(api(readers)),
+  'GET /api/attempts/[id]/events': partOfExam(api(readers)),
+  'GET /api/submissions/[id]/events': partOfExam(api(readers)),
   'GET /api/submissions/[id]/conversations/events': api(readers),
-  'GET /api/drafts/[attempt]': api(readers),
+  'GET /api/drafts/[attempt]': partOfExam(api(readers)),
 
   // Only the learner sees their runs and standalone drafts, and only the learner saves.
-  'GET /api/runs/[id]/events': api(['owner']),
-  'PUT /api/drafts/[attempt]': api(['owner']),
+  'GET /api/runs/[id]/events': partOfExam(api(['owner'])),
+  'PUT /api/drafts/[attempt]': partOfExam(api(['owner'])),
   'GET /api/drafts/leisure/[kind]/[of]': api(['owner']),
   'PUT /api/drafts/leisure/[kind]/[of]': api(['owner']),
 
@@ -117,7 +122,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/reviews/[id]': managersPage,
 
   // The API, where a role is a token's owner and no cookie counts. contract/api/operations.ts names the scopes.
-  'GET /api/v1/openapi.json': anybody,
+  'GET /api/v1/openapi.json': always,
   'GET /api/v1/me': accountsApi,
   'GET /api/v1/katas': accountsApi,
   'GET /api/v1/standing': accountsApi,
@@ -136,6 +141,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/cohorts/[id]/break-it': managersPage,
   '/cohorts/[id]/concepts': managersPage,
   '/cohorts/[id]/dates': managersPage,
+  '/cohorts/[id]/exams/[kata]': managersPage,
+  '/cohorts/[id]/exams/[kata]/[account]': managersPage,
   '/cohorts/[id]/incidents': managersPage,
   '/cohorts/[id]/incidents/[own]': managersPage,
   '/cohorts/[id]/learners/[account]': managersPage,

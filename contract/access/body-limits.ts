@@ -41,6 +41,7 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/v1/submissions': workLimit,
   'POST /api/runs': workLimit,
   'POST /api/inspections': sourceLimit,
+  'POST /api/exam/presence': usualLimit,
   'POST /api/levels/[kata]/[level]/wins': usualLimit,
   'POST /api/levels/[kata]/[level]/positions': usualLimit,
   'POST /api/publications/[incident]': reportLimit,
@@ -51,8 +52,9 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   '/writings/[id]/again': workLimit,
   '/reviews/[id]': workLimit,
   '/cohorts/[id]/incidents/[own]': workLimit,
-  // An adjustment may name everyone on a roster.
+  // An adjustment, or a grant of time in an exam, may name everyone on a roster.
   '/cohorts/[id]': rosterLimit,
+  '/cohorts/[id]/exams/[kata]': rosterLimit,
   '/cohorts/[id]/people': rosterLimit,
 };
 

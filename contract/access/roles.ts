@@ -17,12 +17,40 @@ export const roles = [
 
 export type Role = (typeof roles)[number];
 
-/** A cell for each role. */
-export type Row<Cell> = readonly [Cell, Cell, Cell, Cell, Cell, Cell, Cell];
+/** The ways in which an account can ask while it sits an exam. They replace whichever role it has otherwise. */
+export const examRoles = [
+  /** The exam's session, about the exam's own kata, attempt, draft, submission or run. */
+  'seated',
+  /** The exam's session, about anything else, such as earlier work. */
+  'straying',
+  /** Another session of the account, which no instructor has admitted. */
+  'waiting',
+  /** One of the account's tokens. Outside the API, it counts as signed out. */
+  'token',
+] as const;
 
-/** A row in which every role gets `usual`, apart from the exceptions. */
+export type ExamRole = (typeof examRoles)[number];
+
+/** A cell for each role, and the exam roles that get through. A page sends the others to `/exam`, and the rest refuse. */
+export type Row<Cell> = readonly [Cell, Cell, Cell, Cell, Cell, Cell, Cell] & {
+  readonly duringExam: readonly ExamRole[];
+};
+
+const letThrough = <Cell>(cells: readonly Cell[], duringExam: readonly ExamRole[]): Row<Cell> =>
+  Object.assign([...cells], { duringExam }) as unknown as Row<Cell>;
+
+/** A row in which every role gets `usual`, apart from the exceptions. It is closed during an exam. */
 export const rowOf = <Cell>(usual: Cell, exceptions: Partial<Record<Role, Cell>> = {}): Row<Cell> =>
-  roles.map((role) => exceptions[role] ?? usual) as unknown as Row<Cell>;
+  letThrough(
+    roles.map((role) => exceptions[role] ?? usual),
+    [],
+  );
+
+/** A learner needs this row to sit an exam. Its code asks for a `'seated'` actor, and keeps them to their seat. */
+export const partOfExam = <Cell>(row: Row<Cell>): Row<Cell> => letThrough(row, ['seated']);
+
+/** An exam does not close this row, so it must show nothing that helps with one. */
+export const despiteExam = <Cell>(row: Row<Cell>): Row<Cell> => letThrough(row, examRoles);
 
 /** Exceptions for `rowOf`: these roles get `cell`. */
 export const all = <Cell>(some: readonly Role[], cell: Cell): Partial<Record<Role, Cell>> =>

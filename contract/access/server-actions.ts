@@ -3,7 +3,7 @@
  * caller's own if it takes no target. A unit test checks that every action has a row, and a database test calls them
  * all.
  */
-import { all, managers, readers, roles, rowOf, type Role, type Row } from './roles.ts';
+import { all, despiteExam, managers, partOfExam, readers, roles, rowOf, type Role, type Row } from './roles.ts';
 
 /** `sign-in`: leads to the page to sign in. */
 export type Effect = 'done' | 'refused' | 'sign-in';
@@ -19,17 +19,17 @@ const formOf = (some: readonly Role[]): Row<Effect> =>
 
 export const serverActions = {
   // For anybody; once there is an operator, no link makes another.
-  'account/signUp': doneBy(roles),
-  'account/setUp': doneBy([]),
+  'account/signUp': despiteExam(doneBy(roles)),
+  'account/setUp': despiteExam(doneBy([])),
 
   // Only for a person who has just come from the provider: thisArrival (sign-on/cookies.ts). No role is enough.
-  'sign-on/signUpBySignOn': doneBy([]),
-  'sign-on/linkSignOn': doneBy([]),
-  'roster/signOnByLink': doneBy([]),
+  'sign-on/signUpBySignOn': despiteExam(doneBy([])),
+  'sign-on/linkSignOn': despiteExam(doneBy([])),
+  'roster/signOnByLink': despiteExam(doneBy([])),
 
   // For a lost password. A request never reveals whether the account exists, and a guessed link fails.
-  'account/requestPasswordByForm': doneBy(roles),
-  'account/setPasswordByLink': doneBy([]),
+  'account/requestPasswordByForm': despiteExam(doneBy(roles)),
+  'account/setPasswordByLink': despiteExam(doneBy([])),
 
   // For everybody with an account, about themselves alone.
   'account/signOutEverywhere': formOf(signedIn),
@@ -43,8 +43,8 @@ export const serverActions = {
   'attempt/startAttempt': doneBy(signedIn),
   'attempt/postStart': doneBy(signedIn),
   'token/createTokenByForm': formOf(signedIn),
-  'submission/submitSolution': doneBy(signedIn),
-  'submission/requestRun': doneBy(signedIn),
+  'submission/submitSolution': partOfExam(doneBy(signedIn)),
+  'submission/requestRun': partOfExam(doneBy(signedIn)),
   'writing/submitExplanation': doneBy(signedIn),
   'spotting/submitSpotting': doneBy(signedIn),
   'publication/checkQuotation': doneBy(signedIn),
@@ -56,9 +56,9 @@ export const serverActions = {
   'mail/sendTestByForm': formOf(['operator']),
 
   // Only for the owner, shared or not: mayWorkAt (attempt/policy.ts), or a lookup among the caller's own rows.
-  'attempt/endAttempt': doneBy(['owner']),
-  'attempt/openHint': doneBy(['owner']),
-  'attempt/compareCopy': doneBy(['owner']),
+  'attempt/endAttempt': partOfExam(doneBy(['owner'])),
+  'attempt/openHint': partOfExam(doneBy(['owner'])),
+  'attempt/compareCopy': partOfExam(doneBy(['owner'])),
   'writing/submitRevision': doneBy(['owner']),
   'token/revokeTokenByForm': formOf(['owner']),
   'record/makeOwnRecord': doneBy(['owner']),
@@ -103,7 +103,7 @@ export const serverActions = {
   'roster/removeInvitationByForm': formOf(managers),
   'roster/mailInvitationsByForm': formOf(managers),
   'roster/mailInvitationByForm': formOf(managers),
-  'roster/signUpByLink': doneBy(roles),
+  'roster/signUpByLink': despiteExam(doneBy(roles)),
   'roster/joinByLink': formOf(signedIn.filter((role) => !instructors.includes(role))),
 
   // What a cohort works on, when, and for how long: mayManageCohort (cohort/policy.ts).
