@@ -10,7 +10,7 @@ import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { answerForm, type Outcome } from '../request/form-action.ts';
 import { answerJson } from '../request/json-action.ts';
-import { requireActor, currentActor, type Actor } from '../session/session.ts';
+import { requireActor, currentCaller, type Actor } from '../session/session.ts';
 import { answerSharing } from './agreement.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
 import {
@@ -161,7 +161,7 @@ const appointment = z.object({ cohort, email: emailSchema });
 
 /** Looks up the account with this email, for an actor who may appoint instructors in the cohort. Changes nothing. */
 export async function findAppointeeByEmail(given: { cohort: string; email: string }): Promise<Found> {
-  return answerJson({ schema: appointment, act: find }, await currentActor(), given);
+  return answerJson({ schema: appointment, act: find }, await currentCaller(), given);
 }
 
 async function find(actor: Actor, { cohort, email }: z.infer<typeof appointment>): Promise<Found> {

@@ -3,10 +3,12 @@ import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
 const locks = {
-  /** For archiving and the like. It keeps out both others. */
+  /** For archiving and the like. It keeps out all others. */
   whole: Prisma.sql`for update`,
   /** For one change of the course or the grades at a time, while the class works on. */
   grades: Prisma.sql`for no key update`,
+  /** For starting an exam, any number at a time. It keeps the course as it is. */
+  course: Prisma.sql`for share`,
   /** For changes of memberships, any number at a time. */
   member: Prisma.sql`for key share`,
 };

@@ -11,19 +11,19 @@ import {
 import type { CohortDone } from '../cohort/cohorts.ts';
 import type { Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
-import { currentActor } from '../session/session.ts';
+import { currentCaller } from '../session/session.ts';
 import { removeWindow, setWindow } from './change-window.ts';
 import { selectWindows, type Windows } from './select-windows.ts';
 
 /** Changes nothing. */
 export async function loadWindows(given: ExamKey): Promise<Windows | Refused> {
-  return answerJson({ schema: examSchema, act: selectWindows }, await currentActor(), given);
+  return answerJson({ schema: examSchema, act: selectWindows }, await currentCaller(), given);
 }
 
 export async function setExamWindow(given: NewWindow): Promise<CohortDone> {
-  return answerJson({ schema: newWindowSchema, limit: 'adjustments', act: setWindow }, await currentActor(), given);
+  return answerJson({ schema: newWindowSchema, limit: 'adjustments', act: setWindow }, await currentCaller(), given);
 }
 
 export async function removeExamWindow(given: WindowKey): Promise<CohortDone> {
-  return answerJson({ schema: windowKeySchema, limit: 'adjustments', act: removeWindow }, await currentActor(), given);
+  return answerJson({ schema: windowKeySchema, limit: 'adjustments', act: removeWindow }, await currentCaller(), given);
 }

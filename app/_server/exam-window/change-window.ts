@@ -67,7 +67,7 @@ async function holdWindow(
   change: (transaction: Transaction, holder: Holder, zone: string) => Promise<CohortDone>,
 ): Promise<CohortDone> {
   if ((await selectManagedCohort(actor, key.cohort)) === null) return refused(missing.cohort);
-  return holdCohort(key.cohort, 'whole', async (transaction, isOpen) => {
+  return holdCohort(key.cohort, 'grades', async (transaction, isOpen) => {
     if (!isOpen) return archived;
     const { katas, zone } = await readCourse(transaction, key.cohort);
     if (!katas.some(({ kata, exam }) => kata === key.kata && exam)) return noExam;
