@@ -1,6 +1,8 @@
 /**
  * The work that stays with a cohort after a learner has left, if they agreed to that: what they submitted for its set
  * katas while they were a member. An attempt's page is no part of it, because it shows drafts and later work.
+ *
+ * A sitting always stays, drafts and all: the learner agreed to that by starting it.
  */
 import { courseOf } from '#content/course/course.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -20,6 +22,8 @@ export interface Submitted {
   accountId: string;
   kata: string;
   createdAt: Date;
+  /** Without it, the work does not count as part of a sitting. */
+  attemptId?: string | null;
 }
 
 export const isKept = (kept: Kept, work: Omit<Submitted, 'accountId'>): boolean =>
@@ -56,10 +60,43 @@ export async function listKept(actor: Actor, accountId: string): Promise<(Kept &
   }));
 }
 
+/** Matches the sittings of the exams that the actor manages. */
+export const satFor = (actor: Actor): Prisma.AttemptWhereInput => ({
+  sitting: { not: null },
+  examCohort: managedBy(actor),
+});
+
+type OwnedAttempt = { id: string; accountId: string };
+
+async function selectSitter(actor: Actor, { id, accountId }: OwnedAttempt): Promise<WorkOwner | null> {
+  if (actor.id === accountId) return null;
+  const row = await database().attempt.findFirst({
+    where: { id, ...satFor(actor) },
+    select: { kata: true, account: { select: { name: true } }, examCohort: { select: { id: true, name: true } } },
+  });
+  return row && { id: accountId, name: row.account.name, cohort: row.examCohort!, left: false, exam: row.kata };
+}
+
+/** Returns null unless the attempt's owner shares their work with the actor, or it is a sitting of the actor's exam. */
+export const selectAttemptOwner = async (actor: Actor, attempt: OwnedAttempt): Promise<WorkOwner | null> =>
+  (await selectWorkOwner(actor, attempt.accountId)) ?? selectSitter(actor, attempt);
+
+/** Matches the learner's submissions that stay with the actor's cohorts. Null if those keep nothing. */
+export async function whereStaying(actor: Actor, accountId: string): Promise<Prisma.Sql | null> {
+  const [kept, sittings] = await Promise.all([
+    listKept(actor, accountId),
+    database().attempt.findMany({ where: { accountId, ...satFor(actor) }, select: { id: true } }),
+  ]);
+  const conditions = [...kept.map(whereKept), ...sittings.map(({ id }) => Prisma.sql`"attemptId" = ${id}::uuid`)];
+  return conditions.length === 0 ? null : Prisma.join(conditions, ' or ', '(', ')');
+}
+
 /** Returns null unless the work's author shares it with the actor, or it has stayed with one of the actor's cohorts. */
 export async function selectSubmitter(actor: Actor, work: Submitted): Promise<WorkOwner | null> {
   const member = await selectWorkOwner(actor, work.accountId);
-  return member ?? (await listKept(actor, work.accountId)).find((kept) => isKept(kept, work))?.owner ?? null;
+  if (member !== null) return member;
+  const sitter = work.attemptId ? await selectSitter(actor, { id: work.attemptId, accountId: work.accountId }) : null;
+  return sitter ?? (await listKept(actor, work.accountId)).find((kept) => isKept(kept, work))?.owner ?? null;
 }
 
 export const seesSubmitted = async (actor: Actor, work: Submitted): Promise<boolean> =>

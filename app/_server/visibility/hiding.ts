@@ -1,25 +1,77 @@
-/** What an open from-memory attempt hides. Every query that returns old work checks this first. */
+/** What a from-memory attempt or an exam hides. Every query that returns old work checks this first. */
 import { cache } from 'react';
-import type { Prisma } from '#prisma/generated/client.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import type { Actor } from '../session/actor.ts';
-import type { Hiding } from './policy.ts';
+import { listDueHidings, nearWindows, type NearWindows } from './due-exams.ts';
+import { closingOf, type Hiding } from './policy.ts';
 
 /**
- * An attempt counts as open until its row says otherwise, so nothing has been revealed if time is granted at the last
- * moment. Read once per page.
+ * At most one per kata. An attempt counts as open until its row says otherwise, so nothing has been revealed if time is
+ * granted at the last moment. Read once per page.
  */
-export const listHidings = (actor: Actor): Promise<Hiding[]> => readHidings(actor.id);
+export const listHidings = (reader: { id: string }): Promise<Hiding[]> => readHidings(reader.id);
 
 const readHidings = cache(async (accountId: string): Promise<Hiding[]> => {
-  const rows = await database().attempt.findMany({
-    where: { accountId, mode: 'from_memory', endedAt: null },
-    select: { kata: true, id: true, startedAt: true },
-  });
-  return rows.map(({ kata, id, startedAt }) => ({ kata, attempt: id, since: startedAt }));
+  const [row] = await database().$queryRaw<[HidingRow]>`select ${hidingColumn(accountId)}`;
+  return hidingsFrom(accountId, row);
 });
+
+interface StoredAttempt {
+  kind: 'from-memory' | 'sitting' | 'trial';
+  kata: string;
+  attempt: string;
+  since: string;
+  fromMemory: boolean;
+}
+
+export interface HidingRow {
+  hiding: { attempts: StoredAttempt[] | null; windows: NearWindows };
+}
+
+/** With `hidingsFrom`, this is `listHidings` within a statement that a hot route makes anyway. */
+export const hidingColumn = (accountId: string): Prisma.Sql => Prisma.sql`json_build_object(
+  'windows', ${nearWindows(accountId)},
+  'attempts', (
+    select json_agg(json_build_object('kata', kata, 'attempt', id, 'since', "startedAt", 'fromMemory', mode = 'from-memory',
+      'kind', case when sitting is not null then 'sitting' when "examCohortId" is not null then 'trial' else 'from-memory' end))
+    from "Attempt" where "accountId" = ${accountId}::uuid and "endedAt" is null
+      and (mode = 'from-memory' or "examCohortId" is not null))) as hiding`;
+
+/** A sitting hides more than all the others together, so it replaces them. */
+export async function hidingsFrom(accountId: string, { hiding }: HidingRow): Promise<Hiding[]> {
+  const open: Hiding[] = (hiding.attempts ?? []).map((one) => ({ ...one, since: new Date(one.since) }));
+  const sitting = open.find(({ kind }) => kind === 'sitting');
+  if (sitting) return [sitting];
+  const due = await listDueHidings(accountId, hiding.windows);
+  return [...due, ...open.filter((one) => !due.some(({ kata }) => kata === one.kata))];
+}
 
 /** `maySeeOldWork` as a condition on attempts. */
 export const seenAttempts = (hidings: readonly Hiding[]): Prisma.AttemptWhereInput => ({
-  NOT: hidings.map(({ kata, attempt }) => ({ kata, id: { not: attempt } })),
+  NOT: closingOf(hidings).map((hiding) => ({
+    ...(hiding.kind !== 'sitting' && { kata: hiding.kata }),
+    ...(hiding.kind !== 'exam-due' && { id: { not: hiding.attempt } }),
+  })),
 });
+
+/**
+ * Lists what `maySeeOldWork` allows, in one statement unless an exam is due. `read` must apply the condition `seen` to
+ * its `"Submission"`, and select `column`.
+ */
+export async function readSeenSubmissions<Row>(
+  accountId: string,
+  read: (seen: Prisma.Sql, column: Prisma.Sql) => Promise<(Row & { near?: NearWindows })[]>,
+): Promise<Row[]> {
+  const seen = Prisma.sql`not exists (
+    select from "Attempt" as hiding
+    where hiding."accountId" = ${accountId}::uuid and hiding."endedAt" is null and hiding.id <> "Submission"."attemptId"
+      and (hiding.sitting is not null
+        or hiding.mode = 'from-memory' and hiding."examCohortId" is null and hiding.kata = "Submission".kata))`;
+  const column = Prisma.sql`${nearWindows(accountId)} as near`;
+  const all = await read(seen, column);
+  const closed = (await listDueHidings(accountId, all[0]?.near ?? null)).map(({ kata }) => kata);
+  const rows =
+    closed.length === 0 ? all : await read(Prisma.sql`${seen} and "Submission".kata <> all(${closed}::text[])`, column);
+  for (const row of rows) delete row.near;
+  return rows;
+}

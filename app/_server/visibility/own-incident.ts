@@ -3,7 +3,7 @@
  * learner's other cohorts learn only that it exists, and its state.
  */
 import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
-import { seesSubmitted, type Submitted } from '../cohort/kept-work.ts';
+import { seesSubmitted, selectAttemptOwner, type Submitted } from '../cohort/kept-work.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { managesIncident } from '../incident/select-own.ts';
@@ -11,12 +11,15 @@ import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 
 /** Whether sharing lets the actor read the text of someone else's attempt. */
-export const readsWork = async (actor: Actor, work: { accountId: string; incident: string | null }): Promise<boolean> =>
-  (await seesWorkOf(actor, work.accountId)) && (await knowsIncident(actor, work));
+export const readsWork = async (
+  actor: Actor,
+  work: { id: string; accountId: string; incident: string | null },
+): Promise<boolean> => (await selectAttemptOwner(actor, work)) !== null && (await knowsIncident(actor, work));
 
 /** The same for a submitted text, which may have stayed with a cohort that its writer has left. */
 export const readsWriting = async (actor: Actor, writing: Submitted & { incident: string | null }): Promise<boolean> =>
-  (await seesSubmitted(actor, writing)) && (await knowsIncident(actor, writing));
+  // An argument's later versions name its attempt too, but are no part of a sitting.
+  (await seesSubmitted(actor, { ...writing, attemptId: null })) && (await knowsIncident(actor, writing));
 
 const knowsIncident = async (actor: Actor, { incident }: { incident: string | null }): Promise<boolean> =>
   !isOwnIncident(incident) || managesIncident(actor, incident);

@@ -1,4 +1,5 @@
 /** Who may see which work, as pure functions. Every query for work checks them. */
+import { findKata } from '#content/catalogue.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Actor } from '../session/actor.ts';
 
@@ -6,31 +7,65 @@ import type { Actor } from '../session/actor.ts';
 export const maySeeWork = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
   shared || owned.accountId === actor.id ? allowed : denied('Not found.');
 
-/**
- * An open from-memory attempt. While it lasts, the site hides everything about its kata that the learner should be
- * recalling.
- */
-export interface Hiding {
+interface OpenAttempt {
   kata: string;
   attempt: string;
   /** When it began. */
   since: Date;
 }
 
+/** A reason to keep texts or work from a reader for now. */
+export type Hiding =
+  /** Hides everything about its kata that the learner should be recalling. */
+  | ({ kind?: 'from-memory' } & OpenAttempt)
+  /** The learner has yet to start the exam on the kata `exam`. Each kata of its family has such a hiding. */
+  | { kind: 'exam-due'; kata: string; exam: string; attempt: '' }
+  /** Hides all other work, in every kata. */
+  | ({ kind: 'sitting'; fromMemory: boolean } & OpenAttempt)
+  /** An instructor tries an exam. It changes only its own workbench and verdicts. */
+  | ({ kind: 'trial'; fromMemory: boolean } & OpenAttempt);
+
+/** The hidings that close pages. */
+export const closingOf = (hidings: readonly Hiding[]): Hiding[] => hidings.filter(({ kind }) => kind !== 'trial');
+
+/** What hides the earlier work on a kata. */
+export const hidingOf = (hidings: readonly Hiding[], kata: string): Hiding | undefined =>
+  closingOf(hidings).find((hiding) => hiding.kind === 'sitting' || hiding.kata === kata);
+
+/** Completes a sentence such as "Comments are hidden". */
+export function howLong(hiding: Hiding): string {
+  if (hiding.kind === 'exam-due') return `until you have sat your exam on ${findKata(hiding.exam)!.title}`;
+  return hiding.kind === 'sitting' ? 'until your exam ends' : 'while your from-memory attempt is open';
+}
+
+const unlessHidden = (hiding: Hiding | undefined): Decision =>
+  hiding ? denied(`Hidden ${howLong(hiding)}.`) : allowed;
+
 /** Covers a kata's prompt, hints and contract. */
 export const maySeeKataTexts = (hidings: readonly Hiding[], kata: string): Decision =>
-  hidings.some((hiding) => hiding.kata === kata) ? denied('Hidden while your from-memory attempt is open.') : allowed;
+  unlessHidden(hidings.find((hiding) => hidesTexts(hiding, kata)));
+
+function hidesTexts(hiding: Hiding, kata: string): boolean {
+  if (hiding.kata !== kata) return hiding.kind === 'sitting';
+  return 'fromMemory' in hiding ? hiding.fromMemory : true;
+}
+
+/** Covers the rules' titles and explanations in a verdict, which restate the prompt. */
+export function maySeeRules(hidings: readonly Hiding[], work: { kata: string; attemptId: string }): Decision {
+  const applying = hidings.filter((hiding) => hiding.kind !== 'trial' || hiding.attempt === work.attemptId);
+  return maySeeKataTexts(applying, work.kata);
+}
 
 /**
- * Covers earlier attempts, drafts, submissions and runs. `attempt` is the work's attempt; a run has none, so its
- * creation time decides.
+ * Covers earlier attempts, drafts, submissions, writings and runs. `attempt` is the work's attempt, and null for a
+ * standalone text. A run has none, so its creation time decides.
  */
 export function maySeeOldWork(
   hidings: readonly Hiding[],
-  work: { kata: string } & ({ attempt: string } | { createdAt: Date }),
+  work: { kata: string } & ({ attempt: string | null } | { createdAt: Date }),
 ): Decision {
-  const hiding = hidings.find(({ kata }) => kata === work.kata);
-  if (hiding === undefined) return allowed;
+  const hiding = hidingOf(hidings, work.kata);
+  if (hiding?.kata !== work.kata || hiding.kind === 'exam-due') return unlessHidden(hiding);
   const isOfNow = 'attempt' in work ? work.attempt === hiding.attempt : work.createdAt >= hiding.since;
-  return isOfNow ? allowed : denied('Hidden while your from-memory attempt is open.');
+  return isOfNow ? allowed : unlessHidden(hiding);
 }

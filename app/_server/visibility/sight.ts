@@ -8,13 +8,12 @@ import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from './hiding.ts';
 import { readsWork } from './own-incident.ts';
-import { maySeeWork, maySeeOldWork } from './policy.ts';
+import { hidingOf, maySeeWork, maySeeOldWork, type Hiding } from './policy.ts';
 
 export type Sight =
   /** `owner`: the id of the account that owns the work. */
   | { kind: 'shown'; kata: string; attempt: string; owner: string }
-  /** `by`: the from-memory attempt that hides it. */
-  | { kind: 'hidden'; kata: string; by: string }
+  | { kind: 'hidden'; kata: string; by: Hiding }
   | { kind: 'unknown' };
 
 const unknown: Sight = { kind: 'unknown' };
@@ -24,7 +23,7 @@ export async function sightOfAttempt(actor: Actor, id: string): Promise<Sight> {
   if (!isUuid(id)) return unknown;
   const row = await database().attempt.findUnique({
     where: { id },
-    select: { accountId: true, kata: true, incident: true },
+    select: { id: true, accountId: true, kata: true, incident: true },
   });
   if (row === null) return unknown;
   const seen = maySeeWork(actor, row, { shared: await readsWork(actor, row) });
@@ -43,13 +42,12 @@ export async function sightOfSubmission(actor: Actor, id: string): Promise<Sight
   return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: row.attemptId });
 }
 
-/** The viewer's open from-memory attempt hides all other work on its kata, whether their own or a learner's. */
+/** The viewer's hidings cover their learners' work as well as their own. */
 async function sightOf(
   actor: Actor,
   { kata, attempt, accountId: owner }: { kata: string; attempt: string; accountId: string },
 ): Promise<Sight> {
   const hidings = await listHidings(actor);
   if (maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed') return { kind: 'shown', kata, attempt, owner };
-  const by = hidings.find((hiding) => hiding.kata === kata);
-  return by === undefined ? unknown : { kind: 'hidden', kata, by: by.attempt };
+  return { kind: 'hidden', kata, by: hidingOf(hidings, kata)! };
 }

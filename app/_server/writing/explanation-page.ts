@@ -2,7 +2,7 @@
 import type { Draft, StandaloneText } from '#contract/attempt/draft.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeKataTexts } from '../visibility/policy.ts';
+import { maySeeOldWork } from '../visibility/policy.ts';
 import { explanationOf, nextText } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
 import { listWritings, selectOptionalWriting, type WritingDetail } from './queries.ts';
@@ -17,9 +17,9 @@ export type ExplanationPage = {
 /** Nobody needs to see more earlier versions than this. */
 const shown = 10;
 
-/** During a from-memory attempt of the kata, the page is closed and lists no writings. */
+/** While the kata's earlier work is hidden, the page is closed and lists no writings. */
 export async function selectExplanationPage(actor: Actor, kata: string): Promise<ExplanationPage> {
-  const seen = maySeeKataTexts(await listHidings(actor), kata);
+  const seen = maySeeOldWork(await listHidings(actor), { kata, attempt: null });
   if (seen.kind === 'denied') return { writings: [], now: { kind: 'closed', message: seen.message } };
   const rows = await listWritings(actor, { kind: 'explanation', kata });
   const read = await Promise.all(rows.slice(0, shown).map(({ id }) => selectOptionalWriting(actor, id)));

@@ -11,7 +11,7 @@ import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { readsWriting } from '../visibility/own-incident.ts';
-import type { Hiding } from '../visibility/policy.ts';
+import { hidingOf, maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { listLaterVersions } from './next-version.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { seesWriting } from './sees-writing.ts';
@@ -69,7 +69,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
   if (row === null) return null;
   const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWriting(actor, row) };
   if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
-  if (row.accountId === actor.id && isHidden(row, await listHidings(actor))) return null;
+  if (hidingOfWriting(actor, row, await listHidings(actor))) return null;
   const reviews = detailsOf(row);
   const state = writersState(row.complete, reviews, idsOf(standpoint.cohorts));
   const judged = { accountId: row.accountId, state };
@@ -197,9 +197,13 @@ export async function listWritings(
   }));
 }
 
-/**
- * An open from-memory attempt hides the actor's writings about its kata, and their keys. Writings from that attempt
- * stay visible.
- */
-const isHidden = (writing: { kata: string; attemptId: string | null }, hidings: readonly Hiding[]): boolean =>
-  hidings.some(({ kata, attempt }) => kata === writing.kata && attempt !== writing.attemptId);
+type Placed = Pick<Writing, 'accountId' | 'kata' | 'attemptId'>;
+
+const isHidden = ({ kata, attemptId }: Placed, hidings: readonly Hiding[]): boolean =>
+  maySeeOldWork(hidings, { kata, attempt: attemptId }).kind === 'denied';
+
+/** What hides a writing and its key. An instructor may go on reviewing during an attempt from memory. */
+function hidingOfWriting(actor: Actor, writing: Placed, hidings: readonly Hiding[]): Hiding | undefined {
+  const applying = hidings.filter(({ kind }) => kind !== 'from-memory' || writing.accountId === actor.id);
+  return isHidden(writing, applying) ? hidingOf(applying, writing.kata) : undefined;
+}

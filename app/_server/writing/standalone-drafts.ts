@@ -7,7 +7,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeKataTexts, type Hiding } from '../visibility/policy.ts';
+import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { selectJudgementState, nextReview } from './judgement.ts';
 import { selectProseState, type StandaloneState } from './next-version.ts';
 
@@ -32,11 +32,11 @@ export function selectStandaloneState(
   }
 }
 
-/** A from-memory attempt hides the standalone texts about its kata. */
+/** A standalone text is hidden with its kata's earlier work. */
 export const maySeeStandalone = (
   hidings: readonly Hiding[],
   { kata }: Extract<StandaloneState, { kind: 'open' }>,
-): Decision => (kata === null ? allowed : maySeeKataTexts(hidings, kata));
+): Decision => (kata === null ? allowed : maySeeOldWork(hidings, { kata, attempt: null }));
 
 /** The stored draft, without any policy check; null if there is none. It has neither language nor source. */
 export async function findStandaloneRow(

@@ -20,12 +20,12 @@ import { SubmissionFacts } from './submission-facts.tsx';
 import { SubmissionView } from './submission-view.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
-  const [{ id }, actor] = await Promise.all([params, requireActor()]);
+  const [{ id }, actor] = await Promise.all([params, requireActor('seated')]);
   return { title: submissionTitle(await selectOptionalSubmissionName(actor, id)) };
 }
 
 export default async function SubmissionPage({ params }: { params: Promise<{ id: string }> }) {
-  const [{ id }, actor] = await Promise.all([params, requireActor()]);
+  const [{ id }, actor] = await Promise.all([params, requireActor('seated')]);
   const sight = await sightOfSubmission(actor, id);
   if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
   const submission = await selectOptionalSubmission(actor, id);

@@ -32,7 +32,7 @@ const executionWords = new Map([
 ]);
 
 export async function generateMetadata({ params }: { params: Params }): Promise<Metadata> {
-  const [{ id, name }, actor] = await Promise.all([params, requireActor()]);
+  const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
   const submission = await selectOptionalSubmissionName(actor, id);
   const rule = submission && (await findRule(submission.kata, decodeURIComponent(name), submission.language));
   const execution =
@@ -46,7 +46,7 @@ interface ExecutionPageProps {
 }
 
 export default async function ExecutionPage({ params, searchParams }: ExecutionPageProps) {
-  const [{ id, name }, actor] = await Promise.all([params, requireActor()]);
+  const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
   const sight = await sightOfSubmission(actor, id);
   if (sight.kind === 'hidden')
     return (
