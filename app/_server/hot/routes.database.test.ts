@@ -4,6 +4,7 @@ import { database } from '../database.ts';
 import { endSessions } from '../session/end-sessions.ts';
 import { sealToken, type Session } from '../session/session-token.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { storeSitting } from '../testing/exam.ts';
 import { withSession } from './routes.ts';
 import { askRoute } from './testing/ask-route.ts';
 
@@ -70,6 +71,15 @@ test('a session is renewed after a day, keeps its id, and is recorded as seen', 
   expect(set).toMatch(/^quorum-dojo=[\w.-]+; Path=\/; Max-Age=2592000; HttpOnly; SameSite=lax$/);
   expect(await visit(set!.split(';')[0]!)).toMatchObject({ session: { id: session!.id }, set: null });
   expect(await database().session.findUnique({ where: { id: session!.id } })).toMatchObject({ seenAt: new Date() });
+});
+
+test('a session is renewed during an exam too', async () => {
+  const learner = await someActor();
+  const cookie = `quorum-dojo=${await sealToken({ accountId: learner.id, version: 1 }, secret)}`;
+  const cohort = await database().cohort.create({ data: { name: 'Spring', joinCode: learner.id } });
+  await storeSitting(learner, cohort.id);
+  afterHours(25);
+  expect((await visit(cookie)).set).toMatch(/^quorum-dojo=/);
 });
 
 test('behind HTTPS, only the secure cookie counts and is renewed', async () => {

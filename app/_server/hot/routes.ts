@@ -12,6 +12,7 @@ import { database } from '../database.ts';
 import { answerDraftText, answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
 import { answerInspection } from '../inspection/request.ts';
 import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
+import { answerPresence } from '../seat/presence.ts';
 import { actorOf } from '../session/actor.ts';
 import { cookieFor, sessionSecret, tokenIn, sessionIn } from '../session/session-cookie.ts';
 import { keepSeen } from '../session/session-rows.ts';
@@ -42,6 +43,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'GET /api/katas/[slug]/submissions': signed((session, { slug }) => answerSubmissionList(session, slug)),
   'GET /api/submissions/[id]/notes': signed((session, { id }) => answerInstructorNotes(session, id)),
   'GET /api/attempts/[id]': signed((session, { id }) => attemptNow(session, id)),
+  'POST /api/exam/presence': signed((session, _params, request) => answerPresence(session, request)),
 
   // All streams are here, so one process counts them and holds the site's one LISTEN connection.
   'GET /api/attempts/[id]/events': signed((session, { id }, request) => attemptEvents(session, id, request)),
@@ -74,7 +76,7 @@ export async function withSession(
 /** The new cookie, or null if the session has ended. A failure must not spoil the answer: the next request retries. */
 async function renew(session: Session, { headers }: Request): Promise<string | null> {
   try {
-    if ((await actorOf(session)) === null) return null;
+    if ((await actorOf(session, 'open')) === null) return null;
     await keepSeen(database(), session, headers.get('user-agent'));
     return cookieFor(await sealToken(session, sessionSecret()));
   } catch (error) {
