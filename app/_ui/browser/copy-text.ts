@@ -1,5 +1,9 @@
+/** The window's event for each text that a button copies, because the clipboard API fires none. */
+export const copiedEvent = 'text-copied';
+
 /** Puts text on the clipboard. Returns false if the browser refuses. */
 export async function copyText(text: string): Promise<boolean> {
+  window.dispatchEvent(new CustomEvent(copiedEvent, { detail: text }));
   const written = await navigator.clipboard?.writeText(text).then(
     () => true,
     () => false,

@@ -78,6 +78,20 @@ export function sweepCopies(storage: DraftStorage, owner: CopyOwner, before = In
   }
 }
 
+/** A view of the storage that lists only this work's copies, so that nothing finds or sweeps any other. */
+export const onlyCopiesOf = (storage: DraftStorage, owner: CopyOwner): DraftStorage => ({
+  get length() {
+    return storage.length;
+  },
+  key(index) {
+    const key = storage.key(index);
+    return key?.startsWith(prefixOf(owner)) ? key : null;
+  },
+  getItem: (key) => storage.getItem(key),
+  setItem: (key, text) => storage.setItem(key, text),
+  removeItem: (key) => storage.removeItem(key),
+});
+
 /**
  * The revision that another tab of this browser has just saved, according to a storage event; null if the event reports
  * none.

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ServerDraft } from './draft-sync.ts';
-import { keepCopy, readCopies, type LocalCopy } from './local-copy.ts';
+import { keepCopy, onlyCopiesOf, readCopies, type LocalCopy } from './local-copy.ts';
 import { openDraft, type Opening } from './open-draft.ts';
 import { FakeStorage } from './testing/fake-storage.ts';
 
@@ -195,4 +195,14 @@ test('a dead tab’s copy stays if the browser has no room for the new tab’s',
   };
   expect(open([], { storage }).opened.recovered).toBe(true);
   expect(readCopies(storage, owner)).toEqual([copy()]);
+});
+
+test('an exam’s editor recovers its own copy, and leaves even an old saved copy of other work', () => {
+  const storage = new FakeStorage();
+  const practice = { ...owner, attempt: 'practice' };
+  keepCopy(storage, practice, copy({ unsaved: false }));
+  keepCopy(storage, owner, copy());
+  const { opened } = open([], { storage: onlyCopiesOf(storage, owner), wallNow: 48 * 3600_000 });
+  expect(opened.sources.typescript).toBe('typed before the crash');
+  expect(readCopies(storage, practice)).toEqual([copy({ unsaved: false })]);
 });

@@ -1,11 +1,12 @@
 'use client';
 /** Gives a component a draft's store, connected to this browser. */
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useContext, useEffect, useState, useSyncExternalStore } from 'react';
+import { InExam } from '../exam/in-exam.ts';
 import { askNewest } from './ask-newest.ts';
 import { copyStorage, restoreCopies } from './copy-storage.ts';
 import { createDraftStore, type DraftState, type DraftStore } from './draft-store.ts';
 import { livingTabs } from './living-tabs.ts';
-import { savedElsewhere, type CopyOwner } from './local-copy.ts';
+import { onlyCopiesOf, savedElsewhere, type CopyOwner } from './local-copy.ts';
 import type { SavedWork } from './newest-known.ts';
 import { sendDraft } from './send-draft.ts';
 
@@ -16,7 +17,8 @@ const browser = { copyStorage, restoreCopies, livingTabs, sendDraft, askNewest }
 
 /** Reads its arguments once, so a component needs a new `key` for another draft. */
 export function useDraft(owner: CopyOwner, rendered: SavedWork): EditorDraft {
-  const [store] = useState(() => createDraftStore(owner, rendered, browser));
+  const ports = useContext(InExam) ? { ...browser, copyStorage: () => onlyCopiesOf(copyStorage(), owner) } : browser;
+  const [store] = useState(() => createDraftStore(owner, rendered, ports));
   useEffect(() => store.attach(), [store]);
   useEffect(() => watchPage(store), [store]);
   return { ...store, ...useSyncExternalStore(store.subscribe, store.current, store.current) };

@@ -3,6 +3,7 @@ import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { FormatReport } from '../checks/format-report.ts';
 import type { TypeState } from '../checks/type-state.ts';
+import type { PasteGuard } from '../monaco/paste-guard.ts';
 import type { EditorSettings } from '../monaco/settings.ts';
 import type { TabState } from '../monaco/tab-key.ts';
 import type { VimOptions } from '../vim/vim.ts';
@@ -21,8 +22,6 @@ interface EditorListeners {
   onTab(state: TabState): void;
   onTypes(state: TypeState): void;
   onFormat(report: FormatReport): void;
-  /** The learner tried to paste or drop text while pasting is off. */
-  onPasteRefused(): void;
 }
 
 /** What a kata gives the editor for one family of languages. */
@@ -65,8 +64,8 @@ export interface EditorOptions extends EditorListeners {
   language: Language;
   materials: Materials;
   sources: Work['sources'];
-  /** In an attempt from memory, the learner must type everything. */
-  pasteOff: boolean;
+  /** Null if anything may be pasted. */
+  pasteGuard: PasteGuard | null;
   /** The function whose length the judge limits, if any. */
   counted(language: Language): string | null;
   settings: EditorSettings;

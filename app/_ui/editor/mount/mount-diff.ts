@@ -4,7 +4,7 @@ import type { Language } from '#contract/language/languages.ts';
 import { appearance, followTheme } from '../monaco/appearance.ts';
 import { indentAs } from '../monaco/language-support.ts';
 import { editedAs, monaco, readAs } from '../monaco/monaco.ts';
-import { refusePaste } from '../monaco/no-paste.ts';
+import { guardedOptions, guardEditor, type PasteGuard } from '../monaco/paste-guard.ts';
 import { keepTypedLines } from '../monaco/typed-lines.ts';
 import { replaceText } from './take-text.ts';
 
@@ -16,7 +16,7 @@ export interface DiffOptions {
   leftLanguage?: Language | null;
   /** Whether the right-hand text is editable. */
   editable: boolean;
-  pasteOff?: boolean;
+  pasteGuard?: PasteGuard | null;
   onChange?(right: string): void;
   /** Called with the number of changes each time Monaco recomputes the diff. */
   onDifferences?(count: number): void;
@@ -50,6 +50,7 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
     renderSideBySideInlineBreakpoint: sideBySidePx,
     renderOverviewRuler: false,
     wordWrap: options.language === 'markdown' ? 'on' : 'off',
+    ...(options.pasteGuard && guardedOptions),
   });
   if (options.language !== 'markdown') {
     indentAs(options.leftLanguage ?? options.language, original);
@@ -61,7 +62,7 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
   const stopLabels = [keepLabel(editor.getOriginalEditor(), 'Before'), keepLabel(right, 'After')];
   const listening = modified.onDidChangeContent(() => options.onChange?.(modified.getValue()));
   const counting = editor.onDidUpdateDiff(() => options.onDifferences?.(editor.getLineChanges()?.length ?? 0));
-  const allowPaste = options.pasteOff ? refusePaste(container, right, () => {}) : () => {};
+  const liftGuard = options.pasteGuard && guardEditor(container, right, options.pasteGuard);
   return {
     replaceRight: (text) => replaceText(modified, text),
     goTo: (direction) => editor.goToDiff(direction),
@@ -69,7 +70,7 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
       listening.dispose();
       counting.dispose();
       for (const stop of stopLabels) stop.dispose();
-      allowPaste();
+      liftGuard?.();
       stopTheme();
       editor.dispose();
       original.dispose();

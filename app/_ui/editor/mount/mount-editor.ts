@@ -8,7 +8,7 @@ import type { TypeState } from '../checks/type-state.ts';
 import { appearance, chosenAppearance, followTheme } from '../monaco/appearance.ts';
 import { indentAs, supportOf } from '../monaco/language-support.ts';
 import { monaco } from '../monaco/monaco.ts';
-import { refusePaste } from '../monaco/no-paste.ts';
+import { guardedOptions, guardEditor } from '../monaco/paste-guard.ts';
 import { watchTab } from '../monaco/tab-key.ts';
 import { keepTypedLines } from '../monaco/typed-lines.ts';
 import { startVim } from '../vim/vim.ts';
@@ -17,9 +17,6 @@ import { openSolution, type OpenSolution } from './open-solution.ts';
 import { replaceText, takeText } from './take-text.ts';
 
 const remarksOwner = 'verdict';
-
-/** Turns off dropping, dragging and middle-click pasting. */
-const typedOnly = { dragAndDrop: false, dropIntoEditor: { enabled: false }, selectionClipboard: false };
 
 /** How long after the last keystroke the editor queries the language service. */
 const examineAfterMs = 300;
@@ -39,6 +36,8 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     const counted = options.counted(language);
     const onState = (state: TypeState) => !disposed && language === shown && options.onTypes(state);
     const solution = openSolution({ slug, language, contract, sources, counted, onFormat, onState });
+    // Monaco gives a model the undo history of an earlier one with the same path and text. Setting the text clears it.
+    if (options.pasteGuard?.isOwn) solution.model.setValue(solution.model.getValue());
     solution.model.onDidChangeContent(() => taking || changed(language, solution.model.getValue()));
     solutions.set(language, solution);
     return solution;
@@ -64,13 +63,13 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     acceptSuggestionOnEnter: 'smart',
     // Monaco otherwise ignores a language's rules for indentation.
     autoIndent: 'full',
-    ...(options.pasteOff && typedOnly),
+    ...(options.pasteGuard && guardedOptions),
   });
   // A page's first editor resets the options of every model.
   indentAs(shown, current.model);
   keepTypedLines(editor);
   editor.onDidPaste(() => supportOf(shown).afterPaste?.(editor));
-  const allowPaste = options.pasteOff ? refusePaste(container, editor, options.onPasteRefused) : () => {};
+  const liftGuard = options.pasteGuard && guardEditor(container, editor, options.pasteGuard);
   let formatting = false;
   let endVim: (() => void) | null = null;
   const stopVim = () => {
@@ -129,7 +128,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       stopVim();
       endVim = startVim(editor, {
         ...vimOptions,
-        onPasteRefused: options.pasteOff ? options.onPasteRefused : null,
+        pasteGuard: options.pasteGuard,
         isRewriting: () => taking || formatting,
       });
     },
@@ -159,7 +158,7 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
       clearTimeout(pause);
       stopTheme();
       stopVim();
-      allowPaste();
+      liftGuard?.();
       tabFocus.dispose();
       editor.dispose();
       for (const solution of solutions.values()) solution.dispose();

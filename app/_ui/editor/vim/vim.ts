@@ -1,7 +1,7 @@
 /** Vim keys for one editor, by monaco-vim. Client only. */
 import { initVimMode, VimMode } from 'monaco-vim';
 import type { monaco } from '../monaco/monaco.ts';
-import { refuseArrivals } from '../monaco/no-paste.ts';
+import { guardFields, type PasteGuard } from '../monaco/paste-guard.ts';
 import { mendAdapter } from './adapter.ts';
 import { addMissingKeys } from './keys.ts';
 import { Vim } from './library.ts';
@@ -18,8 +18,8 @@ export interface VimOptions {
 }
 
 interface VimSurroundings {
-  /** Null if pasting is allowed. */
-  onPasteRefused: (() => void) | null;
+  /** Null if anything may be pasted. */
+  pasteGuard: PasteGuard | null;
   /** Whether the page, not the learner, is changing the text right now. */
   isRewriting(): boolean;
 }
@@ -53,7 +53,7 @@ export function startVim(
   editor: monaco.editor.IStandaloneCodeEditor,
   options: VimOptions & VimSurroundings,
 ): () => void {
-  // Registers, macros, histories and mappings belong to the page. They would carry code into an attempt from memory.
+  // Registers, macros, histories and mappings belong to the page. They would carry code past the paste guard.
   Vim.resetVimGlobalState_();
   Vim.mapclear();
   for (const [name, prefix] of [
@@ -72,9 +72,9 @@ export function startVim(
   ];
   const repeating = repeatInsertedText(vim, editor, Vim.getVimGlobalState_().macroModeState);
   // Otherwise `:s` would insert text that was pasted into the command line.
-  const allowPaste = options.onPasteRefused && refuseArrivals(options.status, options.onPasteRefused);
+  const liftGuard = options.pasteGuard && guardFields(options.status, options.pasteGuard);
   return () => {
-    allowPaste?.();
+    liftGuard?.();
     repeating.dispose();
     for (const unmend of mends) unmend();
     vim.dispose();

@@ -60,7 +60,7 @@ export function EditorPane({ solution, kata, languages, warning, unreachable, ta
   const canUndoReset = wasReset === language && solution.source === starter;
   const resetWords = canUndoReset ? 'Undo reset' : kata.prose === 'argument' ? 'Reset' : `Reset to ${beginning}`;
   const resetting = canUndoReset
-    ? { onClick: undo }
+    ? { onClick: undo, disabled: !ready }
     : { onClick: () => setAsking(true), disabled: !ready || solution.source === starter };
   return (
     <section className="pane h-full" aria-label="Editor" id="editor">
@@ -109,15 +109,14 @@ export function EditorPane({ solution, kata, languages, warning, unreachable, ta
         <ArgumentEditor
           ref={argumentField}
           value={argumentOf(solution.prose)}
-          pasteOff={solution.pasteOff}
+          pasteGuard={solution.pasteGuard}
           readOnly={!solution.isOpen}
           onChange={(argument) => solution.write({ argument })}
-          onPasteRefused={solution.refusePaste}
         />
       )}
-      {!inCode && solution.pasteRefused && (
+      {!inCode && solution.pasteRefusal && (
         <p className="pane-foot text-ochre" role="status">
-          Pasting is disabled in this attempt.
+          {solution.pasteRefusal}
         </p>
       )}
       {asking && ready && (

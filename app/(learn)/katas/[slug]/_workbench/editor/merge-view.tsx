@@ -8,6 +8,7 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
 import type { DraftContent } from '#ui/draft/draft-sync.ts';
 import { DiffEditor } from '#ui/editor/diff-editor.tsx';
+import { usePasteGuard } from './use-paste-guard.ts';
 import { argumentOf } from './use-solution.ts';
 
 interface MergeViewProps {
@@ -30,6 +31,7 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
   const parts = (['code', 'argument'] as const).filter((part) => texts[part].left !== texts[part].right);
   const [shown, setShown] = useState<Part>(parts[0] ?? 'code');
   const merged = useRef({ code: mine.source, argument: argumentOf(mine.prose) });
+  const paste = usePasteGuard(pasteOff);
   const keep = () => {
     const { code, argument } = merged.current;
     const prose = argument === argumentOf(mine.prose) ? mine.prose : { ...mine.prose, argument };
@@ -61,9 +63,10 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
               language: (part === 'code' ? mine.language : null) ?? 'markdown',
               leftLanguage: part === 'code' ? theirs.language : null,
               editable: true,
-              pasteOff,
+              pasteGuard: paste.guard,
               onChange: (right) => {
                 merged.current = { ...merged.current, [part]: right };
+                paste.clearRefusal();
               },
             }}
           />
@@ -79,6 +82,9 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
         <Button disabled={taking} onClick={() => onKeep(mine)}>
           Keep my original
         </Button>
+        <span className="self-center text-13 text-ochre" role="status">
+          {paste.refusal}
+        </span>
       </p>
     </>
   );

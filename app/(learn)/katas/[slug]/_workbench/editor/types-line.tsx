@@ -16,7 +16,7 @@ export function TypesLine({ solution }: { solution: Solution }) {
   const details = differing.flatMap((problem) =>
     problem.kind === 'differs' ? [`${problem.name}: ${problem.message}`] : [],
   );
-  const format = solution.format && !solution.pasteRefused ? describeFormat(solution.format) : null;
+  const format = solution.format && !solution.pasteRefusal ? describeFormat(solution.format) : null;
   const obstacle = obstacleTo(solution);
   return (
     <p className="pane-foot types-line" role="status" title={details.join('\n') || undefined}>
@@ -37,8 +37,8 @@ export function TypesLine({ solution }: { solution: Solution }) {
   );
 }
 
-function obstacleTo({ pasteRefused, source, draft }: Solution): string | null {
-  if (pasteRefused) return 'Pasting is disabled in this attempt.';
+function obstacleTo({ pasteRefusal, source, draft }: Solution): string | null {
+  if (pasteRefusal) return pasteRefusal;
   const bytes = byteLength(source ?? '');
   if (bytes > sourceLimitBytes)
     return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit. A deadline submits the last draft that fitted.`;

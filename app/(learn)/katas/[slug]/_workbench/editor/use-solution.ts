@@ -1,6 +1,6 @@
 'use client';
 /** Connects the code editor to the draft: typing goes into the draft, and text from elsewhere into the editor. */
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { lineLimitOf } from '#content/catalogue.ts';
 import { limitedFunctionIn } from '#content/source/line-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
@@ -11,10 +11,12 @@ import type { FormatReport } from '#ui/editor/checks/format-report.ts';
 import type { TypeState } from '#ui/editor/checks/type-state.ts';
 import { filesOf } from '#ui/editor/files/editor-files.ts';
 import { knowsLanguage } from '#ui/editor/load-editor.ts';
+import { guardFields } from '#ui/editor/monaco/paste-guard.ts';
 import type { EditorSettings } from '#ui/editor/monaco/settings.ts';
 import type { TabState } from '#ui/editor/monaco/tab-key.ts';
 import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount/editor-handle.ts';
 import { useLanguageScript } from '#ui/editor/use-language-script.ts';
+import { usePasteGuard } from './use-paste-guard.ts';
 
 export interface SolutionSettings {
   kata: { slug: string; languages: readonly Language[] };
@@ -22,10 +24,13 @@ export interface SolutionSettings {
   rendered: SavedWork;
   /** Only for the languages whose texts have arrived. */
   materials: Partial<Record<Language, Materials>>;
+  /** Whether the attempt is from memory. */
   pasteOff: boolean;
+  /** Stops all editing, while saving goes on. */
+  readOnly?: boolean;
 }
 
-export function useSolution(draft: EditorDraft, { kata, rendered, materials, pasteOff }: SolutionSettings) {
+export function useSolution(draft: EditorDraft, { kata, rendered, materials, pasteOff, readOnly }: SolutionSettings) {
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   // The draft of a kata with code always has a language; only the types allow for prose.
   const first = rendered.work.language ?? kata.languages[0]!;
@@ -34,7 +39,9 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
   const [tab, setTab] = useState<TabState>('indents');
   const [types, setTypes] = useState<TypeState>(filesOf[first].script ? startingIn(first) : { kind: 'starting' });
   const [format, setFormat] = useState<FormatReport | null>(null);
-  const [pasteRefused, setPasteRefused] = useState(false);
+  const { guard: pasteGuard, refusal: pasteRefusal, clearRefusal } = usePasteGuard(pasteOff);
+  // In an exam, a text that was pasted into any other field could be copied from there as the learner's own.
+  useEffect(() => (pasteGuard?.isOwn ? guardFields(window, pasteGuard, { capture: false }) : undefined), [pasteGuard]);
 
   const scriptFailed = useLanguageScript(editor && language);
   /** Undefined until both the language's texts and its script have arrived. */
@@ -57,7 +64,8 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
       if (source !== undefined && editor?.source(of) !== source) editor?.take(of, source);
     }
   }, [editor, current, loads]);
-  useLayoutEffect(() => editor?.lock(stage !== 'open'), [editor, stage]);
+  const isLocked = stage !== 'open' || readOnly === true;
+  useLayoutEffect(() => editor?.lock(isLocked), [editor, isLocked]);
 
   /** Called in the browser once Monaco has loaded. Storage cannot be read any earlier. */
   const editorOptions = async (settings: EditorSettings): Promise<EditorOptions | null> => {
@@ -72,12 +80,12 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
       language: opening,
       materials: materialsOf(opening)!,
       sources: opened.work.sources,
-      pasteOff,
+      pasteGuard,
       counted: (of) => limit && limitedFunctionIn(of, limit),
       settings,
       onChange: (of, source) => {
         draft.writeSource(of, source);
-        setPasteRefused(false);
+        clearRefusal();
         setFormat((report) => (report?.source === source ? report : null));
       },
       onCursor: (line, column) => setCursor({ line, column }),
@@ -85,9 +93,8 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
       onTypes: setTypes,
       onFormat: (report) => {
         setFormat(report);
-        setPasteRefused(false);
+        clearRefusal();
       },
-      onPasteRefused: () => setPasteRefused(true),
     };
   };
 
@@ -108,11 +115,11 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
 
   const write = (change: Prose) => {
     draft.writeProse((before) => ({ ...before, ...change }));
-    setPasteRefused(false);
+    clearRefusal();
   };
 
   const sources = Object.values(materials).reduce((all, { starters }) => ({ ...starters, ...all }), draft.work.sources);
-  const isOpen = editor !== null && stage === 'open';
+  const isOpen = editor !== null && !isLocked;
   const awaited = editor && !arrived ? { failed: scriptFailed } : null;
   return {
     editor,
@@ -141,8 +148,9 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
     /** The result of formatting, until the next change. */
     format: format && format.source === sources[language] ? format.outcome : null,
     pasteOff,
-    pasteRefused,
-    refusePaste: () => setPasteRefused(true),
+    pasteGuard,
+    /** Why the last paste was refused, until the next change. */
+    pasteRefusal,
   };
 }
 

@@ -1,22 +1,26 @@
 import { expect, test } from 'vitest';
-import { refusePaste } from './no-paste.ts';
+import { guardEditor, type PasteGuard } from './paste-guard.ts';
 
 /** A fake element that only handles events. */
 class Place extends EventTarget {
   heard: string[] = [];
 }
-const arrive = (place: Place, name: string, inputType?: string) => {
-  const event = Object.assign(new Event(name, { cancelable: true }), { inputType });
+const arrive = (place: Place, name: string, inputType?: string, text = '') => {
+  const event = Object.assign(new Event(name, { cancelable: true }), {
+    inputType,
+    data: text,
+    clipboardData: { getData: () => text },
+  });
   place.dispatchEvent(event);
   return event.defaultPrevented;
 };
 
-function refusing() {
+function refusing(isOwn: PasteGuard['isOwn'] = null) {
   const place = new Place();
   const triggered: string[] = [];
-  const editor = { trigger: (_source: unknown, command: string) => void triggered.push(command) };
+  const editor = { trigger: (_source: unknown, command: string, _payload?: unknown) => void triggered.push(command) };
   let refusals = 0;
-  const allow = refusePaste(place as unknown as HTMLElement, editor, () => refusals++);
+  const allow = guardEditor(place, editor, { isOwn, onRefused: () => refusals++ });
   return { place, editor, triggered, allow, refusals: () => refusals };
 }
 
@@ -51,4 +55,16 @@ test('paste and drop work again once the ban is lifted', () => {
   expect(arrive(place, 'paste')).toBe(false);
   editor.trigger('keyboard', 'paste');
   expect(triggered).toEqual(['paste']);
+});
+
+test('an exam’s editor takes a paste of its own text by every way in, but no other text and no drop', () => {
+  const { place, editor, triggered, refusals } = refusing((text) => text === 'own');
+  for (const text of ['own', 'foreign']) {
+    expect(arrive(place, 'paste', undefined, text)).toBe(text === 'foreign');
+    expect(arrive(place, 'beforeinput', 'insertFromPaste', text)).toBe(text === 'foreign');
+    editor.trigger('keyboard', 'paste', { text });
+    expect(triggered).toEqual(['paste']);
+  }
+  expect(arrive(place, 'drop', undefined, 'own')).toBe(true);
+  expect(refusals()).toBe(4);
 });

@@ -1,0 +1,36 @@
+/** Every closed page leads here during an exam. Only a browser that must wait to be admitted stays. */
+import type { Metadata } from 'next';
+import { redirect } from 'next/navigation';
+import { findKata } from '#content/catalogue.ts';
+import { selectWait } from '#server/seat/queries.ts';
+import { checkNumberOf } from '#server/seat/waiting.ts';
+import { requireActor } from '#server/session/session.ts';
+import { StatePage } from '#ui/shell/state-page.tsx';
+import { WaitingPanel } from './waiting-panel.tsx';
+
+export const metadata: Metadata = { title: 'Waiting to be admitted' };
+
+export default async function ExamPage() {
+  const { seat, sessionId, name } = await requireActor('open');
+  if (!seat) redirect('/');
+  if (seat.isHere) redirect(`/katas/${seat.kata}`);
+  const { cohort, waiting } = await selectWait(seat);
+  return (
+    <StatePage>
+      <h1 className="text-20 tracking-normal">Your exam is open in another browser</h1>
+      <p className="mt-2 text-ink-2">
+        To continue here, raise your hand and show an instructor this number. Once they admit you, the exam opens by
+        itself with your saved work, and the other browser is signed out.
+      </p>
+      <WaitingPanel kata={seat.kata} cohort={cohort} rendered={waiting}>
+        <p className="text-13 text-ink-2">Check number</p>
+        <p className="text-[3rem] leading-tight font-semibold tracking-wider tabular-nums" data-check-number>
+          {checkNumberOf(sessionId!)}
+        </p>
+        <p className="wrap-anywhere text-ink-2">
+          <bdi className="font-medium text-ink">{name}</bdi> · {findKata(seat.kata)?.title}
+        </p>
+      </WaitingPanel>
+    </StatePage>
+  );
+}
