@@ -5,7 +5,7 @@ import { TopBar } from '#ui/shell/top-bar.tsx';
 export default async function SubmissionsLayout({ children }: { children: ReactNode }) {
   return (
     <>
-      <TopBar person={await requireActor()} />
+      <TopBar person={await requireActor('seated')} />
       {children}
     </>
   );

@@ -4,6 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
+import { UntilExam } from '../browser/until-exam.tsx';
 import { CommandsProvider } from './commands.tsx';
 import { destinationsFor, type Teaching } from './destinations.ts';
 
@@ -22,7 +23,7 @@ export function SignedIn({ operator, teaching, examinee = null, children }: Sign
       <a className="skip" href="#main">
         Skip to content
       </a>
-      {children}
+      <UntilExam>{children}</UntilExam>
     </CommandsProvider>
   );
 }
