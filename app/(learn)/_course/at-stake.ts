@@ -9,12 +9,13 @@ import { phaseOf, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 
 const needsClock = ({ clock }: Stake): boolean => clock !== 'needless';
 
-/** Whether the learner's work can still raise the points. */
-export const canRise = ({ points, outOf, adjustedPoints }: Stake): boolean => points < outOf && adjustedPoints === null;
+/** Whether the learner's ordinary work can still raise the points. */
+export const canRise = ({ points, outOf, adjustedPoints, exam }: Stake): boolean =>
+  points < outOf && adjustedPoints === null && !exam;
 
 export function openPointsOf(stakes: readonly Stake[]): OpenPoints {
   const open = stakes.filter(needsClock);
-  if (open.length === 0) return 'none';
+  if (open.length === 0) return stakes.some(({ exam }) => exam) ? 'exam' : 'none';
   if (open.every(({ missing }) => missing[0] === 'from-memory')) return 'from-memory';
   return open.some(({ shares }) => shares !== null) ? 'shares' : 'whole';
 }
@@ -44,6 +45,7 @@ export function cautionFor(
   { kata, withoutPoints }: Subject,
 ): string | null {
   const { mode, startedAt, deadlineAt } = attempt;
+  if (stake.exam) return 'This attempt isn’t the exam.';
   if (stake.adjustedPoints !== null) return 'An instructor set your points, so further work doesn’t change them.';
   if (!canRise(stake)) return null;
   if (deadlineAt === null) return 'Practice earns no points.';
@@ -59,6 +61,9 @@ export function mayRaise(stakes: readonly Stake[], mode: Mode | undefined, verdi
   if (mode === 'practice') return false;
   const held = stagesOf(verdict).filter(({ outcome }) => outcome === 'held').length;
   return stakes
-    .filter(needsClock)
-    .some(({ shares }) => verdict.kind === 'passed' || (shares !== null && held > shares.held));
+    .filter((stake) => needsClock(stake) || (stake.exam?.state === 'running' && !stake.exam.isResit))
+    .some(
+      ({ shares, exam }) =>
+        verdict.kind === 'passed' || ((exam?.byStages ?? shares !== null) && held > (shares?.held ?? 0)),
+    );
 }

@@ -1,9 +1,9 @@
 'use client';
 /** Warns that a clock started now would run past the due time. It keeps up while the learner reads. */
-import { useEffect, useState } from 'react';
 import type { Stake } from '#server/assignment/stake.ts';
 import { runsPastDue } from './at-stake.ts';
 import { inCohort } from './stake-words.ts';
+import { useRunningTime } from './use-running-time.ts';
 
 interface DueWarningProps {
   stakes: readonly Stake[];
@@ -23,18 +23,4 @@ export function DueWarning({ stakes, limitMinutes, serverMs }: DueWarningProps) 
       <span className="max-wide:hidden">Work after that is marked late.</span>
     </span>
   );
-}
-
-const tickMs = 10_000;
-
-/** Counts on from the server's time, because the browser's own may be wrong. */
-function useRunningTime(fromMs: number | undefined): number {
-  const [laterMs, setLaterMs] = useState(0);
-  useEffect(() => {
-    if (fromMs === undefined) return;
-    const offsetMs = fromMs - Date.now();
-    const timer = setInterval(() => setLaterMs(Date.now() + offsetMs), tickMs);
-    return () => clearInterval(timer);
-  }, [fromMs]);
-  return Math.max(fromMs ?? 0, laterMs);
 }

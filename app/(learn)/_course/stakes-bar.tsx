@@ -1,6 +1,6 @@
 'use client';
 /** What is at stake in an open attempt, below the desk's top bar. */
-import { useEffect } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import type { Stake } from '#server/assignment/stake.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
@@ -25,16 +25,22 @@ export function StakesBar({ page, attempt, afterPass = false }: StakesBarProps) 
   }, [isStale, attempt.deadlineAt, refresh]);
   if (stakes.length === 0) return null;
   return (
-    <section
-      aria-label="Your points"
-      className="flex-none border-b border-line bg-panel px-4 py-1 text-13 text-ink-2 max-wide:text-12 print:hidden"
-    >
+    <PointsBar>
       {stakes.map((stake) => (
         <p key={stake.cohortId}>
           <StakeLine stake={stake} afterPass={afterPass} />{' '}
           <b className="text-ochre">{cautionFor(stake, attempt, page)}</b>
         </p>
       ))}
-    </section>
+    </PointsBar>
   );
 }
+
+export const PointsBar = ({ children }: { children: ReactNode }) => (
+  <section
+    aria-label="Your points"
+    className="flex-none border-b border-line bg-panel px-4 py-1 text-13 text-ink-2 max-wide:text-12 print:hidden"
+  >
+    {children}
+  </section>
+);

@@ -1,6 +1,7 @@
 'use client';
 /** A kata's points, the learner's due time and what is still missing, for each cohort that sets it. */
 import type { Stake } from '#server/assignment/stake.ts';
+import { ExamLine } from './exam-line.tsx';
 import { StakeChanges } from './stake-changes.tsx';
 import { dueVerb, inCohort, outlookWords, pointsWords, scoreWords } from './stake-words.ts';
 import { useDateWords } from './use-date-words.ts';
@@ -28,6 +29,7 @@ export function Stakes({ stakes, afterPass = false }: StakesProps) {
 /** "40 points, due today, 04:51. Only a timed pass earns them." */
 export function StakeLine({ stake, afterPass }: { stake: Stake; afterPass: boolean }) {
   const wordsOf = useDateWords();
+  if (stake.exam) return <ExamLine stake={stake} exam={stake.exam} />;
   const verb = dueVerb(stake);
   return (
     <span className="wrap-anywhere">

@@ -17,7 +17,7 @@ import type { Stake } from './stake.ts';
 export interface Agenda {
   /** The standard's requirements and the variants that a course still asks for, in the order in which they are due. */
   requirements: readonly RequirementStanding[];
-  /** The catalogue as the courses see it: they require the set katas, and a locked kata is still to come. */
+  /** The catalogue as the courses see it: they require the set katas, and a locked or closed kata is still to come. */
   katas: readonly Kata[];
 }
 
@@ -31,7 +31,7 @@ interface Asker {
 /** Cohorts may count a text differently. Work stays on the agenda while any of them, or the standard, lacks it. */
 export function agendaOf(
   courses: readonly OwnCourse[],
-  { stakes, dates }: CourseProgress,
+  { stakes, dates, closed }: CourseProgress,
   work: readonly WorkItem[],
   katas: readonly Kata[],
 ): Agenda {
@@ -61,13 +61,13 @@ export function agendaOf(
     katas: katas.map((kata) => ({
       ...kata,
       required: courses.length > 0 ? stakes[kata.slug]!.some(followsWork) : kata.required,
-      status: dates[kata.slug]?.kind === 'locked' ? 'coming' : kata.status,
+      status: dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) ? 'coming' : kata.status,
     })),
   };
 }
 
-/** A course asks for no more work on a kata once an instructor has set its points. */
-const followsWork = ({ adjustedPoints }: Stake): boolean => adjustedPoints === null;
+/** A course asks for no more work on a kata once an instructor has set its points, and for none beside an exam. */
+const followsWork = ({ adjustedPoints, exam }: Stake): boolean => adjustedPoints === null && exam === null;
 
 const isUnmet = ({ state }: RequirementStanding): boolean => state !== 'met';
 

@@ -9,6 +9,7 @@ import { bestLanguages } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
 import { setting, type OwnCourse } from './own-course.ts';
+import { examClosing, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
 import { stakeOf, type Stake } from './stake.ts';
 
 export interface Score {
@@ -33,6 +34,9 @@ export interface CourseProgress {
   scores: readonly Score[];
   /** By slug, for every kata: one per cohort that sets it. */
   stakes: Readonly<Record<string, readonly Stake[]>>;
+  /** The slugs of the katas that are closed until the learner has sat an exam. */
+  closed: readonly string[];
+  turn: Turn | null;
 }
 
 /** `katas` have the languages on offer. */
@@ -53,6 +57,7 @@ export function courseProgressOf(
   const narrowed = courses.length > 0 && catalogue.some(({ slug, required }) => required && !set.includes(slug));
   const reader = { inSeveral: courses.length > 1, attempts, nowMs };
   const stakes = graded.flatMap(({ course, grades }) => grades.map((grade) => stakeOf(grade, course, reader)));
+  const exams = ownExamsOf(courses, nowMs);
   return {
     set,
     narrowed,
@@ -61,12 +66,15 @@ export function courseProgressOf(
     mixed: dated.filter(({ length }) => length > 0).length > 1,
     scores,
     stakes: Object.fromEntries(catalogue.map(({ slug }) => [slug, stakes.filter(({ kata }) => kata === slug)])),
+    closed: catalogue.map(({ slug }) => slug).filter((slug) => examClosing(exams, slug) !== null),
+    turn: nextTurn(exams, nowMs),
   };
 }
 
-/** Empty if the cohort gives the kata no date. */
+/** Empty if the cohort gives the kata no date. An exam's window is part of its stake. */
 function datedWork(course: OwnCourse, grade: Grade, nowMs: number): (DatedWork & { kata: string })[] {
-  const { kata, lateness } = grade;
+  const { kata, lateness, exam } = grade;
+  if (exam) return [];
   const { opens, due } = course.terms.get(kata)!;
   return opens === null && due === null ? [] : [{ kata, opens, due, owed: owesWork(grade, nowMs), lateness }];
 }

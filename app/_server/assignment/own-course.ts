@@ -29,13 +29,20 @@ function ownCourseOf(membership: OwnMembership): OwnCourse {
   const { zone } = course;
   const enrolment = enrolmentsOf(membership.id, zone, [membership])[0]!;
   const dateAt = (atMs: number | null): DateAt | null =>
-    atMs === null ? null : { atMs, wall: wallAt(atMs, zone), zone, cohort: membership.name };
+    atMs === null ? null : dateIn({ zone, cohort: membership.name }, atMs);
   const terms = course.katas.map(({ kata, opens, locked }) => {
     const opensMs = opens === null ? null : momentOf(opens, zone, 'opens');
     return [kata, { opens: dateAt(opensMs), due: dateAt(dueOf(kata, course, enrolment).dueMs), locked }] as const;
   });
   return { ...course, cohort: membership.name, enrolment, terms: new Map(terms) };
 }
+
+export const dateIn = ({ zone, cohort }: Pick<OwnCourse, 'zone' | 'cohort'>, atMs: number): DateAt => ({
+  atMs,
+  wall: wallAt(atMs, zone),
+  zone,
+  cohort,
+});
 
 /** The courses that set a kata. */
 export const setting = (courses: readonly OwnCourse[], kata: string): OwnCourse[] =>

@@ -17,9 +17,27 @@ export const ownExamsOf = (courses: readonly OwnCourse[], nowMs: number): Course
 
 const familyOf = (kata: string): string => findKata(kata)?.variantOf ?? kata;
 
+export const examsOfFamily = (exams: readonly CourseExam[], kata: string): CourseExam[] =>
+  exams.filter((exam) => familyOf(exam.kata) === familyOf(kata));
+
 /**
  * The exam that the learner has yet to start, and that meanwhile closes this kata's practice, solutions, levels and
  * earlier work. No other cohort can open them.
  */
 export const examClosing = (exams: readonly CourseExam[], kata: string): CourseExam | null =>
-  exams.find((exam) => exam.state.kind === 'due' && familyOf(exam.kata) === familyOf(kata)) ?? null;
+  examsOfFamily(exams, kata).find(({ state }) => state.kind === 'due') ?? null;
+
+/** When a page must ask the server again. Both are ms since 1970, by the server's clock. */
+export interface Turn {
+  atMs: number;
+  /** When the server read the page's data. */
+  readMs: number;
+}
+
+/** When the next of these windows opens or closes. Null if none will. */
+export function nextTurn(exams: readonly OwnExam[], readMs: number): Turn | null {
+  const moments = exams.flatMap(({ state, opensMs, closesMs }) =>
+    state.kind === 'upcoming' ? opensMs : state.kind === 'due' ? closesMs : [],
+  );
+  return moments.length === 0 ? null : { atMs: Math.min(...moments), readMs };
+}

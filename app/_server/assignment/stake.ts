@@ -5,12 +5,13 @@ import { owesWork, type Grade } from '#content/course/grade.ts';
 import type { Shares } from '#content/course/shares.ts';
 import type { AttemptItem } from '#content/standing/work.ts';
 import { earningWords } from './earning-languages.ts';
+import { examStakeOf, type ExamStake } from './exam-stake.ts';
 import type { DateAt } from './next-date.ts';
 import type { OwnCourse } from './own-course.ts';
 
 /** An adjustment that is in force. */
 export interface InForce {
-  /** Null during an attempt from memory, because it may describe earlier work. */
+  /** Null during an attempt from memory or an exam, because it may describe earlier work. */
   reason: string | null;
 }
 
@@ -25,14 +26,16 @@ export interface Stake extends Pick<
   shares: Pick<Shares, 'held' | 'stages'> | null;
   /** "TypeScript or Python". Null if every language earns the points. */
   languages: string | null;
-  /** The learner's own. */
+  /** The learner's own. An exam has a window instead. */
   due: DateAt | null;
   /** Whether some of the work that the due time covers is not submitted yet. */
   owed: boolean;
   adjustedPoints: InForce | null;
   adjustedDue: InForce | null;
-  /** Whether points still depend on an attempt with a clock. `urgent`: they are due within a day, or overdue. */
+  /** Whether points still depend on an ordinary attempt with a clock. `urgent`: they are due within a day, or overdue. */
   clock: 'needless' | 'needed' | 'urgent';
+  /** Null unless only an exam earns the points. */
+  exam: ExamStake | null;
   /** When the server read it, in ms since 1970. */
   readMs: number;
 }
@@ -46,7 +49,11 @@ interface Reader {
 
 export function stakeOf(grade: Grade, course: OwnCourse, { inSeveral, attempts, nowMs }: Reader): Stake {
   const { kata, points, outOf, state, missing, lateness, movedMinutes, shares, adjustments } = grade;
-  const hidden = attempts.some((one) => one.kata === kata && one.mode === 'from-memory' && one.end === null);
+  const exam = examStakeOf(grade, course, nowMs);
+  const hidden =
+    exam?.state === 'due' ||
+    exam?.state === 'running' ||
+    attempts.some((one) => one.kata === kata && one.mode === 'from-memory' && one.end === null);
   const inForce = (latest: Adjustment | undefined) => (latest ? { reason: hidden ? null : latest.reason } : null);
   return {
     kata,
@@ -60,11 +67,14 @@ export function stakeOf(grade: Grade, course: OwnCourse, { inSeveral, attempts, 
     cohort: inSeveral ? course.cohort : null,
     shares: shares && { held: shares.held, stages: shares.stages },
     languages: earningWords(course, findKata(kata)!),
-    due: course.terms.get(kata)!.due,
+    due: exam ? null : course.terms.get(kata)!.due,
     owed: owesWork(grade, nowMs),
-    adjustedPoints: inForce(adjustments.findLast((one) => one.points !== null)),
-    adjustedDue: inForce(adjustments.findLast((one) => one.dueMs !== null)),
-    clock: clockOf(grade, nowMs),
+    // A resit will replace them.
+    adjustedPoints:
+      exam?.isResit && exam.state !== 'sat' ? null : inForce(adjustments.findLast((one) => one.points !== null)),
+    adjustedDue: exam ? null : inForce(adjustments.findLast((one) => one.dueMs !== null)),
+    clock: exam ? 'needless' : clockOf(grade, nowMs),
+    exam,
     readMs: nowMs,
   };
 }
@@ -76,5 +86,5 @@ function clockOf({ points, outOf, adjusted, state, dueMs, excused }: Grade, nowM
   return dueMs !== null && !excused && dueMs - nowMs < dayMs ? 'urgent' : 'needed';
 }
 
-/** A kata that is worth nothing has no points to show, unless an instructor gave it some. */
-export const isWorthShowing = ({ points, outOf }: Stake): boolean => outOf > 0 || points > 0;
+/** A kata that is worth nothing has no points to show, unless an instructor gave it some. An exam always shows. */
+export const isWorthShowing = ({ points, outOf, exam }: Stake): boolean => outOf > 0 || points > 0 || exam !== null;

@@ -15,6 +15,7 @@ export const endings = {
   submit: { act: 'Submit and end', underWay: 'Submitting' },
   giveUp: { act: 'Give up', underWay: 'Giving up' },
   finish: { act: 'Finish', underWay: 'Finishing' },
+  finishExam: { act: 'Finish the exam', underWay: 'Finishing' },
 } as const;
 
 interface EndDialogProps {

@@ -3,7 +3,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { WithCode } from '../text/with-code.tsx';
 import { memoryTask } from './mode-words.ts';
 
-export function HiddenPrompt({ kata }: { kata: Kata }) {
+export function HiddenPrompt({ kata, inExam = false }: { kata: Kata; inExam?: boolean }) {
   return (
     <div className="prose prose-close">
       <h2 className="prompt-title">From memory</h2>
@@ -17,10 +17,14 @@ export function HiddenPrompt({ kata }: { kata: Kata }) {
         doesn’t send them to your browser.
       </p>
       <p>
-        Build it without looking and you’ll still remember it next month. The signatures in the editor show what to
-        define. Run your code to see what it does, and submit it to get a verdict.
+        {!inExam && 'Build it without looking and you’ll still remember it next month. '}The signatures in the editor
+        show what to define. Run your code to see what it does, and submit it to get a verdict.
       </p>
-      <p>You can’t paste or drop text. Everything else works as usual.</p>
+      <p>
+        {inExam
+          ? 'You can paste only text that you copied within this attempt.'
+          : 'You can’t paste or drop text. Everything else works as usual.'}
+      </p>
     </div>
   );
 }

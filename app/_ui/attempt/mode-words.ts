@@ -16,8 +16,8 @@ export interface Offer {
   line: string;
 }
 
-/** What a clock can still earn in the learner's courses. `from-memory`: no other kind of pass is missing. */
-export type OpenPoints = 'none' | 'whole' | 'shares' | 'from-memory';
+/** What a clock can still earn in the learner's courses. `from-memory`: no other kind of pass is missing. `exam`: nothing, because only an exam earns the points. */
+export type OpenPoints = 'none' | 'whole' | 'shares' | 'from-memory' | 'exam';
 
 type OfferedKata = Pick<Kata, 'fromMemory' | 'required' | 'variantOf'>;
 
@@ -48,6 +48,8 @@ function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
       return inPart ? 'A pass counts, but its stage earns no share.' : 'Stages that hold within the limit earn points.';
     case 'from-memory':
       return mode === 'from-memory' ? forPoints : 'Another timed pass adds no points.';
+    case 'exam':
+      return 'This isn’t the exam, so it earns no points.';
   }
 }
 
@@ -64,8 +66,8 @@ export const nextAttemptName = (last: Pick<PageAttempt, 'number'> | undefined): 
   `Your ${ordinalWord((last?.number ?? 0) + 1)} attempt`;
 
 /** "Timed, third attempt" */
-export const attemptName = ({ mode, number }: Pick<PageAttempt, 'mode' | 'number'>): string =>
-  `${modeNames[mode]}, ${ordinalWord(number)} attempt`;
+export const attemptName = ({ mode, number, exam }: Pick<PageAttempt, 'mode' | 'number' | 'exam'>): string =>
+  exam ? (exam.isTrial ? 'Exam trial' : 'Exam') : `${modeNames[mode]}, ${ordinalWord(number)} attempt`;
 
 /** "10 min added by A. Okonkwo". Several grants are summed. Null if there are none. */
 export function grantedText(grants: PageAttempt['minutesGranted']): string | null {

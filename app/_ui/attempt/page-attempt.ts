@@ -23,8 +23,8 @@ export interface PageAttempt {
   hintsOpened: readonly number[];
   draft: ServerDraft | null;
   serverNow: number;
-  /** Only in an exam. `sitting` is null in an instructor's trial. */
-  exam?: { cohort: string; sitting: number | null } | null;
+  /** Only in an exam. `cohort` is an id. */
+  exam?: { cohort: string; isTrial: boolean } | null;
 }
 
 /** Applies news from the attempt's event stream. It ignores the draft, because news carries no text. */
@@ -44,23 +44,25 @@ export function hasNewTimelyDraft({ draft, deadlineAt }: AttemptNews, before: At
 /** `open` takes work that counts; `overtime` takes work that does not; `over` takes none. */
 export type Phase = 'open' | 'overtime' | 'over';
 
-export function phaseOf({ state }: Pick<PageAttempt, 'state'>): Phase {
+export function phaseOf({ state, exam }: Pick<PageAttempt, 'state' | 'exam'>): Phase {
   if (state.kind === 'open') return 'open';
+  if (exam) return 'over';
   return state.kind === 'expiring' || state.end === 'expired' ? 'overtime' : 'over';
 }
 
 /** The inputs of a timer. An attempt without a clock has none. */
 export interface Timing {
   deadlineMs: number;
-  /** Limit and granted minutes. */
+  /** Limit and granted minutes, unless an exam's close cuts them short. */
   wholeMs: number;
 }
 
-export function timingOf(attempt: Pick<PageAttempt, 'deadlineAt' | 'limitSeconds' | 'minutesGranted'>): Timing | null {
-  const { deadlineAt, limitSeconds, minutesGranted } = attempt;
+export function timingOf(attempt: PageAttempt): Timing | null {
+  const { startedAt, deadlineAt, limitSeconds, minutesGranted, exam } = attempt;
   if (deadlineAt === null || limitSeconds === null) return null;
   const granted = minutesGranted.reduce((sum, { minutes }) => sum + minutes, 0);
-  return { deadlineMs: deadlineAt, wholeMs: limitSeconds * 1000 + granted * 60_000 };
+  const fullMs = limitSeconds * 1000 + granted * 60_000;
+  return { deadlineMs: deadlineAt, wholeMs: exam ? Math.min(fullMs, deadlineAt - startedAt) : fullMs };
 }
 
 /** Whether the prompt, hints and earlier work are hidden, and paste and drop are off. */

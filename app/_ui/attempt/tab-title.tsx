@@ -26,7 +26,8 @@ export function TabTitle({ attempt, clock, followed = null }: TabTitleProps) {
 }
 
 function Timed({ attempt, clock, timing, verdict }: TabTitleProps & { timing: Timing; verdict: string | null }) {
-  const left = tabClock(useCountdown(timing, clock, attempt.serverNow));
+  const countdown = useCountdown(timing, clock, attempt.serverNow);
+  const left = attempt.exam && countdown.kind === 'over' ? 'Time is up' : tabClock(countdown);
   return <Prefix text={verdict ? `${left} · ${verdict} · ` : `${left} · `} renderedAt={attempt.serverNow} />;
 }
 

@@ -27,31 +27,33 @@ export function Timer(props: TimerProps) {
 function Figures({ timing, attempt, clock, drafted }: TimerProps & { timing: Timing }) {
   const countdown = useCountdown(timing, clock, attempt.serverNow);
   const granted = grantedText(attempt.minutesGranted);
-  const expired = attempt.state.kind === 'ended';
+  const isStopped = countdown.kind === 'over' && Boolean(attempt.exam);
   return (
     <>
       {granted && <span className="tag tag-ai max-wide:hidden">{granted}</span>}
       <span
         className={`timer ${isLow(countdown) ? 'timer-low' : ''}`}
         role="timer"
-        aria-label={spoken(countdown, timing)}
+        aria-label={isStopped ? 'Time is up' : spoken(countdown, timing)}
         title={granted ?? undefined}
         data-countdown={countdown.kind}
       >
-        <b>{timerText(countdown)}</b>
+        <b>{isStopped ? clockText(0) : timerText(countdown)}</b>
         <span className="timer-of">
           {countdown.kind === 'left'
             ? `left of ${clockText(timing.wholeMs)}`
-            : !drafted
-              ? 'overtime'
-              : expired
-                ? 'overtime, last draft submitted'
-                : 'submitting last draft'}
+            : overWords(attempt, drafted)}
         </span>
       </span>
       <Announcer countdown={countdown} drafted={drafted} />
     </>
   );
+}
+
+function overWords({ exam, state }: PageAttempt, drafted: boolean): string {
+  if (exam) return 'time is up';
+  if (!drafted) return 'overtime';
+  return state.kind === 'ended' ? 'overtime, last draft submitted' : 'submitting last draft';
 }
 
 /** Spans the whole bar and empties towards the left. */

@@ -35,6 +35,9 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
   const begun = useRef<Mode | null>(null);
   const [refusal, setRefusal] = useState<string | null>(null);
 
+  // An exam's editor leaves with its end, so it saves first. If the exam is reopened, the work goes on from that text.
+  const showEnd = () => (given?.exam ? void draft.flush().then(refresh) : refresh());
+
   const [heard, setHeard] = useState<AttemptNews | null>(null);
   useEventStream(given && `/api/attempts/${given.id}/events`, (state) => {
     const told = attemptNewsSchema.safeParse(state).data;
@@ -42,7 +45,7 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
     setHeard(told);
     void draft.follow(told.draft);
     // An end changes what the learner may see, and another attempt changes everything.
-    if (told.state.kind === 'ended' && given?.state.kind !== 'ended') refresh();
+    if (told.state.kind === 'ended' && given?.state.kind !== 'ended') showEnd();
     // A timely save that the database took only after the end has been submitted too.
     else if (told.state.kind === 'ended' && hasNewTimelyDraft(told, heard)) refresh();
     if (told.current !== null && told.current !== given?.id) refresh();

@@ -10,6 +10,7 @@ import { Link } from '../controls/link.tsx';
 import type { DraftState } from '../draft/draft-store.ts';
 import { SavedState } from '../draft/saved-state.tsx';
 import { Brand } from '../shell/brand.tsx';
+import { ExamMenu } from '../shell/exam-menu.tsx';
 import { smallIcon } from '../signs/icon.ts';
 import { OfflineBar } from './offline-bar.tsx';
 
@@ -31,16 +32,22 @@ interface AttemptBarProps {
 
 export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
   const name = attemptName(active.attempt);
+  // An exam closes the pages that the bar would lead to.
+  const leadsOut = active.attempt.exam?.isTrial ?? true;
   return (
     <>
       <header className="topbar attempt-bar">
         <h1 className="sr-only">{`${title}, ${name}`}</h1>
         <Brand compact />
         <nav className="crumbs grow" aria-label="Breadcrumb">
-          <Link href="/katas" className="max-wide:hidden">
-            Katas
-          </Link>
-          <ChevronRight {...smallIcon} className="flex-none max-wide:hidden" />
+          {leadsOut && (
+            <>
+              <Link href="/katas" className="max-wide:hidden">
+                Katas
+              </Link>
+              <ChevronRight {...smallIcon} className="flex-none max-wide:hidden" />
+            </>
+          )}
           {href === undefined ? (
             <span aria-current="page">{title}</span>
           ) : (
@@ -53,6 +60,7 @@ export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
         <SavedState draft={active.draft} />
         <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />
         {buttons && <span className="contents max-wide:hidden">{buttons}</span>}
+        <ExamMenu />
       </header>
       <TimeRule attempt={active.attempt} clock={active.clock} />
       <OfflineBar draft={active.draft} active={active} />

@@ -38,8 +38,9 @@ export function OfflineBar({ draft, active }: OfflineBarProps) {
 /** Says what happens to unsaved work, depending on the time left. */
 function ClockWords({ timing, attempt, clock }: { timing: Timing; attempt: PageAttempt; clock: PageClock | null }) {
   const { kind } = useCountdown(timing, clock, attempt.serverNow);
-  return kind === 'left'
-    ? 'The clock is still running.'
+  if (kind === 'left') return 'The clock is still running.';
+  return attempt.exam
+    ? 'Only work saved before the deadline is judged. Keep this page open, and tell an instructor.'
     : 'Time is up. Work saved before the deadline is submitted, and later changes will be kept as overtime.';
 }
 

@@ -14,6 +14,8 @@ import { smallIcon } from '../signs/icon.ts';
 export interface ExecutionCommands {
   /** With `step`, it opens at that step's comments. */
   view(name: string, step?: number): void;
+  /** Whether the execution's own page is open. An exam closes it. */
+  hasPage: boolean;
 }
 
 /** Null outside an attempt. There the viewer is a page of its own. */
@@ -30,6 +32,12 @@ interface StepThroughProps {
 
 export function StepThrough({ submission, name, first }: StepThroughProps) {
   const commands = use(InAttempt);
+  if (commands && !commands.hasPage)
+    return (
+      <div className="flex">
+        <StepThroughRun first={first} onClick={() => commands.view(name)} />
+      </div>
+    );
   const viewHere = (event: MouseEvent) => {
     // With a modifier, the link opens a new tab or window as usual.
     if (!commands || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;

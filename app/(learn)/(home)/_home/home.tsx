@@ -10,6 +10,7 @@ import { Checklist } from '#ui/controls/checklist.tsx';
 import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
+import { ExamNotes } from './exam-notes.tsx';
 import { HideSteps } from './hide-steps.tsx';
 import { HomeFrame } from './home-frame.tsx';
 import { listInstallationSteps } from './installation-steps.ts';
@@ -48,13 +49,16 @@ export async function Home() {
         <Invitations actor={actor} />
         <Notices account={actor.id} />
         <Unread account={actor.id} />
+        <ExamNotes home={home} />
         {steps && (
           <div className="mt-6 mb-8">
             <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />
             <HideSteps />
           </div>
         )}
-        {(steps === null || recent.length > 0) && <NextPanel next={next} violation={violation} />}
+        {(steps === null || recent.length > 0 || next.kind === 'exam') && (
+          <NextPanel next={next} violation={violation} />
+        )}
         <KataLists home={home} />
         {repetition && <RepetitionLine {...repetition} now={now} />}
       </HomeFrame>

@@ -74,12 +74,14 @@ function rowOf({ summaries, steps, course }: Home, kata: Kata): Row {
     </>
   );
   const optional = !kata.required && stakes.length === 0 && !course.narrowed;
+  const isDue = stakes.some(({ exam }) => exam?.state === 'due');
   return {
     kata,
     summary: summaries[slug]!,
     needed: steps[slug] ?? null,
     languages: course.languages[slug]!,
     optional,
+    access: isDue ? 'exam' : course.closed.includes(slug) ? 'closed' : 'usual',
     terms,
   };
 }

@@ -15,7 +15,7 @@ import type { Actor } from '#server/session/actor.ts';
 import { selectProgress, type CohortStanding } from '#server/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
-import { nextRepetition, nextStep, type NextStep } from './next/next-step.ts';
+import { nextRepetition, nextStep, type Examined, type NextStep } from './next/next-step.ts';
 
 export interface Home {
   /** The catalogue, with this learner's own limits. */
@@ -39,6 +39,8 @@ export interface Home {
   /** Newest first. */
   recent: readonly WorkItem[];
   course: CourseProgress;
+  /** The one that closes first comes first. */
+  exams: readonly Examined[];
   now: Date;
 }
 
@@ -51,12 +53,22 @@ export async function loadHome(actor: Actor): Promise<Home> {
   const record = own?.token ?? null;
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
   const step = nextBestStep(agenda.requirements, agenda.katas);
-  const next = nextStep({ katas, summaries, work: read.work, step, record });
+  const exams = Object.values(course.stakes)
+    .flat()
+    .flatMap((stake) => (stake.exam ? { stake, exam: stake.exam } : []))
+    .toSorted((one, other) => one.exam.closes.atMs - other.exam.closes.atMs);
+  const next = nextStep({ katas, summaries, work: read.work, step, record, exams });
   const mend = next.kind === 'advance' ? next.mend : null;
-  const unlocked = katas.filter(({ slug }) => course.dates[slug]?.kind !== 'locked');
+  const unlocked = katas.filter(({ slug }) => course.dates[slug]?.kind !== 'locked' && !course.closed.includes(slug));
   const due = standing.next.kind === 'complete' ? nextRepetition({ katas: unlocked, summaries }) : null;
   return {
-    ...{ katas, summaries, standing, next, record, course },
+    katas,
+    summaries,
+    standing,
+    next,
+    record,
+    course,
+    exams,
     steps: Object.fromEntries(katas.map(({ slug }) => [slug, stepForKata(agenda.requirements, agenda.katas, slug)])),
     repetition: due && { ...due, second: secondWayFor(read.work, due.kata, agenda.katas) },
     cohorts: cohorts.map(({ name }) => name),

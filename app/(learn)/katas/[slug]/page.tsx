@@ -1,37 +1,30 @@
-/** The page of a kata: its start page, or during an attempt the prompt, the editor and the verdict. */
-import { listStakes } from '#server/standing/stakes.ts';
+/** The page of a kata: its start page, its exam's, or during an attempt the prompt, the editor and the verdict. */
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { guidedRules } from '#content/kata-files/markers.ts';
 import { now } from '#domain/clock.ts';
-import { selectStartTerms } from '#server/assignment/start-terms.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/attempt/actions.ts';
-import { selectKataTexts, selectOpenAttempt, selectPracticeWork } from '#server/attempt/queries.ts';
+import { selectOpenAttempt, selectPracticeWork } from '#server/attempt/queries.ts';
 import { selectLastLanguage } from '#server/attempt/work.ts';
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { canAsk } from '#server/conversation/standpoint.ts';
-import { selectExtraMinutes } from '#server/extra-time/queries.ts';
-import { listAttempts } from '#server/history/attempts.ts';
 import { requireActor } from '#server/session/session.ts';
-import { needsNoPass } from '#server/solution/policy.ts';
 import { requestRun, submitSolution } from '#server/submission/actions.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
+import { chooseOffers } from './_exam/choose-offers.ts';
+import { ExamPage } from './_exam/exam-page.tsx';
 import { layoutCookie, readLayout } from './_workbench/layout/pane-layout.ts';
 import { readAsked } from './_workbench/props/asked.ts';
 import { pageAttemptOf, workOf } from './_workbench/props/page-attempt-of.ts';
 import { renderTexts } from './_workbench/props/render-texts.tsx';
-import { attemptsMax } from './_workbench/props/result.ts';
-import { selectOnward } from './_workbench/props/select-onward.ts';
-import { selectShown } from './_workbench/props/select-shown.ts';
+import { selectContext, selectExamContext } from './_workbench/props/select-context.ts';
 import { hasFreshVerdict, usualLanguage } from './_workbench/props/start-defaults.ts';
 import { textsCookie } from './_workbench/props/texts-cookie.ts';
 import { Workbench } from './_workbench/workbench.tsx';
 
 interface WorkbenchPageProps {
   params: Promise<{ slug: string }>;
-  searchParams: Promise<Partial<Record<'submission' | 'start' | 'language', string | string[]>>>;
+  searchParams: Promise<Partial<Record<'submission' | 'start' | 'language' | 'exam' | 'trial', string | string[]>>>;
 }
 
 const actions = {
@@ -54,17 +47,22 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   const actor = await requireActor('seated');
   if (actor.seat && actor.seat.kata !== kata.slug) redirect(`/katas/${actor.seat.kata}`);
-  const [texts, attempt, answer, attempts, extraMinutes, terms, cookieStore] = await Promise.all([
-    selectKataTexts(actor, kata.slug),
+  const query = await searchParams;
+  const [attempt, offers, cookieStore] = await Promise.all([
     selectOpenAttempt(actor, kata.slug),
-    selectShown(actor, kata.slug, (await searchParams).submission),
-    listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
-    selectExtraMinutes(actor, kata),
-    selectStartTerms(actor, kata),
+    chooseOffers(actor, kata.slug, query),
     cookies(),
   ]);
+  // An exam has begun or ended since the gate let the actor in, so it must decide again.
+  if (Boolean(actor.seat) !== (attempt?.exam?.isTrial === false)) redirect(`/katas/${kata.slug}`);
+  if (offers.length > 0) return <ExamPage actor={actor} kata={kata} offers={offers} />;
+
+  const { texts, answer, ...context } = attempt?.exam
+    ? await selectExamContext(actor, kata, attempt, query.submission)
+    : await selectContext(actor, kata, query.submission);
+  const { terms, attempts } = context;
   if (answer.kind === 'unknown') notFound();
-  const asked = readAsked(await searchParams, terms.offered);
+  const asked = readAsked(query, terms.offered);
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
   const language = attempt?.draft
     ? null
@@ -72,12 +70,13 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const shown = texts.kind === 'shown' ? texts : null;
   const opening = workOf(kata, { ...work, language: language ?? work.language });
   const languages = [opening.language, cookieStore.get(textsCookie)?.value];
-  const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory' });
+  const hintsOff = attempt?.exam?.hintsOff ?? false;
+  const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory', hintsOff });
   const starters = opening.language && carried[opening.language]?.starters;
-  // Only now, so that the points are never older than the verdict beside them.
-  const [onward, stakes] = await Promise.all([selectOnward(actor, attempts[0]), listStakes(actor, kata.slug)]);
   return (
-    <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown) }}>
+    <RuleGuideProvider
+      guide={shown && { kata: kata.slug, rules: guidedRules(hintsOff ? { ...shown, hints: [] } : shown) }}
+    >
       <Workbench
         account={actor.id}
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}
@@ -85,13 +84,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         attempt={attempt && pageAttemptOf(kata, attempt)}
         work={{ ...opening, sources: { ...starters, ...opening.sources } }}
         texts={carried}
-        attempts={attempts}
-        onward={onward}
-        teaches={needsNoPass(await listOwnMemberships(actor.id))}
-        extraMinutes={extraMinutes}
-        canAsk={await canAsk(actor)}
-        terms={terms}
-        stakes={stakes}
+        {...context}
         asked={asked}
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}
         shown={answer.shown}

@@ -3,7 +3,7 @@
  * The form that starts an attempt. The browser can post it before the page's scripts have loaded, so its fields
  * keep their own state, and CSS shows the words that go with the chosen mode (`data-if`).
  */
-import { useCallback, useEffect, useId, useRef, useState, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { modes, type Mode } from '#contract/attempt/attempt.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
@@ -11,6 +11,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { modeNames, type Offer, type OpenPoints } from '../mode-words.ts';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
+import { LanguageField } from './language-field.tsx';
 import './start.css';
 
 /** How the form reaches the server without scripts. */
@@ -103,12 +104,12 @@ export function StartChoice(props: StartChoiceProps) {
             {starting === null ? (
               <>
                 <span data-if="practice">Start practice{props.points !== 'none' && ' (no points)'}</span>
-                <span data-if="timed from-memory">Start the {limitMinutes}-minute clock</span>
+                <span data-if="timed from-memory">Start the {limitMinutes}-minute clock{props.points === 'exam' && ' (no points)'}</span>
               </>
             ) : (
               'Starting'
             )}
-            {keyed && (
+            {keyed && props.points !== 'exam' && (
               <kbd className="max-wide:hidden" aria-hidden="true" translate="no">
                 Ctrl ↵
               </kbd>
@@ -130,48 +131,6 @@ export function StartChoice(props: StartChoiceProps) {
         />
       )}
     </>
-  );
-}
-
-interface LanguageFieldProps {
-  languages: readonly Language[];
-  first: Language;
-  warnings: StartChoiceProps['warnings'];
-  onChoose: StartChoiceProps['onLanguage'];
-}
-
-function LanguageField({ languages, first, warnings = {}, onChoose }: LanguageFieldProps) {
-  const id = useId();
-  const field = useRef<HTMLFieldSetElement>(null);
-  const report = useCallback(() => {
-    const checked = field.current?.querySelector<HTMLInputElement>(':checked')?.value;
-    onChoose?.(languages.find((language) => language === checked) ?? first);
-  }, [languages, first, onChoose]);
-  // The learner may have chosen before the page's scripts loaded.
-  useEffect(report, [report]);
-  return (
-    <fieldset ref={field} onChange={report}>
-      <legend>Language</legend>
-      <div className="segmented">
-        {languages.map((language) => (
-          <label key={language}>
-            <input
-              type="radio"
-              name="language"
-              value={language}
-              defaultChecked={language === first}
-              aria-describedby={warnings[language] && `${id}-${language}`}
-            />
-            {languageTraits[language].name}
-          </label>
-        ))}
-      </div>
-      {Object.entries(warnings).map(([language, warning]) => (
-        <span key={language} id={`${id}-${language}`} data-if={language}>
-          <span className="mt-2 block text-13 wrap-anywhere text-ochre">{warning}</span>
-        </span>
-      ))}
-    </fieldset>
   );
 }
 

@@ -1,4 +1,5 @@
 /** A learner's points in one cohort: for one kata, and in all. */
+import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
 import { inCohort, isUnscored, outlookWords, pointsWords } from '#app/(learn)/_course/stake-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { Score } from '#server/assignment/course-progress.ts';
@@ -8,6 +9,12 @@ import { listedNames } from '#ui/text/listed-names.ts';
 
 /** The row's button already says how to begin, so a kata without a score gives only its worth. */
 export function Points({ stake }: { stake: Stake }) {
+  if (stake.exam)
+    return (
+      <p className="text-13" data-points={stake.points}>
+        <ExamLine stake={stake} exam={stake.exam} />
+      </p>
+    );
   const words = isUnscored(stake) ? `${pointsWords(stake)} to earn` : pointsWords(stake);
   const outlook = isUnscored(stake) ? '' : outlookWords(stake);
   return (

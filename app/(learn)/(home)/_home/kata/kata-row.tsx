@@ -24,6 +24,8 @@ export interface Row {
   languages: readonly Language[];
   /** Whether to say that nobody asks for it. */
   optional: boolean;
+  /** While the learner can start an `exam`, the rest of its family is `closed`. */
+  access: 'usual' | 'exam' | 'closed';
   /** A cohort's points and date, shown below the row. */
   terms: ReactNode;
 }
@@ -80,11 +82,11 @@ const Title = ({ kata }: Pick<Row, 'kata'>) =>
     <span className="text-ink-2">{kata.title}</span>
   );
 
-const About = ({ kata, summary, languages, optional }: Row) => (
+const About = ({ kata, summary, languages, optional, access }: Row) => (
   <p className="mt-0.5 text-12 text-ink-3">
     {languages.length > 0 ? languages.map((one) => languageTraits[one].name).join(', ') : 'Prose'}
     {optional && ' · Optional'}
-    {kata.languages.length > 0 && summary.solved && !summary.running && (
+    {access === 'usual' && kata.languages.length > 0 && summary.solved && !summary.running && (
       <>
         {' · '}
         <Link href={`/katas/${kata.slug}/passed#solutions`}>
@@ -95,16 +97,22 @@ const About = ({ kata, summary, languages, optional }: Row) => (
   </p>
 );
 
+const insteadOfProgress = { usual: 'Coming', exam: 'Exam open', closed: 'Closed for your exam' };
+
 /** The cells after the title. `nested`: the row above already names the facts. */
-function Progress({ kata, summary, needed, terms, nested }: Row & { nested?: boolean }) {
-  const open = kata.status === 'open';
+function Progress({ kata, summary, needed, terms, access, nested }: Row & { nested?: boolean }) {
+  const open = kata.status === 'open' && access === 'usual';
   return (
     <>
       <Facts kata={kata} summary={summary} nested={nested} />
       <div className="flex flex-col text-13 max-wide:col-start-2 max-wide:row-start-3">
-        {open ? <ProgressCell summary={summary} needed={needed} /> : <span className="text-ink-3">Coming</span>}
+        {open ? (
+          <ProgressCell summary={summary} needed={needed} />
+        ) : (
+          <span className="text-ink-3">{insteadOfProgress[access]}</span>
+        )}
       </div>
-      {open && <Way kata={kata} summary={summary} needed={needed} />}
+      {(open || access === 'exam') && <Way kata={kata} summary={summary} needed={needed} access={access} />}
       {terms && (
         <div className="col-[2/-1] mt-1.5 flex flex-wrap gap-x-5 gap-y-1 empty:hidden max-wide:mt-0">{terms}</div>
       )}
@@ -113,9 +121,10 @@ function Progress({ kata, summary, needed, terms, nested }: Row & { nested?: boo
 }
 
 /** No link starts the clock. A kata with nothing left to do gets a quiet one, so that the others stand out. */
-function Way({ kata, summary, needed }: Pick<Row, 'kata' | 'summary' | 'needed'>) {
+function Way({ kata, summary, needed, access }: Pick<Row, 'kata' | 'summary' | 'needed' | 'access'>) {
   const page = `/katas/${kata.slug}`;
-  const step = summary.running ? { act: 'Continue', href: page } : needed?.step;
+  const act = access === 'exam' ? 'Go to the exam' : summary.running && 'Continue';
+  const step = act ? { act, href: page } : needed?.step;
   return (
     <Link
       href={step?.href ?? page}

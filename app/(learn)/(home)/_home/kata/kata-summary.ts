@@ -82,9 +82,8 @@ function resultOf(one: AttemptOrAnalysis, kata: Kata): RepetitionResult[] {
   const passed = hasPassed(one);
   if (!isJudged(one) || (!passed && (attempt.end === null || attempt.end === 'abandoned'))) return [];
   const item = one.kind === 'attempt' ? one.submission : one.writing;
-  const limitMs = attempt.deadlineAt
-    ? attempt.deadlineAt.getTime() - attempt.startedAt.getTime()
-    : kata.limitMinutes * 60_000;
+  const deadlineAt = attempt.standardDeadlineAt ?? attempt.deadlineAt;
+  const limitMs = deadlineAt ? deadlineAt.getTime() - attempt.startedAt.getTime() : kata.limitMinutes * 60_000;
   const overtime = one.counting.kind === 'does-not-count' && one.counting.why === 'overtime';
   const at = passed ? item.at : (attempt.endedAt ?? item.at);
   const rating = ratingOf({ passed, usedMs: usedMsOf(one), limitMs, overtime, mode: attempt.mode });

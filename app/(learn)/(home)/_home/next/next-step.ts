@@ -1,10 +1,20 @@
-/** Picks a learner's next step: a running attempt or job first, then progress towards the standard. Pure. */
+/** Picks a learner's next step: an open exam first, then a running attempt or job, then progress towards the standard. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
+import type { ExamStake } from '#server/assignment/exam-stake.ts';
+import type { Stake } from '#server/assignment/stake.ts';
 import type { KataSummary } from '../kata/kata-summary.ts';
 
+/** A stake that only an exam earns. */
+export interface Examined {
+  stake: Stake;
+  exam: ExamStake;
+}
+
 export type NextStep =
+  /** The learner can start an exam. */
+  | ({ kind: 'exam' } & Examined)
   /** A timed attempt is open. */
   | { kind: 'running'; kata: Kata; attempt: AttemptItem }
   /** The newest submission is being judged. */
@@ -22,9 +32,13 @@ export interface Situation {
   step: NextBestStep;
   /** The token of the learner's record of completion. */
   record: string | null;
+  /** The one that closes first comes first. */
+  exams?: readonly Examined[];
 }
 
-export function nextStep({ katas, summaries, work, step, record }: Situation): NextStep {
+export function nextStep({ katas, summaries, work, step, record, exams = [] }: Situation): NextStep {
+  const due = exams.find(({ exam }) => exam.state === 'due');
+  if (due) return { kind: 'exam', ...due };
   const open = katas.filter((kata) => kata.status === 'open');
   for (const kata of open) {
     const attempt = summaries[kata.slug]?.running;

@@ -1,6 +1,8 @@
 /** The panel's text and buttons for each next step. */
 import type { ReactNode } from 'react';
-import { firstKata } from '#content/catalogue.ts';
+import { examAddress } from '#app/(learn)/_course/exam-address.ts';
+import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
+import { findKata, firstKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
@@ -26,6 +28,18 @@ export interface NextWords {
 
 export function nextWords(next: NextStep, violation: Violation | null): NextWords {
   switch (next.kind) {
+    case 'exam': {
+      const { stake, exam } = next;
+      return {
+        title: `Now: ${findKata(stake.kata)!.title}`,
+        text: (
+          <>
+            <ExamLine stake={stake} exam={exam} /> You’ll see the rules before the clock starts.
+          </>
+        ),
+        acts: [{ href: examAddress(stake.kata, stake.cohortId), word: 'Go to the exam', look: 'primary' }],
+      };
+    }
     case 'running': {
       const { kata, attempt } = next;
       return {

@@ -9,6 +9,7 @@ import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
 import { StartDialog } from '#ui/attempt/start/start-dialog.tsx';
 import { DivergedDialog } from './editor/diverged-dialog.tsx';
 import { argumentOf } from './editor/use-solution.ts';
+import { needlessArgument } from './exam/exam-pass.tsx';
 import type { Ending } from './use-ending.ts';
 import type { WorkbenchState } from './use-workbench.ts';
 
@@ -29,6 +30,8 @@ export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extra
   if (draft.sync.kind === 'diverged')
     return <DivergedDialog theirs={draft.sync.theirs} draft={draft} pasteOff={solution.pasteOff} />;
   if (controls.phase === null) return null;
+  if (controls.attempt?.exam)
+    return ending.asking !== null && !workbench.examIsOver && <FinishExamDialog {...props} />;
   // A pass that arrives while one of the first two is open closes it.
   const mayLeave = controls.phase === 'open' && !passed;
   switch (ending.asking) {
@@ -139,6 +142,30 @@ function FinishDialog(props: DialogProps) {
       {...shared}
     >
       <p>{argumentWords(workbench)}</p>
+    </EndDialog>
+  );
+}
+
+function FinishExamDialog(props: DialogProps) {
+  const { workbench, ending } = props;
+  const { passed, finished } = workbench;
+  return (
+    <EndDialog
+      question="Finish the exam?"
+      labels={endings.finishExam}
+      expected={passed}
+      onConfirm={() => void ending.end('handed-in')}
+      {...stateOf(props)}
+    >
+      <p>
+        <b>This is final.</b> You can’t come back to the exam, or start it again.
+      </p>
+      <p className="text-ink-2">
+        {passed
+          ? 'Your code has passed, and that stands.'
+          : 'Your code hasn’t passed yet. Finishing sends it to the judge as it is now, unless it’s already been judged.'}{' '}
+        {passed && !finished && needlessArgument}
+      </p>
     </EndDialog>
   );
 }

@@ -55,6 +55,12 @@ export function ActionBar({ workbench, commands, ending }: ButtonsProps) {
 }
 
 function EndButtons({ workbench, ending, endLabel }: Omit<ButtonsProps, 'commands'> & { endLabel: string }) {
+  if (workbench.controls.attempt?.exam)
+    return (
+      <Button look={workbench.passed ? 'primary' : 'ghost'} disabled={workbench.examIsOver} onClick={() => ending.ask('finish')}>
+        {endings.finishExam.act}
+      </Button>
+    );
   if (workbench.passed)
     return (
       <Button look="primary" aria-disabled={ending.busy} onClick={() => void ending.finish()}>

@@ -17,6 +17,7 @@ import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
 import { usePlaces } from '#ui/prompt/use-places.ts';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
+import { BackToCourse } from './exam/back-to-course.tsx';
 import { endSentence, passedSentence } from './props/result.ts';
 import type { RenderedTexts, WorkbenchProps } from './props/workbench-props.ts';
 import { StartPanel } from './start-panel.tsx';
@@ -35,8 +36,11 @@ interface StartPageProps {
 export function StartPage({ page, workbench, texts, verdict, onLanguage }: StartPageProps) {
   const { kata, attempts, onward, asked, stakes } = page;
   const start = useStart(page.account, attempts, workbench.controls, page.actions);
+  // After an exam, its result comes before anything that the standard asks for.
+  const sat = stakes.some(({ exam }) => exam?.sat && exam.sat.attempt === attempts[0]?.id);
+  const afterExam = sat || page.trial !== null;
   // A link that asks for a mode has already chosen the next step.
-  const step = asked.mode === null ? onward?.step : null;
+  const step = asked.mode === null && !afterExam ? onward?.step : null;
   // The filled button stays with the form while this kata's points need another attempt.
   const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions) && openPointsOf(stakes) === 'none';
   return (
@@ -53,7 +57,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
             </p>
           )}
           <Stakes stakes={stakes} afterPass={attempts.some(({ passed }) => passed !== null)} />
-          <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />
+          {afterExam ? <LastExam page={page} /> : <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />}
           {step && <NextStepNote step={step} primary={leadsOn} className="mt-4" />}
           <LeftList behind={start.behind} attempts={attempts} />
         </>
@@ -63,7 +67,11 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
         page.terms.lock ? (
           <LockedStart lock={page.terms.lock} />
         ) : (
-          <StartPanel {...{ page, start, onLanguage }} starting={workbench.controls.starting} plain={leadsOn} />
+          <StartPanel
+            {...{ page, start, onLanguage }}
+            starting={workbench.controls.starting}
+            plain={leadsOn || afterExam}
+          />
         )
       }
     >
@@ -95,6 +103,23 @@ function Texts({ texts }: { texts: RenderedTexts }) {
         <Hints ref={hints} hints={texts.hints} note={null} />
       </Fold>
     </PromptView>
+  );
+}
+
+function LastExam({ page: { kata, attempts, onward, trial } }: { page: WorkbenchProps }) {
+  const { state, draftSubmitted, submissions } = attempts[0]!;
+  const end = state.kind === 'ended' ? state.end : 'open';
+  return (
+    <p className="note mt-4 block" data-last={end}>
+      <b>{trial ? 'Your trial is over, and has no grade.' : 'Your exam is over, and the site is open again.'}</b>{' '}
+      {end === 'expired' && `Time ran out${draftSubmitted ? ', and your last draft was submitted' : ''}. `}
+      {submissions === 0 && 'No code was submitted. '}
+      {trial ? (
+        <BackToCourse cohortId={trial.cohort.id} />
+      ) : (
+        onward?.solutions && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>
+      )}
+    </p>
   );
 }
 

@@ -2,8 +2,7 @@
 /** The start page's form: the language, the mode and the one button. */
 import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
 import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
-import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Kata } from '#content/kata-definition/kata.ts';
+import { useMemo, useState } from 'react';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
@@ -11,11 +10,10 @@ import { clockTerms, codingOffers, extraText, modeNames } from '#ui/attempt/mode
 import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
 import type { useStart } from '#ui/attempt/start/use-start.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { fetchAhead, filesAhead } from '#ui/editor/files/fetch-ahead.ts';
-import { loadEditor } from '#ui/editor/load-editor.ts';
 import { personalBestMs } from './props/result.ts';
 import { firstMode, isUrgent } from './props/start-defaults.ts';
 import type { WorkbenchProps } from './props/workbench-props.ts';
+import { useEditorFirst } from './use-editor-first.ts';
 
 interface StartPanelProps {
   page: WorkbenchProps;
@@ -93,34 +91,4 @@ function Terms({ page: { kata, attempts, extraMinutes } }: Pick<StartPanelProps,
       {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`}
     </p>
   );
-}
-
-/**
- * Loads the editor while the learner reads, and holds back a start until it has loaded, so that no time is lost. Its
- * workers and icons follow, but hold nothing back: a learner can type without them.
- */
-function useEditorFirst(kata: Kata, language: Language, start: StartPanelProps['start']['begin']) {
-  /** Null once loading has finished. */
-  const loading = useRef<Promise<void> | null>(null);
-  const [waiting, setWaiting] = useState<Mode | null>(null);
-  const countsLines = Boolean(kata.lineLimit);
-  useEffect(() => {
-    const leaving = new AbortController();
-    const finish = () => {
-      loading.current = null;
-      void fetchAhead(filesAhead(language, countsLines), leaving.signal);
-    };
-    loading.current = loadEditor(language).then(finish, finish);
-    return () => leaving.abort();
-  }, [language, countsLines]);
-  const begin = async (mode: Mode, chosen: Language | null) => {
-    if (waiting !== null) return;
-    if (loading.current !== null) {
-      setWaiting(mode);
-      await loading.current;
-      setWaiting(null);
-    }
-    await start(mode, chosen);
-  };
-  return { waiting, begin };
 }

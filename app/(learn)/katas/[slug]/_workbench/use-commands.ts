@@ -31,8 +31,8 @@ export function useCommands(kata: string, workbench: WorkbenchState, front: Fron
   });
   const viewed = active && viewing.viewed;
   const isAtCode = active !== null && solution.ready && viewed === null;
-  const canRun = isAtCode && !jobs.isRunning;
-  const canSubmit = isAtCode && !jobs.isSubmitting;
+  const canRun = isAtCode && !workbench.examIsOver && !jobs.isRunning;
+  const canSubmit = isAtCode && !workbench.examIsOver && !jobs.isSubmitting;
 
   const work = () => ({
     kata,
@@ -63,6 +63,7 @@ export function useCommands(kata: string, workbench: WorkbenchState, front: Fron
   const judged = judgedIn(jobs);
   const executions: ExecutionCommands | null = active && {
     view: (name, step) => judged && viewing.open({ kind: 'verdict', ...judged, name, step }),
+    hasPage: !active.attempt.exam,
   };
   const runOpeners: RunOpeners = active
     ? { run: viewing.openerOf(jobs.runJob), replay: viewing.openerOf(jobs.replayJob) }

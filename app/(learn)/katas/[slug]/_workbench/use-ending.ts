@@ -8,7 +8,7 @@ import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { unsavedWords } from '#ui/draft/unsaved-words.ts';
 import type { WorkbenchState } from './use-workbench.ts';
 
-/** The open dialog. `finish` opens only if something stands in the way of finishing. */
+/** The open dialog. Outside an exam, `finish` opens only if something stands in the way of finishing. */
 type Asking = 'end' | 'give-up' | 'finish' | 'start' | null;
 
 export function useEnding(
@@ -41,7 +41,7 @@ export function useEnding(
     // In overtime the deadline has already ended it.
     if (controls.phase === 'open' && !(await controls.end(as))) return false;
     ask(null);
-    if (passed) router.push(`/katas/${kata.slug}/passed`);
+    if (passed && !controls.attempt?.exam) router.push(`/katas/${kata.slug}/passed`);
     return true;
   };
   const finish = async () => {

@@ -10,6 +10,7 @@ import { useAttempt } from '#ui/attempt/use-attempt.ts';
 import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
 import { useDraft, type EditorDraft } from '#ui/draft/use-draft.ts';
 import { useSolution, argumentOf } from './editor/use-solution.ts';
+import { useTimeUp } from './exam/use-time-up.ts';
 import { useRemarks } from './jobs/use-followed-submission.ts';
 import { useJobs } from './jobs/use-jobs.ts';
 import { useRunHere } from './jobs/use-run-here.ts';
@@ -21,20 +22,25 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
   const texts = useKeptTexts(props.texts);
   const rendered = { server: given?.draft ?? null, work: props.work };
   const draft = useDraft({ account, attempt: given?.id ?? '' }, rendered);
+  const controls = useAttempt(kata.slug, given, draft, actions);
+  const { attempt, phase, clock } = controls;
+  const inExam = Boolean(given?.exam);
+  const timeUp = useTimeUp(attempt, clock);
+  const examIsOver = inExam && (timeUp || phase === 'over');
   const solution = useSolution(draft, {
     kata,
     rendered,
     materials: texts,
     pasteOff: given !== null && isFromMemory(given),
+    readOnly: examIsOver,
   });
-  const controls = useAttempt(kata.slug, given, draft, actions);
-  const { attempt, phase, clock } = controls;
   const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution), phase === 'over');
   useRemarks(solution, jobs.submission.followed);
 
   const cameLate = useCameLate(given, draft);
   const [wantsOvertime, setWantsOvertime] = useState(asked.overtime);
-  const isWorking = attempt !== null && phase !== 'over' && (!cameLate || wantsOvertime);
+  // An exam's page carries too little for a start page, so its desk stays until the server sends the result.
+  const isWorking = attempt !== null && (inExam || (phase !== 'over' && (!cameLate || wantsOvertime)));
   const focusWork = () => (isWorking ? solution.editor?.focus() : focusMain());
   useArrivalFocus(arrivals, solution.ready || !isWorking, focusWork);
   useEndFocus(isWorking);
@@ -52,6 +58,9 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
     /** The attempt's row in the history. */
     row,
     passed,
+    timeUp,
+    /** The desk still shows the exam, but takes no more work. */
+    examIsOver,
     /** It only remains to choose Finish. In overtime it is too late for a missing argument. */
     finished: passed && (phase !== 'open' || !lacksArgument(kata, solution.prose)),
     continueInOvertime: phase === 'overtime' ? () => setWantsOvertime(true) : null,

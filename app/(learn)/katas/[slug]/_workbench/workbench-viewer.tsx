@@ -30,7 +30,7 @@ export function WorkbenchViewer({ viewed, active, asks, foot, onBack }: Workbenc
   return (
     <div className="viewer-cover">
       {viewed.kind === 'verdict' ? (
-        <VerdictViewer viewed={viewed} asks={asks} {...frame} />
+        <VerdictViewer viewed={viewed} asks={asks} hasPage={!active.attempt.exam} {...frame} />
       ) : (
         <RunViewer viewed={viewed} {...frame} />
       )}
@@ -41,7 +41,7 @@ export function WorkbenchViewer({ viewed, active, asks, foot, onBack }: Workbenc
 
 type Framed<Kind> = Pick<ViewerProps, 'crumbs' | 'attempt' | 'ownCode'> & { viewed: Extract<Viewed, { kind: Kind }> };
 
-function VerdictViewer({ viewed, asks, ...frame }: Framed<'verdict'> & { asks: boolean }) {
+function VerdictViewer({ viewed, asks, hasPage, ...frame }: Framed<'verdict'> & { asks: boolean; hasPage: boolean }) {
   const { submission, verdict, name, step } = viewed;
   const cameFor = step !== undefined;
   const comments = useStepComments(useDiscussion(submission, asks || cameFor ? 'load' : null), name, cameFor);
@@ -56,7 +56,7 @@ function VerdictViewer({ viewed, asks, ...frame }: Framed<'verdict'> & { asks: b
       rule={rulesOf(verdict)?.find(({ id }) => id === name) ?? null}
       at={step ?? null}
       comments={comments}
-      path={executionPath(submission, name)}
+      path={hasPage ? executionPath(submission, name) : null}
       {...frame}
     />
   );

@@ -3,6 +3,8 @@
 import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
+import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
+import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
@@ -13,6 +15,7 @@ import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';
 import { AttemptBar } from '#ui/desk/attempt-bar.tsx';
 import { Desk, useFront, type Front } from '#ui/desk/desk.tsx';
+import { ExamSeat } from '#ui/exam/exam-seat.tsx';
 import { OutcomeStatus } from '#ui/signs/status.tsx';
 import { PrintedText } from '#ui/text/printed-text.tsx';
 import { InAttempt } from '#ui/verdict/step-through.tsx';
@@ -20,6 +23,8 @@ import { AttemptDialogs } from './attempt-dialogs.tsx';
 import { ActionBar, BarButtons } from './buttons.tsx';
 import { EditorPane } from './editor/editor-pane.tsx';
 import { argumentOf } from './editor/use-solution.ts';
+import { ExamBar } from './exam/exam-bar.tsx';
+import { ExamPass } from './exam/exam-pass.tsx';
 import { ResultLine } from './jobs/result-line.tsx';
 import { RunPanel } from './jobs/run-panel.tsx';
 import { VerdictPane } from './jobs/verdict-pane.tsx';
@@ -40,7 +45,13 @@ import './workbench.css';
 export function Workbench(props: WorkbenchProps) {
   const arrivals = useRef(0);
   useFreshPage();
-  return <AttemptDesk key={props.attempt?.id ?? 'none'} page={props} arrivals={arrivals} />;
+  const { attempt, stakes } = props;
+  return (
+    <ExamSeat exam={attempt?.exam ? { attempt: attempt.id, trial: attempt.exam.isTrial } : null}>
+      <AttemptDesk key={attempt?.id ?? 'none'} page={props} arrivals={arrivals} />
+      <AfterExam stakes={stakes} />
+    </ExamSeat>
+  );
 }
 
 function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<number> }) {
@@ -90,7 +101,11 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
             head={
               <>
                 <AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />
-                <StakesBar page={page} attempt={active.attempt} afterPass={workbench.passed} />
+                {active.attempt.exam ? (
+                  <ExamBar stake={page.stakes[0]} trial={page.trial} timeUp={workbench.timeUp} />
+                ) : (
+                  <StakesBar page={page} attempt={active.attempt} afterPass={workbench.passed} />
+                )}
               </>
             }
             tabs={tabsOf(workbench)}
@@ -99,7 +114,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
             className="flex flex-col"
             foot={
               <>
-                {help.unread}
+                {!active.attempt.exam && help.unread}
                 {notices}
                 <ActionBar {...buttons} />
               </>
@@ -114,6 +129,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       {active && (
         <TabTitle attempt={active.attempt} clock={active.clock} followed={workbench.jobs.submission.followed} />
       )}
+      {page.terms.turn && <TurnPage {...page.terms.turn} save={active?.draft.flush} />}
       {help.dialog}
       <AttemptDialogs
         kata={kata}
@@ -154,6 +170,7 @@ interface WorkbenchPanesProps {
 function WorkbenchPanes({ page, workbench, commands, front, side, ask }: WorkbenchPanesProps) {
   const { kata, attempts, onward } = page;
   const { solution, controls, jobs, row } = workbench;
+  const exam = page.attempt?.exam;
   const [dock, setDock] = useState(page.layout.dock);
   const [chosen, choose] = useState<Language | null>(null);
   const { texts, unreachable } = useTexts(
@@ -167,6 +184,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
       note={workbench.hintNotes}
       kata={kata}
       solutions={page.teaches && controls.attempt?.mode === 'practice'}
+      inExam={Boolean(exam)}
       onShow={() => front.showNow('prompt')}
       bodyRef={commands.promptBody}
     />
@@ -200,9 +218,23 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
         />
       }
       result={
-        <ResultLine {...{ row, kata, attempts, onward }} prose={solution.prose} below={jobs.submission.followed} />
+        exam ? (
+          row?.passed?.inTime && (
+            <ExamPass isTrial={exam.isTrial} stake={page.stakes[0]} lacksArgument={!workbench.finished} />
+          )
+        ) : (
+          <ResultLine
+            row={row}
+            kata={kata}
+            attempts={attempts}
+            onward={onward}
+            prose={solution.prose}
+            below={jobs.submission.followed}
+          />
+        )
       }
       ask={ask}
+      inExam={Boolean(exam)}
       submissions={jobs.submissions}
       schedules={kata.schedules}
       linksOf={commands.linksOf}

@@ -16,14 +16,16 @@ const resourceSchema = z.enum(resources);
 interface SubmissionsListProps {
   submissions: readonly SubmissionRow[];
   shown: string | null;
+  /** An exam closes the submissions' own pages. */
+  inExam: boolean;
   onOpen(): void;
 }
 
-export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListProps) {
+export function SubmissionsList({ submissions, shown, inExam, onOpen }: SubmissionsListProps) {
   if (submissions.length === 0)
     return (
       <p className="text-13 text-ink-2">
-        No submissions yet. Submit as often as you like. Each verdict appears here with its code.
+        No submissions yet. Submit as often as you like. Each verdict appears here{!inExam && ' with its code'}.
       </p>
     );
   return (
@@ -53,7 +55,7 @@ export function SubmissionsList({ submissions, shown, onOpen }: SubmissionsListP
                   languageTraits[language].name
                 )}
               </span>
-              <Link href={`/submissions/${id}`}>view</Link>
+              {!inExam && <Link href={`/submissions/${id}`}>view</Link>}
             </p>
           </div>
         </li>

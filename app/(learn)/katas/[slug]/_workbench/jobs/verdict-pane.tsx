@@ -27,6 +27,7 @@ interface VerdictPaneProps {
   /** The button that asks for help with a verdict that is no pass, if the learner can. */
   ask: ReactNode;
   submissions: readonly SubmissionRow[];
+  inExam: boolean;
   /** How many schedules a submission is judged on. */
   schedules: number;
   linksOf: LinksOf;
@@ -67,6 +68,7 @@ export function VerdictPane(props: VerdictPaneProps) {
     <SubmissionsList
       submissions={submissions}
       shown={submission.followed?.subject.id ?? null}
+      inExam={rest.inExam}
       onOpen={() => onTab('verdict')}
     />
   );

@@ -9,7 +9,7 @@ import { draftFor, languageFor } from '#ui/draft/prose-language.ts';
 const firstLanguage = (kata: Kata): Language | null => kata.languages[0] ?? null;
 
 export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
-  const { id, mode, number, limitSeconds, contentChanged, hintsOpened, draft, state } = attempt;
+  const { id, mode, number, limitSeconds, contentChanged, hintsOpened, draft, state, exam } = attempt;
   return {
     id,
     mode,
@@ -22,6 +22,7 @@ export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
     minutesGranted: attempt.minutesGranted.map(({ minutes, by }) => ({ minutes, by })),
     state: state.kind === 'ended' ? { ...state, endedAt: state.endedAt.getTime() } : state,
     serverNow: attempt.serverNow.getTime(),
+    exam: exam && { cohort: exam.cohort, isTrial: exam.isTrial },
     draft: draft && draftFor(firstLanguage(kata), { ...draft, savedAt: draft.savedAt.getTime() }),
   };
 }

@@ -17,6 +17,26 @@ export type Shown =
 export async function selectShown(actor: Actor, kata: string, named: string | string[] | undefined): Promise<Shown> {
   if (Array.isArray(named)) return { kind: 'unknown' };
   const submissions = await listSubmissions(actor, { kata, limit: listedMax });
+  return showAmong(actor, kata, submissions, named);
+}
+
+/** Keeps to one attempt. It ignores any other name, so that an old address never keeps a learner from their exam. */
+export async function selectShownIn(
+  actor: Actor,
+  attempt: { id: string; kata: string },
+  named: unknown,
+): Promise<Shown> {
+  const all = await listSubmissions(actor, { kata: attempt.kata, limit: listedMax });
+  const own = all.filter((one) => one.attempt === attempt.id);
+  return showAmong(actor, attempt.kata, own, own.find(({ id }) => id === named)?.id);
+}
+
+async function showAmong(
+  actor: Actor,
+  kata: string,
+  submissions: SubmissionRow[],
+  named: string | undefined,
+): Promise<Shown> {
   const id = named ?? submissions[0]?.id;
   if (id === undefined) return { kind: 'known', shown: null, named: false, submissions };
   const found = await selectOptionalSubmission(actor, id);

@@ -12,6 +12,8 @@ export function firstMode(
   stakes: readonly Stake[] = [],
 ): Mode {
   if (asked !== null) return asked;
+  // A clock would look like the exam.
+  if (openPointsOf(stakes) === 'exam') return 'practice';
   if (openPointsOf(stakes) === 'from-memory') return 'from-memory';
   return attempts.some(({ passed }) => passed !== null) || isUrgent(stakes) ? 'timed' : 'practice';
 }

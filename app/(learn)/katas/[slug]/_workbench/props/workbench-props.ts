@@ -5,6 +5,7 @@ import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Stake } from '#server/assignment/stake.ts';
 import type { StartTerms } from '#server/assignment/start-terms.ts';
+import type { ExamOffer } from '#server/exam/offer.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
 import type { NoteHint } from '#ui/attempt/hints/send-hints.ts';
@@ -55,7 +56,10 @@ export interface WorkbenchProps {
   canAsk: boolean;
   /** What the learner's courses say about this kata. */
   terms: StartTerms;
+  /** In an exam, only its own. */
   stakes: readonly Stake[];
+  /** Set if the newest attempt is an instructor's trial of an exam. */
+  trial: ExamOffer | null;
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */
   asked: Asked;
   layout: PaneLayout;

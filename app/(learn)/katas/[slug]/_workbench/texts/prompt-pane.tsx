@@ -21,12 +21,14 @@ interface PromptPaneProps {
   kata: Kata;
   /** Whether to link to the solutions. */
   solutions: boolean;
+  inExam: boolean;
   /** Brings this pane to the front of a small window before it returns. */
   onShow(): void;
   bodyRef: Ref<HTMLDivElement>;
 }
 
-export function PromptPane({ shown, contentChanged, note, kata, solutions, onShow, bodyRef }: PromptPaneProps) {
+export function PromptPane(props: PromptPaneProps) {
+  const { shown, contentChanged, note, kata, solutions, inExam, onShow, bodyRef } = props;
   const [selected, select] = useState<'prompt' | 'contract' | 'hints'>('prompt');
   const hints = useRef<HintsHandle>(null);
   usePlaces(hints, (place) => {
@@ -36,13 +38,13 @@ export function PromptPane({ shown, contentChanged, note, kata, solutions, onSho
   const foot = (
     <p className="pane-foot">
       <span className="grow truncate">{kata.source}</span>
-      {/* These open in a new tab, so the attempt stays in view. Hidden during an attempt from memory. */}
+      {/* These open in a new tab, so the attempt stays in view. Hidden from memory and in an exam. */}
       {solutions && (
         <Link href={`/katas/${kata.slug}/passed`} target="_blank">
           Solutions
         </Link>
       )}
-      {shown !== null && (
+      {shown !== null && !inExam && (
         <Link href="/concepts" target="_blank">
           Concepts
         </Link>
@@ -56,7 +58,7 @@ export function PromptPane({ shown, contentChanged, note, kata, solutions, onSho
           <h2>Prompt</h2>
         </div>
         <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="About from-memory attempts">
-          <HiddenPrompt kata={kata} />
+          <HiddenPrompt kata={kata} inExam={inExam} />
         </div>
         {foot}
       </section>
@@ -72,6 +74,12 @@ export function PromptPane({ shown, contentChanged, note, kata, solutions, onSho
       <PromptView parts={shown.prompt} />
     </>
   );
+  const hintsTab = {
+    name: 'hints',
+    label: 'Hints',
+    count: shown.hints.length,
+    panel: <Hints ref={hints} hints={shown.hints} note={note} />,
+  } as const;
   return (
     <section className="pane h-full" aria-label="Prompt">
       <Tabs
@@ -82,12 +90,7 @@ export function PromptPane({ shown, contentChanged, note, kata, solutions, onSho
         tabs={[
           { name: 'prompt', label: 'Prompt', panel: prompt, kept: true },
           { name: 'contract', label: 'Contract', panel: <div className="contract">{shown.contract}</div>, kept: true },
-          {
-            name: 'hints',
-            label: 'Hints',
-            count: shown.hints.length,
-            panel: <Hints ref={hints} hints={shown.hints} note={note} />,
-          },
+...(shown.hints.length > 0 ? [hintsTab] : []),
         ]}
         foot={foot}
       />

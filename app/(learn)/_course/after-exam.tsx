@@ -1,0 +1,24 @@
+'use client';
+/** Keeps a page up to date after an exam: it fetches an awaited result, and returns to an attempt that is reopened. */
+import { attemptNewsSchema } from '#contract/attempt/attempt-events.ts';
+import type { Stake } from '#server/assignment/stake.ts';
+import { useEventStream } from '#ui/browser/use-event-stream.ts';
+import { TurnPage } from './turn-page.tsx';
+
+/** A whole hall waits at once, while the judge needs the machine. */
+const askAgainMs = 20_000;
+
+/** A page that loads later than this after the end holds no connection for it. */
+const recentMs = 6 * 3_600_000;
+
+export function AfterExam({ stakes }: { stakes: readonly Stake[] }) {
+  const [last] = stakes
+    .flatMap(({ exam, readMs }) => (exam?.sat && readMs - exam.sat.endedMs < recentMs ? exam.sat : []))
+    .toSorted((one, other) => other.endedMs - one.endedMs);
+  useEventStream(last ? `/api/attempts/${last.attempt}/events` : null, (news) => {
+    // A new document, so that nothing that was read in between stays in the router's cache.
+    if (attemptNewsSchema.safeParse(news).data?.state.kind === 'open') location.replace('/exam');
+  });
+  const awaited = stakes.find(({ exam }) => exam?.awaits);
+  return awaited && <TurnPage atMs={awaited.readMs + askAgainMs} readMs={awaited.readMs} />;
+}

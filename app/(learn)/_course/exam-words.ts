@@ -1,0 +1,67 @@
+/** Tells a learner what an exam is worth, when it is, and how it went. Pure. */
+import { counted } from '#contract/text/counted.ts';
+import type { ExamStake } from '#server/assignment/exam-stake.ts';
+import type { DateAt } from '#server/assignment/next-date.ts';
+import type { Stake } from '#server/assignment/stake.ts';
+import { inCohort, scoreWords } from './stake-words.ts';
+import type { DateWords } from './use-date-words.ts';
+
+export const earningRule = (byStages: boolean): string =>
+  byStages ? 'Each stage earns a share, up to the first that doesn’t hold.' : 'Only a pass earns points.';
+
+export const resitRule = 'The resit’s grade replaces your earlier one, even if it is lower.';
+
+/** "today, 10:00 (11:00 Berlin time)" */
+export const bothTimes = ({ when, there }: DateWords): string => (there ? `${when} (${there})` : when);
+
+/** Two sentences or more. The `lead` stands out. */
+export function examWords(
+  stake: Stake,
+  exam: ExamStake,
+  wordsOf: (date: DateAt) => DateWords,
+): { lead: string; rest: string } {
+  const name = `${exam.isResit ? 'Exam resit' : 'Exam'}${inCohort(stake)}`;
+  const isSet = stake.adjustedPoints !== null;
+  const worth = `${name}: ${isSet ? scoreWords(stake) : counted(stake.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
+  const closes = bothTimes(wordsOf(exam.closes));
+  const practice = 'Practice earns no points.';
+  switch (exam.state) {
+    case 'upcoming': {
+      const window = `It opens ${bothTimes(wordsOf(exam.opens))} and closes ${closes}.`;
+      const earlier = exam.isResit && !exam.awaits ? `So far you have ${scoreWords(stake)}. ` : '';
+      return { lead: worth, rest: `${window} ${earlier}${practice}` };
+    }
+    case 'due':
+    case 'running':
+      return { lead: worth, rest: `It is open now, and closes ${closes}.` };
+    case 'missed':
+      if (isSet) return { lead: `${name}: ${scoreWords(stake)}.`, rest: practice };
+      return {
+        lead: `${name}: missed.`,
+        rest: `It closed ${closes}. Only your instructor can give you another window. ${practice}`,
+      };
+    case 'sat': {
+      const { result, why } = resultWords(stake, exam);
+      return { lead: `${name}: ${result}.`, rest: `${why} ${practice}`.trim() };
+    }
+  }
+}
+
+/** Gives no figure while one is awaited, because a learner would take it for their grade. */
+function resultWords(stake: Stake, exam: ExamStake): { result: string; why: string } {
+  const { shares, state, adjustedPoints } = stake;
+  const result = scoreWords(stake);
+  if (adjustedPoints !== null) return { result, why: '' };
+  if (exam.awaits === 'verdict')
+    return { result: 'being judged', why: 'Your work arrived in time, and your points will appear here.' };
+  if (exam.awaits === 'our-error')
+    return {
+      result: 'no result yet',
+      why: 'The judge hit an internal error, which doesn’t count against you. Your work is kept. If this lasts, tell your instructor.',
+    };
+  if (exam.hasEarlierGrade)
+    return { result: 'no verdict', why: `Unless it gets one, you keep your earlier ${result}.` };
+  if (state === 'met') return { result, why: 'Your code passed.' };
+  if (exam.byStages && shares) return { result, why: `${shares.held} of ${shares.stages} stages earned a share.` };
+  return { result, why: 'No submission passed.' };
+}

@@ -1,0 +1,22 @@
+'use client';
+/** Asks the server for the page again at a moment of the server's clock, such as an exam's opening. */
+import { useEffect } from 'react';
+import type { Turn } from '#server/assignment/own-exams.ts';
+import { useRefresh } from '#ui/browser/use-refresh.ts';
+import { awaitTurn } from './await-turn.ts';
+
+interface TurnPageProps extends Turn {
+  /** Saves an editor that the next page may lack. */
+  save?: () => Promise<unknown>;
+}
+
+const ticks = () => ({ monotonicMs: performance.now(), wallMs: Date.now() });
+
+export function TurnPage({ atMs, readMs, save }: TurnPageProps) {
+  const { refresh } = useRefresh();
+  useEffect(
+    () => awaitTurn(atMs - readMs, ticks, () => (save ? void save().then(refresh) : refresh())),
+    [atMs, readMs, save, refresh],
+  );
+  return null;
+}

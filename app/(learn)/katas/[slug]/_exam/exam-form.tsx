@@ -1,0 +1,125 @@
+'use client';
+/** The language, the room code and the one button. The browser can post it before the page's scripts have loaded. */
+import { useActionState, useId, useRef, useState, type Ref } from 'react';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { fieldLengthMax } from '#contract/site/form-state.ts';
+import { beginExam, postExamStart } from '#server/exam/actions.ts';
+import type { ExamOffer } from '#server/exam/offer.ts';
+import { LanguageField } from '#ui/attempt/start/language-field.tsx';
+import { useRefresh } from '#ui/browser/use-refresh.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { listedNames } from '#ui/text/listed-names.ts';
+import { useEditorFirst } from '../_workbench/use-editor-first.ts';
+
+interface ExamFormProps {
+  kata: Kata;
+  offer: ExamOffer;
+  /** The language that is chosen at first. */
+  first: Language;
+  asksForCode: boolean;
+}
+
+const unanswered = {
+  kind: 'refused',
+  message: 'The server didn’t answer. Try again: if your exam has started, the button takes you to it.',
+} as const;
+
+export function ExamForm({ kata, offer, first, asksForCode }: ExamFormProps) {
+  const staysId = useId();
+  const code = useRef<HTMLInputElement>(null);
+  const [postRefusal, post] = useActionState(postExamStart, null);
+  const [refusal, setRefusal] = useState(postRefusal);
+  const [language, setLanguage] = useState(first);
+  const [sending, setSending] = useState(false);
+  const { refresh } = useRefresh();
+  const { waiting, begin } = useEditorFirst(kata, language, async () => {
+    setSending(true);
+    setRefusal(null);
+    const request = { cohort: offer.cohort.id, kata: kata.slug, code: code.current?.value, language };
+    const answer = await beginExam(request).catch(() => unanswered);
+    if (answer.kind !== 'refused') return loadExam(language);
+    setSending(false);
+    setRefusal(answer.message);
+    // An instructor may have added a code since the page loaded.
+    if (code.current === null) return refresh();
+    code.current.focus();
+    code.current.select();
+  });
+  const busy = sending || waiting !== null;
+  return (
+    <form
+      className="start-choice"
+      action={post}
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!busy) void begin(offer.mode, language);
+      }}
+    >
+      <input type="hidden" name="cohort" value={offer.cohort.id} />
+      <input type="hidden" name="kata" value={kata.slug} />
+      <LanguageField languages={offer.languages} first={first} onChoose={setLanguage} />
+      {asksForCode && <CodeField ref={code} />}
+      <RefusalNote message={refusal} className="mt-3" />
+      <div className="mt-5 flex flex-wrap items-center gap-x-4 gap-y-2">
+        <Button
+          type="submit"
+          look="primary"
+          size="big"
+          className="max-wide:w-full"
+          aria-disabled={busy}
+          aria-describedby={staysId}
+        >
+          {busy ? 'Starting' : 'Start the exam'}
+        </Button>
+        <p id={staysId} className="flex-1 text-13 wrap-anywhere text-ink-2">
+          {offer.kind === 'trial' && 'Learners read: '}This attempt and its grade stay with{' '}
+          {listedNames([offer.cohort.name])}, and its instructors can see them even if you leave.
+        </p>
+      </div>
+      <p className="text-13 text-ink-2 not-empty:mt-2" role="status">
+        {waiting && 'The clock won’t start while the editor is loading.'}
+      </p>
+    </form>
+  );
+}
+
+function CodeField({ ref }: { ref: Ref<HTMLInputElement> }) {
+  const id = useId();
+  return (
+    <div className="mt-4">
+      <label htmlFor={id} className="field-label">
+        Room code
+      </label>
+      <div className="flex items-center gap-4">
+        <input
+          ref={ref}
+          id={id}
+          name="code"
+          className="input w-44 flex-none font-mono uppercase"
+          aria-describedby={`${id}-source`}
+          autoComplete="off"
+          autoCapitalize="characters"
+          spellCheck={false}
+          maxLength={fieldLengthMax}
+          required
+          translate="no"
+        />
+        <p id={`${id}-source`} className="text-13 text-ink-2">
+          Your instructor gives it out in the room.
+        </p>
+      </div>
+    </div>
+  );
+}
+
+/**
+ * Loads a new document, so that no earlier page stays in the router's cache or the editor's memory. The server sends a
+ * second browser on to the waiting page.
+ */
+function loadExam(language: Language): void {
+  // An address that differs only in its fragment would load nothing.
+  history.replaceState(history.state, '', location.pathname);
+  location.replace(`?language=${language}#begun`);
+}

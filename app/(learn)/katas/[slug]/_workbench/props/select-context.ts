@@ -1,0 +1,71 @@
+/** What a kata's page shows around its attempt: texts, earlier work and the learner's courses. Server only. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { selectStartTerms } from '#server/assignment/start-terms.ts';
+import { selectKataTexts, type AttemptDetail, type SeenTexts } from '#server/attempt/queries.ts';
+import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
+import { canAsk } from '#server/conversation/standpoint.ts';
+import { selectOptionalTrial, selectOptionalTried } from '#server/exam/offer.ts';
+import { selectExtraMinutes } from '#server/extra-time/queries.ts';
+import { listAttempts } from '#server/history/attempts.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { needsNoPass } from '#server/solution/policy.ts';
+import { listStakes } from '#server/standing/stakes.ts';
+import { attemptsMax } from './result.ts';
+import { selectOnward } from './select-onward.ts';
+import { selectShown, selectShownIn, type Shown } from './select-shown.ts';
+import type { WorkbenchProps } from './workbench-props.ts';
+
+interface Context extends Pick<
+  WorkbenchProps,
+  'attempts' | 'onward' | 'teaches' | 'extraMinutes' | 'canAsk' | 'terms' | 'stakes' | 'trial'
+> {
+  texts: SeenTexts;
+  answer: Shown;
+}
+
+/** `named` is the submission in the URL. */
+export async function selectContext(actor: Actor, kata: Kata, named: string | string[] | undefined): Promise<Context> {
+  const [texts, answer, attempts, extraMinutes, terms] = await Promise.all([
+    selectKataTexts(actor, kata.slug),
+    selectShown(actor, kata.slug, named),
+    listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
+    selectExtraMinutes(actor, kata),
+    selectStartTerms(actor, kata),
+  ]);
+  const [newest] = attempts;
+  // Only now, so that the points are never older than the verdict beside them.
+  const [onward, stakes] = await Promise.all([selectOnward(actor, newest), listStakes(actor, kata.slug)]);
+  const trial = newest?.state.kind === 'ended' ? await selectOptionalTried(actor, newest.id) : null;
+  const teaches = needsNoPass(await listOwnMemberships(actor.id));
+  return { texts, answer, attempts, extraMinutes, terms, onward, stakes, trial, teaches, canAsk: await canAsk(actor) };
+}
+
+/** Nothing but the exam's own attempt. It relies on no hiding, so a trial shows the same. */
+export async function selectExamContext(
+  actor: Actor,
+  kata: Kata,
+  attempt: AttemptDetail,
+  named: unknown,
+): Promise<Context> {
+  const { cohort, isTrial, languages } = attempt.exam!;
+  const [texts, answer, attempts, terms] = await Promise.all([
+    selectKataTexts(actor, kata.slug),
+    selectShownIn(actor, attempt, named),
+    listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
+    selectStartTerms(actor, kata),
+  ]);
+  const stakes = isTrial ? [] : await listStakes(actor, kata.slug);
+  const offered = languages.filter((language) => terms.offered.includes(language));
+  return {
+    texts,
+    answer,
+    attempts: attempts.filter(({ id }) => id === attempt.id),
+    extraMinutes: 0,
+    terms: { lock: null, turn: null, offered, best: offered.length > 0 ? offered : languages, warnings: {} },
+    onward: null,
+    stakes: stakes.filter(({ cohortId }) => cohortId === cohort),
+    trial: isTrial ? await selectOptionalTrial(actor, cohort, kata.slug) : null,
+    teaches: false,
+    canAsk: false,
+  };
+}
