@@ -114,7 +114,7 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await page.getByLabel('Raft leader election: Points').fill('60');
   await page.getByLabel('Raft leader election: Due', { exact: true }).fill('2020-02-14');
   await page.getByLabel('Idempotent payments API: Points').fill('40');
-  await tick('Idempotent payments API: Locked until it opens').check();
+  await page.getByLabel('Idempotent payments API: Kind').selectOption('Locked');
   await page.getByLabel('Leader election on etcd: Due', { exact: true }).fill('2098-03-08');
   await save();
   await expect(page.getByText('Leader election on etcd needs TypeScript or JavaScript.')).toHaveCount(2);
@@ -124,7 +124,8 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await save();
   await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
   await expect(page.getByText('2 katas set').locator('..')).toHaveText('2 katas set 100 points in all');
-  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(4);
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(3);
+  await expect(page.getByLabel('Idempotent payments API: Kind')).toHaveValue('locked');
 
   await page.goto('/robots.txt');
   await signIn(context, installation, other);

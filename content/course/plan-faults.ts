@@ -1,6 +1,7 @@
 /** Why a plan cannot be saved. Pure: the form shows a fault at once, and the server refuses with the same words. */
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Kata } from '../kata-definition/kata.ts';
+import { examMinutesMax, isRoomCode, roomCodeLengthMax, roomCodeLengthMin } from './exam-fields.ts';
 import type { KataDates, KataTerms, Plan } from './plan.ts';
 
 export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf' | 'stages'>;
@@ -47,8 +48,34 @@ function faultsOfKata(kata: PlannedKata, terms: KataTerms, earning: readonly Lan
   if (Number.isNaN(terms.points))
     add('points', `${title}: enter points as a whole number from 0 to 1,000, without decimals.`);
   if (terms.partial && !kata.stages?.length) add('partial', `${title} has no stages, so it can’t give partial credit.`);
-  if (terms.locked && terms.opens === null)
-    add('opens-day', `${title} is locked, but has no opening date. Enter one, or untick the lock.`);
-  if (isOutOfOrder(terms)) add('due-day', `${title} is due before it opens. Change one of the two dates.`);
+  if (terms.examMinutes === null) checkOrdinary(kata, terms, add);
+  else checkExam(kata, terms, add);
   return faults;
+}
+
+type AddFault = (field: string, message: string) => void;
+
+function checkOrdinary({ title }: PlannedKata, terms: KataTerms, add: AddFault): void {
+  if (terms.locked && terms.opens === null)
+    add('opens-day', `${title} is locked, but has no opening date. Enter one, or choose Open.`);
+  if (isOutOfOrder(terms)) add('due-day', `${title} is due before it opens. Change one of the two dates.`);
+  // Only a merge leaves these: one instructor changed the exam while another unset it.
+  if (terms.examFromMemory || terms.examHints || terms.roomCode !== null)
+    add('exam', `${title} would have an exam’s settings, but no exam.`);
+}
+
+function checkExam({ title, languages }: PlannedKata, terms: KataTerms, add: AddFault): void {
+  if (languages.length === 0) add('exam', `${title} has no code to judge, so it can’t be an exam.`);
+  else if (terms.locked) add('exam', `${title} can’t be both locked and an exam. Reload the page, and choose one.`);
+  if (terms.opens === null) add('opens-day', `${title} is an exam. Enter when its window opens.`);
+  if (terms.due === null) add('due-day', `${title} is an exam. Enter when its window closes.`);
+  if (isOutOfOrder(terms)) add('due-day', `${title} must close after it opens. Change one of the two dates.`);
+  if (Number.isNaN(terms.examMinutes))
+    add('minutes', `${title}: enter the exam’s minutes as a whole number from 1 to ${examMinutesMax}.`);
+  if (terms.examFromMemory && terms.examHints) add('hints', `${title}: an exam from memory has no hints.`);
+  if (terms.roomCode !== null && !isRoomCode(terms.roomCode))
+    add(
+      'code',
+      `${title}: enter a room code of ${roomCodeLengthMin} to ${roomCodeLengthMax} letters, digits or hyphens, or none.`,
+    );
 }

@@ -11,7 +11,17 @@ export const dateRoles = ['opens', 'due'] as const;
 /** Wall-clock times in the cohort's zone (moment-of.ts), or null if not set. */
 export type KataDates = Record<(typeof dateRoles)[number], string | null>;
 
-export interface KataTerms extends KataDates {
+export interface ExamTerms {
+  /** Null unless the kata is an exam, whose window is then `opens` to `due`. */
+  examMinutes: number | null;
+  examFromMemory: boolean;
+  examHints: boolean;
+  roomCode: string | null;
+}
+
+export const noExam: ExamTerms = { examMinutes: null, examFromMemory: false, examHints: false, roomCode: null };
+
+export interface KataTerms extends KataDates, ExamTerms {
   /** A kata that is not set keeps its other terms, but they have no effect. */
   isSet: boolean;
   points: number;
@@ -19,7 +29,7 @@ export interface KataTerms extends KataDates {
   locked: boolean;
 }
 
-const termNames = ['isSet', 'points', 'partial', 'opens', 'due', 'locked'] as const;
+export const isSetExam = ({ isSet, examMinutes }: KataTerms): boolean => isSet && examMinutes !== null;
 
 export interface Plan {
   zone: string;
@@ -37,7 +47,13 @@ export interface PartialPlan {
 }
 
 /** A kata's terms until an instructor changes them. */
-export const firstTermsOf = ({ required }: Pick<Kata, 'required'>): KataTerms => ({ ...usualTerms, isSet: required });
+export const firstTermsOf = ({ required }: Pick<Kata, 'required'>): KataTerms => ({
+  ...usualTerms,
+  ...noExam,
+  isSet: required,
+});
+
+const termNames = Object.keys(firstTermsOf({ required: true })) as (keyof KataTerms)[];
 
 /** The default times for a date entered without one. */
 export const usualTimes: Record<keyof KataDates, string> = { opens: '09:00', due: '23:59' };

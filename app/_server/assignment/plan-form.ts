@@ -1,6 +1,7 @@
 /** The form for a cohort's course: its field names and how to parse them. `faultsOf` checks what they mean. */
 import { z } from 'zod';
 import { catalogue } from '#content/catalogue.ts';
+import { examTermsIn } from '#content/course/exam-fields.ts';
 import { readPoints } from '#content/course/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type PartialPlan } from '#content/course/plan.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -26,6 +27,10 @@ const termsSchema = z.object({
   points: z.int().optional(),
   partial: z.boolean().optional(),
   locked: z.boolean().optional(),
+  examMinutes: z.int().nullable().optional(),
+  examFromMemory: z.boolean().optional(),
+  examHints: z.boolean().optional(),
+  roomCode: z.string().nullable().optional(),
 });
 /** The plan that the form was filled from. */
 const seenSchema = z.object({
@@ -48,8 +53,8 @@ type Refuse = (field: string, message: string) => void;
 /**
  * Fields `cohort`, `seen` (JSON), `zone` as it was typed, and for each kata `opens-day:SLUG`, `opens-time:SLUG`,
  * `due-day:SLUG`, `due-time:SLUG`. Older forms lack `points:SLUG` and the ticks `set:SLUG`, `partial:SLUG`,
- * `locked:SLUG` and `language:ID`, so a tick is sent as `on` or `off`, and a missing one changes nothing. A save that
- * moves points also needs `confirmation`.
+ * `locked:SLUG`, `exam:SLUG` and `language:ID`, so a tick is sent as `on` or `off`, and a missing one changes nothing.
+ * exam-fields.ts has an exam's other fields. A save that moves points also needs `confirmation`.
  */
 export const planFormSchema = z.record(z.string(), z.string()).transform((fields, context): PlanChange => {
   const refuse: Refuse = (field, message) => context.addIssue({ code: 'custom', path: [field], message });
@@ -96,6 +101,7 @@ function readTerms(fields: Fields, { slug }: Kata): Partial<KataTerms> {
     ...(points !== undefined && { points: readPoints(points) }),
     ...(partial !== undefined && { partial: partial === 'on' }),
     ...(locked !== undefined && { locked: locked === 'on' }),
+    ...(`exam:${slug}` in fields && examTermsIn(fields, slug)),
   };
 }
 

@@ -53,7 +53,7 @@ export async function previewUnlessConfirmed(
 const fingerprintOf = (value: unknown): string => hash('sha256', JSON.stringify(value), 'base64url');
 
 /** It names the terms that decide no points, so that a term which is added later is previewed unless it is listed. */
-const timing = new Set(['opens', 'due', 'locked', 'zone', 'duesMs']);
+const timing = new Set(['opens', 'due', 'locked', 'zone', 'duesMs', 'windows', 'minutes', 'mode', 'hints']);
 
 const scoringOf = (course: DatedCourse): string =>
   JSON.stringify(course, (term, value: unknown) => (timing.has(term) ? undefined : value));

@@ -11,6 +11,7 @@ import { isOffered } from '../account/offered-languages.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
+import { readExamUses, type ExamUse } from './exam-uses.ts';
 import { plannedKatas } from './plan-form.ts';
 import { countUnstaged } from './unstaged.ts';
 
@@ -30,9 +31,9 @@ export async function readPlan(reading: Prisma.TransactionClient, actor: Actor, 
     select: { timeZone: true, languages: true, incidents: true, datesOnly: true, assignments: true },
   });
   const termsOf = (kata: Kata): KataTerms => {
-    const { isSet, points, partial, opens, due, locked } =
-      stored.assignments.find((row) => row.kata === kata.slug) ?? firstTermsOf(kata);
-    return { isSet, points, partial, opens, due, locked };
+    const row = stored.assignments.find((one) => one.kata === kata.slug) ?? firstTermsOf(kata);
+    const { isSet, points, partial, opens, due, locked, examMinutes, examFromMemory, examHints, roomCode } = row;
+    return { isSet, points, partial, opens, due, locked, examMinutes, examFromMemory, examHints, roomCode };
   };
   const chosen = courseOf(stored).languages;
   // A language that is no longer offered stays listed while it earns points, so that no save drops it unseen.
@@ -66,16 +67,19 @@ export interface PlannedCohort extends StoredPlan {
   odd: readonly OddDate[];
   /** By kata: how many learners have verdicts that lack today's stages. Empty while the cohort is archived. */
   unstaged: ReadonlyMap<string, number>;
+  /** By kata. */
+  uses: ReadonlyMap<string, ExamUse>;
 }
 
 /** Null unless the actor manages the cohort. */
 export async function selectOptionalPlan(actor: Actor, id: string): Promise<PlannedCohort | null> {
   const cohort = await selectManagedCohort(actor, id);
   if (cohort === null) return null;
-  const [{ plan, listed }, { incidents }, unstaged] = await Promise.all([
+  const [{ plan, listed }, { incidents }, unstaged, uses] = await Promise.all([
     readPlan(database(), actor, id),
     database().cohort.findUniqueOrThrow({ where: { id }, select: { incidents: true } }),
     cohort.archived ? new Map<string, number>() : countUnstaged(id),
+    readExamUses(id),
   ]);
   const odd = Object.entries(plan.katas).flatMap(([kata, dates]) =>
     dateRoles.flatMap((role): OddDate[] => {
@@ -84,7 +88,7 @@ export async function selectOptionalPlan(actor: Actor, id: string): Promise<Plan
       return odd ? [{ kata, role, ...odd }] : [];
     }),
   );
-  return { cohort, plan, listed, incidents: incidents.length || null, odd, unstaged };
+  return { cohort, plan, listed, incidents: incidents.length || null, odd, unstaged, uses };
 }
 
 /** A zone's current time and its next clock change. */

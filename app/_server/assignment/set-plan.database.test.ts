@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
-import type { KataTerms, Plan } from '#content/course/plan.ts';
+import { noExam, type KataTerms, type Plan } from '#content/course/plan.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
@@ -109,6 +109,7 @@ describe('the form', () => {
     expect(await save({})).toBe('No changes to save.');
     const opens = '2027-02-01T09:00';
     expect((await saved()).katas[raft]).toEqual({
+      ...noExam,
       isSet: false,
       points: 25,
       partial: false,

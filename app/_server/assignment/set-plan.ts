@@ -1,9 +1,11 @@
 /** Saves an instructor's changes to a cohort's course. */
 import { findKata } from '#content/catalogue.ts';
 import { faultsOf } from '#content/course/plan-faults.ts';
-import { completed, mergePlans, type Conflict } from '#content/course/plan.ts';
+import { completed, isSetExam, mergePlans, type Conflict, type PartialPlan, type Plan } from '#content/course/plan.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
+import { counted } from '#contract/text/counted.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
+import { countWriting } from '../cohort/running-exams.ts';
 import { refused, missing } from '../refusal.ts';
 import type { Outcome } from '../request/form-action.ts';
 import type { Actor } from '../session/actor.ts';
@@ -31,6 +33,8 @@ export async function setPlan(actor: Actor, change: PlanChange): Promise<Outcome
     const [joint] = faultsOf(plan, plannedKatas);
     if (joint !== undefined)
       return refused(`Someone else just changed the course, and your changes don’t fit theirs. ${joint.message}`);
+    const harm = harmToExams({ seen: change.seen, current, plan }, await countWriting(transaction, id));
+    if (harm !== null) return refused(harm);
     const changed = await writePlan(transaction, { by: actor.id, cohort: id }, stored, plan);
     if (!changed) return { kind: 'done', message: 'No changes to save.' };
     const moved = plan.zone !== current.zone;
@@ -39,6 +43,24 @@ export async function setPlan(actor: Actor, change: PlanChange): Promise<Outcome
       message: moved ? `Saved. All dates keep the same day and time, now ${placeOf(plan.zone)}.` : 'Saved.',
     };
   });
+}
+
+/** Why the save must wait, or null. A sitting carries its own time and rules, but takes its languages from the course. */
+function harmToExams(
+  { seen, current, plan }: { seen: PartialPlan; current: Plan; plan: Plan },
+  writing: ReadonlyMap<string, number>,
+): string | null {
+  const dropped = current.languages.filter((one) => !plan.languages.includes(one));
+  for (const { slug, title, languages } of plannedKatas.filter((kata) => isSetExam(current.katas[kata.slug]!))) {
+    const stays = isSetExam(plan.katas[slug]!);
+    if (!stays && !seen.katas[slug]?.examMinutes)
+      return `Nothing was saved, because ${title} has become an exam. Reload the page before you untick it.`;
+    if (!writing.has(slug)) continue;
+    const reason = `Nothing was saved, because ${counted(writing.get(slug)!, 'learner is', 'learners are')} sitting ${title}.`;
+    if (!stays) return `${reason} It must stay set as an exam until they finish.`;
+    if (languages.some((one) => dropped.includes(one))) return `${reason} Its languages must stay until they finish.`;
+  }
+  return null;
 }
 
 function conflictWords(conflicts: readonly Conflict[]): string {
@@ -50,5 +72,7 @@ function subjectOf(conflict: Conflict): string {
   if (conflict === 'zone') return 'the time zone';
   const { title } = findKata(conflict.kata)!;
   if (conflict.term === 'points') return `the points for ${title}`;
+  if (conflict.term === 'examMinutes') return `the exam in ${title}`;
+  if (conflict.term === 'roomCode') return `the room code for ${title}`;
   return `when ${title} ${conflict.term === 'due' ? 'is due' : 'opens'}`;
 }

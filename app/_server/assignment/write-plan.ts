@@ -1,6 +1,6 @@
 /** Stores the differences between two plans, and logs each one. */
 import { isDeepStrictEqual } from 'node:util';
-import { firstTermsOf, type KataTerms, type Plan } from '#content/course/plan.ts';
+import { firstTermsOf, type ExamTerms, type KataTerms, type Plan } from '#content/course/plan.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -53,5 +53,16 @@ function changesOf(kata: string, before: KataTerms, after: KataTerms): ChangeOf[
         : { kind: 'dates-set', detail: { kata, opens, due } },
     );
   if (locked !== before.locked) changes.push({ kind: locked ? 'kata-locked' : 'kata-unlocked', detail: { kata } });
+  return [...changes, ...examChangesOf(kata, before, after)];
+}
+
+function examChangesOf(kata: string, before: ExamTerms, after: ExamTerms): ChangeOf[] {
+  const { examMinutes: minutes, examFromMemory: fromMemory, examHints: hints, roomCode } = after;
+  if (minutes === null) return before.examMinutes === null ? [] : [{ kind: 'exam-unset', detail: { kata } }];
+  const changes: ChangeOf[] = [];
+  if (minutes !== before.examMinutes || fromMemory !== before.examFromMemory || hints !== before.examHints)
+    changes.push({ kind: 'exam-set', detail: { kata, minutes, fromMemory, hints } });
+  if (roomCode !== before.roomCode)
+    changes.push({ kind: roomCode === null ? 'room-code-removed' : 'room-code-set', detail: { kata } });
   return changes;
 }

@@ -10,6 +10,7 @@ import type { Actor } from '../session/actor.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
 import { roleIn } from './roles.ts';
+import { countWriting } from './running-exams.ts';
 
 export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
@@ -71,6 +72,8 @@ export const replaceJoinCode = (actor: Actor, cohortId: string): Promise<CohortD
 export const archiveCohort = (actor: Actor, cohortId: string, archived: boolean): Promise<CohortDone> =>
   manage(actor, cohortId, async (transaction, { archivedAt }) => {
     if ((archivedAt !== null) === archived) return { kind: 'done' };
+    if (archived && (await countWriting(transaction, cohortId)).size > 0)
+      return refused('An exam is still running in this cohort. Archive it once everyone has finished.');
     const at = now();
     if (archived) await keepFinalGrades(transaction, cohortId, at);
     else await dropFinalGrades(transaction, cohortId);

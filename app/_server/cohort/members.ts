@@ -14,6 +14,7 @@ import type { CohortDone } from './cohorts.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { mayBeAppointed, mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
 import { roleIn } from './roles.ts';
+import { countWriting } from './running-exams.ts';
 
 /** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
 export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {
@@ -69,7 +70,7 @@ export interface Appointee {
   learnsHere: boolean;
 }
 
-/** Refuses whenever the appointment would, and if the account already instructs the cohort. */
+/** Refuses anyone who cannot be appointed, or who already instructs the cohort. */
 export async function findAppointee(
   actor: Actor,
   cohortId: string,
@@ -91,7 +92,10 @@ export async function appointInstructor(actor: Actor, cohortId: string, email: s
   const found = await findCandidate(actor, cohortId, email);
   if (found.kind === 'refused') return found;
   const { account } = found;
-  await holdCohort(cohortId, 'member', async (transaction) => {
+  return holdCohort(cohortId, 'grades', async (transaction) => {
+    // The room lists no instructors, so nobody could grant them minutes or admit their browser.
+    if ((await countWriting(transaction, cohortId, account.id)).size > 0)
+      return refused(`${account.name} is sitting an exam in this cohort. Appoint them once it ends.`);
     await transaction.membership.upsert({
       where: { cohortId_accountId: { cohortId, accountId: account.id } },
       create: { cohortId, accountId: account.id, role: 'instructor', joinedAt: now() },
@@ -99,8 +103,8 @@ export async function appointInstructor(actor: Actor, cohortId: string, email: s
     });
     const kept = { by: actor.id, cohort: cohortId, about: account.id };
     await keepChange(transaction, { kind: 'instructor-appointed', detail: {}, ...kept });
+    return { kind: 'done' };
   });
-  return { kind: 'done' };
 }
 
 async function findCandidate(actor: Actor, cohortId: string, email: string): Promise<CohortDone<{ account: Account }>> {

@@ -10,6 +10,7 @@ import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';
 import { CourseForm } from './_dates/course-form.tsx';
+import { listedKata } from './_dates/listed-kata.ts';
 import { partialCreditOf } from './_dates/partial-notes.ts';
 
 interface CoursePageProps {
@@ -26,11 +27,10 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
   const actor = await requireTeacher();
   const planned = await selectOptionalPlan(actor, (await params).id);
   if (planned === null) notFound();
-  const { cohort, plan, listed, incidents, odd, unstaged } = planned;
-  const katas = plannedKatas.map((kata) => {
-    const { slug, title, languages, variantOf, stages } = kata;
-    return { slug, title, languages, variantOf, stages, partial: partialCreditOf(kata, unstaged.get(slug)) };
-  });
+  const { cohort, plan, listed, incidents, odd, unstaged, uses } = planned;
+  const katas = plannedKatas.map((kata) =>
+    listedKata(kata, partialCreditOf(kata, unstaged.get(kata.slug)), uses.get(kata.slug)),
+  );
   const chosen = findZone(String((await searchParams).zone ?? ''));
   const zones = new Set([plan.zone, ...(chosen === null ? [] : [chosen])]);
   return (
@@ -41,7 +41,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
         <p className="mt-1 max-w-[80ch] text-ink-2">
           {cohort.archived
             ? 'This cohort is archived. Until you restore it, you can’t change this course, learners don’t see it, and it locks nothing.'
-            : 'A kata’s points include its one-sentence explanation, and are all or nothing unless you tick partial credit. Learners can submit late, and start early unless you lock the kata.'}
+            : 'A kata’s points include its one-sentence explanation, and are all or nothing unless you tick partial credit. Learners can submit late, and start early unless the kata is locked. An exam is one attempt in one window, and needs no explanation.'}
         </p>
         <CourseForm
           cohort={cohort.id}

@@ -20,6 +20,7 @@ interface DateFieldProps {
 export function DateField({ kata, role, values, invalid, describedBy, onChange }: DateFieldProps) {
   const id = useId();
   const [day, time] = [`${role}-day:${kata.slug}`, `${role}-time:${kata.slug}`];
+  const name = role === 'due' && values[`exam:${kata.slug}`] === 'on' ? 'Closes' : roleNames[role];
   const given = values[day]!;
   const common = { 'aria-invalid': invalid || undefined, 'aria-describedby': describedBy };
   return (
@@ -29,7 +30,7 @@ export function DateField({ kata, role, values, invalid, describedBy, onChange }
         className="wide:sr-only max-wide:w-12 max-wide:flex-none max-wide:text-13 max-wide:text-ink-2"
       >
         <span className="sr-only">{kata.title}: </span>
-        {roleNames[role]}
+        {name}
       </label>
       <input
         id={id}
@@ -45,7 +46,7 @@ export function DateField({ kata, role, values, invalid, describedBy, onChange }
       <input
         name={time}
         type="time"
-        aria-label={`${kata.title}: ${roleNames[role]} at`}
+        aria-label={`${kata.title}: ${name} at`}
         className={`input date-time ${given === '' ? 'text-ink-3' : ''}`}
         value={values[time]}
         onChange={({ target }) => onChange({ [time]: target.value })}

@@ -1,10 +1,19 @@
 import { expect, it } from 'vitest';
+import { noExam } from '#content/course/plan.ts';
 import { fieldsOf, isSame, planOf, wallOf } from './fields.ts';
 import { notesOn, type Surroundings } from './kata-notes.ts';
 
 const katas = {
-  raft: { isSet: true, points: 20, partial: false, opens: '2026-10-01T09:00', due: '2026-10-25T02:30', locked: false },
-  clocks: { isSet: false, points: 1, partial: false, opens: null, due: null, locked: true },
+  raft: {
+    ...noExam,
+    isSet: true,
+    points: 20,
+    partial: false,
+    opens: '2026-10-01T09:00',
+    due: '2026-10-25T02:30',
+    locked: false,
+  },
+  clocks: { ...noExam, isSet: false, points: 1, partial: false, opens: null, due: null, locked: true },
 };
 const saved = fieldsOf({ zone: 'Europe/Berlin', languages: ['python'], katas });
 

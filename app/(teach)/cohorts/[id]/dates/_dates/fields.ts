@@ -1,4 +1,5 @@
 /** A plan as the values of its form's fields. Pure. */
+import { examFieldsOf, examTermsIn, readMinutes } from '#content/course/exam-fields.ts';
 import { readPoints } from '#content/course/plan-faults.ts';
 import { dateRoles, usualTimes, type KataDates, type KataTerms, type Plan } from '#content/course/plan.ts';
 import { languages } from '#contract/language/languages.ts';
@@ -10,25 +11,25 @@ export type Fields = Readonly<Record<string, string>>;
 
 export const tickOf = (ticked: boolean): string => (ticked ? 'on' : 'off');
 
+export const dateFieldsOf = (kata: string, role: keyof KataDates, wall: string | null): Fields => ({
+  [`${role}-day:${kata}`]: wall?.slice(0, 10) ?? '',
+  [`${role}-time:${kata}`]: wall ? timeOf(wall) : usualTimes[role],
+});
+
 export function fieldsOf({ zone, katas, languages: earning }: Plan): Fields {
   const terms = Object.entries(katas).flatMap(([kata, own]): [string, string][] => [
     [`set:${kata}`, tickOf(own.isSet)],
     [`points:${kata}`, String(own.points)],
     [`partial:${kata}`, tickOf(own.partial)],
     [`locked:${kata}`, tickOf(own.locked)],
-    ...dateRoles.flatMap((role): [string, string][] => {
-      const wall = own[role];
-      return [
-        [`${role}-day:${kata}`, wall?.slice(0, 10) ?? ''],
-        [`${role}-time:${kata}`, wall === null ? usualTimes[role] : timeOf(wall)],
-      ];
-    }),
+    ...dateRoles.flatMap((role) => Object.entries(dateFieldsOf(kata, role, own[role]))),
+    ...Object.entries(examFieldsOf(kata, own)),
   ]);
   const ticks = languages.map((one) => [`language:${one}`, tickOf(earning.includes(one))] as const);
   return { zone: zoneWords(zone), ...Object.fromEntries([...terms, ...ticks]) };
 }
 
-/** The plan as it is typed. Invalid points are NaN. */
+/** The plan as it is typed. Invalid points and minutes are NaN. */
 export function planOf(fields: Fields, katas: readonly { slug: string }[]): Omit<Plan, 'zone'> {
   const termsOf = (kata: string): KataTerms => ({
     isSet: fields[`set:${kata}`] === 'on',
@@ -37,6 +38,7 @@ export function planOf(fields: Fields, katas: readonly { slug: string }[]): Omit
     opens: wallOf(fields, 'opens', kata),
     due: wallOf(fields, 'due', kata),
     locked: fields[`locked:${kata}`] === 'on',
+    ...examTermsIn(fields, kata),
   });
   return {
     languages: languages.filter((one) => fields[`language:${one}`] === 'on'),
@@ -54,4 +56,6 @@ export function wallOf(fields: Fields, role: keyof KataDates, kata: string): str
 export const isSame = (field: string, one: string, other: string): boolean =>
   one === other ||
   (field.startsWith('points:') && readPoints(one) === readPoints(other)) ||
+  (field.startsWith('minutes:') && readMinutes(one) === readMinutes(other)) ||
+  (field.startsWith('code:') && one.trim() === other.trim()) ||
   (field === 'zone' && findZone(one) !== null && findZone(one) === findZone(other));

@@ -29,7 +29,10 @@ export function notesOn(slug: string, { edits: { values, isContested }, saved, o
       : `The clocks skip ${timeOf(wall!)} that day, so ${timeOf(strange.shown)} is used instead.`;
   });
   const points = `points:${slug}`;
-  return isContested(points)
-    ? [`Someone else gave it ${counted(Number(saved[points]), 'point')}. ${overwrites}`, ...ofDates]
-    : ofDates;
+  const theirs = [
+    isContested(points) && `gave it ${counted(Number(saved[points]), 'point')}`,
+    isContested(`minutes:${slug}`) && 'changed the exam’s minutes',
+    isContested(`code:${slug}`) && 'changed the room code',
+  ];
+  return [...theirs.filter(Boolean).map((change) => `Someone else ${change}. ${overwrites}`), ...ofDates];
 }

@@ -1,29 +1,33 @@
 'use client';
-/** One kata's row: whether it is set, its points and partial credit, its dates and its lock, with notes on them. */
+/** One kata's row: whether it is set, its points and partial credit, its kind and its dates, with notes on them. */
 import { X } from 'lucide-react';
 import { useId, type MouseEvent, type ReactNode } from 'react';
-import { readPoints, type Fault, type PlannedKata } from '#content/course/plan-faults.ts';
+import type { Fault } from '#content/course/plan-faults.ts';
 import { dateRoles } from '#content/course/plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { DateField } from './date-field.tsx';
+import { withClose } from './exam-edits.ts';
+import { ExamTerms } from './exam-terms.tsx';
 import type { Fields } from './fields.ts';
-import { notesOn, type Surroundings } from './kata-notes.ts';
-import { partialNotes, type PartialCredit } from './partial-notes.ts';
+import type { Surroundings } from './kata-notes.ts';
+import { KindField } from './kind-field.tsx';
+import type { ListedKata } from './listed-kata.ts';
+import { RowNotes } from './row-notes.tsx';
 import { Tick } from './tick.tsx';
-
-export type ListedKata = PlannedKata & { partial: PartialCredit | null };
 
 interface KataTermsProps extends Surroundings {
   kata: ListedKata;
   faults: readonly Fault[];
   /** The field that the server refused. */
   refused: string | undefined;
+  /** Stands beside an exam's terms. */
+  examLinks: ReactNode;
   /** Stands below the title. */
   children: ReactNode;
 }
 
-export function KataTerms({ kata, faults, refused, children, ...surroundings }: KataTermsProps) {
+export function KataTerms({ kata, faults, refused, examLinks, children, ...surroundings }: KataTermsProps) {
   const describedBy = useId();
   const { slug, title } = kata;
   const { values, change } = surroundings.edits;
@@ -32,11 +36,12 @@ export function KataTerms({ kata, faults, refused, children, ...surroundings }: 
   const partial = `partial:${slug}`;
   const locked = `locked:${slug}`;
   const offered = values[set] === 'on' ? kata.partial : null;
-  const shares = offered && values[partial] === 'on' ? partialNotes(offered, readPoints(values[points]!)) : [];
+  const isExam = values[`exam:${slug}`] === 'on';
   const isInvalid = (field: string) => refused === field || faults.some((fault) => fault.field === field);
+  const changeTerm = (given: Fields) => change(isExam ? withClose(given, values, slug) : given);
   /** An instructor who gives a kata a date means to set it. */
   const changeDate = (given: Fields) =>
-    change(dateRoles.some((role) => given[`${role}-day:${slug}`]) ? { ...given, [set]: 'on' } : given);
+    changeTerm(dateRoles.some((role) => given[`${role}-day:${slug}`]) ? { ...given, [set]: 'on' } : given);
   const clear = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
     change({ [`opens-day:${slug}`]: '', [`due-day:${slug}`]: '', [locked]: 'off' });
     // The button disappears with the dates, so move the focus.
@@ -45,7 +50,7 @@ export function KataTerms({ kata, faults, refused, children, ...surroundings }: 
   return (
     <li className="course-row" data-kata={slug} data-set={values[set]}>
       <div className={`course-kata ${kata.variantOf === undefined ? '' : 'wide:pl-6'}`}>
-        <Tick name={set} {...{ values, describedBy }} invalid={isInvalid(set)} onChange={change}>
+        <Tick name={set} values={values} describedBy={describedBy} invalid={isInvalid(set)} onChange={change}>
           {title}
         </Tick>
         {children}
@@ -77,40 +82,35 @@ export function KataTerms({ kata, faults, refused, children, ...surroundings }: 
           <input type="hidden" name={partial} value={values[partial]} />
         </span>
       )}
+      <KindField {...surroundings} kata={kata} invalid={isInvalid(`exam:${slug}`)} describedBy={describedBy} />
       {dateRoles.map((role) => (
         <DateField
           key={role}
-          {...{ kata, role, values, describedBy }}
+          kata={kata}
+          role={role}
+          values={values}
+          describedBy={describedBy}
           invalid={isInvalid(`${role}-day:${slug}`)}
           onChange={changeDate}
         />
       ))}
-      <Tick name={locked} {...{ values, describedBy }} className="course-lock" onChange={change}>
-        <span className="wide:sr-only">
-          <span className="sr-only">{title}: </span>Locked until it opens
-        </span>
-      </Tick>
       <Button
         look="ghost"
         size="square"
         aria-label={`Clear dates for ${title}`}
         title="Clear dates"
         className="course-clear"
-        disabled={dateRoles.every((role) => values[`${role}-day:${slug}`] === '')}
+        disabled={isExam || dateRoles.every((role) => values[`${role}-day:${slug}`] === '')}
         onClick={clear}
       >
         <X {...smallIcon} />
       </Button>
-      <div id={describedBy} className="course-notes" role="status">
-        {faults.map(({ field, message }) => (
-          <p key={field} className="text-shu">
-            {message}
-          </p>
-        ))}
-        {[...shares, ...notesOn(slug, surroundings)].map((note) => (
-          <p key={note}>{note}</p>
-        ))}
-      </div>
+      {isExam && (
+        <ExamTerms kata={kata} values={values} describedBy={describedBy} isInvalid={isInvalid} onChange={changeTerm}>
+          {examLinks}
+        </ExamTerms>
+      )}
+      <RowNotes {...surroundings} id={describedBy} kata={kata} faults={faults} />
     </li>
   );
 }
