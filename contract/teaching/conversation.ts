@@ -59,8 +59,10 @@ export const discussionSchema = z.object({
   cohorts: z.array(cohortSchema),
   /** Oldest first. */
   conversations: z.array(conversationSchema),
-  /** Whether the reader's from-memory attempt has emptied both lists. */
+  /** Whether the reader's from-memory attempt or exam has emptied both lists. */
   hidden: z.boolean(),
+  /** Replaces `hiddenWords` if it is an exam. */
+  examWords: z.string().optional(),
 });
 export type Discussion = z.infer<typeof discussionSchema>;
 

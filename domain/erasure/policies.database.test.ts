@@ -15,6 +15,8 @@ const harmless = [
   'Erasure.invitations',
   // These go with their rows.
   ...['Account.email', 'Identity.email', 'Submission.attemptId', 'Writing.attemptId'],
+  'Attempt.sessionId',
+  'ExamBrowser.sessionId',
 ];
 
 /** Keys to an account, keys that would block a deletion, uuids without a key, and addresses. */

@@ -7,7 +7,7 @@ import { requireActor } from '#server/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { DayTable } from '#ui/history/day-table.tsx';
-import { HiddenNote } from '#ui/history/hidden-note.tsx';
+import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { titled } from '#ui/shell/titled.ts';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { EntryCells, heads } from './_history/entry-cells.tsx';
@@ -30,13 +30,11 @@ export default async function HistoryPage({ searchParams }: { searchParams: Prom
   const at = now().getTime();
   return (
     <HistoryFrame kata={kata}>
-      {hidden.map((slug) => (
-        <div key={slug} className="mt-6">
-          <HiddenNote slug={slug} title={findKata(slug)?.title ?? slug} />
-        </div>
-      ))}
+      <div className="mt-6 grid gap-6 empty:hidden">
+        <HiddenNotes hidings={hidden} />
+      </div>
       {entries.length === 0 ? (
-        <Empty kata={kata} beyond={after !== undefined} />
+        hidden.length === 0 && <Empty kata={kata} beyond={after !== undefined} />
       ) : (
         <DayTable
           caption="Attempts and written work, newest first"

@@ -6,12 +6,13 @@ import { answerWithStream } from '../event-stream/answer-with-stream.ts';
 import { answerNothing } from '../request/answers.ts';
 import { actorOf, type Actor } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
+import { examWordsOf } from './policy.ts';
 import { selectStandpoint, type Standpoint } from './standpoint.ts';
 import { placeOf } from './stored-place.ts';
 
-/** Null if the actor may not see the submission. `submission` may be any string. */
+/** Null if the actor may not see the submission, or sits an exam. `submission` may be any string. */
 export async function selectDiscussion(actor: Actor, submission: string): Promise<Discussion | null> {
-  const standpoint = await selectStandpoint(actor, submission);
+  const standpoint = actor.seat ? null : await selectStandpoint(actor, submission);
   return standpoint && readDiscussion(standpoint);
 }
 
@@ -19,8 +20,9 @@ export async function selectDiscussion(actor: Actor, submission: string): Promis
 export async function readDiscussion(standpoint: Standpoint): Promise<Discussion> {
   const { side, cohorts } = standpoint;
   const conversations = await listConversations(standpoint);
-  if (!standpoint.hidden) return { side, cohorts, conversations, hidden: false };
-  return { side, cohorts: [], conversations: [], hidden: cohorts.length > 0 || conversations.length > 0 };
+  if (!standpoint.hiding) return { side, cohorts, conversations, hidden: false };
+  const hidden = cohorts.length > 0 || conversations.length > 0;
+  return { side, cohorts: [], conversations: [], hidden, examWords: examWordsOf(standpoint) };
 }
 
 async function listConversations({ submission, side, cohorts }: Standpoint): Promise<Conversation[]> {

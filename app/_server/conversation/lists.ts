@@ -2,10 +2,11 @@
 import type { Place, UnreadComment } from '#contract/teaching/conversation.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { isFromMemory } from '../announcement/audience.ts';
 import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { hidingOfComments } from '../visibility/policy.ts';
 import { openingOf } from './open-requests.ts';
 import { placeOf, type StoredPlace } from './stored-place.ts';
 
@@ -16,9 +17,14 @@ export const hasUnread = (accountId: Prisma.Sql): Prisma.Sql => Prisma.sql`exist
   select from "Conversation" c join "Submission" s on s.id = c."submissionId"
   where c."unreadSince" is not null and s."accountId" = ${accountId})`;
 
+async function withoutHidden<Row extends { kata: string }>(readerId: string, rows: Row[]): Promise<Row[]> {
+  const hidings = rows.length === 0 ? [] : await listHidings({ id: readerId });
+  return rows.filter(({ kata }) => !hidingOfComments(hidings, kata));
+}
+
 type UnreadRow = StoredPlace & Omit<UnreadComment, 'place' | 'opening'> & { text: string };
 
-/** Newest first, and empty during a from-memory attempt. Checks no session. */
+/** Newest first, without those that are hidden now. Checks no session. */
 export async function listUnread(accountId: string): Promise<UnreadComment[]> {
   const rows = await database().$queryRaw<UnreadRow[]>`
     select last.id, s.id as submission, s.kata, c.line, c.execution, c.step, last.by, last.text,
@@ -30,10 +36,10 @@ export async function listUnread(accountId: string): Promise<UnreadComment[]> {
       where m."conversationId" = c.id and m."authorId" is distinct from s."accountId"
       order by m."createdAt" desc, m.id desc limit 1
     ) as last
-    where c."unreadSince" is not null and s."accountId" = ${accountId}::uuid and not ${isFromMemory(accountId)}
+    where c."unreadSince" is not null and s."accountId" = ${accountId}::uuid
     order by last."createdAt" desc, last.id desc
     limit ${listedMax}`;
-  return rows.map(({ line, execution, step, text, ...row }) => ({
+  return (await withoutHidden(accountId, rows)).map(({ line, execution, step, text, ...row }) => ({
     ...row,
     place: placeOf({ line, execution, step }),
     opening: openingOf(text),
@@ -67,10 +73,9 @@ export async function listConversationsOf(actor: Actor, learner: LearnerPlace): 
       select text, "createdAt" from "Comment" where "conversationId" = c.id order by "createdAt" desc, id desc limit 1
     ) as last
     where c."cohortId" = ${learner.cohort.id}::uuid and s."accountId" = ${learner.id}::uuid
-      and not ${isFromMemory(actor.id)}
     order by waiting desc, at desc, c.id
     limit ${listedMax}`;
-  return rows.map(({ line, execution, step, text, ...row }) => ({
+  return (await withoutHidden(actor.id, rows)).map(({ line, execution, step, text, ...row }) => ({
     ...row,
     place: placeOf({ line, execution, step }),
     opening: openingOf(text),

@@ -6,6 +6,7 @@ import { allowed, denied } from '#domain/decision.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { changeDiscussion, type Transaction } from './change.ts';
 import { oldestFirst } from './discussion.ts';
 import { mayRead, mayWrite, missingConversation } from './policy.ts';
@@ -37,7 +38,7 @@ async function isUpToDate(transaction: Transaction, { conversation: conversation
 }
 
 /** A learner withdraws their request, or an instructor marks it as answered. Its comments stay. */
-export const closeRequest = (actor: Actor | null, given: unknown): Promise<Discussed> =>
+export const closeRequest = (caller: Caller, given: unknown): Promise<Discussed> =>
   answerJson(
     {
       ...shared,
@@ -57,12 +58,12 @@ export const closeRequest = (actor: Actor | null, given: unknown): Promise<Discu
           return allowed;
         }),
     },
-    actor,
+    caller,
     given,
   );
 
 /** A learner has seen a conversation, so their pages stop pointing to it. */
-export const markRead = (actor: Actor | null, given: unknown): Promise<Discussed> =>
+export const markRead = (caller: Caller, given: unknown): Promise<Discussed> =>
   answerJson(
     {
       ...shared,
@@ -75,6 +76,6 @@ export const markRead = (actor: Actor | null, given: unknown): Promise<Discussed
           return allowed;
         }),
     },
-    actor,
+    caller,
     given,
   );

@@ -12,15 +12,21 @@ import {
 import { executionOf, traceOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
+import { examBehind, howLong } from '../visibility/policy.ts';
 import type { Standpoint } from './standpoint.ts';
 
 export const missingSubmission = 'Submission not found.';
 export const missingConversation = 'Conversation not found.';
 
-export const mayRead = ({ hidden }: Standpoint): Decision => (hidden ? denied(hiddenWords) : allowed);
+/** Undefined unless an exam hides the comments. */
+export const examWordsOf = ({ hiding }: Standpoint): string | undefined =>
+  hiding && examBehind(hiding) ? `Comments are hidden ${howLong(hiding)}.` : undefined;
+
+export const mayRead = (standpoint: Standpoint): Decision =>
+  standpoint.hiding ? denied(examWordsOf(standpoint) ?? hiddenWords) : allowed;
 
 export function mayWrite(standpoint: Standpoint, cohort: string): Decision {
-  if (standpoint.hidden) return mayRead(standpoint);
+  if (standpoint.hiding) return mayRead(standpoint);
   if (standpoint.cohorts.some(({ id }) => id === cohort)) return allowed;
   return denied(standpoint.side === 'learner' ? unsharedWords : missingConversation);
 }

@@ -6,14 +6,15 @@ import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
+import { hidingOfComments, type Hiding } from '../visibility/policy.ts';
 
 export interface Standpoint {
   submission: { id: string; accountId: string; kata: string };
   side: Side;
   /** Those with which the learner shares their work. An instructor gets only their own, and an operator all. */
   cohorts: Discussion['cohorts'];
-  /** Whether the reader has a from-memory attempt open, at any kata: a comment on one kata may give away another. */
-  hidden: boolean;
+  /** What hides the comments from the reader for now. */
+  hiding: Hiding | undefined;
 }
 
 /** Null if there is no such submission, or its author shares nothing with the actor. `id` may be any string. */
@@ -27,7 +28,7 @@ export async function selectStandpoint(actor: Actor, id: string): Promise<Standp
   const side = submission.accountId === actor.id ? 'learner' : 'instructor';
   const [cohorts, hidings] = await Promise.all([listCohorts(actor, submission.accountId), listHidings(actor)]);
   if (side === 'instructor' && cohorts.length === 0) return null;
-  return { submission, side, cohorts, hidden: hidings.length > 0 };
+  return { submission, side, cohorts, hiding: hidingOfComments(hidings, submission.kata) };
 }
 
 /** Those that the actor instructs come first, then the one that the learner joined last. */
@@ -44,8 +45,8 @@ async function listCohorts(actor: Actor, accountId: string): Promise<Standpoint[
   return rows.filter(({ instructs }) => instructs || seesAll).map(({ id, name }) => ({ id, name }));
 }
 
-/** Whether a learner can ask for help now, about any submission of theirs. */
+/** Whether a learner can ask for help now, about any submission of theirs that they can see. */
 export async function canAsk(actor: Actor): Promise<boolean> {
-  if ((await listOwnCohorts(actor.id)).length === 0 || (await listHidings(actor)).length > 0) return false;
+  if ((await listOwnCohorts(actor.id)).length === 0 || hidingOfComments(await listHidings(actor))) return false;
   return (await database().membership.count({ where: { ...sharing, accountId: actor.id } })) > 0;
 }

@@ -10,6 +10,7 @@ import { allowed, type Decision } from '#domain/decision.ts';
 import { queueAnswerNotice } from '#domain/mail/outbox.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { changeDiscussion, type Transaction } from './change.ts';
 import { oldestFirst } from './discussion.ts';
 import { mayAdd, mayStartAt, mayWrite, missingSubmission } from './policy.ts';
@@ -28,7 +29,7 @@ const writtenSchema = z.object({
 type Written = z.infer<typeof writtenSchema>;
 
 /** `given` may be anything. */
-export const writeComment = (actor: Actor | null, given: unknown): Promise<Discussed> =>
+export const writeComment = (caller: Caller, given: unknown): Promise<Discussed> =>
   answerJson(
     {
       schema: writtenSchema,
@@ -38,7 +39,7 @@ export const writeComment = (actor: Actor | null, given: unknown): Promise<Discu
       act: (actor, written, standpoint) =>
         changeDiscussion(standpoint, (transaction) => add(transaction, actor, written, standpoint)),
     },
-    actor,
+    caller,
     given,
   );
 

@@ -1,4 +1,4 @@
-/** A learner's attempts, without those that a from-memory attempt hides. */
+/** A learner's attempts, without those that are hidden now. */
 import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
@@ -10,8 +10,10 @@ import { database } from '../database.ts';
 import { isProse } from '../draft/queries.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings, seenAttempts } from '../visibility/hiding.ts';
+import { examKindOf, type ExamKind } from './exam-kind.ts';
 
 export type AttemptRow = AttemptSummary & {
+  examKind?: ExamKind;
   limitSeconds: number | null;
   /** The language last written in; null before the first draft, and for a prose kata. */
   language: Language | null;
@@ -87,6 +89,7 @@ export async function listAttempts(
         : null;
     return {
       ...attemptSummary(row, at),
+      examKind: examKindOf(row),
       limitSeconds: row.limitSeconds,
       language: isProse(row.kata) ? null : languageSchema.nullable().parse(language),
       hintsOpened,

@@ -4,6 +4,8 @@
  */
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
+import { satFor } from '../cohort/kept-work.ts';
+import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings, seenAttempts } from '../visibility/hiding.ts';
@@ -31,9 +33,11 @@ export async function listComparable(actor: Actor, attempt: string): Promise<Com
   const sight = await sightOfAttempt(actor, attempt);
   if (sight.kind !== 'shown') return [];
   const { kata, incident } = await database().attempt.findUniqueOrThrow({ where: { id: attempt } });
+  const seesAll = sight.owner === actor.id || (await seesWorkOf(actor, sight.owner));
   const rows = await database().attempt.findMany({
     where: {
       AND: seenAttempts(await listHidings(actor)),
+      ...(!seesAll && satFor(actor)),
       accountId: sight.owner,
       kata,
       incident,

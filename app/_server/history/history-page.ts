@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
+import { closingOf, maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { listWritings, type WritingRow } from '../writing/queries.ts';
 import { standpointOf } from '../writing/standpoint.ts';
 import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
@@ -20,8 +20,8 @@ export type HistoryPage = {
   entries: HistoryEntry[];
   /** Where the next page begins; null on the last one. */
   next: string | null;
-  /** Slugs of the katas whose older work is hidden by an open from-memory attempt. */
-  hidden: string[];
+  /** Why some work is missing. */
+  hidden: Hiding[];
 };
 
 /** Attempts per page. Writings are interleaved with them. */
@@ -63,7 +63,7 @@ export async function listHistory(
   return {
     entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
     next: last && cursorOf(last),
-    hidden: hidings.filter((hiding) => kata === undefined || hiding.kata === kata).map((hiding) => hiding.kata),
+    hidden: closingOf(hidings).filter((hiding) => kata === undefined || hiding.kata === kata),
   };
 }
 

@@ -170,12 +170,12 @@ describe('an open from-memory attempt', () => {
     await database().writing.create({ data: { ...writing, kind: 'explanation' } });
     const clock = { startedAt: minute(40), limitSeconds: 1200, deadlineAt: minute(60) };
     const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', ...clock });
-    const hidden = { kind: 'hidden', kata, by: memory.id };
+    const hidden = { kind: 'hidden', kata, by: expect.objectContaining({ kind: 'from-memory', attempt: memory.id }) };
     expect(await sightOfAttempt(actor, old.id)).toEqual(hidden);
     expect(await sightOfSubmission(actor, submission.id)).toEqual(hidden);
     expect(await selectOptionalTimeline(actor, old.id, { measure })).toBeNull();
     const page = await listHistory(actor, {});
-    expect(page.hidden).toEqual([kata]);
+    expect(page.hidden).toMatchObject([{ kata }]);
     expect(page.entries).toMatchObject([{ kind: 'attempt', attempt: { id: memory.id } }]);
     expect(await sightOfAttempt(actor, memory.id)).toMatchObject({ kind: 'shown' });
 

@@ -1,7 +1,7 @@
 /** Just enough about an attempt or a submission for a page's title, under the same rules as the page. */
 import type { Language } from '#contract/language/languages.ts';
 import { headwayOf, shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
-import { selectWorkOwner } from '../cohort/sharing.ts';
+import { selectAttemptOwner } from '../cohort/kept-work.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import type { Gist } from '../submission/summary.ts';
@@ -18,7 +18,7 @@ export async function selectAttemptSubject(actor: Actor, id: string): Promise<At
   if (sight.kind !== 'shown') return sight;
   const [attempt, owner] = await Promise.all([
     database().attempt.findUniqueOrThrow({ where: { id }, select: { kata: true, incident: true, number: true } }),
-    selectWorkOwner(actor, sight.owner),
+    selectAttemptOwner(actor, { id, accountId: sight.owner }),
   ]);
   return { kind: 'shown', ...attempt, learner: owner?.name ?? null };
 }

@@ -6,6 +6,7 @@ import type { Actor } from '../session/actor.ts';
 import { listSubmissions, type SubmissionDetail, type SubmissionRow } from '../submission/queries.ts';
 import { quoted, readRuleTitles } from '../submission/rule-titles.ts';
 import type { Gist } from '../submission/summary.ts';
+import { examKindOf, type ExamKind } from './exam-kind.ts';
 
 export type Surroundings = {
   /** The other submissions for the same kata, newest first. */
@@ -16,6 +17,7 @@ export type Surroundings = {
   hintsBefore: number;
   /** Milliseconds, granted minutes included; null in practice. */
   limitMs: number | null;
+  examKind?: ExamKind;
   /** Set if a regrade replaced its verdict. `outcome` and `said` come from the older verdict. */
   regraded: Regraded | null;
 };
@@ -48,7 +50,7 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
   const [rows, hintsBefore, attempt, [regraded]] = await Promise.all([
     listSubmissions(actor, { owner, kata, limit: othersMax }),
     database().hintUse.count({ where: { attemptId, openedAt: { lte: createdAt } } }),
-    database().attempt.findUniqueOrThrow({ where: { id: attemptId }, select: { startedAt: true, deadlineAt: true } }),
+    database().attempt.findUniqueOrThrow({ where: { id: attemptId } }),
     database().$queryRaw<EarlierRow[]>`
       select "addedAt" as at, verdict->>'kind' as kind, verdict->'unfinished' as unfinished, verdict->'stages' as stages,
         verdict->>'suite' as suite, jsonb_path_query_array(verdict, '$.violations[*] ? (@.bonus == false).invariant') as rules,
@@ -64,6 +66,7 @@ export async function selectSurroundings(actor: Actor, submission: SubmissionDet
     others,
     previous: earlier?.id ?? null,
     hintsBefore,
+    examKind: examKindOf(attempt),
     limitMs: deadlineAt && deadlineAt.getTime() - startedAt.getTime(),
     regraded: regraded ? await regradedOf(submission, regraded) : null,
   };

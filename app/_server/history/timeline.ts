@@ -14,6 +14,7 @@ import type { Actor } from '../session/actor.ts';
 import { listSubmissions, type SubmissionRow } from '../submission/queries.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
 import { listWritings, type WritingRow } from '../writing/queries.ts';
+import { examKindOf, type ExamKind } from './exam-kind.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
 export type TimelineEvent = { at: Date } & (
@@ -39,6 +40,7 @@ export type TimelineEvent = { at: Date } & (
 );
 
 export type Timeline = AttemptSummary & {
+  examKind?: ExamKind;
   /** The id of the account that owns the attempt. */
   owner: string;
   hintsOpened: number;
@@ -136,6 +138,7 @@ export async function selectOptionalTimeline(
   ];
   return {
     ...summary,
+    examKind: examKindOf(row),
     owner,
     hintsOpened: row.hintUses.length,
     submissions: submissions.length,

@@ -22,9 +22,14 @@ export async function askForLevel(account: { id: string }, kata: string, number:
 }
 
 /** Why a kata's levels are closed, and what opens them. */
-export function whyClosed(kata: string, { kind }: RefusedSolutions): string {
+export function whyClosed(kata: string, access: RefusedSolutions): string {
   const { title } = findKata(kata)!;
-  return kind === 'not-passed'
-    ? `These programs are nearly solutions. To open the levels, pass ${title}, in practice or against the clock.`
-    : `The levels are closed during your attempt at ${title}. End it first.`;
+  switch (access.kind) {
+    case 'not-passed':
+      return `These programs are nearly solutions. To open the levels, pass ${title}, in practice or against the clock.`;
+    case 'attempt-open':
+      return `The levels are closed during your attempt at ${title}. End it first.`;
+    case 'exam':
+      return `The levels are closed until you have sat your exam on ${findKata(access.exam)!.title}.`;
+  }
 }

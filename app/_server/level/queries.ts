@@ -35,12 +35,12 @@ export interface KataLevels extends KataScores {
   access: SolutionAccess;
 }
 
-/** Each kata's levels, with the account's own wins. The goals tell the rules, so a from-memory attempt leaves none. */
+/** Each kata's levels, with the account's wins. Goals tell the rules, so an exam or from-memory attempt leaves none. */
 export async function listLevels(account: { id: string }): Promise<KataLevels[]> {
   const [scores, accessTo] = await Promise.all([selectScores(account), selectSolutionAccess(account)]);
   return scores.map(({ kata, name, levels }) => {
     const access = accessTo(kata);
-    const hidden = access.kind === 'attempt-open' && access.attempt.mode === 'from-memory';
+    const hidden = access.kind === 'exam' || (access.kind === 'attempt-open' && access.attempt.mode === 'from-memory');
     return { kata, name, access, levels: hidden ? [] : levels };
   });
 }

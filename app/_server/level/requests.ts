@@ -8,10 +8,10 @@ import { lessonOf, playableLevelOf } from '#content/levels/texts.ts';
 import type { Win } from '#contract/game/level.ts';
 import { movesMax, movesSchema, type Position } from '#contract/game/steering.ts';
 import { overLimit, type LimitName } from '../limit/over-limit.ts';
-import { refused, signedOut } from '../refusal.ts';
-import { json } from '../request/answers.ts';
+import { refused } from '../refusal.ts';
+import { json, turnAwayAsJson } from '../request/answers.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
-import type { Actor } from '../session/actor.ts';
+import { isActor, type Caller } from '../session/caller.ts';
 import { askForLevel, whyClosed, type AskedLevel } from './policy.ts';
 import { keepWin } from './wins.ts';
 
@@ -21,7 +21,7 @@ export type LevelAddress = Record<'kata' | 'level', string>;
 type Opened = AskedLevel & { accountId: string };
 
 /** Answers with the level's `PlayableLevel`. */
-export const answerLevel = (actor: Actor | null, address: LevelAddress): Promise<Response> =>
+export const answerLevel = (actor: Caller, address: LevelAddress): Promise<Response> =>
   ifOpen(actor, address, ({ set, level }) => json(200, playableLevelOf(set, level)));
 
 /** Plays the moves for a browser whose worker fails, and answers with a `Steered`. It records nothing. */
@@ -50,7 +50,7 @@ function winningMove({ breaches, marks }: Position, goal: string): number | unde
 const bodySchema = z.object({ moves: movesSchema });
 
 function takingMoves(limit: LimitName, answer: (opened: Opened, moves: string[]) => Promise<Response>) {
-  return async (actor: Actor | null, address: LevelAddress, request: Request): Promise<Response> => {
+  return async (actor: Caller, address: LevelAddress, request: Request): Promise<Response> => {
     if (!isSameOrigin(request)) return json(403, refused('Moves can only be sent from this site.'));
     return ifOpen(actor, address, async (opened) => {
       const body = bodySchema.safeParse(await request.json().catch(() => undefined));
@@ -62,11 +62,11 @@ function takingMoves(limit: LimitName, answer: (opened: Opened, moves: string[])
 }
 
 async function ifOpen(
-  actor: Actor | null,
+  actor: Caller,
   { kata, level }: LevelAddress,
   answer: (opened: Opened) => Response | Promise<Response>,
 ): Promise<Response> {
-  if (actor === null) return json(401, signedOut);
+  if (!isActor(actor)) return turnAwayAsJson(actor);
   try {
     const asked = await askForLevel(actor, kata, level);
     if (asked === null) return json(404, refused('Level not found.'));

@@ -4,18 +4,20 @@ import { database } from '../database.ts';
 import { overLimit } from '../limit/over-limit.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings } from '../visibility/hiding.ts';
+import { closingOf, howLong } from '../visibility/policy.ts';
 import { ownLists } from './lists.ts';
 
 export type OwnData =
   | { kind: 'file'; body: ReadableStream<Uint8Array> }
   | { kind: 'refused'; status: 409 | 429; message: string };
 
-/**
- * Why the download is unavailable for now, or null. The file would hold the old work that an attempt from memory hides.
- */
+/** Why the download is unavailable for now, or null. The file would hold work that is hidden. */
 export async function whyNoDownload(actor: Actor): Promise<string | null> {
-  const hidings = await listHidings(actor);
-  return hidings.length > 0 ? 'You can download your data once your from-memory attempt has ended.' : null;
+  const [hiding] = closingOf(await listHidings(actor));
+  if (hiding === undefined) return null;
+  return hiding.kind === 'from-memory'
+    ? 'You can download your data once your from-memory attempt has ended.'
+    : `You can’t download your data ${howLong(hiding)}.`;
 }
 
 /** Streams the file, since a term's drafts and verdicts can take hundreds of megabytes. */

@@ -7,6 +7,7 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { Draft } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
+import { exams, examWindows } from './exams.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;
 
@@ -82,6 +83,8 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
       where: { accountId },
       select: { cohort: { select: { name: true } }, kata: true, excusedAt: true },
     }),
+  examWindows,
+  exams,
   attempts,
   drafts,
   submissions,

@@ -12,7 +12,7 @@ import type { Hiding } from './policy.ts';
 export type ExamDue = Extract<Hiding, { kind: 'exam-due' }>;
 
 /** One for each kata that is closed now. */
-export function dueHidingsOf(memberships: readonly OwnMembership[]): ExamDue[] {
+function dueHidingsOf(memberships: readonly OwnMembership[]): ExamDue[] {
   const exams = ownExamsOf(ownCoursesOf(memberships), now().getTime());
   return catalogue.flatMap(({ slug: kata }) => {
     const exam = examClosing(exams, kata);

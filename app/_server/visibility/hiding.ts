@@ -2,7 +2,7 @@
 import { cache } from 'react';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { listDueHidings, nearWindows, type NearWindows } from './due-exams.ts';
+import { listDueHidings, nearWindows, type ExamDue, type NearWindows } from './due-exams.ts';
 import { closingOf, type Hiding } from './policy.ts';
 
 /**
@@ -15,6 +15,10 @@ const readHidings = cache(async (accountId: string): Promise<Hiding[]> => {
   const [row] = await database().$queryRaw<[HidingRow]>`select ${hidingColumn(accountId)}`;
   return hidingsFrom(accountId, row);
 });
+
+/** The exam that closes this kata until the reader has sat it. */
+export const selectDueExam = async (reader: { id: string }, kata: string): Promise<ExamDue | undefined> =>
+  (await listHidings(reader)).filter((hiding) => hiding.kind === 'exam-due').find((hiding) => hiding.kata === kata);
 
 interface StoredAttempt {
   kind: 'from-memory' | 'sitting' | 'trial';

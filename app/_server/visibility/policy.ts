@@ -32,6 +32,16 @@ export const closingOf = (hidings: readonly Hiding[]): Hiding[] => hidings.filte
 export const hidingOf = (hidings: readonly Hiding[], kata: string): Hiding | undefined =>
   closingOf(hidings).find((hiding) => hiding.kind === 'sitting' || hiding.kata === kata);
 
+/** A comment on one kata may give away another, so an attempt hides them all. A due exam hides only its family's. */
+export const hidingOfComments = (hidings: readonly Hiding[], kata?: string): Hiding | undefined =>
+  closingOf(hidings).find((hiding) => hiding.kind !== 'exam-due' || hiding.kata === kata);
+
+/** The kata of the learner's exam that causes a hiding, if one does. */
+export function examBehind(hiding: Hiding): string | null {
+  if (hiding.kind === 'exam-due') return hiding.exam;
+  return hiding.kind === 'sitting' ? hiding.kata : null;
+}
+
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
   if (hiding.kind === 'exam-due') return `until you have sat your exam on ${findKata(hiding.exam)!.title}`;

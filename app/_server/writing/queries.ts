@@ -3,7 +3,7 @@ import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts'
 import type { Rubric } from '#content/prose/rubric.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
-import type { Writing } from '#prisma/generated/client.ts';
+import type { Attempt, Writing } from '#prisma/generated/client.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
@@ -11,7 +11,7 @@ import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { readsWriting } from '../visibility/own-incident.ts';
-import { hidingOf, maySeeOldWork, type Hiding } from '../visibility/policy.ts';
+import { isHidden } from './hidden.ts';
 import { listLaterVersions } from './next-version.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { seesWriting } from './sees-writing.ts';
@@ -69,7 +69,9 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
   if (row === null) return null;
   const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWriting(actor, row) };
   if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
-  if (hidingOfWriting(actor, row, await listHidings(actor))) return null;
+  // An instructor may go on reviewing during an attempt from memory.
+  const hidings = (await listHidings(actor)).filter(({ kind }) => kind !== 'from-memory' || row.accountId === actor.id);
+  if (isHidden(row, hidings)) return null;
   const reviews = detailsOf(row);
   const state = writersState(row.complete, reviews, idsOf(standpoint.cohorts));
   const judged = { accountId: row.accountId, state };
@@ -93,7 +95,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     text: decodeWriting(row.kind, row.text),
     used: attempt && {
       ms: row.createdAt.getTime() - attempt.startedAt.getTime(),
-      limitMs: attempt.limitSeconds === null ? null : attempt.limitSeconds * 1000,
+      limitMs: limitMsOf(attempt),
       mode: attempt.mode,
     },
     reviews,
@@ -112,6 +114,12 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     cohorts: cohorts.map((cohort) => cohortViewOf(cohort, kind, reviews)),
     followedBy: await newestVisible(actor, later),
   };
+}
+
+/** An exam's window may have cut its duration short. */
+function limitMsOf({ examCohortId, startedAt, deadlineAt, limitSeconds }: Attempt): number | null {
+  if (examCohortId !== null && deadlineAt !== null) return deadlineAt.getTime() - startedAt.getTime();
+  return limitSeconds === null ? null : limitSeconds * 1000;
 }
 
 /** `later` is newest first. A former learner's cohort sees their versions only up to the day they left. */
@@ -195,15 +203,4 @@ export async function listWritings(
     createdAt,
     state: writersState(complete, detailsOf(row), idsOf(cohortsOf({ accountId: owner, incident, createdAt }, cohorts))),
   }));
-}
-
-type Placed = Pick<Writing, 'accountId' | 'kata' | 'attemptId'>;
-
-const isHidden = ({ kata, attemptId }: Placed, hidings: readonly Hiding[]): boolean =>
-  maySeeOldWork(hidings, { kata, attempt: attemptId }).kind === 'denied';
-
-/** What hides a writing and its key. An instructor may go on reviewing during an attempt from memory. */
-function hidingOfWriting(actor: Actor, writing: Placed, hidings: readonly Hiding[]): Hiding | undefined {
-  const applying = hidings.filter(({ kind }) => kind !== 'from-memory' || writing.accountId === actor.id);
-  return isHidden(writing, applying) ? hidingOf(applying, writing.kata) : undefined;
 }

@@ -9,6 +9,7 @@ import { quotaRefusal } from '../limit/quota.ts';
 import { refused, changedElsewhere, missing } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { explanationOf, nextText, selectLatest, type About } from './next-version.ts';
 import { mayResubmit } from './policy.ts';
 import { dropStandaloneDraft, standaloneRevision, revisionField } from './standalone-drafts.ts';
@@ -16,7 +17,7 @@ import { dropStandaloneDraft, standaloneRevision, revisionField } from './standa
 const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
 
 /** Submits the actor's explanation of a kata, either the first or a new one after a return. `given` may be anything. */
-export const receiveExplanation = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
+export const receiveExplanation = (caller: Caller, given: unknown): Promise<WritingResult> =>
   answerJson(
     {
       schema: explanationSchema,
@@ -26,14 +27,14 @@ export const receiveExplanation = (actor: Actor | null, given: unknown): Promise
       act: (actor, { kata, sentence, revision }) =>
         submitStandalone(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return'),
     },
-    actor,
+    caller,
     given,
   );
 
 const againSchema = z.object({ writing: z.uuid(), prose: z.unknown(), revision: revisionField });
 
 /** Submits a new version of returned work. It keeps the original's kind, subject and attempt. */
-export const receiveRevision = (actor: Actor | null, given: unknown): Promise<WritingResult> =>
+export const receiveRevision = (caller: Caller, given: unknown): Promise<WritingResult> =>
   answerJson(
     {
       schema: againSchema,
@@ -42,7 +43,7 @@ export const receiveRevision = (actor: Actor | null, given: unknown): Promise<Wr
       limit: 'writings',
       act: (actor, { prose, revision }, about) => submitStandalone(actor, about, prose, revision, 'after-return'),
     },
-    actor,
+    caller,
     given,
   );
 

@@ -1,19 +1,46 @@
-/** Replaces earlier work while a from-memory attempt is open. */
+/** Replaces earlier work while a from-memory attempt is open, or an exam is due. */
 import { EyeOff } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { findKata } from '#content/catalogue.ts';
+import type { Hiding } from '#server/visibility/policy.ts';
 import { Link } from '../controls/link.tsx';
 import { smallIcon } from '../signs/icon.ts';
 
+const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
+
+/** One note per attempt or exam. */
+export function HiddenNotes({ hidings }: { hidings: readonly Hiding[] }) {
+  const byCause = Map.groupBy(hidings, (hiding) => (hiding.kind === 'exam-due' ? hiding.exam : hiding.kata));
+  return [...byCause].map(([slug, all]) =>
+    all[0]!.kind === 'from-memory' ? (
+      <HiddenNote key={slug} slug={slug} title={titleOf(slug)} />
+    ) : (
+      <Note key={slug} slug={slug} way="Go to the exam">
+        <b>Hidden until you have sat your exam on {titleOf(slug)}.</b> Earlier work on{' '}
+        {new Intl.ListFormat('en-GB').format(all.map(({ kata }) => titleOf(kata)))} will reappear then, or when the
+        exam’s window closes.
+      </Note>
+    ),
+  );
+}
+
 export function HiddenNote({ title, slug }: { title: string; slug: string }) {
+  return (
+    <Note slug={slug} way="Continue attempt">
+      <b>Hidden while your from-memory attempt is open.</b> Your earlier attempts, submissions, drafts and written work
+      for {title} will reappear when it ends.
+    </Note>
+  );
+}
+
+function Note({ slug, way, children }: { slug: string; way: string; children: ReactNode }) {
   return (
     <div className="note max-w-[60ch]" data-hidden={slug}>
       <EyeOff {...smallIcon} />
       <div>
-        <p>
-          <b>Hidden while your from-memory attempt is open.</b> Your earlier attempts, submissions, drafts and written
-          work for {title} will reappear when it ends.
-        </p>
+        <p>{children}</p>
         <p className="mt-2">
-          <Link href={`/katas/${slug}`}>Continue attempt</Link>
+          <Link href={`/katas/${slug}`}>{way}</Link>
         </p>
       </div>
     </div>

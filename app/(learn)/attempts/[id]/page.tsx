@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { now } from '#domain/clock.ts';
-import { selectWorkOwner } from '#server/cohort/sharing.ts';
+import { selectAttemptOwner } from '#server/cohort/kept-work.ts';
 import { selectOptionalTimeline } from '#server/history/timeline.ts';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { requireActor } from '#server/session/session.ts';
@@ -35,14 +35,14 @@ export async function generateMetadata({ params }: AttemptPageProps): Promise<Me
 export default async function AttemptPage({ params, searchParams }: AttemptPageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
   const sight = await sightOfAttempt(actor, id);
-  if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
+  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
   const timeline = await selectOptionalTimeline(actor, id, {
     before: momentOf(query.before),
     measure: (before, after) => compareLines(before, after, cellsMax),
   });
   if (timeline === null && (await isWithheld(actor, { attempt: id }))) return <Withheld />;
   if (timeline === null) notFound();
-  const learner = await selectWorkOwner(actor, timeline.owner);
+  const learner = await selectAttemptOwner(actor, { id, accountId: timeline.owner });
   const at = now().getTime();
   const title = findKata(timeline.kata)?.title ?? timeline.kata;
   return (

@@ -2,11 +2,11 @@
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Timeline } from '#server/history/timeline.ts';
-import { modeNames } from '#ui/attempt/mode-words.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { Fact } from '#ui/history/fact.tsx';
+import { modeName } from '#ui/history/mode-name.ts';
 import { spanText } from '#ui/history/time-words.ts';
 import { incidentTitle } from '#ui/prose/incident-name.ts';
 import { Moment } from '#ui/time/moment.tsx';
@@ -50,7 +50,7 @@ export function AttemptHead({ timeline, titles, now, own }: AttemptHeadProps) {
       {incident && <p className="wrap-anywhere text-ink-2">{incidentTitle(incident, titles)}</p>}
       {passed?.covers && <p className="text-ink-2">{passed.covers}.</p>}
       <dl className="facts mt-4">
-        <Fact name="Mode">{modeNames[mode]}</Fact>
+        <Fact name="Mode">{modeName(mode, timeline.examKind)}</Fact>
         <Fact name="Started">
           <Moment ms={startedAt.getTime()} />
         </Fact>

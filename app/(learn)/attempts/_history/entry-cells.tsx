@@ -7,9 +7,9 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
 import type { HistoryEntry } from '#server/history/history-page.ts';
-import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
+import { modeName } from '#ui/history/mode-name.ts';
 import { spanText } from '#ui/history/time-words.ts';
 import { incidentTitle } from '#ui/prose/incident-name.ts';
 import { Status, type StatusProps } from '#ui/signs/status.tsx';
@@ -36,7 +36,7 @@ function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: I
   const prose = findKata(kata)?.languages.length === 0;
   const pass = passed && { inTime: passed.inTime, whole: passed.part === null };
   const how = [
-    modeNames[mode],
+    modeName(mode, attempt.examKind),
     language && languageTraits[language].name,
     state.kind === 'open' && passed && 'passed',
     attempt.stagesHeld && `${attempt.stagesHeld} stages`,
@@ -71,7 +71,8 @@ function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: I
 }
 
 /** Time to the first pass, or else to the end, or else until now. The limit includes granted minutes. */
-function TimeUsed({ attempt: { passed, state, startedAt, deadlineAt }, now }: { attempt: AttemptRow; now: number }) {
+function TimeUsed({ attempt, now }: { attempt: AttemptRow; now: number }) {
+  const { passed, state, startedAt, deadlineAt, examKind } = attempt;
   const until = state.kind === 'ended' ? state.endedAt.getTime() : now;
   const used = passed?.usedMs ?? until - startedAt.getTime();
   const limit = deadlineAt && deadlineAt.getTime() - startedAt.getTime();
@@ -79,7 +80,7 @@ function TimeUsed({ attempt: { passed, state, startedAt, deadlineAt }, now }: { 
     <>
       {spanText(used)}
       {limit !== null && <span className="unit"> of {spanText(limit)}</span>}
-      {limit !== null && used > limit && <span className="tag tag-ochre ml-2">overtime</span>}
+      {limit !== null && used > limit && !examKind && <span className="tag tag-ochre ml-2">overtime</span>}
     </>
   );
 }

@@ -1,14 +1,15 @@
-/** Replaces a page about earlier work while a from-memory attempt is open. */
+/** Replaces a page about earlier work while a from-memory attempt is open, or an exam is due. */
 import { findKata } from '#content/catalogue.ts';
-import { HiddenNote } from '#ui/history/hidden-note.tsx';
+import type { Hiding } from '#server/visibility/policy.ts';
+import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { HistoryPageFrame } from './page-frame.tsx';
 
-export function HiddenPage({ slug }: { slug: string }) {
-  const title = findKata(slug)?.title ?? slug;
+export function HiddenPage({ by }: { by: Hiding }) {
+  const title = findKata(by.kata)?.title ?? by.kata;
   return (
     <HistoryPageFrame crumbs={[{ title }]} learner={null}>
       <h1 className="mt-4 mb-4">{title}</h1>
-      <HiddenNote slug={slug} title={title} />
+      <HiddenNotes hidings={[by]} />
     </HistoryPageFrame>
   );
 }

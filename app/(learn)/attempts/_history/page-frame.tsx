@@ -14,6 +14,8 @@ interface CrumbsProps {
   crumbs: readonly Crumb[];
   /** Whose work it is; null for the reader's own. */
   learner: WorkOwner | null;
+  /** The reader sits an exam, which closes their history. */
+  seated?: boolean;
 }
 
 interface HistoryPageFrameProps extends CrumbsProps {
@@ -22,19 +24,24 @@ interface HistoryPageFrameProps extends CrumbsProps {
   children: ReactNode;
 }
 
-export function HistoryPageFrame({ crumbs, learner, wide, children }: HistoryPageFrameProps) {
+export function HistoryPageFrame({ wide, children, ...crumbs }: HistoryPageFrameProps) {
   return (
     <main id="main" tabIndex={-1} className={`page outline-none ${wide ? '' : 'max-w-[1120px]'}`}>
-      <Crumbs crumbs={crumbs} learner={learner} />
+      <Crumbs {...crumbs} />
       {children}
     </main>
   );
 }
 
-export const learnerHref = ({ id, cohort }: Pick<WorkOwner, 'id'> & { cohort: { id: string } }): string =>
-  `/cohorts/${cohort.id}/learners/${id}`;
+/** A learner who shares only an exam may have no page but the one for marking it. */
+export const learnerHref = ({
+  id,
+  cohort,
+  exam,
+}: Pick<WorkOwner, 'id' | 'exam'> & { cohort: { id: string } }): string =>
+  `/cohorts/${cohort.id}/${exam ? `exams/${exam}` : 'learners'}/${id}`;
 
-export function Crumbs({ crumbs, learner }: CrumbsProps) {
+export function Crumbs({ crumbs, learner, seated }: CrumbsProps) {
   return (
     <nav className="crumbs text-13" aria-label="Breadcrumb">
       {learner ? (
@@ -50,11 +57,11 @@ export function Crumbs({ crumbs, learner }: CrumbsProps) {
           </Link>
         </>
       ) : (
-        <Link href="/attempts">History</Link>
+        !seated && <Link href="/attempts">History</Link>
       )}
-      {crumbs.map(({ title, href }) => (
+      {crumbs.map(({ title, href }, index) => (
         <Fragment key={title}>
-          <span aria-hidden="true">/</span>
+          {(index > 0 || !seated) && <span aria-hidden="true">/</span>}
           {href ? (
             <Link href={href} className="truncate">
               {title}

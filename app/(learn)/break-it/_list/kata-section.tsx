@@ -10,6 +10,8 @@ import { smallIcon } from '#ui/signs/icon.ts';
 import { BestMoves } from '#ui/standing/best-moves.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
+const waysOn = { 'not-passed': 'Open kata', 'attempt-open': 'Continue attempt', exam: 'Go to the exam' };
+
 /** The easiest level that is open and not yet won. */
 export const nextLevel = ({ access, levels }: KataLevels): LevelScore | undefined =>
   access.kind === 'shown' ? levels.find(({ best }) => best === null) : undefined;
@@ -37,8 +39,8 @@ export function KataSection({ of, suggested }: { of: KataLevels; suggested: bool
           </Link>
         )}
         {access.kind !== 'shown' && (
-          <Link href={`/katas/${kata}`} className={buttonClass()}>
-            {access.kind === 'not-passed' ? 'Open kata' : 'Continue attempt'}
+          <Link href={`/katas/${access.kind === 'exam' ? access.exam : kata}`} className={buttonClass()}>
+            {waysOn[access.kind]}
             <span className="sr-only">: {name}</span>
           </Link>
         )}

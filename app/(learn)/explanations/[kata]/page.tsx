@@ -6,9 +6,11 @@ import { notFound } from 'next/navigation';
 import { findKata, findExplanationTask } from '#content/catalogue.ts';
 import { standaloneName } from '#contract/attempt/draft.ts';
 import { requireActor } from '#server/session/session.ts';
+import { selectDueExam } from '#server/visibility/hiding.ts';
 import { selectExplanationPage } from '#server/writing/explanation-page.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { Earlier } from './_explain/earlier.tsx';
 import { SentenceForm } from './_explain/sentence-form.tsx';
 
@@ -26,6 +28,14 @@ export default async function ExplanationPage({ params }: ExplanationPageProps) 
   const [kata, task] = [findKata(slug), findExplanationTask(slug)];
   if (kata === undefined || task === undefined) notFound();
   const actor = await requireActor();
+  const due = await selectDueExam(actor, slug);
+  if (due)
+    return (
+      <>
+        <TopBar person={actor} />
+        <HiddenPage by={due} />
+      </>
+    );
   const [{ writings, now }, stakes] = await Promise.all([selectExplanationPage(actor, slug), listStakes(actor, slug)]);
   return (
     <>

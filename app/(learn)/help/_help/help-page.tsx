@@ -3,6 +3,7 @@ import { optionalLanguages } from '#contract/language/languages.ts';
 import { isOffered } from '#server/account/offered-languages.ts';
 import { requireActor } from '#server/session/session.ts';
 import { listHidings } from '#server/visibility/hiding.ts';
+import { closingOf, howLong } from '#server/visibility/policy.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { renderGuide } from './guide-text.tsx';
@@ -10,7 +11,7 @@ import { addressOf, guides, isGuide, quotesRules, type Guide } from './guides.ts
 
 export async function HelpPage({ guide }: { guide: Guide }) {
   const actor = await requireActor();
-  const fromMemory = (await listHidings(actor)).length > 0;
+  const [hiding] = closingOf(await listHidings(actor));
   const unlisted: string[] = optionalLanguages.filter((one) => one !== guide && !isOffered(actor, one));
   return (
     <>
@@ -36,13 +37,13 @@ export async function HelpPage({ guide }: { guide: Guide }) {
             ))}
         </nav>
         <article className="prose prose-close max-w-none wrap-break-word max-wide:[&_td]:wrap-anywhere">
-          {fromMemory && quotesRules(guide) ? (
+          {hiding && quotesRules(guide) ? (
             <>
               <h1>{guides[guide]}</h1>
-              <p>This page quotes some of the katas’ rules, so it is hidden while your from-memory attempt is open.</p>
+              <p>This page quotes some of the katas’ rules, so it is hidden {howLong(hiding)}.</p>
             </>
           ) : (
-            await renderGuide(guide, { withPictures: !fromMemory })
+            await renderGuide(guide, { withPictures: !hiding })
           )}
         </article>
       </main>

@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { selectRuleGuide } from '#server/attempt/queries.ts';
 import { selectDiscussion } from '#server/conversation/discussion.ts';
@@ -27,7 +27,8 @@ export async function generateMetadata({ params }: { params: Promise<{ id: strin
 export default async function SubmissionPage({ params }: { params: Promise<{ id: string }> }) {
   const [{ id }, actor] = await Promise.all([params, requireActor('seated')]);
   const sight = await sightOfSubmission(actor, id);
-  if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
+  if (actor.seat && sight.kind !== 'shown') redirect('/exam');
+  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
   const submission = await selectOptionalSubmission(actor, id);
   if (submission === null) notFound();
   const [surroundings, guide, discussion] = await Promise.all([
@@ -38,21 +39,25 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
   const { kata: slug, language, createdAt, state, learner } = submission;
   const title = findKata(slug)?.title ?? slug;
   const { text, leftOut } = shownSource(submission.source);
+  const seated = Boolean(actor.seat);
+  const above = seated ? [{ title, href: `/katas/${slug}` }] : attemptCrumbs(submission);
   return (
-    <HistoryPageFrame wide learner={learner} crumbs={[...attemptCrumbs(submission), { title: 'Submission' }]}>
+    <HistoryPageFrame wide learner={learner} seated={seated} crumbs={[...above, { title: 'Submission' }]}>
       <h1 className="mt-3">{title}</h1>
-      <SubmissionFacts submission={submission} surroundings={surroundings} />
-      <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">
-        {surroundings.previous && (
-          <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>
-            Compare with previous
-          </Link>
-        )}
-        <CompareWith id={id} others={surroundings.others} />
-        <a className={buttonClass({ look: 'ghost' })} href={`/submissions/${id}/source`} download>
-          Download source
-        </a>
-      </div>
+      <SubmissionFacts submission={submission} surroundings={surroundings} seated={seated} />
+      {!seated && (
+        <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">
+          {surroundings.previous && (
+            <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>
+              Compare with previous
+            </Link>
+          )}
+          <CompareWith id={id} others={surroundings.others} />
+          <a className={buttonClass({ look: 'ghost' })} href={`/submissions/${id}/source`} download>
+            Download source
+          </a>
+        </div>
+      )}
       <RuleGuideProvider guide={guide}>
         <SubmissionView
           key={id}

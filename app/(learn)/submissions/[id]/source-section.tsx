@@ -53,7 +53,7 @@ function Guide({ talk, lines, onPick }: Pick<SourceSectionProps, 'lines' | 'onPi
   const sorted = [...new Set(commented)].toSorted((one, other) => one - other);
   return (
     <p className="text-13 text-ink-3 print:hidden">
-      {talk.hidden && hiddenWords}
+      {talk.hidden && (talk.examWords ?? hiddenWords)}
       {sorted.length > 0
         ? 'Comments on '
         : talk.cohorts.length > 0 &&

@@ -4,10 +4,10 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import type { Regraded, Surroundings } from '#server/history/surroundings.ts';
 import type { SubmissionDetail } from '#server/submission/queries.ts';
-import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { PastedShare } from '#ui/history/arrival.tsx';
 import { Fact } from '#ui/history/fact.tsx';
+import { modeName } from '#ui/history/mode-name.ts';
 import { spanText } from '#ui/history/time-words.ts';
 import { outcomes } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';
@@ -15,9 +15,11 @@ import { Moment } from '#ui/time/moment.tsx';
 interface SubmissionFactsProps {
   submission: SubmissionDetail;
   surroundings: Surroundings;
+  /** The reader sits an exam, which closes the attempt's page. */
+  seated: boolean;
 }
 
-export function SubmissionFacts({ submission, surroundings }: SubmissionFactsProps) {
+export function SubmissionFacts({ submission, surroundings, seated }: SubmissionFactsProps) {
   const { attempt, language, createdAt, by, pastedPercent, learner } = submission;
   const { limitMs, hintsBefore, regraded } = surroundings;
   return (
@@ -31,9 +33,9 @@ export function SubmissionFacts({ submission, surroundings }: SubmissionFactsPro
         <Moment ms={createdAt.getTime()} />
       </Fact>
       <Fact name="Attempt">
-        {learner?.left ? attempt.number : <Link href={`/attempts/${attempt.id}`}>{attempt.number}</Link>}
+        {seated || learner?.left ? attempt.number : <Link href={`/attempts/${attempt.id}`}>{attempt.number}</Link>}
       </Fact>
-      <Fact name="Mode">{modeNames[attempt.mode]}</Fact>
+      <Fact name="Mode">{modeName(attempt.mode, surroundings.examKind)}</Fact>
       <Fact name="Language">{languageTraits[language].name}</Fact>
       <Fact name="Time used">
         {spanText(attempt.usedMs)}

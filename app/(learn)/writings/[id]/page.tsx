@@ -7,6 +7,7 @@ import { submitSelfAssessment } from '#server/review/actions.ts';
 import { requireActor } from '#server/session/session.ts';
 import { selectNextStep } from '#server/standing/progress.ts';
 import { isWithheld } from '#server/visibility/own-incident.ts';
+import { selectExamHiding } from '#server/writing/hidden.ts';
 import { selectOptionalWriting, type WritingDetail } from '#server/writing/queries.ts';
 import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
@@ -15,6 +16,7 @@ import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
+import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { WritingDesk } from './_writing/writing-desk.tsx';
 
 interface WritingPageProps {
@@ -24,6 +26,7 @@ interface WritingPageProps {
 export async function generateMetadata({ params }: WritingPageProps): Promise<Metadata> {
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
   const writing = await selectOptionalWriting(actor, id);
+  if (writing === null && (await selectExamHiding(actor, id))) return titled('Hidden work');
   if (writing === null) return (await isWithheld(actor, { writing: id })) ? withheldTitle : notFoundTitle;
   return titled(writingName(writing, await selectIncidentTitles(actor)));
 }
@@ -31,11 +34,12 @@ export async function generateMetadata({ params }: WritingPageProps): Promise<Me
 export default async function WritingPage({ params }: WritingPageProps) {
   const [{ id }, actor] = await Promise.all([params, requireActor()]);
   const writing = await selectOptionalWriting(actor, id);
-  if (writing === null && (await isWithheld(actor, { writing: id })))
+  const hiding = writing === null && (await selectExamHiding(actor, id));
+  if (hiding || (writing === null && (await isWithheld(actor, { writing: id }))))
     return (
       <>
         <TopBar person={actor} />
-        <Withheld />
+        {hiding ? <HiddenPage by={hiding} /> : <Withheld />}
       </>
     );
   if (writing === null) notFound();

@@ -7,6 +7,7 @@ import { emailKey, limits } from '#server/limit/limits.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { after, kata, saved, started, startedAt as at, submitted } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
+import { examKata, examMinute, storeSitting } from '#server/testing/exam.ts';
 
 const incident = 'github-2018-10-21';
 const rename = ({ id }: Actor, name: string, email: string) =>
@@ -21,6 +22,8 @@ export async function someScene() {
   const colleague = await term.member('Colleague', { role: 'instructor' });
   const own = await work(learner, teacher, cohortId, 'zofias-marker');
   const kept = await work(classmate, teacher, cohortId, 'classmates-marker');
+  await exam(learner, cohortId, 1);
+  await exam(teacher, cohortId, null);
   await belongings(learner, cohortId, 'zofias-marker');
   await belongings(teacher, cohortId, 'teachers-marker');
   await database().standaloneDraft.createMany({
@@ -95,6 +98,12 @@ async function work(learner: Actor, teacher: Actor, cohortId: string, marker: st
   return { attemptId, submissionId, review };
 }
 
+/** A finished sitting, or a trial. */
+async function exam(person: Actor, cohortId: string, sitting: number | null): Promise<void> {
+  const browsers = { create: { sessionId: randomUUID(), arrivedAt: examMinute(0), seenAt: examMinute(30) } };
+  await storeSitting(person, cohortId, { sitting, browsers, endedAt: examMinute(30), end: 'expired' });
+}
+
 async function belongings(person: Actor, cohortId: string, marker: string): Promise<void> {
   const { id: accountId, email } = person;
   const code = { kata, language: 'go', source: Buffer.from(marker) };
@@ -113,6 +122,7 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       savedRemarks: { create: { text: marker, savedAt: at } },
       adjustments: { create: { cohortId, kata, points: 0, fraction: 0, reason: marker, createdAt: at } },
       excuses: { create: { cohortId, kata, excusedAt: at } },
+      examWindows: { create: { cohortId, kata: examKata, opens: '2020-10-01T10:00', closes: '2020-10-01T11:00' } },
       jobShare: { create: { begunAt: at } },
       erasureRequest: { create: { askedAt: at } },
     },

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { selectWorkOwner } from '#server/cohort/sharing.ts';
+import { selectAttemptOwner } from '#server/cohort/kept-work.ts';
 import { listComparable } from '#server/history/comparable.ts';
 import { selectOptionalTimeline } from '#server/history/timeline.ts';
 import { requireActor } from '#server/session/session.ts';
@@ -30,7 +30,7 @@ export async function generateMetadata({ params }: ComparePageProps): Promise<Me
 export default async function ComparePage({ params, searchParams }: ComparePageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
   const sight = await sightOfAttempt(actor, id);
-  if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
+  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
   if (sight.kind === 'unknown' || typeof query.left !== 'string' || typeof query.right !== 'string') notFound();
   const here = { attempt: id, kata: sight.kata, owner: sight.owner };
   const [left, right, others, timeline, learner] = await Promise.all([
@@ -38,7 +38,7 @@ export default async function ComparePage({ params, searchParams }: ComparePageP
     selectOptionalSide(actor, here, query.right),
     listComparable(actor, id),
     selectOptionalTimeline(actor, id, { measure: () => ({ added: 0, removed: 0 }) }),
-    selectWorkOwner(actor, sight.owner),
+    selectAttemptOwner(actor, { id, accountId: sight.owner }),
   ]);
   if (left === null || right === null || timeline === null) notFound();
 

@@ -1,5 +1,7 @@
 import { fileNameIn } from '#contract/language/languages.ts';
-import { currentActor } from '#server/session/session.ts';
+import { turnAway } from '#server/request/answers.ts';
+import { closedByExam, isActor } from '#server/session/caller.ts';
+import { currentCaller } from '#server/session/session.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
@@ -7,9 +9,10 @@ export const dynamic = 'force-dynamic';
 
 /** Downloads a submission's whole source. The headers make every browser treat it as plain text. */
 export async function GET(_request: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
-  const actor = await currentActor();
+  const actor = await currentCaller('seated');
+  if (actor !== null && !isActor(actor)) return turnAway(actor);
   const submission = actor && (await selectOptionalSubmission(actor, (await params).id));
-  if (!submission) return missingFile('Submission not found.');
+  if (!submission) return actor?.seat ? turnAway(closedByExam) : missingFile('Submission not found.');
   const { id, kata, language, source } = submission;
   return new Response(source, {
     headers: {

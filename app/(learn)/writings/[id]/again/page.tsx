@@ -4,6 +4,7 @@ import { notFound, redirect } from 'next/navigation';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { isStored } from '#server/publication/queries.ts';
 import { requireActor } from '#server/session/session.ts';
+import { selectExamHiding } from '#server/writing/hidden.ts';
 import { selectOptionalWriting } from '#server/writing/queries.ts';
 import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
@@ -23,8 +24,9 @@ export async function generateMetadata({ params }: RevisePageProps): Promise<Met
 }
 
 export default async function RevisePage({ params }: RevisePageProps) {
-  const actor = await requireActor();
-  const writing = await selectOptionalWriting(actor, (await params).id);
+  const [{ id }, actor] = await Promise.all([params, requireActor()]);
+  const writing = await selectOptionalWriting(actor, id);
+  if (writing === null && (await selectExamHiding(actor, id))) redirect(`/writings/${id}`);
   if (writing === null || !writing.own) notFound();
   if (writing.followedBy !== null) redirect(`/writings/${writing.followedBy}`);
   if (writing.state.kind !== 'returned') redirect(`/writings/${writing.id}`);

@@ -7,7 +7,7 @@ import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { selectOptionalAttempt } from '#server/attempt/queries.ts';
-import { selectWorkOwner } from '#server/cohort/sharing.ts';
+import { selectAttemptOwner } from '#server/cohort/kept-work.ts';
 import { listDrafts, selectOptionalDraft } from '#server/draft/queries.ts';
 import { requireActor } from '#server/session/session.ts';
 import { sightOfAttempt } from '#server/visibility/sight.ts';
@@ -35,13 +35,13 @@ export async function generateMetadata({ params }: DraftPageProps): Promise<Meta
 export default async function DraftPage({ params }: DraftPageProps) {
   const [{ id, revision }, actor] = await Promise.all([params, requireActor()]);
   const sight = await sightOfAttempt(actor, id);
-  if (sight.kind === 'hidden') return <HiddenPage slug={sight.kata} />;
+  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
   if (sight.kind === 'unknown') notFound();
   const [attempt, draft, drafts, learner] = await Promise.all([
     selectOptionalAttempt(actor, id),
     selectOptionalDraft(actor, id, revisionOf(revision)),
     listDrafts(actor, id),
-    selectWorkOwner(actor, sight.owner),
+    selectAttemptOwner(actor, { id, accountId: sight.owner }),
   ]);
   if (attempt === null || draft === null) notFound();
   const previous = drafts.findLast((one) => one.revision < draft.revision)?.revision;

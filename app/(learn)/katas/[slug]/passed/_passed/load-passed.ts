@@ -44,7 +44,7 @@ export interface Passed {
 
 export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | Taught | RefusedSolutions> {
   const [seen, progress] = await Promise.all([selectSolutions(actor, kata), selectProgress(actor)]);
-  if (seen.kind === 'attempt-open') return seen;
+  if (seen.kind === 'attempt-open' || seen.kind === 'exam') return seen;
   const pass = passesOf(kata.slug, progress.read.work).at(-1);
   if (pass === undefined)
     return seen.kind === 'shown' ? { kind: 'taught', compared: { solutions: seen.solutions, own: null } } : seen;
@@ -62,6 +62,7 @@ export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | Tau
   }
   // An attempt from memory that has just begun in another tab hides the pass.
   const again = await selectSolutions(actor, kata);
-  if (again.kind !== 'attempt-open') throw new Error(`cannot read the passing submission ${pass.id}`);
+  if (again.kind !== 'attempt-open' && again.kind !== 'exam')
+    throw new Error(`cannot read the passing submission ${pass.id}`);
   return again;
 }

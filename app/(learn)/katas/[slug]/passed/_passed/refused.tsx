@@ -1,4 +1,5 @@
 /** Replaces the solutions while the learner may not see them. */
+import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RefusedSolutions } from '#server/solution/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
@@ -13,7 +14,10 @@ export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
       <EmptyRing />
       <h1 className="mt-4 text-20 tracking-normal">{title}</h1>
       <p className="mt-1 text-ink-2">{text}</p>
-      <Link href={`/katas/${kata.slug}`} className={buttonClass({ look: 'primary' }, 'mt-4')}>
+      <Link
+        href={`/katas/${why.kind === 'exam' ? why.exam : kata.slug}`}
+        className={buttonClass({ look: 'primary' }, 'mt-4')}
+      >
         {act}
       </Link>
     </div>
@@ -27,6 +31,12 @@ function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | '
         title: 'Solutions open after a pass',
         text: `Pass ${kata.title}, in practice or against the clock, to compare your code with other solutions.`,
         act: 'Open kata',
+      };
+    case 'exam':
+      return {
+        title: 'Solutions are closed for your exam',
+        text: `They stay closed until you have sat your exam on ${findKata(why.exam)!.title}, or its window has closed.`,
+        act: 'Go to the exam',
       };
     case 'attempt-open':
       return {

@@ -28,7 +28,7 @@ export default async function ComparePage({ params }: { params: Params }) {
   const sights = await Promise.all([sightOfSubmission(actor, id), sightOfSubmission(actor, other)]);
   if (sights.some(({ kind }) => kind === 'unknown')) notFound();
   const hidden = sights.find((sight) => sight.kind === 'hidden');
-  if (hidden) return <HiddenPage slug={hidden.kata} />;
+  if (hidden) return <HiddenPage by={hidden.by} />;
   const [left, right] = await Promise.all([
     selectOptionalSubmission(actor, id),
     selectOptionalSubmission(actor, other),

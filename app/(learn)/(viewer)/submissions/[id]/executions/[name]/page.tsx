@@ -48,11 +48,12 @@ interface ExecutionPageProps {
 export default async function ExecutionPage({ params, searchParams }: ExecutionPageProps) {
   const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
   const sight = await sightOfSubmission(actor, id);
+  if (actor.seat && sight.kind !== 'shown') redirect('/exam');
   if (sight.kind === 'hidden')
     return (
       <>
         <TopBar person={actor} />
-        <HiddenPage slug={sight.kata} />
+        <HiddenPage by={sight.by} />
       </>
     );
   const submission = await selectOptionalSubmission(actor, id);
