@@ -7,7 +7,7 @@ import { forCohort } from '#content/standing/cohort-count.ts';
 import type { KataScores } from '#content/standing/level-scores.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import type { AttemptItem, SubmissionItem, WorkItem, WritingItem } from '#content/standing/work.ts';
+import type { SubmissionItem, WorkItem, WritingItem } from '#content/standing/work.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
@@ -25,9 +25,10 @@ import { listLearnerFacts } from '../standing/learner-facts.ts';
 import { selectLearnerWork } from '../standing/work.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '../submission/rule-titles.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { maySeeOldWork } from '../visibility/policy.ts';
+import { closingOf, maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { listAbsences, type Absence } from './absences.ts';
 import { readAround, readResults, type Around } from './around.ts';
+import { withExams, type ExamAttempt } from './exam-attempts.ts';
 import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
 
 export interface SheetSubmission extends SubmissionItem, Pick<Try, 'rules'> {
@@ -44,7 +45,7 @@ export interface KataStage {
 }
 
 /** An attempt with everything that belongs to it. Each list is oldest first. */
-export interface SheetAttempt extends AttemptItem, Around {
+export interface SheetAttempt extends ExamAttempt, Around {
   submissions: readonly SheetSubmission[];
   writings: readonly WritingItem[];
 }
@@ -82,8 +83,11 @@ export interface LearnerSheet {
   /** Null for a member. A former learner has this, and neither `attempts` nor `work`. */
   kept: KeptWork | null;
   absences: readonly Absence[];
-  /** The slugs of katas for which the viewer has a from-memory attempt open. The sheet omits those katas. */
+  /** Those of this cohort's exams, newest first. */
+  sittings: readonly ExamAttempt[];
+  /** The slugs of the katas that the viewer's `hidings` keep off the sheet. */
   hidden: readonly string[];
+  hidings: readonly Hiding[];
   /** Only this cohort's, even for a reader who knows another's: the sheet is what this cohort sees. */
   titles: IncidentTitles;
 }
@@ -91,8 +95,8 @@ export interface LearnerSheet {
 /** `place` must come from selectOptionalPlace, which checks the policy. */
 export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
   const { id, shares, reads, joinedAt, leftAt } = place;
-  const hidings = await listHidings(actor);
-  const [{ attempts, work: own }, around, results, entry, titles, absences] = await Promise.all([
+  const hidings = closingOf(await listHidings(actor));
+  const [{ attempts: all, work: own }, around, results, entry, titles, absences] = await Promise.all([
     selectLearnerWork(place, hidings),
     readAround(id),
     readResults(id),
@@ -107,14 +111,15 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   });
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
-  const about = { entry, titles, absences, hidden: hidings.map(({ kata }) => kata) };
+  const attempts = (await withExams(all, place.cohort.id)).filter((attempt) => isSeen(attempt.kata, attempt.id));
+  const sittings = attempts.filter(({ stays }) => stays).toReversed();
+  const about = { entry, titles, absences, sittings, hidings, hidden: hidings.map(({ kata }) => kata) };
   if (leftAt !== null) return { ...about, attempts: [], work: null, ...(await selectKept(place, leftAt, seen)) };
   const submitted = seen.filter((item) => item.kind === 'submission');
   const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);
   const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
   const writings = seen.flatMap((item) => (item.kind === 'submission' || !reads ? [] : item));
   const sheet = attempts
-    .filter((attempt) => isSeen(attempt.kata, attempt.id))
     .map((attempt): SheetAttempt => ({
       ...attempt,
       ...around(attempt.id),

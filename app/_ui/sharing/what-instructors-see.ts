@@ -1,7 +1,7 @@
 /**
  * What a cohort's instructors and the operator see of its learners. The join page, the question on the home page and
  * the settings all show these lists, so learners agree to exactly what the settings say. If you show instructors more,
- * add it here and ask learners again (contract/teaching/terms.ts).
+ * add it here and ask learners again (contract/teaching/terms.ts). An exam asks for itself, beside its button.
  */
 
 /** Seen for every learner in an open cohort, whether or not they share their work. */
@@ -9,6 +9,7 @@ export const seenOfEveryLearner = [
   'your name and email address',
   'the analyses, arguments and explanations you submit, which they review',
   'your open attempt and its remaining time, so that they can add minutes',
+  'any exam that you start for this cohort: its drafts, submissions, verdicts and grade, and which of your browsers had it open when',
 ] as const;
 
 /** Seen for learners who share their work (app/_server/cohort/sharing.ts). */
@@ -33,8 +34,8 @@ export const reachOfSharing = {
 
 /** What outlasts a membership (app/_server/cohort/kept-work.ts). Every page that asks says this first. */
 export const whatStays =
-  'If you leave or are removed, the cohort’s instructors still see your grades, and what you submitted as a member: your code for any kata that the course sets, and your written work. They see no later work unless you rejoin. While the cohort is archived, they see only your final grades, and how restoring it would change them.';
+  'If you leave or are removed, the cohort’s instructors still see your grades, and what you submitted as a member: your code for any kata that the course sets, and your written work. They also keep any exam that you sat there, with its drafts. They see no later work unless you rejoin. While the cohort is archived, they see only your final grades, and how restoring it would change them.';
 
 /** The same for a learner who has not agreed to that. */
 export const whatStaysOnEarlierTerms =
-  'Once you leave, you have no grades there, and its instructors see only the analyses, arguments and explanations you submitted before leaving. While the cohort is archived, they see none of your work.';
+  'Once you leave, you have no grades there, and its instructors see only the analyses, arguments and explanations you submitted before leaving. The exception is an exam that you sat there, which stays with its grade. While the cohort is archived, they see none of your work.';

@@ -14,6 +14,7 @@ import { shownSource } from '#ui/history/shown-source.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { HistoryPageFrame } from '../../attempts/_history/page-frame.tsx';
+import { InSeat } from '../in-seat.tsx';
 import { attemptCrumbs, submissionTitle } from '../titles.ts';
 import { CompareWith } from './compare-with.tsx';
 import { SubmissionFacts } from './submission-facts.tsx';
@@ -42,31 +43,33 @@ export default async function SubmissionPage({ params }: { params: Promise<{ id:
   const seated = Boolean(actor.seat);
   const above = seated ? [{ title, href: `/katas/${slug}` }] : attemptCrumbs(submission);
   return (
-    <HistoryPageFrame wide learner={learner} seated={seated} crumbs={[...above, { title: 'Submission' }]}>
-      <h1 className="mt-3">{title}</h1>
-      <SubmissionFacts submission={submission} surroundings={surroundings} seated={seated} />
-      {!seated && (
-        <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">
-          {surroundings.previous && (
-            <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>
-              Compare with previous
-            </Link>
-          )}
-          <CompareWith id={id} others={surroundings.others} />
-          <a className={buttonClass({ look: 'ghost' })} href={`/submissions/${id}/source`} download>
-            Download source
-          </a>
-        </div>
-      )}
-      <RuleGuideProvider guide={guide}>
-        <SubmissionView
-          key={id}
-          subject={{ id, language, source: text, createdAt: createdAt.getTime() }}
-          state={state}
-          leftOut={leftOut}
-          discussion={discussion}
-        />
-      </RuleGuideProvider>
-    </HistoryPageFrame>
+    <InSeat seat={actor.seat}>
+      <HistoryPageFrame wide learner={learner} seated={seated} crumbs={[...above, { title: 'Submission' }]}>
+        <h1 className="mt-3">{title}</h1>
+        <SubmissionFacts submission={submission} surroundings={surroundings} seated={seated} />
+        {!seated && (
+          <div className="mt-4 flex flex-wrap items-center gap-x-3 gap-y-2 print:hidden">
+            {surroundings.previous && (
+              <Link className={buttonClass()} href={`/submissions/${surroundings.previous}/compare/${id}`}>
+                Compare with previous
+              </Link>
+            )}
+            <CompareWith id={id} others={surroundings.others} />
+            <a className={buttonClass({ look: 'ghost' })} href={`/submissions/${id}/source`} download>
+              Download source
+            </a>
+          </div>
+        )}
+        <RuleGuideProvider guide={guide}>
+          <SubmissionView
+            key={id}
+            subject={{ id, language, source: text, createdAt: createdAt.getTime() }}
+            state={state}
+            leftOut={leftOut}
+            discussion={discussion}
+          />
+        </RuleGuideProvider>
+      </HistoryPageFrame>
+    </InSeat>
   );
 }

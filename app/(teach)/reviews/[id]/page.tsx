@@ -1,6 +1,6 @@
 /** A learner's prose, for review. The reviewer's own prose is never found here. */
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { cache } from 'react';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { quotedIn } from '#server/publication/queries.ts';
@@ -10,6 +10,7 @@ import { listReturnCosts } from '#server/review/return-costs.ts';
 import { listSavedRemarks } from '#server/review/saved-remarks.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
 import { listEarlierVersions } from '#server/writing/earlier.ts';
+import { selectExamHiding } from '#server/writing/hidden.ts';
 import { selectOptionalWriting } from '#server/writing/queries.ts';
 import { selectUnsentReview } from '#server/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
@@ -30,6 +31,7 @@ interface ReviewPageProps {
 const selectReviewed = cache(async (id: string) => {
   const actor = await requireTeacher();
   const [writing, titles] = await Promise.all([selectOptionalWriting(actor, id), selectIncidentTitles(actor)]);
+  if (writing === null && (await selectExamHiding(actor, id))) redirect(`/writings/${id}`);
   if (writing === null || writing.own || writing.rubric === null) return null;
   return { actor, writing, rubric: writing.rubric, name: writingName(writing, titles) };
 });

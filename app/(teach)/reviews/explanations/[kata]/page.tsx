@@ -6,6 +6,7 @@ import { findKata, findExplanationTask } from '#content/catalogue.ts';
 import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
 import { explanationsAddress, filterOf, queueAddress, reviewAddress, type Query } from '#server/review/queue-filter.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
+import { leaveForExam } from '#server/visibility/leave-for-exam.ts';
 import { selectExplanationsPage } from '#server/review/waiting-explanations.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
@@ -30,6 +31,7 @@ export default async function ExplanationsPage({ params, searchParams }: Explana
   const title = titleOf(kata) ?? notFound();
   const filter = filterOf({ cohort: query['cohort'], section: query['section'], kata }) ?? notFound();
   const after = query['after'] === undefined ? undefined : (z.uuid().safeParse(query['after']).data ?? notFound());
+  await leaveForExam(actor, kata);
   const { total, shown } = await selectExplanationsPage(actor, { ...filter, kata, after });
   const cohort = (await listOwnMemberships(actor.id)).find(({ id }) => id === filter.cohort)?.name ?? null;
   const page = shown && {

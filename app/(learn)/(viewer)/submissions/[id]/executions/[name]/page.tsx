@@ -7,6 +7,7 @@ import { notFound, redirect } from 'next/navigation';
 import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { pageAttemptOf } from '#app/(learn)/katas/[slug]/_workbench/props/page-attempt-of.ts';
+import { InSeat } from '#app/(learn)/submissions/in-seat.tsx';
 import { attemptCrumbs, executionTitle } from '#app/(learn)/submissions/titles.ts';
 import { findKata } from '#content/catalogue.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
@@ -71,19 +72,21 @@ export default async function ExecutionPage({ params, searchParams }: ExecutionP
   ]);
   const { language, source } = submission;
   return (
-    <OpenedViewer
-      json={JSON.stringify(execution)}
-      kata={submission.kata}
-      part={verdict.part}
-      suite={verdict.suite}
-      rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
-      crumbs={crumbsOf(submission)}
-      ownCode={mayTakeOver(actor, submission).kind === 'allowed' ? { language, source } : undefined}
-      running={running}
-      submission={id}
-      name={decodeURIComponent(name)}
-      discussion={discussion}
-    />
+    <InSeat seat={actor.seat}>
+      <OpenedViewer
+        json={JSON.stringify(execution)}
+        kata={submission.kata}
+        part={verdict.part}
+        suite={verdict.suite}
+        rule={rule ? { title: rule.title, headline: rule.headline, source: rule.source } : null}
+        crumbs={crumbsOf(submission)}
+        ownCode={mayTakeOver(actor, submission).kind === 'allowed' ? { language, source } : undefined}
+        running={running}
+        submission={id}
+        name={decodeURIComponent(name)}
+        discussion={discussion}
+      />
+    </InSeat>
   );
 }
 

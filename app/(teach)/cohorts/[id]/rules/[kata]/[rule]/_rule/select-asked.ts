@@ -2,14 +2,17 @@
 import { cache } from 'react';
 import { type CohortRule, selectOptionalRule } from '#server/board/rule.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
+import { leaveForExam } from '#server/visibility/leave-for-exam.ts';
 
 export interface RulePageProps {
   params: Promise<{ id: string; kata: string; rule: string }>;
 }
 
-const selectOnce = cache(async (id: string, kata: string, rule: string) =>
-  selectOptionalRule(await requireTeacher(), { id, kata, rule }),
-);
+const selectOnce = cache(async (id: string, kata: string, rule: string) => {
+  const actor = await requireTeacher();
+  await leaveForExam(actor, kata);
+  return selectOptionalRule(actor, { id, kata, rule });
+});
 
 export async function selectOptionalAsked({ params }: RulePageProps): Promise<CohortRule | null> {
   const { id, kata, rule } = await params;
