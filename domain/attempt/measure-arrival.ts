@@ -58,17 +58,18 @@ async function readTexts(transaction: Transaction, { id, by, createdAt, attempt 
   return rows.map(textOf);
 }
 
-/** Practice continues from the newest work in each language, from any earlier attempt. */
+/** Practice continues from the newest work in each language, either outside exams or in one. */
 async function readEarlierWork(transaction: Transaction, { accountId, kata, number }: Attempt): Promise<ArrivedText[]> {
   const rows = await transaction.$queryRaw<Row[]>`
     with earlier as (
-      select id from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata} and number < ${number})
+      select id, "examCohortId" is not null as exam from "Attempt"
+      where "accountId" = ${accountId}::uuid and kata = ${kata} and number < ${number})
     select substring(source for ${sourceLimitBytes}::int) as source, null::int as "unsavedMs" from (
-      (select distinct on (language) source from "Draft"
-        where "attemptId" in (select id from earlier) order by language, "savedAt" desc)
+      (select distinct on (language, exam) source from "Draft"
+        join earlier on earlier.id = "attemptId" order by language, exam, "savedAt" desc)
       union all
-      (select distinct on (language) source from "Submission"
-        where "attemptId" in (select id from earlier) order by language, "createdAt" desc)
+      (select distinct on (language, exam) source from "Submission"
+        join earlier on earlier.id = "attemptId" order by language, exam, "createdAt" desc)
     ) as work`;
   return rows.map(textOf);
 }

@@ -6,6 +6,7 @@ import { leftToSubmit, type LeftToSubmit } from '#content/attempt/left-to-submit
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { closesAt } from '#contract/attempt/attempt.ts';
 import { unsavedMsMax } from '#contract/attempt/draft.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
@@ -13,6 +14,7 @@ import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText, encodeText, byteLength } from '#contract/text/codec.ts';
 import type { Attempt, Prisma, Submission } from '#prisma/generated/client.ts';
 import { withinLimits, submitWriting } from '../writing/submit.ts';
+import { readLanguages } from './exam-languages.ts';
 import { modeOf } from './mode.ts';
 import { decodeProse } from './stored-prose.ts';
 import { isFormerStarter, untouched } from './untouched.ts';
@@ -52,7 +54,8 @@ export async function submitRest(transaction: Transaction, attempt: Attempt, end
   }
   // Prose goes first: if it is refused, nothing has been written yet.
   const written = left.prose === null ? null : await submitProse(transaction, attempt, left.prose, ending);
-  if (ending.by === 'learner') {
+  // An exam's points need no argument, so an unfinished one just stays in its draft.
+  if (ending.by === 'learner' && attempt.examCohortId === null) {
     if (written?.kind === 'incomplete') return { kind: 'incomplete', message: written.lacks.join(' ') };
     if (written?.kind === 'refused') return { kind: 'incomplete', message: written.message };
   }
@@ -85,8 +88,10 @@ async function whatIsLeft(
   revision?: number,
 ): Promise<LeftToSubmit> {
   const attemptId = attempt.id;
+  const isExam = attempt.examCohortId !== null;
+  const language = isExam ? { in: [...(await readLanguages(transaction, attempt, kata))] } : undefined;
   const draft = await transaction.draft.findFirst({
-    where: { attemptId, revision, savedAt: { lte: upTo } },
+    where: { attemptId, revision, language, savedAt: { lte: upTo } },
     orderBy: { revision: 'desc' },
   });
   if (draft === null) return { code: null, prose: null };
@@ -100,8 +105,11 @@ async function whatIsLeft(
   });
   // These all carry the deadline's time, so only their ids tell their order.
   const byDeadline =
-    attempt.endedAt &&
-    (await transaction.submission.findFirst({ where: { attemptId, by: 'deadline' }, orderBy: { id: 'desc' } }));
+    attempt.endedAt !== null || isExam
+      ? await transaction.submission.findFirst({ where: { attemptId, by: 'deadline' }, orderBy: { id: 'desc' } })
+      : null;
+  // A reopened exam has had a deadline before, and its learner may have submitted since.
+  const isOutdated = isExam && byDeadline && submission && submission.createdAt > closesAt(byDeadline.createdAt)!;
   const writing = await transaction.writing.findFirst({ where: inTime, orderBy: newestFirst });
   const left = leftToSubmit(kata, {
     draft: {
@@ -111,7 +119,7 @@ async function whatIsLeft(
       savedAt: draft.savedAt,
     },
     submission: submission && codeOf(submission),
-    byDeadline: byDeadline && codeOf(byDeadline),
+    byDeadline: byDeadline && !isOutdated ? codeOf(byDeadline) : null,
     writing: writing && { prose: decodeProse(writing.text), createdAt: writing.createdAt },
     untouched: untouched(modeOf(attempt.mode), await readKataTexts(kata.slug)),
   });

@@ -1,7 +1,7 @@
 'use server';
 /** The server actions for attempts. Refusals are values, so that a redirect never loses a learner's work. */
 import { redirect } from 'next/navigation';
-import { currentActor } from '../session/session.ts';
+import { currentCaller } from '../session/session.ts';
 import { end, type EndRequest, type Ended } from './end.ts';
 import { grant, type Granted, type GrantMinutes } from './grant.ts';
 import { noteHint, type HintOpened, type OpenHint } from './open-hint.ts';
@@ -10,32 +10,32 @@ import { askAboutCopy, type CopyKnown, type UnsavedCopy } from './unsaved-copy.t
 
 /** Starts an attempt at a kata, or returns the open one. */
 export async function startAttempt(input: Start): Promise<Started> {
-  return start(await currentActor(), input);
+  return start(await currentCaller(), input);
 }
 
 /** Starts an attempt from a native form post and redirects to its page. Returns the reason if the start is refused. */
 export async function postStart(_before: string | null, data: FormData): Promise<string | null> {
-  const posted = await startByForm(await currentActor(), data);
+  const posted = await startByForm(await currentCaller(), data);
   if (posted.kind === 'refused') return posted.message;
   redirect(posted.path);
 }
 
 /** Ends an open attempt, either submitting the saved but unsubmitted work or giving up. Save the draft first. */
 export async function endAttempt(input: EndRequest): Promise<Ended> {
-  return end(await currentActor(), input);
+  return end(await currentCaller('seated'), input);
 }
 
 /** Records that the learner opened a hint. */
 export async function openHint(input: OpenHint): Promise<HintOpened> {
-  return noteHint(await currentActor(), input);
+  return noteHint(await currentCaller('seated'), input);
 }
 
 /** Says whether the server has a text that the browser kept but never saw saved. */
 export async function compareCopy(input: UnsavedCopy): Promise<CopyKnown> {
-  return askAboutCopy(await currentActor(), input);
+  return askAboutCopy(await currentCaller('seated'), input);
 }
 
 /** Grants extra minutes to a learner whose clock is running. */
 export async function grantMinutes(input: GrantMinutes): Promise<Granted> {
-  return grant(await currentActor(), input);
+  return grant(await currentCaller(), input);
 }

@@ -5,14 +5,16 @@ import { attemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
 import { now } from '#domain/clock.ts';
-import { allowed, type Decision } from '#domain/decision.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { tell, queueJob as enqueue } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
+import { examRefusal } from './exam-refusals.ts';
 import { lockAttempt } from './open.ts';
 import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
 
@@ -26,7 +28,7 @@ export type Ended =
   { kind: 'ended'; attempt: AttemptDetail; submission: string | null; writing: string | null } | Refused;
 
 /** Ends an open attempt. An attempt that has already ended is returned unchanged, so a second click does no harm. */
-export const end = (actor: Actor | null, given: unknown): Promise<Ended> =>
+export const end = (actor: Caller, given: unknown): Promise<Ended> =>
   answerJson({ schema: endSchema, invalid: 'Invalid request to end an attempt.', act: endNow }, actor, given);
 
 async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<Ended> {
@@ -34,6 +36,9 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
   const outcome = await database().$transaction(async (transaction) => {
     const attempt = await lockAttempt(transaction, actor.id, id);
     if (attempt === null) return refused(missing.attempt);
+    // Even an ended attempt, because the answer holds its text.
+    const refusal = await examRefusal(transaction, actor, attempt, at);
+    if (refusal !== null) return refusal;
     const nothing = { kind: 'ended' as const, submission: null, writing: null };
     if (attempt.endedAt !== null) return nothing;
     if (attemptState(attempt, at).kind === 'expiring')
@@ -65,6 +70,9 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
 async function mayEnd(transaction: Transaction, attempt: Attempt, as: EndRequest['as'], at: Date): Promise<Decision> {
   // A pass in practice is kept however the attempt ends.
   if (attempt.mode === 'practice') return allowed;
+  // An exam's points need no argument.
+  if (attempt.examCohortId !== null)
+    return as === 'handed-in' ? allowed : denied('You can’t give up an exam. Choose Finish to end it.');
   if (as === 'abandoned') return mayGiveUp(await stakeOf(transaction, attempt));
   const kata = findKata(attempt.kata);
   if (kata?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at))) return allowed;

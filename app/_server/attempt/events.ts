@@ -35,7 +35,7 @@ async function selectSessionNews(session: Session, id: string): Promise<{ row: N
   return news && { row, news };
 }
 
-/** A learner has one open attempt of a kata, so no other can hide it. */
+/** A learner has one open attempt of a kata, so no other can hide it. An exam that is due hides only its text. */
 const isOwnAndOpen = (accountId: string, row: NewsRow): boolean => row.accountId === accountId && row.endedAt === null;
 
 async function newsFor(actor: Actor, id: string, row: NewsRow): Promise<AttemptNews | null> {
@@ -70,6 +70,7 @@ export async function attemptEvents(session: Session | null, given: string, requ
   const id = known(given);
   if (session === null || id === null) return answerNothing(session);
   let kata = '';
+  let isSitting = false;
   return answerWithStream<AttemptNews>(session, request, {
     about: id,
     async read() {
@@ -77,12 +78,13 @@ export async function attemptEvents(session: Session | null, given: string, requ
       if (found === null) return null;
       const { row, news } = found;
       kata = row.kata;
+      isSitting = row.sitting !== null;
       if (row.accountId !== session.accountId) return news;
       const cohorts = row.cohorts ?? undefined;
       return { ...news, cohorts, unread: row.hasUnread ? await listUnread(row.accountId) : undefined };
     },
-    // An expired attempt continues in overtime, and another may follow it. Only the other two ends close the stream.
-    isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired',
+    // An expired attempt continues in overtime, and another may follow it. An instructor may reopen any sitting.
+    isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired' && !isSitting,
     amend: (piece, news) => amended(news, piece, kata),
     // Every cohort's announcements arrive here. One of the learner's own needs a read only if it crosses another read.
     concern: (piece, news) =>

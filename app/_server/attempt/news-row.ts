@@ -15,6 +15,7 @@ type Row = AttemptTimes &
   Pick<AttemptNews, 'minutesGranted'> & {
     accountId: string;
     kata: string;
+    sitting: number | null;
     cohorts: HeardCohort[] | null;
     hasUnread: boolean;
   };
@@ -46,8 +47,8 @@ async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)
     from json_to_recordset(${JSON.stringify(asked.map((one, place) => ({ ...one, place })))}::json)
       as asked(place int, "attemptId" uuid, id uuid, "accountId" uuid, version int),
     lateral (
-      select "accountId", kata, "startedAt", "deadlineAt", "endedAt", replace("end"::text, '-', '_') as "end", draft.*,
-        ${heardCohorts(Prisma.sql`attempt."accountId"`, Prisma.sql`attempt.kata`)} as cohorts,
+      select "accountId", kata, sitting, "startedAt", "deadlineAt", "endedAt", replace("end"::text, '-', '_') as "end",
+        draft.*, ${heardCohorts(Prisma.sql`attempt."accountId"`, Prisma.sql`attempt.kata`)} as cohorts,
         ${hasUnread(Prisma.sql`attempt."accountId"`)} as "hasUnread",
         (select coalesce(json_agg(json_build_object('minutes', minutes, 'by', coalesce(name, ${erasedName})) order by "grantedAt"), '[]')
           from "Grant" left join "Account" on "Account".id = "grantedById" where "attemptId" = attempt.id) as "minutesGranted"
@@ -55,7 +56,7 @@ async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)
       left join lateral (
         select revision, tab, "savedAt" from "Draft" where "attemptId" = attempt.id order by revision desc limit 1
       ) as draft on true
-      where id = asked."attemptId" and (asked.id is null or ${sessionHolds(askedSession)})
+      where id = asked."attemptId" and (asked.id is null or ${sessionHolds(askedSession, Prisma.sql`exam.id = attempt.id`)})
       limit 1
     ) as found`;
   const byPlace = new Map(rows.map((row) => [row.place, { ...row, draft: draftOf(row) }]));

@@ -11,6 +11,8 @@ import { database } from '../database.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
+import { examRefusal } from './exam-refusals.ts';
 import { mayOpenHint, mayWorkAt } from './policy.ts';
 
 const openHintSchema = z.object({
@@ -33,7 +35,7 @@ export type HintOpened =
  * Records that a hint was opened. Only the first time counts. A hint opened before the attempt ended may be reported
  * afterwards.
  */
-export function noteHint(actor: Actor | null, given: unknown): Promise<HintOpened> {
+export function noteHint(actor: Caller, given: unknown): Promise<HintOpened> {
   const at = now();
   return answerJson(
     {
@@ -46,16 +48,24 @@ export function noteHint(actor: Actor | null, given: unknown): Promise<HintOpene
       },
       may: (actor, _input, attempt) =>
         mayWorkAt(actor, attempt).kind === 'denied' ? denied(missing.attempt) : allowed,
-      act: (_actor, input, attempt) => note(attempt, input, at),
+      act: (actor, input, attempt) => note(actor, attempt, input, at),
     },
     actor,
     given,
   );
 }
 
-async function note(attempt: Attempt, input: z.output<typeof openHintSchema>, at: Date): Promise<HintOpened> {
+async function note(
+  actor: Actor,
+  attempt: Attempt,
+  input: z.output<typeof openHintSchema>,
+  at: Date,
+): Promise<HintOpened> {
   const { attempt: attemptId, hint, openedMsAgo } = input;
   const openedAt = new Date(Math.max(at.getTime() - openedMsAgo, attempt.startedAt.getTime()));
+  const refusal = await examRefusal(database(), actor, attempt, openedAt);
+  if (refusal !== null) return refusal;
+  if (attempt.hintsOff) return refused('Hints are off in this exam.');
   const wasOpen = attempt.endedAt === null || openedAt <= attempt.endedAt;
   const decision = mayOpenHint(modeOf(attempt.mode));
   if (decision.kind === 'denied' && wasOpen) return refused(decision.message);

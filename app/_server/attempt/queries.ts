@@ -1,6 +1,6 @@
 /**
- * Queries about attempts, for pages. They treat forbidden work, and work hidden by a from-memory attempt, as if it did
- * not exist.
+ * Queries about attempts, for pages. They treat forbidden work, and work hidden by a from-memory attempt or an exam,
+ * as if it did not exist.
  */
 import { findKata } from '#content/catalogue.ts';
 import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
@@ -50,9 +50,11 @@ export type SeenTexts =
 export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenTexts> {
   const [texts, hidings] = await Promise.all([readKataTexts(kata), listHidings(actor)]);
   const decision = maySeeKataTexts(hidings, kata);
-  return decision.kind === 'allowed'
-    ? { kind: 'shown', ...texts }
-    : { kind: 'hidden', message: decision.message, signatures: texts.signatures };
+  if (decision.kind === 'denied') return { kind: 'hidden', message: decision.message, signatures: texts.signatures };
+  // An exam's page must not even carry hints that are off. Each exam has a hiding, so others need no statement.
+  const where = { accountId: actor.id, kata, endedAt: null, hintsOff: true };
+  const hintsOff = hidings.length > 0 && (await database().attempt.count({ where })) > 0;
+  return { kind: 'shown', ...texts, ...(hintsOff && { hints: [] }) };
 }
 
 /**

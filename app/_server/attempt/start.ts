@@ -13,7 +13,9 @@ import { mayAnalyse, selectOptionalShown } from '../incident/for-learner.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
+import { examRefusal } from './exam-refusals.ts';
 import { lockNewest, openAttempt } from './open.ts';
 import { mayStart } from './policy.ts';
 
@@ -35,7 +37,7 @@ export type Started = { kind: 'started' | 'already-open'; attempt: AttemptDetail
  * Starts an attempt. A timed or from-memory start abandons an open practice attempt. In all other cases, an open
  * attempt is returned instead.
  */
-export const start = (actor: Actor | null, given: unknown): Promise<Started> =>
+export const start = (actor: Caller, given: unknown): Promise<Started> =>
   answerJson(
     {
       schema: startSchema,
@@ -68,7 +70,7 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
     // The clock starts once we hold the lock, so waiting for another start costs the learner no time.
     const at = now();
     if (newest !== null && newest.endedAt === null && (newest.mode !== 'practice' || mode === 'practice'))
-      return { kind: 'already-open' as const, attempt: newest };
+      return (await examRefusal(transaction, actor, newest, at)) ?? { kind: 'already-open' as const, attempt: newest };
     const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };
     const opened = await openAttempt(transaction, opening, newest);
     return opened.kind === 'refused' ? opened : { kind: 'started' as const, attempt: opened.attempt };
@@ -88,7 +90,7 @@ export type StartPosted =
  * Starts an attempt from a native form post, which a page sends before it has hydrated.
  * `data` holds `kata`, `mode`, `incident` if the kata has incidents, and the `language` that the page should open in.
  */
-export async function startByForm(actor: Actor | null, data: FormData): Promise<StartPosted> {
+export async function startByForm(actor: Caller, data: FormData): Promise<StartPosted> {
   const given = Object.fromEntries(['kata', 'mode', 'incident'].map((name) => [name, data.get(name) ?? undefined]));
   const language = languageSchema.safeParse(data.get('language')).data;
   const answer = await start(actor, { ...given, language });

@@ -9,6 +9,7 @@ import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { database } from '../database.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import { isActor, type Caller } from '../session/caller.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
 
 const copySchema = z.object({
@@ -23,24 +24,26 @@ export type CopyKnown =
   | { kind: 'held' }
   /** `last`: the attempt's newest draft or submission; null if it has neither. */
   | { kind: 'missing'; last: { source: string; prose: Prose | null } | null }
-  /** A from-memory attempt of this kata is open. */
+  /** A from-memory attempt or an exam hides it for now, so the browser must keep it. */
   | { kind: 'hidden' }
   /** The actor is signed out, or does not own the attempt. */
   | { kind: 'refused' };
 
 /** Compares a copy with the actor's stored work on its kata, ignoring the language. */
-export async function askAboutCopy(actor: Actor | null, given: unknown): Promise<CopyKnown> {
+export async function askAboutCopy(actor: Caller, given: unknown): Promise<CopyKnown> {
+  if (actor !== null && !isActor(actor)) return { kind: 'hidden' };
   const answer = await answerJson({ schema: copySchema, act: compare }, actor, given);
   return answer.kind === 'refused' ? { kind: 'refused' } : answer;
 }
 
 async function compare(actor: Actor, copy: UnsavedCopy): Promise<CopyKnown> {
   const { attempt, prose } = copy;
+  if (actor.seat && actor.seat.attempt !== attempt) return { kind: 'hidden' };
   const sight = await sightOfAttempt(actor, attempt);
   if (sight.kind === 'hidden') return { kind: 'hidden' };
   if (sight.kind === 'unknown' || sight.owner !== actor.id) return { kind: 'refused' };
   const source = encodeText(copy.source);
-  const same = { source, attempt: { accountId: actor.id, kata: sight.kata } };
+  const same = { source, attempt: { id: actor.seat?.attempt, accountId: actor.id, kata: sight.kata } };
   const [drafts, submissions, lastDraft, lastSubmission] = await Promise.all([
     database().draft.findMany({ where: same, select: { prose: true } }),
     database().submission.count({ where: same }),

@@ -30,25 +30,27 @@ export async function selectWork(
   const [first, last] = [attempt && mode !== 'practice' ? attempt.number : 0, attempt?.number ?? null];
   // One row per language, and one without a language for the prose. Of a draft and a submission from the same moment,
   // the draft wins. Prose on an own incident stays out of attempts on other incidents, which more instructors can read.
-  // Code from the API was written elsewhere, and must not replace the editor's.
+  // Code from the API was written elsewhere, and must not replace the editor's. Nor must an exam's, which began from
+  // the starter: practice continues from it only if there is nothing else.
   const rows = await database().$queryRaw<{ language: Language | null; text: Uint8Array<ArrayBuffer> }[]>`
     with among as (
-      select id from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata.slug}
+      select id, "examCohortId" is not null as exam from "Attempt"
+      where "accountId" = ${accountId}::uuid and kata = ${kata.slug}
         and number between ${first}::int and coalesce(${last}::int, number)
         and (incident is null or incident not like 'own-%'
           or incident = (select incident from "Attempt" where id = ${attempt?.id ?? null}::uuid)))
     select language, text from (
-      (select distinct on (language) language, source as text, at from (
-          select language, source, "savedAt" as at, revision from "Draft" join among on among.id = "attemptId"
-          union all select language, source, "createdAt", 0 from "Submission" join among on among.id = "attemptId"
+      (select distinct on (language) language, source as text, exam, at from (
+          select language, source, exam, "savedAt" as at, revision from "Draft" join among on among.id = "attemptId"
+          union all select language, source, exam, "createdAt", 0 from "Submission" join among on among.id = "attemptId"
             where "requestKey" is null
         ) as work
-        where language = any(${[...kata.languages]}::text[]) order by language, at desc, revision desc)
+        where language = any(${[...kata.languages]}::text[]) order by language, exam, at desc, revision desc)
       union all
-      (select null, prose, "savedAt" from "Draft" join among on among.id = "attemptId"
-        where prose is not null order by "savedAt" desc, revision desc limit 1)
+      (select null, prose, exam, "savedAt" from "Draft" join among on among.id = "attemptId"
+        where prose is not null order by exam, "savedAt" desc, revision desc limit 1)
     ) as newest
-    order by at desc, array_position(${[...kata.languages]}::text[], language)`;
+    order by exam, at desc, array_position(${[...kata.languages]}::text[], language)`;
   const sent = kata.languages.filter((language) => alwaysSent.includes(language));
   const starters = untouched(mode, texts);
   const sources: Work['sources'] = Object.fromEntries(sent.map((language) => [language, starters[language]]));

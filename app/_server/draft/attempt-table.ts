@@ -4,9 +4,11 @@ import { draftSaveSchema } from '#contract/attempt/draft.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { seatRefusal } from '../attempt/exam-refusals.ts';
 import { lockAttempt, lockNewest, openAttempt } from '../attempt/open.ts';
 import { mayStart } from '../attempt/policy.ts';
 import { missing } from '../refusal.ts';
+import type { Actor } from '../session/actor.ts';
 import { keepRevision } from './revisions.ts';
 import { fitIn, isLastInTime, missedExpiry, submitIfMissed } from './slow-save.ts';
 import { refused, type DraftTable, type Ended, type Lock, type LockedDraft } from './table.ts';
@@ -19,13 +21,16 @@ export type AttemptTarget = { attempt: string } | { kata: string };
 /** Refuses another learner's attempt as unknown. An expired attempt accepts overtime saves until a newer one begins. */
 export const attemptTable = (target: AttemptTarget): DraftTable => ({
   schema: draftSaveSchema,
-  prepare: async ({ id }) => ('attempt' in target ? lockById(id, target.attempt) : lockPractice(id, target.kata)),
+  prepare: async (actor) =>
+    'attempt' in target ? lockById(actor, target.attempt) : lockPractice(actor.id, target.kata),
 });
 
-function lockById(accountId: string, id: string): Lock {
+function lockById(actor: Actor, id: string): Lock {
   return async (transaction, savedAt) => {
-    const attempt = await lockAttempt(transaction, accountId, id);
-    return attempt === null ? refused('unknown', missing.attempt) : readDraft(transaction, attempt, savedAt);
+    const attempt = await lockAttempt(transaction, actor.id, id);
+    if (attempt === null) return refused('unknown', missing.attempt);
+    const refusal = seatRefusal(actor, attempt);
+    return refusal ? refused('locked', refusal.message) : readDraft(transaction, attempt, savedAt);
   };
 }
 
@@ -50,7 +55,9 @@ function lockPractice(accountId: string, slug: string): Lock {
 
 /** The caller must have read `attempt` after locking its row. */
 async function readDraft(transaction: Transaction, attempt: Attempt, savedAt: Date): Promise<LockedDraft | Ended> {
-  if (attempt.endedAt !== null && !missedExpiry(attempt, savedAt)) {
+  // An exam has no overtime, but keeps a late draft: it counts if an instructor reopens the attempt.
+  const isExpiredExam = attempt.examCohortId !== null && attempt.end === 'expired';
+  if (attempt.endedAt !== null && !isExpiredExam && !missedExpiry(attempt, savedAt)) {
     const { accountId, kata } = attempt;
     const newest = await transaction.attempt.findFirstOrThrow({
       where: { accountId, kata },

@@ -63,7 +63,7 @@ async function writeAll(): Promise<void> {
 async function write(save: Held): Promise<void> {
   const { session, attempt, given, savedAt } = save;
   const row = await database().attempt.findUnique({ where: { id: attempt }, select: { deadlineAt: true } });
-  const actor = row?.deadlineAt && inTime(row, savedAt) ? await actorOf(session) : null;
+  const actor = row?.deadlineAt && inTime(row, savedAt) ? await actorOf(session, 'seated') : null;
   if (actor && (await saveDraft(actor, { attempt }, given, savedAt)).kind === 'saved') releaseSaves(attempt, savedAt);
   held = held.filter((other) => other !== save);
 }

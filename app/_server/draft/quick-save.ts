@@ -61,8 +61,8 @@ async function mergingOf(head: Head | null, next: Revision & { unsavedMs: number
 
 /**
  * A statement reads the database as it was when the statement began, even after waiting for a lock. Two things make up
- * for that. PostgreSQL checks the locked attempt again, so an end or a grant is seen. And every save, quick or not,
- * writes its account's "QuotaUse" row, so `counted` finds nothing if another save has come between.
+ * for that. PostgreSQL checks the locked attempt again, so an end, a grant or an admission is seen. And every save,
+ * quick or not, writes its account's "QuotaUse" row, so `counted` finds nothing if another save has come between.
  */
 function statement(session: Session, id: string, head: Head | null, next: Revision, merging: Merging): Prisma.Sql {
   const { accountId } = session;
@@ -84,7 +84,9 @@ function statement(session: Session, id: string, head: Head | null, next: Revisi
         case when exists (select from "Submission", last where "attemptId" = own.id and "createdAt" >= "savedAt")
           then ${merging.ifSubmitted}::boolean else ${merging.otherwise}::boolean end as replaced
       from "Attempt" as own
-      where id = ${id}::uuid and "accountId" = ${accountId}::uuid and ${sessionHolds(session)} and ${isUnchanged}
+      where id = ${id}::uuid and "accountId" = ${accountId}::uuid and ${isUnchanged}
+        and ${sessionHolds(session, Prisma.sql`exam.id = own.id`)}
+        and (sitting is null or "sessionId" = ${session.id}::uuid)
         and ${hasQuotaLeft(accountId, next.savedAt)}
         and "endedAt" is not distinct from (select "endedAt" from "Attempt" where id = own.id)
         -- A timely save that finds its attempt expired must also be submitted, which save.ts does.

@@ -7,10 +7,11 @@ import { now } from '#domain/clock.ts';
 import type { DraftDetail } from '../attempt/detail.ts';
 import { selectAttemptNews } from '../attempt/events.ts';
 import { selectOptionalAttempt } from '../attempt/queries.ts';
-import { missing, signInFirst } from '../refusal.ts';
-import { plain, json } from '../request/answers.ts';
+import { missing } from '../refusal.ts';
+import { json, plain, turnAway } from '../request/answers.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
-import { actorOf, type Actor } from '../session/actor.ts';
+import type { Actor } from '../session/actor.ts';
+import { callerOf, closedByExam, isActor } from '../session/caller.ts';
 import type { Session } from '../session/session-token.ts';
 import { isUuid } from '../uuid.ts';
 import { selectStandaloneDraft } from '../writing/standalone-drafts.ts';
@@ -98,8 +99,9 @@ async function write(
 ): Promise<SaveOutcome | null> {
   const quick = 'attempt' in target ? await quickSave(session, target.attempt, given, savedAt) : null;
   if (quick !== null) return quick;
-  const actor = await actorOf(session);
-  return actor && ('because' in target ? target : saveDraft(actor, target, given, savedAt));
+  const actor = await callerOf(session, 'seated');
+  if (!isActor(actor)) return actor && refused('locked', actor.message);
+  return 'because' in target ? target : saveDraft(actor, target, given, savedAt);
 }
 
 function parseJson(body: string): unknown {
@@ -153,8 +155,9 @@ const revisionSchema = z.coerce.number().int().positive();
  * now, or it was merged into a later revision.
  */
 export async function answerDraftText(session: Session | null, attempt: string, request: Request): Promise<Response> {
-  const actor = await actorOf(session);
-  if (actor === null) return plain(401, signInFirst);
+  const actor = await callerOf(session, 'seated');
+  if (!isActor(actor)) return turnAway(actor);
+  if (actor.seat && actor.seat.attempt !== attempt.toLowerCase()) return turnAway(closedByExam);
   const revision = new URL(request.url).searchParams.get('revision');
   const answer =
     revision === null ? await selectNewest(actor, attempt) : await selectRevision(actor, attempt, revision);
@@ -182,8 +185,8 @@ async function selectNewest(actor: Actor, id: string): Promise<NewestDraft | nul
  * they may see now.
  */
 export async function answerStandaloneDraft(session: Session | null, address: StandaloneAddress): Promise<Response> {
-  const actor = await actorOf(session);
-  if (actor === null) return plain(401, signInFirst);
+  const actor = await callerOf(session);
+  if (!isActor(actor)) return turnAway(actor);
   const text = standaloneTextOf(address);
   const found = text === null ? ({ kind: 'nothing' } as const) : await selectStandaloneDraft(actor, text);
   switch (found.kind) {

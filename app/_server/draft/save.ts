@@ -12,6 +12,8 @@ import { inWords } from '../limit/in-words.ts';
 import { limits } from '../limit/limits.ts';
 import { admitDraft } from '../limit/quota.ts';
 import type { Actor } from '../session/actor.ts';
+import { closedByExam } from '../session/caller.ts';
+import { sightOfAttempt } from '../visibility/sight.ts';
 import { attemptTable, type AttemptTarget } from './attempt-table.ts';
 import { standaloneTable } from './standalone-table.ts';
 import {
@@ -40,6 +42,8 @@ export async function saveDraft(
   given: unknown,
   savedAt: Date = now(),
 ): Promise<SaveOutcome> {
+  if (actor.seat && !('attempt' in target && target.attempt === actor.seat.attempt))
+    return refused('locked', closedByExam.message);
   const table = tableOf(target);
   const parsed = table.schema.safeParse(given);
   if (!parsed.success) return refused('malformed', 'Invalid draft.');
@@ -67,7 +71,15 @@ export async function saveDraft(
     await draft.write(row, admission.newestAlone);
     return saved(draft, row);
   };
-  return database().$transaction(save, { timeout: 10_000 });
+  return unlessHidden(actor, await database().$transaction(save, { timeout: 10_000 }));
+}
+
+/** An open attempt takes saves while an exam hides it, but a conflict's answer would show its text. */
+async function unlessHidden(actor: Actor, outcome: SaveOutcome): Promise<SaveOutcome> {
+  if (outcome.kind !== 'diverged' || outcome.attempt === null) return outcome;
+  return (await sightOfAttempt(actor, outcome.attempt)).kind === 'hidden'
+    ? refused('hidden', 'This draft was changed elsewhere, and is hidden for now. Your text is kept in this browser.')
+    : outcome;
 }
 
 /** Enforces the size limits and the rate limit; null if the save is within them. */

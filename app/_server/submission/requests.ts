@@ -3,17 +3,17 @@ import { findKata } from '#content/catalogue.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
 import { now } from '#domain/clock.ts';
-import { missing, refused, signedOut, signInFirst } from '../refusal.ts';
-import { plain, json } from '../request/answers.ts';
+import { missing, refused, signedOut } from '../refusal.ts';
+import { gateStatus, json, plain, turnAway } from '../request/answers.ts';
 import { isSameOrigin } from '../request/same-origin.ts';
-import { actorOf } from '../session/actor.ts';
+import { callerOf, closedByExam, isActor } from '../session/caller.ts';
 import type { Session } from '../session/session-token.ts';
 import { listSubmissions } from './queries.ts';
 import { submitJobFrom } from './submit.ts';
 
 function statusOf(answer: SubmitAnswer): number {
   if (answer.kind === 'accepted') return 202;
-  return answer === signedOut ? 401 : 422;
+  return gateStatus(answer) ?? 422;
 }
 
 /**
@@ -39,8 +39,9 @@ export async function answerSubmit(session: Session | null, kind: Job['kind'], r
 
 /** Answers GET /api/katas/:slug/submissions with the reader's own. 401 if signed out; 404 for an unknown kata. */
 export async function answerSubmissionList(session: Session | null, kata: string): Promise<Response> {
-  const actor = await actorOf(session);
-  if (actor === null) return plain(401, signInFirst);
+  const actor = await callerOf(session, 'seated');
+  if (!isActor(actor)) return turnAway(actor);
+  if (actor.seat && actor.seat.kata !== kata) return turnAway(closedByExam);
   if (findKata(kata) === undefined) return plain(404, missing.kata);
   return json(200, { submissions: await listSubmissions(actor, { kata, limit: listedMax }) });
 }

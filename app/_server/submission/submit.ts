@@ -1,4 +1,4 @@
-/** Decides whether a submission or a run is accepted, and into which attempt. write-job.ts then queues it. */
+/** Decides whether a submission or a run is accepted. place-job.ts then finds its attempt. */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -11,17 +11,17 @@ import { encodeText } from '#contract/text/codec.ts';
 import { replayChoiceSchema } from '#contract/verdict/replay.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { Prisma, type Attempt } from '#prisma/generated/client.ts';
-import { isOffered, notOfferedWords } from '../account/offered-languages.ts';
-import { attemptForWork } from '../attempt/open.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import { countingTry } from '../limit/limiter.ts';
 import { runsLimit } from '../limit/limits.ts';
-import { quotaRefusal } from '../limit/quota.ts';
 import { refused, missing } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
-import { actorOf, sessionHolds, type Actor } from '../session/actor.ts';
+import { sessionHolds, type Actor } from '../session/actor.ts';
+import { callerOf, type Caller } from '../session/caller.ts';
 import type { Session } from '../session/session-token.ts';
+import { nearWindows } from '../visibility/due-exams.ts';
+import { placeJob } from './place-job.ts';
 import { maySubmit } from './policy.ts';
 import { selectOptionalReplayOrder } from './replay-order.ts';
 import { openAttemptFor, writeJob, type NewJob, type Work } from './write-job.ts';
@@ -32,7 +32,7 @@ const jobRequestSchema = z.object({
   source: z.string(),
   /**
    * The attempt that the page thinks is open. If it has ended and practice is open, the work goes into the practice
-   * attempt.
+   * attempt, unless it was meant for an exam.
    */
   attempt: z.uuid().optional(),
   unsavedMs: unsavedMsSchema,
@@ -48,7 +48,7 @@ type Solution = z.output<typeof jobRequestSchema>;
  */
 export function submitJob(
   kind: Job['kind'],
-  actor: Actor | null,
+  actor: Caller,
   given: unknown,
   createdAt: Date = now(),
 ): Promise<SubmitAnswer> {
@@ -74,12 +74,12 @@ export async function submitJobFrom(
   createdAt: Date,
 ): Promise<SubmitAnswer> {
   const accepted = kind === 'run' ? await quickRun(session, given, createdAt) : null;
-  return accepted ?? submitJob(kind, await actorOf(session), given, createdAt);
+  return accepted ?? submitJob(kind, await callerOf(session, 'seated'), given, createdAt);
 }
 
 /**
  * The usual run, in one statement that also checks the session and the limit. It refuses nothing: after null,
- * `submitJob` decides.
+ * `submitJob` decides, as it does for every run in or near an exam.
  */
 async function quickRun(session: Session, given: unknown, createdAt: Date): Promise<SubmitAnswer | null> {
   const { accountId } = session;
@@ -90,9 +90,10 @@ async function quickRun(session: Session, given: unknown, createdAt: Date): Prom
   const { language, source } = input;
   const run = { kind: 'run', accountId, kata: kata.slug, language, source, createdAt } as const;
   const counting = countingTry(runsLimit, accountId, Prisma.sql`attempt`);
+  const isUsual = Prisma.sql`${sessionHolds(session)} and ${nearWindows(accountId)} is null`;
   const may = languageTraits[language].optional
-    ? Prisma.sql`${sessionHolds(session)} and exists (select from "AddedLanguage" where language = ${language})`
-    : sessionHolds(session);
+    ? Prisma.sql`${isUsual} and exists (select from "AddedLanguage" where language = ${language})`
+    : isUsual;
   return writeJob(database(), run, openAttemptFor(run, input.attempt, may), counting);
 }
 
@@ -106,10 +107,6 @@ function maySubmitSource(kata: Kata, { language, source }: Solution): Decision {
   );
 }
 
-/** Such work takes the attempt's lock first. Otherwise the deadline could overtake it, and submit the same text. */
-const isNearDeadline = ({ deadlineAt }: Attempt, at: Date): boolean =>
-  deadlineAt !== null && deadlineAt.getTime() - at.getTime() < 15_000;
-
 async function createJob(
   actor: Actor,
   { language, source, attempt: believed, unsavedMs, replay }: Solution,
@@ -119,31 +116,5 @@ async function createJob(
   if (order === null) return refused('That counterexample isn’t available. Submit your code to get a new one.');
   const work: Work = { accountId: actor.id, kata: kata.slug, language, source, createdAt };
   const job: NewJob = kind === 'run' ? { ...work, kind, order } : { ...work, kind, unsavedMs };
-
-  // Nearly all work goes into the open attempt that its page knows, which needs no transaction.
-  const open = await database().attempt.findFirst({
-    where: { accountId: actor.id, kata: kata.slug, endedAt: null, ...(believed !== undefined && { id: believed }) },
-  });
-  // A running clock cannot wait for the language to come back, so that submission is dated now and judged then.
-  if (!isOffered(actor, language) && !(kind === 'submission' && open?.deadlineAt))
-    return refused(`${notOfferedWords(language)} Your code is still in the editor.`);
-  if (open !== null && !isNearDeadline(open, createdAt)) {
-    const accepted = await writeJob(database(), job, openAttemptFor(work, open.id));
-    if (accepted !== null) return accepted;
-  }
-
-  const refusal = await quotaRefusal(database(), actor.id, createdAt);
-  if (refusal !== null) return refused(refusal);
-  const write = async (transaction: Prisma.TransactionClient): Promise<SubmitAnswer> => {
-    const opened = await attemptForWork(transaction, actor.id, kata, createdAt);
-    if (opened.kind === 'refused') return refused(`${opened.message} Your code is still in the editor.`);
-    const { attempt } = opened;
-    // Work from a page that does not know about the timed attempt must not count for it, least of all from memory.
-    if (believed !== undefined && believed !== attempt.id && attempt.deadlineAt !== null)
-      return refused(
-        'A new timed attempt was started elsewhere, so nothing was submitted. Your code is still in the editor.',
-      );
-    return (await writeJob(transaction, job, Prisma.sql`select ${attempt.id}::uuid as id`))!;
-  };
-  return database().$transaction(write, { timeout: 10_000 });
+  return placeJob(actor, kata, job, believed);
 }

@@ -21,13 +21,13 @@ export type NewJob = Work &
   ({ kind: 'run'; order?: ReplayOrder } | { kind: 'submission'; unsavedMs: number; requestKey?: string });
 
 /**
- * A query for the learner's open attempt, which finds nothing if it is not the `believed` one or the quota is used up.
- * The lock waits for a transaction that is ending the attempt, and PostgreSQL then checks the row again.
+ * A query for the learner's open attempt, which finds nothing if it is an exam's or not the `believed` one, or if the
+ * quota is used up. The lock waits for a transaction that is ending the attempt, and then checks the row again.
  */
 export const openAttemptFor = (work: Work, believed: string | undefined, also = Prisma.sql`true`): Prisma.Sql =>
   Prisma.sql`
     select id from "Attempt" as own
-    where "accountId" = ${work.accountId}::uuid and kata = ${work.kata} and "endedAt" is null
+    where "accountId" = ${work.accountId}::uuid and kata = ${work.kata} and "endedAt" is null and "examCohortId" is null
       and id = coalesce(${believed ?? null}::uuid, id) and ${hasQuotaLeft(work.accountId, work.createdAt)} and ${also}
     for update of own`;
 
