@@ -53,7 +53,7 @@ export const startExam = (actor: Caller, given: unknown): Promise<ExamStarted> =
 
 async function startNow(actor: Actor, input: ExamStart, kata: Kata): Promise<ExamStarted> {
   const open = (): Promise<Outcome> =>
-    holdCohort(input.cohort, 'grades', async (transaction, isOpen) =>
+    holdCohort(input.cohort, 'course', async (transaction, isOpen) =>
       isOpen ? startOrResume(transaction, actor, input, kata) : refused(missing.cohort),
     );
   const outcome = await (input.code === '' ? open() : limitingGuesses(actor.id, open));
