@@ -7,7 +7,7 @@ import type { PieceOfNews } from '#contract/job/queue.ts';
 import { attemptState, takesWork } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
-import { seesWorkOf } from '../cohort/sharing.ts';
+import { selectAttemptOwner } from '../cohort/kept-work.ts';
 import { listUnread } from '../conversation/lists.ts';
 import { database } from '../database.ts';
 import { answerWithStream } from '../event-stream/answer-with-stream.ts';
@@ -39,7 +39,8 @@ async function selectSessionNews(session: Session, id: string): Promise<{ row: N
 const isOwnAndOpen = (accountId: string, row: NewsRow): boolean => row.accountId === accountId && row.endedAt === null;
 
 async function newsFor(actor: Actor, id: string, row: NewsRow): Promise<AttemptNews | null> {
-  const seen = maySeeWork(actor, row, { shared: await seesWorkOf(actor, row.accountId) });
+  const owner = await selectAttemptOwner(actor, { id, accountId: row.accountId });
+  const seen = maySeeWork(actor, row, { shared: owner !== null });
   if (seen.kind === 'denied') return null;
   const hidings = isOwnAndOpen(actor.id, row) ? [] : await listHidings(actor);
   return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : newsOf(id, row);

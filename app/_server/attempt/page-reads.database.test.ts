@@ -16,6 +16,9 @@ withServerDatabase();
 
 const count = async (read: () => Promise<unknown>): Promise<number> => (await statementsOf(read)).length;
 
+/** A page reads these once for all its queries, but React's cache is off here. */
+const hidings = 1;
+
 /** A learner in the middle of an attempt that has a draft, a hint and extra time. */
 async function learnerAtWork(): Promise<Actor> {
   const actor = await someActor();
@@ -36,12 +39,12 @@ it('a page reads an open attempt with its draft, hints, extra time and work in t
     minutesGranted: [{ minutes: 5, by: actor.name, at: after(startedAt, 1000) }],
     work: { language: 'typescript', sources: { typescript: 'a draft' } },
   });
-  expect(await count(() => selectOpenAttempt(actor, kata))).toBe(3);
+  expect(await count(() => selectOpenAttempt(actor, kata))).toBe(3 + hidings);
 });
 
 it('a page reads the work in all languages in one statement, and a list of attempts in three', async () => {
   const actor = await learnerAtWork();
-  expect(await count(() => selectPracticeWork(actor, kata))).toBe(1);
+  expect(await count(() => selectPracticeWork(actor, kata))).toBe(1 + hidings);
   expect(await count(() => listAttempts(actor, { limit: 40 }))).toBe(3);
 });
 

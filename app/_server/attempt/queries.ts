@@ -12,7 +12,7 @@ import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { readsWork } from '../visibility/own-incident.ts';
-import { maySeeWork, maySeeKataTexts, maySeeOldWork } from '../visibility/policy.ts';
+import { hidingOf, maySeeWork, maySeeKataTexts, maySeeOldWork } from '../visibility/policy.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { selectWork } from './work.ts';
 
@@ -20,14 +20,17 @@ export type { AttemptDetail } from './detail.ts';
 
 /**
  * The attempt that receives this actor's work on a kata: the open one, or the newest if it is in overtime. If null, the
- * next work opens a practice attempt.
+ * next work opens a practice attempt, unless an exam has closed the kata.
  */
 export async function selectOpenAttempt(actor: Actor, kata: string): Promise<AttemptDetail | null> {
   const row = await database().attempt.findFirst({
     where: { accountId: actor.id, kata },
     orderBy: { number: 'desc' },
   });
-  return row !== null && takesWork(row) ? attemptDetail(row) : null;
+  if (row === null || !takesWork(row)) return null;
+  return maySeeOldWork(await listHidings(actor), { kata, attempt: row.id }).kind === 'denied'
+    ? null
+    : attemptDetail(row);
 }
 
 /** Null if the attempt does not exist or this actor may not see it now. */
@@ -59,11 +62,13 @@ export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenT
 
 /**
  * The editor's initial content if no attempt is open: the last work on this kata, or else its starter. Throws if the
- * kata is not in the catalogue.
+ * kata is not in the catalogue. Empty while that work is hidden.
  */
 export async function selectPracticeWork(actor: Actor, slug: string): Promise<Work> {
   const kata = findKata(slug);
   if (kata === undefined) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
+  if (hidingOf(await listHidings(actor), slug))
+    return { language: kata.languages[0] ?? null, sources: {}, prose: null };
   return selectWork(actor.id, kata, await readKataTexts(slug), null);
 }
 

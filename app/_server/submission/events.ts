@@ -12,7 +12,8 @@ import { answerNothing } from '../request/answers.ts';
 import { actorOf, sessionHolds } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { isUuid } from '../uuid.ts';
-import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
+import { hidingColumn, hidingsFrom, type HidingRow } from '../visibility/hiding.ts';
+import { maySeeOldWork } from '../visibility/policy.ts';
 import { placeOf } from './line.ts';
 import { shownState, runState, withoutChanges, type ShownRow, type RunRow } from './state.ts';
 
@@ -84,10 +85,8 @@ function watching(session: Session, job: Job): Streamed<JobState> {
 
 type JobState = SubmissionState | RunState;
 
-type Row = { accountId: string; createdAt: Date; hidingAttempt: string | null; hiddenSince: Date | null } & (
-  | ({ kind: 'submission'; attemptId: string; hasJoined: boolean } & ShownRow)
-  | ({ kind: 'run' } & RunRow)
-);
+type Row = { accountId: string; createdAt: Date } & HidingRow &
+  (({ kind: 'submission'; hasJoined: boolean } & ShownRow) | ({ kind: 'run' } & RunRow));
 
 const tables = {
   submission: Prisma.sql`
@@ -104,17 +103,14 @@ const tables = {
  */
 async function selectJobState(session: Session, { kind, id }: Job, placeSince: number): Promise<JobState | null> {
   const [row] = await database().$queryRaw<Row[]>`
-    select job.*, hiding.id as "hidingAttempt", hiding."startedAt" as "hiddenSince"
-    from (${tables[kind]}) as job
-      left join "Attempt" as hiding on hiding."accountId" = ${session.accountId}::uuid and hiding.kata = job.kata
-        and hiding.mode = 'from-memory' and hiding."endedAt" is null
-    where job.id = ${id}::uuid and ${sessionHolds(session)}`;
+    select job.*, ${hidingColumn(session.accountId)} from (${tables[kind]}) as job
+    where job.id = ${id}::uuid and ${sessionHolds(session, Prisma.sql`exam.kata = job.kata`)}`;
   if (row === undefined) return null;
   const isOwn = row.accountId === session.accountId;
   const learner = isOwn ? null : await selectLearner(session, row);
   if (!isOwn && learner === null) return null;
-  const { kata, createdAt, hidingAttempt, hiddenSince } = row;
-  const hidings: Hiding[] = hidingAttempt && hiddenSince ? [{ kata, attempt: hidingAttempt, since: hiddenSince }] : [];
+  const { kata, createdAt } = row;
+  const hidings = await hidingsFrom(session.accountId, row);
   const work = row.kind === 'run' ? { kata, createdAt } : { kata, attempt: row.attemptId };
   if (maySeeOldWork(hidings, work).kind === 'denied') return null;
   if (row.kind === 'run') return runState(row, placeSince);
@@ -125,6 +121,7 @@ async function selectJobState(session: Session, { kind, id }: Job, placeSince: n
 
 async function selectLearner(session: Session, row: Row): Promise<WorkOwner | null> {
   // A run never counts, so it is never shared.
-  const actor = row.kind === 'submission' ? await actorOf(session) : null;
+  if (row.kind === 'run') return null;
+  const actor = await actorOf(session);
   return actor && selectSubmitter(actor, row);
 }

@@ -8,13 +8,13 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
 import { withInstructorNotes } from '../announcement/instructor-notes.ts';
-import { listKept, selectSubmitter, whereKept } from '../cohort/kept-work.ts';
+import { selectSubmitter, whereStaying } from '../cohort/kept-work.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
 import { seesWorkOf, type WorkOwner } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
-import { listHidings } from '../visibility/hiding.ts';
+import { listHidings, readSeenSubmissions } from '../visibility/hiding.ts';
 import { maySeeOldWork, maySeeWork } from '../visibility/policy.ts';
 import { shownState, withoutChanges } from './state.ts';
 import { leadColumn, summaryOf, rulesForUntitled, type Gist } from './summary.ts';
@@ -82,7 +82,15 @@ interface Listing {
   /** The last submission of the previous page. */
   before?: Pick<SubmissionRow, 'createdAt' | 'id'>;
   limit: number;
+  /** An instructor's trial of an exam hides their earlier work there, but on no other page. */
+  forWorkbench?: boolean;
 }
+
+type ListedRow = Omit<SubmissionRow, 'shown' | 'summary'> & Gist;
+
+const isBeforeTrial = Prisma.sql`exists (
+  select from "Attempt" as trial where trial."accountId" = "Submission"."accountId" and trial.kata = "Submission".kata
+    and trial."endedAt" is null and trial."examCohortId" is not null and trial.id <> "attemptId")`;
 
 /**
  * Up to `limit` submissions by this actor, or those of an `owner` that they may see. Newest first, optionally of one
@@ -90,19 +98,19 @@ interface Listing {
  */
 export async function listSubmissions(
   actor: Actor,
-  { owner = actor.id, kata, attempt, before, limit }: Listing,
+  { owner = actor.id, kata, attempt, before, limit, forWorkbench }: Listing,
 ): Promise<SubmissionRow[]> {
   if (attempt !== undefined && !isUuid(attempt)) return [];
   const seen = await whereSeen(actor, owner);
   if (seen === null) return [];
   // Each mention of `verdict` unpacks it again, traces and all, so it is mentioned once, and only for the listed rows.
-  const rows = await database().$queryRaw<(Omit<SubmissionRow, 'shown' | 'summary'> & Gist)[]>`
+  const read = (unhidden: Prisma.Sql, column: Prisma.Sql) => database().$queryRaw<ListedRow[]>`
     select id, kata, language, "createdAt", state::text as state, outcome,
       coalesce(v.violations#>>'{0,invariant}', split_part(v.error, chr(10), 1), v.message, v.resource) as headline,
       coalesce(v.schedules, "schedulesExplored") as schedules,
       "attemptId" as attempt, by::text as by, "pastedPercent",
       exists (select from "Regrade" where "submissionId" = listed.id and "addedAt" is not null) as regraded,
-      v.part, v.unfinished, v.stages, ${leadColumn}
+      v.part, v.unfinished, v.stages, ${leadColumn}, ${column}
     from (
       select id, kata, language, "createdAt", state, outcome, verdict, "schedulesExplored", "attemptId", by, "pastedPercent"
       from "Submission"
@@ -110,16 +118,14 @@ export async function listSubmissions(
         and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
         and (${attempt ?? null}::uuid is null or "attemptId" = ${attempt ?? null}::uuid)
         ${before ? Prisma.sql`and ("createdAt", id) < (${before.createdAt}::timestamptz, ${before.id}::uuid)` : Prisma.empty}
-        and not exists (
-          select from "Attempt" as hiding
-          where hiding."accountId" = ${actor.id}::uuid and hiding.mode = 'from-memory' and hiding."endedAt" is null
-            and hiding.kata = "Submission".kata and hiding.id <> "attemptId")
+        and ${unhidden} ${forWorkbench ? Prisma.sql`and not ${isBeforeTrial}` : Prisma.empty}
       order by "createdAt" desc, id desc
       limit ${limit}) as listed
     left join lateral jsonb_to_record(verdict) as v(
       violations jsonb, rules jsonb, stages jsonb, unfinished boolean, part text,
       error text, message text, resource text, schedules int) on true
     order by "createdAt" desc, id desc`;
+  const rows = await readSeenSubmissions(actor.id, read);
   const today = await rulesForUntitled(rows);
   return rows.map(({ part, unfinished, stages, lead, ...row }) => ({
     ...row,
@@ -130,6 +136,5 @@ export async function listSubmissions(
 /** Matches the owner's submissions that the actor may see. Null if the owner shows the actor no work at all. */
 export async function whereSeen(actor: Actor, owner: string): Promise<Prisma.Sql | null> {
   if (owner === actor.id || (await seesWorkOf(actor, owner))) return Prisma.sql`true`;
-  const kept = await listKept(actor, owner);
-  return kept.length === 0 ? null : Prisma.join(kept.map(whereKept), ' or ', '(', ')');
+  return whereStaying(actor, owner);
 }

@@ -43,5 +43,5 @@ export async function answerSubmissionList(session: Session | null, kata: string
   if (!isActor(actor)) return turnAway(actor);
   if (actor.seat && actor.seat.kata !== kata) return turnAway(closedByExam);
   if (findKata(kata) === undefined) return plain(404, missing.kata);
-  return json(200, { submissions: await listSubmissions(actor, { kata, limit: listedMax }) });
+  return json(200, { submissions: await listSubmissions(actor, { kata, limit: listedMax, forWorkbench: true }) });
 }

@@ -18,12 +18,12 @@ import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
 import type { Run, Submission } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import type { Hiding } from '../visibility/policy.ts';
+import { maySeeRules, type Hiding } from '../visibility/policy.ts';
 import { placeOf } from './line.ts';
 
-export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'createdAt' | 'language'>;
+export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'attemptId' | 'createdAt' | 'language'>;
 
-/** The state without the rules that this reader may not see. `hidings` are their open from-memory attempts. */
+/** The state without the rules that the reader's `hidings` cover. */
 export async function shownState(
   row: ShownRow,
   hidings: readonly Hiding[],
@@ -36,7 +36,7 @@ export async function shownState(
   const changes = await selectChanges(row, verdict);
   const told = changes.length > 0 ? { ...state, changes } : state;
   // A rule's explanation restates the prompt, so an attempt from memory gets none.
-  if (hidings.some(({ kata }) => kata === row.kata)) return rules ? { ...told, ...withheld(verdict, rules) } : told;
+  if (maySeeRules(hidings, row).kind === 'denied') return rules ? { ...told, ...withheld(verdict, rules) } : told;
   return { ...told, explained: await explain(row, verdict) };
 }
 
