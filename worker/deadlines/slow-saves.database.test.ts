@@ -8,7 +8,9 @@ import { start } from '#server/attempt/start.ts';
 import { database } from '#server/database.ts';
 import { answerDraftSave } from '#server/draft/requests.ts';
 import { saveDraft } from '#server/draft/save.ts';
+import { dueExam } from '#server/exam/testing/candidate.ts';
 import { sessionFor, withServerDatabase } from '#server/testing/database.ts';
+import { examMinute } from '#server/testing/exam.ts';
 import { after, expireAt, kata, queue, submissionsOf, submit, text, timed } from '../testing/timed-attempts.ts';
 
 withServerDatabase();
@@ -224,6 +226,16 @@ describe('saves that the database failed', () => {
     });
     await retry();
     expect(await submitted()).toEqual(['last']);
+  });
+
+  it.each(['before', 'after'])('an exam’s held save is judged if it is written %s the expiry', async (when) => {
+    const { ada } = await dueExam();
+    const { id } = await ada.sit(0);
+    await duringOutage(() => ada.save(29.9, id, 0, 'last'));
+    if (when === 'before') await retry();
+    await expireAt(examMinute(31), id);
+    await retry();
+    expect((await submissionsOf(id)).map(text)).toEqual(['last']);
   });
 
   it('every attempt gets its last held save, even if others save after the outage', async () => {
