@@ -1,11 +1,12 @@
 /** What an exam earns: the best timely verdict of one sitting in this cohort, and nothing else. Pure. */
+import { adjustmentsOf, isResitSince } from './adjustments.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { findKata } from '../catalogue.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import type { SetKata } from './course.ts';
 import { fractionEarned, type Credit } from './credit.ts';
 import type { DatedCourse } from './due.ts';
-import type { Adjustment, Enrolment, Sitting } from './enrolment.ts';
+import type { Enrolment, Sitting } from './enrolment.ts';
 import { examOf, type ExamState } from './exam.ts';
 import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { roundPoints } from './points.ts';
@@ -20,12 +21,6 @@ export interface ExamBasis {
   attempt: string | null;
   /** The id of its best timely submission. Null if none has a verdict. */
   submission: string | null;
-}
-
-interface ExamCredit extends Credit {
-  exam: ExamBasis;
-  /** Those that still count. A resit replaces the whole earlier grade, with any points that an instructor had set. */
-  adjustments: readonly Adjustment[];
 }
 
 /** One sitting's result so far. */
@@ -43,20 +38,23 @@ export function examCreditOf(
   course: DatedCourse,
   learner: Enrolment,
   nowMs: number,
-): ExamCredit {
+): Credit & { exam: ExamBasis } {
   const { kind } = examOf(kata, course, learner, nowMs)!.state;
   const results = learner.sittings.filter((one) => one.kata === kata).map((one) => resultOf(one, work));
   const counted = results.findLast(isJudged) ?? results[0];
   const best = counted?.best;
   const state = best?.outcome === 'passed' ? 'met' : 'open';
   const shares = partial && best ? sharesIn(best) : null;
-  const adjustments = learner.adjustments.filter(
-    (one) => one.kata === kata && one.points !== null && !isResitSince(one, counted),
-  );
+  const exam = {
+    state: kind,
+    sitting: counted?.sitting.number ?? null,
+    attempt: counted?.sitting.attempt ?? null,
+    submission: best?.id ?? null,
+  };
+  const set = adjustmentsOf({ kata, exam }, learner).at(-1);
+  const canRise = set ? set.points! < points && isResitSince(set, results.at(-1)?.sitting) : state !== 'met';
 
   const pendingNow = (): Pending | undefined => {
-    const set = adjustments.at(-1);
-    if (set ? set.points === points || !isResitSince(set, results.at(-1)) : state === 'met') return undefined;
     if (kind === 'running') return 'attempt';
     if (kind === 'due') return 'window';
     if (counted) return results.slice(results.indexOf(counted)).findLast(({ awaited }) => awaited)?.awaited;
@@ -73,23 +71,14 @@ export function examCreditOf(
     metMs: best?.outcome === 'passed' ? best.at.getTime() : null,
     submittedMs: best?.at.getTime() ?? null,
     sharedMs: null,
-    pending: pendingNow(),
-    adjustments,
-    exam: {
-      state: kind,
-      sitting: counted?.sitting.number ?? null,
-      attempt: counted?.sitting.attempt ?? null,
-      submission: best?.id ?? null,
-    },
+    pending: canRise ? pendingNow() : undefined,
+    exam,
   };
 }
 
 /** A resit that submitted nothing has no verdict, so it replaces no grade: its browser may never have worked. */
 const isJudged = ({ sitting, best, awaited }: Result): boolean =>
   sitting.endedMs !== null && best !== undefined && awaited === undefined;
-
-const isResitSince = ({ atMs }: Adjustment, result: Result | undefined): boolean =>
-  result !== undefined && result.sitting.number > 1 && result.sitting.startedMs > atMs;
 
 function resultOf(sitting: Sitting, work: readonly WorkItem[]): Result {
   const deadlineAt = new Date(sitting.deadlineMs);

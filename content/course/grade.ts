@@ -1,4 +1,5 @@
 /** A learner's grade in each set kata. Every page, file, command and API answer takes it from here. Pure. */
+import { adjustmentsOf } from './adjustments.ts';
 import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { findKata } from '../catalogue.ts';
 import { forCohort, type Stay } from '../standing/cohort-count.ts';
@@ -32,7 +33,7 @@ export function gradesOf(work: readonly WorkItem[], course: DatedCourse, learner
     if (learner.examsOnly && !terms.exam) return hiddenGrade(ordinary);
     const examined = terms.exam && examCreditOf(work, terms, course, learner, nowMs);
     const credit = examined ?? ordinary;
-    const adjustments = examined?.adjustments ?? learner.adjustments.filter(({ kata }) => kata === credit.kata);
+    const adjustments = adjustmentsOf(credit, learner);
     const set = adjustments.findLast(({ points }) => points !== null);
     const due = dueOf(credit.kata, course, learner);
     const points = set?.points ?? credit.earned;

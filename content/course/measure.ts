@@ -64,7 +64,11 @@ export function measure(activity: Activity, syllabus: Syllabus, locked: readonly
 const assess = remembered((all: readonly WorkItem[], { course, set, requirements }: Syllabus) => {
   const work = inCourse(all, course);
   const standings = set.map((requirement) => standingOn(requirement, work, catalogue));
-  return { work, standings, required: standings.filter(({ requirement }) => requirements.includes(requirement)) };
+  // More tries earn nothing for an exam, so a failed one must not leave its learner stuck for good.
+  const required = standings.filter(
+    ({ requirement }, index) => requirements.includes(requirement) && !course.katas[index]!.exam,
+  );
+  return { work, standings, required };
 });
 
 /** A learner can only wait for a review, and has nothing to gain once an instructor has given them all the points. */

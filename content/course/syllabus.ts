@@ -16,9 +16,10 @@ export interface Syllabus {
 }
 
 export function syllabusOf(course: Course): Syllabus {
-  const set = course.katas
-    .map(({ kata }) => findKata(kata)!)
-    .map((kata) => (kata.requirement ? { ...kata.requirement, katas: [kata.slug] } : onePass(kata)));
+  const set = course.katas.map(({ kata: slug, exam }) => {
+    const kata = findKata(slug)!;
+    return kata.requirement && !exam ? { ...kata.requirement, katas: [slug] } : onePass(kata);
+  });
   const isStandard = followsStandard(course);
   const requirements = isStandard ? set.filter(({ katas }) => requiredKatas.includes(katas[0]!)) : set;
   return { course, isStandard, set, requirements };
@@ -26,15 +27,15 @@ export function syllabusOf(course: Course): Syllabus {
 
 /** Cohorts could give a variant a date before they could set katas, and that never made it a requirement. */
 function followsStandard(course: Course): boolean {
-  const isOnlyDated = ({ opens, due, locked, points }: SetKata): boolean =>
-    course.datesOnly && points === usualTerms.points && (opens ?? due) !== null && !locked;
+  const isOnlyDated = ({ opens, due, locked, points, exam }: SetKata): boolean =>
+    course.datesOnly && points === usualTerms.points && (opens ?? due) !== null && !locked && !exam;
   return (
     requiredKatas.every((slug) => course.katas.some(({ kata }) => kata === slug)) &&
     course.katas.every((set) => requiredKatas.includes(set.kata) || isOnlyDated(set))
   );
 }
 
-/** What a course asks of a kata that has no requirement of its own. */
+/** What a course asks of an exam, and of a kata that has no requirement of its own. */
 export function onePass({ slug, title }: Kata): Requirement {
   const sentence = 'A pass within the time limit.';
   return { number: 0, demand: 'pass', katas: [slug], title, sentence, plainWords: { title, task: sentence } };

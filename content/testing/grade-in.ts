@@ -12,7 +12,7 @@ interface Terms extends Partial<Enrolment> {
   nowMs?: number;
 }
 
-const member: Enrolment = {
+export const member: Enrolment = {
   cohortId: 'ours',
   joinedMs: 0,
   leftMs: null,

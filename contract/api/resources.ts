@@ -63,6 +63,18 @@ const adjustmentSchema = z.object({
   at: time,
 });
 
+const examSchema = z.object({
+  state: z.enum(['upcoming', 'due', 'running', 'sat', 'missed']).describe('`due`: they may start it now.'),
+  sitting: z.int().nullable().describe('The one that counts: 1, or more for a resit. Null until they start.'),
+  attempt: z.uuid().nullable(),
+  submission: z.uuid().nullable().describe('The best one that arrived in time.'),
+});
+
+const withheldSchema = z.object({
+  kata: z.string(),
+  why: z.string().describe('`verdict`, `our-error`, an exam’s running `attempt` or open `window`, or `not-shared`.'),
+});
+
 const gradeSchema = z.object({
   kata: z.string(),
   points: z.number(),
@@ -82,6 +94,7 @@ const gradeSchema = z.object({
     .optional()
     .describe('Oldest first. The latest points and the latest due time count.'),
   movedMinutes: z.number().optional().describe('How far extra and granted minutes have moved `dueAt`.'),
+  exam: examSchema.optional().describe('Present if the kata is an exam.'),
 });
 
 export const gradebookRowSchema = z.object({
@@ -92,9 +105,14 @@ export const gradebookRowSchema = z.object({
   email: z.string(),
   offRoster: z.boolean().describe('Whether the cohort has a roster that lacks them.'),
   left: z.boolean().optional().describe('Whether they left or were dismissed. They may still have grades.'),
-  ungraded: z.enum(['not joined', 'left', 'not shared']).nullable().describe('Why `total` and `grades` are null.'),
+  ungraded: z
+    .enum(['not joined', 'left', 'not shared', 'pending'])
+    .nullable()
+    .describe('Why `total` and `grades` are null.'),
   total: z.number().nullable(),
   grades: z.array(gradeSchema).nullable(),
+  withheld: z.array(withheldSchema).optional().describe('Present if `grades` is null only because of these katas.'),
+  otherGrades: z.array(gradeSchema).optional().describe('Beside `withheld`: the grades in the other katas.'),
 });
 
 export const gradebookSchema = z.object({

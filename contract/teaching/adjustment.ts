@@ -66,12 +66,17 @@ export interface AdjustmentFault {
 }
 
 /** Null if the adjustment fits the kata as the course sets it. */
-export function misfitOf(given: NewAdjustment, kata: { points: number; opens: string | null }): AdjustmentFault | null {
+export function misfitOf(
+  given: NewAdjustment,
+  kata: { points: number; opens: string | null; exam?: object },
+): AdjustmentFault | null {
   if (given.points !== null && given.points > kata.points)
     return {
       field: 'points',
       message: `This kata is worth ${counted(kata.points, 'point')}. Enter no more than that.`,
     };
+  if (given.due !== null && kata.exam)
+    return { field: 'due', message: 'An exam has no personal due time. Give the learner another window instead.' };
   if (given.due !== null && kata.opens !== null && given.due <= kata.opens)
     return { field: 'due', message: `This kata opens at ${kata.opens.replace('T', ' ')}. Enter a later due time.` };
   return null;

@@ -1,4 +1,6 @@
 /** Stores and reads an archived cohort's grades, in a fixed number of statements. Checks no policy. */
+import { adjustmentsOf } from '#content/course/adjustments.ts';
+import { hiddenGrade } from '#content/course/grade.ts';
 import type { SetKata } from '#content/course/course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
@@ -14,7 +16,7 @@ export interface FinalGrades {
   learners: ReadonlyMap<string, Pick<GradedLearner, 'grades' | 'leftMs'>>;
 }
 
-/** Keeps the grades of those who agreed that they stay. The caller must hold the cohort's lock. */
+/** Keeps the grades of those who agreed that they stay, and every exam that was sat. The caller must hold the cohort's lock. */
 export async function keepFinalGrades(
   transaction: Prisma.TransactionClient,
   cohortId: string,
@@ -23,13 +25,15 @@ export async function keepFinalGrades(
   const { course, learners } = await readGrades(transaction, cohortId);
   const rows = [...learners].map(([id, { grades, leftMs }]) => {
     const stored: StoredGrades = { version: 1, atMs: at.getTime(), zone: course.zone, leftMs, grades };
+    const exams = { ...stored, grades: grades.map((grade) => (grade.exam ? grade : hiddenGrade(grade))) };
+    const hasSat = grades.some(({ exam }) => exam?.attempt);
     // The schema drops every field that it does not name.
-    return { id, grades: finalGradesSchema.parse(stored) };
+    return { id, grades: finalGradesSchema.parse(stored), exams: hasSat ? finalGradesSchema.parse(exams) : null };
   });
   await transaction.$executeRaw`
-    update "Membership" set "finalGrades" = kept.grades
-    from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as kept(id uuid, grades jsonb)
-    where "cohortId" = ${cohortId}::uuid and "accountId" = kept.id and "gradesStaySince" is not null`;
+    update "Membership" set "finalGrades" = case when "gradesStaySince" is null then kept.exams else kept.grades end
+    from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as kept(id uuid, grades jsonb, exams jsonb)
+    where "cohortId" = ${cohortId}::uuid and "accountId" = kept.id`;
 }
 
 export async function dropFinalGrades(transaction: Prisma.TransactionClient, cohortId: string): Promise<void> {
@@ -48,8 +52,11 @@ export async function readFinalGrades(reading: Reading, cohortId: string): Promi
   // Nobody can add or undo an adjustment while the cohort is archived.
   const enrolments = await readEnrolments(reading, { id: cohortId, zone: first.zone });
   const learners = stored.map(({ id, grades, leftMs }) => {
-    const all = enrolments.get(id)?.adjustments ?? [];
-    const whole = grades.map((grade) => ({ ...grade, adjustments: all.filter(({ kata }) => kata === grade.kata) }));
+    const learner = enrolments.get(id);
+    const whole = grades.map((grade) => ({
+      ...grade,
+      adjustments: learner && !grade.hidden ? adjustmentsOf(grade, learner) : [],
+    }));
     return [id, { grades: whole, leftMs }] as const;
   });
   const katas = first.grades.map(({ kata, outOf }) => ({ kata, points: outOf }));

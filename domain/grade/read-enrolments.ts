@@ -101,8 +101,10 @@ export async function readEnrolments(
   );
 }
 
-const sharesGrades = sql`(m."sharesSince" is not null and (m."leftAt" is null or m."gradesStaySince" is not null))`;
+/** Whether the cohort sees more of the membership `m` than its exams. */
+export const sharesGrades = sql`(m."sharesSince" is not null and (m."leftAt" is null or m."gradesStaySince" is not null))`;
 
-const examinedIn = (cohortId: string): Prisma.Sql => sql`
+/** The ids of the accounts that have started one of the cohort's present exams. */
+export const examinedIn = (cohortId: string): Prisma.Sql => sql`
   select "accountId" from ${sittings} join "Assignment" using ("cohortId", kata)
   where "cohortId" = ${cohortId}::uuid and "isSet" and "examMinutes" is not null`;

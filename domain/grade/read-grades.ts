@@ -16,6 +16,8 @@ export interface GradedLearner {
   work: readonly WorkItem[];
   /** In ms since 1970. Null while they are a member. */
   leftMs: number | null;
+  /** Set if the cohort holds nothing of them but their exams. */
+  examsOnly?: true | undefined;
 }
 
 export interface CohortGrades {
@@ -67,7 +69,10 @@ export async function readGradesUnder(
     const learners = [...enrolments].map(([id, enrolment]) => {
       const own = work.get(id)!;
       const grades = gradesOf(own, course, enrolment, nowMs);
-      return [id, { grades, work: countedIn(own, enrolment), leftMs: enrolment.leftMs }] as const;
+      return [
+        id,
+        { grades, work: countedIn(own, enrolment), leftMs: enrolment.leftMs, examsOnly: enrolment.examsOnly },
+      ] as const;
     });
     return { course, learners: new Map(learners) };
   });

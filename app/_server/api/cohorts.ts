@@ -1,10 +1,11 @@
 /** The operations about cohorts. */
+import { isWithheld } from '../gradebook/marks.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { pageOf } from '#contract/api/paging.ts';
 import * as cohorts from '../cohort/queries.ts';
 import { downloadOf } from '../export/exported-file.ts';
-import { isGraded, type GradebookRow } from '../gradebook/gradebook.ts';
+import { isGraded, type GradebookRow, type GradedRow, type Ungraded } from '../gradebook/gradebook.ts';
 import { archived, selectCohortFile, selectGradebook } from '../gradebook/select-gradebook.ts';
 import { limits } from '../limit/limits.ts';
 import { missing, type Refused } from '../refusal.ts';
@@ -30,8 +31,17 @@ export const getGradebook: Handler<'getGradebook'> = async ({ actor }, { id, cur
 function rowOf(row: GradebookRow) {
   if (!isGraded(row))
     return { ...row, account: row.ungraded === 'not shared' ? row.id : null, total: null, grades: null };
-  const grades = row.grades.map(gradeOf);
-  return { ...row, account: row.left ? null : row.id, ungraded: null, total: totalOf(grades), grades };
+  const student = { ...row, account: row.left ? null : row.id };
+  const grades = row.grades.filter((grade) => !isWithheld(grade)).map(gradeOf);
+  const withheld = row.grades.filter(isWithheld).map(({ kata, pending }) => ({ kata, why: pending ?? 'not-shared' }));
+  if (withheld.length === 0) return { ...student, ungraded: null, total: totalOf(grades), grades };
+  // Released clients expect a number for every kata, in the course's order, or else no grades at all.
+  return { ...student, ungraded: ungradedOf(row), total: null, grades: null, withheld, otherGrades: grades };
+}
+
+function ungradedOf({ grades, left }: GradedRow): Ungraded | 'pending' {
+  if (!grades.some(({ hidden }) => hidden)) return 'pending';
+  return left ? 'left' : 'not shared';
 }
 
 const gradeOf = (grade: Grade) => ({

@@ -14,6 +14,7 @@ export interface BoardColumn {
   stages: readonly string[];
   /** False for a variant that nobody needs in order to be complete (content/course/syllabus.ts). */
   counts: boolean;
+  isExam?: true;
   due: BoardDue | null;
   points: number;
 }
@@ -38,9 +39,12 @@ export interface Effort {
 }
 
 /** One learner's progress in one column. A former member's holds only their grade. */
-export interface BoardCell extends Effort, Pick<Grade, 'state' | 'points' | 'adjusted' | 'missing' | 'lateness'> {
+export interface BoardCell
+  extends Effort, Pick<Grade, 'state' | 'points' | 'adjusted' | 'missing' | 'lateness' | 'hidden'> {
   /** Among its column's `stages`. */
   stage: StageReached;
+  /** Only in an exam's column. `hasPoints` is false while a 0 would only mean "not yet". */
+  exam?: { words: string; hasPoints: boolean } | undefined;
 }
 
 export interface BoardWork {
@@ -65,6 +69,8 @@ export interface BoardRow {
   left: boolean;
   /** Whether they have an attempt open. Shown even if they do not share their work. */
   atWork: boolean;
+  /** Set if their `work` holds only their exams. */
+  examsOnly?: true | undefined;
   /** Null if they joined before work was shared and have not agreed to share it. */
   work: BoardWork | null;
 }

@@ -1,4 +1,5 @@
 /** A learner's row on a cohort's board. It shows the same grades as the gradebook. Pure. */
+import { examWords } from '#content/course/exam-words.ts';
 import type { Grade } from '#content/course/grade.ts';
 import type { Measured } from '#content/course/measure.ts';
 import { totalOf } from '#content/course/points.ts';
@@ -33,8 +34,8 @@ export function workOf(learner: Measured, { columns, stages, nameOf }: RowTerms)
 
 const noEffort: Effort = { have: 0, bestMs: null, tries: 0, pasted: false };
 
-/** Their grades may rest on work from before they joined, which they no longer share. */
-export const formerWorkOf = (grades: readonly Grade[], columns: readonly BoardColumn[]): BoardWork => ({
+/** For a former member, whose grades may rest on work that they no longer share, and one who shares only exams. */
+export const gradesOnlyOf = (grades: readonly Grade[], columns: readonly BoardColumn[]): BoardWork => ({
   cells: grades.map((grade) => cellOf(grade, noEffort, null)),
   met: countMet(grades, columns),
   points: totalOf(grades),
@@ -42,11 +43,14 @@ export const formerWorkOf = (grades: readonly Grade[], columns: readonly BoardCo
   stuck: [],
 });
 
-const cellOf = (
-  { state, points, adjusted, missing, lateness }: Grade,
-  { have, bestMs, tries, pasted }: Effort,
-  stage: StageReached,
-): BoardCell => ({ state, points, adjusted, missing, lateness, have, bestMs, tries, pasted, stage });
+function cellOf(grade: Grade, { have, bestMs, tries, pasted }: Effort, stage: StageReached): BoardCell {
+  const { state, points, adjusted, missing, lateness, hidden } = grade;
+  const cell = { state, points, adjusted, missing, lateness, hidden, have, bestMs, tries, pasted, stage };
+  if (!grade.exam) return cell;
+  const exam = { words: examWords(grade.exam, grade), hasPoints: points > 0 || !grade.pending };
+  // A time or a stage may come from another attempt, and would pass for the exam's.
+  return { ...cell, ...noEffort, tries, stage: null, exam };
+}
 
 const countMet = (grades: readonly Grade[], columns: readonly BoardColumn[]): number =>
   grades.filter(({ state }, index) => state === 'met' && columns[index]!.counts).length;

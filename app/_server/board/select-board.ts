@@ -13,7 +13,7 @@ import { listAtWork } from './at-work.ts';
 import type { Board, BoardRow, BoardTable, BoardColumn, BoardWork } from './board.ts';
 import { rulesOf } from './broken-rules.ts';
 import { triesAt } from './effort.ts';
-import { formerWorkOf, workOf } from './learner-row.ts';
+import { gradesOnlyOf, workOf } from './learner-row.ts';
 import { readSyllabus, type CohortSyllabus } from './syllabus.ts';
 import { timesOf } from './times.ts';
 
@@ -46,12 +46,14 @@ interface Table {
 export async function selectOptionalTable(actor: Actor, cohortId: string): Promise<Table | null> {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
-  const sharing = [...cohort.members, ...cohort.former].filter(({ shares, removed }) => shares && !removed);
+  const graded = [...cohort.members, ...cohort.former].filter(
+    ({ shares, examined, removed }) => (shares || examined) && !removed,
+  );
   const syllabus = await readSyllabus(cohortId);
   const [facts, bare, open, titleOf] = await Promise.all([
     listLearnerFacts(
       cohortId,
-      sharing.map(({ id }) => id),
+      graded.map(({ id }) => id),
       syllabus.course,
     ),
     listBareRows(cohort),
@@ -59,7 +61,9 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
     readRuleTitles(),
   ]);
   const members = new Map(
-    bare.filter(({ id, left }) => !left && facts.has(id)).map(({ id }) => [id, syllabus.measure(facts.get(id)!)]),
+    bare
+      .filter(({ id, left, examsOnly }) => !left && !examsOnly && facts.has(id))
+      .map(({ id }) => [id, syllabus.measure(facts.get(id)!)]),
   );
   const measured = [...members.values()];
   const stages = await readStages((kata) =>
@@ -69,9 +73,9 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
   );
   const columns = columnsOf(syllabus, stages);
   const terms = { columns, stages, nameOf: quoted(titleOf) };
-  const workIn = ({ id, left }: BoardRow): BoardWork | null => {
+  const workIn = ({ id }: BoardRow): BoardWork | null => {
     if (!facts.has(id)) return null;
-    return left ? formerWorkOf(facts.get(id)!.grades, columns) : workOf(members.get(id)!, terms);
+    return members.has(id) ? workOf(members.get(id)!, terms) : gradesOnlyOf(facts.get(id)!.grades, columns);
   };
   const atWork = new Set(open.map(({ accountId }) => accountId));
   const rows = bare.map((row) => ({ ...row, atWork: atWork.has(row.id), work: workIn(row) }));
@@ -84,12 +88,13 @@ export async function listBareRows({ id: cohortId, members, former }: CohortDeta
   const gone = new Set(former.map(({ id }) => id));
   return [...members, ...former]
     .filter(({ role, removed }) => role === 'learner' && !removed)
-    .map(({ id, name }) => ({
+    .map(({ id, name, shares, examined }): BoardRow => ({
       id,
       name,
       section: sections.get(id) ?? null,
       left: gone.has(id),
       atWork: false,
+      examsOnly: (examined && !shares) || undefined,
       work: null,
     }))
     .sort((one, other) => byName.compare(one.name, other.name));
@@ -104,7 +109,7 @@ function hasBegun({ columns, rows }: BoardTable, { course, unopened }: CohortSyl
 }
 
 function columnsOf({ course, set, requirements }: CohortSyllabus, stages: KataStages): BoardColumn[] {
-  return course.katas.map(({ kata, due, points }, index) => {
+  return course.katas.map(({ kata, due, points, exam }, index) => {
     const { requirement, shortTitle } = findKata(kata)!;
     return {
       ...(requirement?.column ?? { id: kata, title: shortTitle }),
@@ -112,6 +117,7 @@ function columnsOf({ course, set, requirements }: CohortSyllabus, stages: KataSt
       kata,
       stages: stages.get(kata)?.map(({ title }) => title) ?? [],
       counts: requirements.includes(set[index]!),
+      ...(exam && { isExam: true }),
       due: due ? { wall: due, atMs: course.duesMs.get(kata)! } : null,
       points,
     };

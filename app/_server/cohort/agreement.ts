@@ -63,17 +63,20 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
     const instructors = cohort.memberships.map(({ account }) => account.name);
     const gradesStay = membership.gradesStaySince !== null;
     const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];
-    const finalGrades = kept.map((grade) => ({
-      title: titleOf(grade),
-      points: grade.points,
-      outOf: grade.outOf,
-      reason: cohort.adjustments.find(({ kata }) => kata === grade.kata)?.reason,
-    }));
+    const finalGrades = kept
+      .filter(({ hidden }) => !hidden)
+      .map((grade) => ({
+        title: titleOf(grade),
+        points: grade.points,
+        outOf: grade.outOf,
+        reason:
+          grade.adjusted === 'no' ? undefined : cohort.adjustments.find(({ kata }) => kata === grade.kata)?.reason,
+      }));
     const place = { id: cohort.id, name: cohort.name, instructors, gradesStay, finalGrades };
     const { role, joinedAt, leftAt, sharesSince, declinedAt } = membership;
     const archived = cohort.archivedAt !== null;
     if (leftAt !== null) {
-      const seen = gradesStay || (!archived && texts.some((text) => isOfCohort(membership, text)));
+      const seen = gradesStay || kept.length > 0 || (!archived && texts.some((text) => isOfCohort(membership, text)));
       return role === 'learner' && seen ? [{ ...place, kind: 'left', at: leftAt, archived }] : [];
     }
     if (role === 'instructor') return [{ ...place, kind: 'instructs' }];

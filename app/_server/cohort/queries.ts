@@ -1,4 +1,5 @@
 /** Cohort queries for pages. */
+import { examinedIn, sharesGrades } from '#domain/grade/read-enrolments.ts';
 import { cache } from 'react';
 import { ms, readBulk } from '#domain/bulk-sql.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
@@ -22,7 +23,7 @@ export type CohortRow = {
 
 export type CohortDetail = CohortRow & {
   members: Member[];
-  /** The learners who left or were dismissed, and whose grades stay. */
+  /** The learners who left or were dismissed, and whose grades or exams stay. */
   former: (Member & { leftAt: Date })[];
 };
 
@@ -39,6 +40,8 @@ export type Member = {
   shares: boolean;
   /** Whether they have also agreed that their grades and graded work stay with the cohort. */
   gradesStay: boolean;
+  /** Whether they have started one of its exams, which stays whatever else they agreed to. */
+  examined: boolean;
 };
 
 type MemberRow = Omit<Member, 'joinedAt'> & { joinedMs: number; leftMs: number | null };
@@ -80,15 +83,27 @@ export const selectOptionalCohort = cache(async (actor: Actor, id: string): Prom
   if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
   const query = Prisma.sql`
     select a.id, a.name, a.email, m.role::text, ${ms('m."joinedAt"')} as "joinedMs", a."removedAt" is not null as removed,
-      m.role = 'learner' and m."sharesSince" is not null as shares,
+      m.role = 'learner' and ${sharesGrades} as shares, examined,
       m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", ${ms('m."leftAt"')} as "leftMs"
     from "Membership" m join "Account" a on a.id = m."accountId"
-    where m."cohortId" = ${id}::uuid and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null)
+    cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(id)}) as examined) as exams
+    where m."cohortId" = ${id}::uuid
+      and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null or examined)
     order by m.role desc, m."joinedAt", a.id`;
   const detail: CohortDetail = { ...cohort, members: [], former: [] };
   for (const row of await readBulk<MemberRow>(database(), query)) {
-    const { name, email, role, removed, shares, gradesStay, joinedMs, leftMs } = row;
-    const member = { id: row.id, name, email, role, removed, shares, gradesStay, joinedAt: new Date(joinedMs) };
+    const { name, email, role, removed, shares, gradesStay, examined, joinedMs, leftMs } = row;
+    const member = {
+      id: row.id,
+      name,
+      email,
+      role,
+      removed,
+      shares,
+      gradesStay,
+      examined,
+      joinedAt: new Date(joinedMs),
+    };
     if (leftMs === null) detail.members.push(member);
     else detail.former.push({ ...member, leftAt: new Date(leftMs) });
   }

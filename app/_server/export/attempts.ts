@@ -9,6 +9,7 @@ import { secondsOf, type Table } from './table.ts';
 type Row = AttemptItem & {
   accountId: string;
   grantedMinutes: number;
+  ownSitting: number | null;
   hints: number;
   submissions: number;
   passedAt: Date | null;
@@ -64,10 +65,15 @@ export const attempts: Table<Row> = {
     text_reviewed_at: ({ reviewedAt }) => reviewedAt,
     /** `process` if the pass covers only that part of the kata, as in clocks from memory. Empty for a whole pass. */
     passed_part: ({ part }) => part,
+    /** 1 for one of this cohort's exams, 2 for its first resit, and so on. Empty for any other attempt. */
+    exam_sitting: ({ ownSitting }) => ownSitting,
+    /** Only in an exam, of any cohort: later work counts neither towards the standard nor for ordinary points. */
+    standard_deadline_at: ({ standardDeadlineAt }) => standardDeadlineAt ?? null,
   },
   async read(learners, cohortId) {
     const rows = await database().$queryRaw<Row[]>`
       select a."accountId", a.id, a.kata, a.incident, a.mode::text as mode, a.number, a."startedAt",
+        "ownSitting", a."standardDeadlineAt",
         a."deadlineAt" - make_interval(mins => g."laterMinutes") as "deadlineAt", g."grantedMinutes",
         case when a."endedAt" < until then a."endedAt" end as "endedAt",
         case when a."endedAt" < until then a."end"::text end as "end",

@@ -23,11 +23,16 @@ export async function selectOptionalExport(actor: Actor, cohortId: string, file:
   const cohort = what === undefined ? null : await selectOptionalCohort(actor, cohortId);
   if (cohort === null) return null;
   // The matrix measures every kata and says when a learner was last seen, which a former learner no longer shares.
-  const former = what === 'matrix' || cohort.archived ? [] : cohort.former;
+  const showsKept = what !== 'matrix' && !cohort.archived;
+  const former = showsKept ? cohort.former : [];
   const learners = [...cohort.members, ...former]
     .filter(({ role, removed }) => role === 'learner' && !removed)
     // Nobody sees the work of an archived cohort.
-    .map((learner) => ({ ...learner, shares: learner.shares && !cohort.archived }))
+    .map((learner) => ({
+      ...learner,
+      shares: learner.shares && !cohort.archived,
+      examined: learner.examined && showsKept,
+    }))
     .toSorted((one, other) => byName.compare(one.name, other.name));
   // Each table knows its own row type, and nothing here inspects the rows.
   const table = tables[what as keyof typeof tables] as Table<unknown>;

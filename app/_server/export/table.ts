@@ -20,8 +20,8 @@ const learnerColumns = {
   account_id: ({ id }) => id,
   name: ({ name }) => name,
   email: ({ email }) => email,
-  /** `shared` or `not shared`. In the second case, all later columns are empty. */
-  work: ({ shares }) => (shares ? 'shared' : 'not shared'),
+  /** `shared`, `exams only` or `not shared`. In the last case, all later columns are empty. */
+  work: ({ shares, examined }) => (shares ? 'shared' : examined ? 'exams only' : 'not shared'),
 } satisfies Record<string, (learner: Member) => Cell>;
 
 /** How many learners' work is in memory at a time. Most cohorts fit into one round of queries. */
@@ -33,7 +33,9 @@ export const columnNames = ({ columns }: Pick<Table<never>, 'columns'>): string[
   ...Object.keys(columns),
 ];
 
-/** Yields the rows in batches. Reads work only for those `learners` who share it. */
+const showsWork = ({ shares, examined }: Member): boolean => shares || examined;
+
+/** Yields the rows in batches. Reads work only for those `learners` who show some. */
 export async function* rowsOf<Work>(
   table: Table<Work>,
   learners: readonly Member[],
@@ -43,13 +45,10 @@ export async function* rowsOf<Work>(
   const empty = columns.map(() => null);
   for (let start = 0; start < learners.length; start += batchLearners) {
     const batch = learners.slice(start, start + batchLearners);
-    const work = await table.read(
-      batch.filter(({ shares }) => shares),
-      cohortId,
-    );
+    const work = await table.read(batch.filter(showsWork), cohortId);
     yield batch.flatMap((learner) => {
       const cells = Object.values(learnerColumns).map((cellOf) => cellOf(learner));
-      if (!learner.shares) return [[...cells, ...empty]];
+      if (!showsWork(learner)) return [[...cells, ...empty]];
       return (work.get(learner.id) ?? []).map((one) => [...cells, ...columns.map((cellOf) => cellOf(one))]);
     });
   }

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { missing, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
-import { currentActor, type Actor } from '../session/session.ts';
+import { currentCaller, type Actor } from '../session/session.ts';
 import { caveatsOf, type Caveats } from './caveats.ts';
 import { previewArchiving, type Previewed } from './preview-archiving.ts';
 import { selectGradebook } from './select-gradebook.ts';
@@ -12,7 +12,7 @@ export type Checked = { kind: 'found'; caveats: Caveats } | Refused;
 
 /** Says what a gradebook would lack if it were exported now. Changes nothing. */
 export async function checkGradebook(given: { cohort: string }): Promise<Checked> {
-  return answerJson({ schema: z.object({ cohort: z.uuid(missing.cohort) }), act: check }, await currentActor(), given);
+  return answerJson({ schema: z.object({ cohort: z.uuid(missing.cohort) }), act: check }, await currentCaller(), given);
 }
 
 async function check(actor: Actor, { cohort }: { cohort: string }): Promise<Checked> {
@@ -25,5 +25,5 @@ export async function checkArchiving(given: { cohort: string; archived: string }
   const schema = z.object({ cohort: z.uuid(missing.cohort), archived: z.enum(['yes', 'no']) });
   const act = (actor: Actor, { cohort, archived }: z.infer<typeof schema>) =>
     previewArchiving(actor, cohort, archived === 'yes');
-  return answerJson({ schema, act }, await currentActor(), given);
+  return answerJson({ schema, act }, await currentCaller(), given);
 }

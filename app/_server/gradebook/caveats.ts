@@ -2,7 +2,7 @@
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import { findClashes, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
-import { awaitsReview, lacksOnlyWriting } from './marks.ts';
+import { awaitsReview, isStillExamined, lacksOnlyWriting } from './marks.ts';
 
 export interface Affected {
   name: string;
@@ -12,6 +12,12 @@ export interface Affected {
 
 /** Each list is by name, and each figure counts people. */
 export interface Caveats {
+  /** The first four have empty cells. */
+  awaitingVerdict: Affected[];
+  hitByError: Affected[];
+  stillExamined: Affected[];
+  examsOnly: Affected[];
+  absent: Affected[];
   awaitingReview: Affected[];
   lackingWriting: Affected[];
   /** Their later work would earn more than their adjusted points. */
@@ -29,6 +35,11 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
   const usesIds = rows.some(({ studentId }) => studentId !== null);
   const graded = rows.filter(isGraded);
   return {
+    awaitingVerdict: affectedAmong(graded, ({ pending }) => pending === 'verdict'),
+    hitByError: affectedAmong(graded, ({ pending }) => pending === 'our-error'),
+    stillExamined: affectedAmong(graded, isStillExamined),
+    examsOnly: affectedAmong(graded, ({ hidden }) => hidden === true),
+    absent: affectedAmong(graded, ({ exam, adjusted }) => exam?.state === 'missed' && adjusted === 'no'),
     awaitingReview: affectedAmong(graded, awaitsReview),
     lackingWriting: affectedAmong(graded, lacksOnlyWriting),
     overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),

@@ -97,6 +97,7 @@ test('before archiving, the instructor hears whose grades it hides, and whose ar
   expect(await previewArchiving(instructor, cohortId, true)).toEqual({
     kind: 'archive',
     kept: 3,
+    pending: [],
     hidden: [{ name: 'Di', katas: [] }],
     awaitingReview: [{ name: 'Ada', katas }],
     awaitingVerdict: [

@@ -5,7 +5,7 @@ import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { database } from '../database.ts';
 
 export interface LearnerGrades {
-  /** One per set kata. */
+  /** One per set kata, or per exam if the learner shares no more. */
   grades: readonly Grade[];
   /** The IANA name of the cohort's zone. */
   zone: string;
@@ -15,5 +15,5 @@ export interface LearnerGrades {
 export async function selectLearnerGrades({ id, cohort }: LearnerPlace): Promise<LearnerGrades | null> {
   const { course, learners } = await readGrades(database(), cohort.id, [id]);
   const learner = learners.get(id);
-  return learner ? { grades: learner.grades, zone: course.zone } : null;
+  return learner ? { grades: learner.grades.filter(({ hidden }) => !hidden), zone: course.zone } : null;
 }

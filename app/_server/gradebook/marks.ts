@@ -1,4 +1,6 @@
 /** What a gradebook says beside a grade, and when it gives a platform no score. Pure. */
+import { totalOf } from '#content/course/points.ts';
+import type { Pending } from '#content/course/pending.ts';
 import { latenessOf } from '#content/course/due.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
@@ -16,20 +18,49 @@ const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
 
 /** Whether the learner has no points yet, but still had time at `atMs`. */
 export const stillHasTime = (grade: Grade, atMs: number): boolean =>
-  hasNothing(grade) && grade.dueMs !== null && latenessOf(null, grade, atMs) === 'not-late';
+  hasNothing(grade) && !grade.exam && grade.dueMs !== null && latenessOf(null, grade, atMs) === 'not-late';
+
+/** Null if the figure could be too low, or is not the cohort's to see. */
+export const pointsOf = ({ points, pending, hidden }: Grade): number | null => (pending || hidden ? null : points);
+
+/** Whether it keeps its row from having a total. An exam that is still ahead does not, or no total would show all term. */
+export const isWithheld = (grade: Grade): boolean => pointsOf(grade) === null && grade.pending !== 'exam-ahead';
+
+export const exportedTotalOf = (grades: readonly Grade[]): number | null =>
+  grades.some(isWithheld) ? null : totalOf(grades);
+
+export const isStillExamined = ({ pending }: Grade): boolean => pending === 'attempt' || pending === 'window';
 
 /**
  * What a platform gets. Learners would see a 0 in their running grade, so it waits for the due time and the review.
- * Earned and adjusted points never wait: an empty cell could erase those of an earlier import.
+ * Earned and adjusted points wait for neither: an empty cell could erase those of an earlier import.
  */
 export function scoreOf(grade: Grade, atMs: number): number | null {
   const waits = stillHasTime(grade, atMs) || (hasNothing(grade) && grade.state === 'in-review');
-  return waits ? null : grade.points;
+  return waits ? null : pointsOf(grade);
+}
+
+const pendingMarks: Record<Pending, string> = {
+  verdict: 'awaiting a verdict',
+  'our-error': 'not judged because of an internal error',
+  attempt: 'exam in progress',
+  window: 'can still sit the exam',
+  'exam-ahead': 'exam not yet open',
+};
+
+function examMarksOf({ exam }: Grade): string[] {
+  if (exam?.state === 'missed') return ['absent'];
+  if (!exam?.sitting) return [];
+  const marks = exam.sitting > 1 ? ['resit'] : [];
+  if (exam.state === 'upcoming' || exam.state === 'due') marks.push('resit to come');
+  return marks;
 }
 
 /** No mark has a comma, which separates a row's notes. None quotes a reason, because files get passed on. */
 export function marksOf(grade: Grade): string[] {
-  const marks: string[] = [];
+  if (grade.hidden) return ['not shared'];
+  const marks = examMarksOf(grade);
+  if (grade.pending) marks.push(pendingMarks[grade.pending]);
   if (grade.adjusted === 'yes') marks.push('points adjusted');
   if (grade.adjusted === 'overtaken') marks.push(`points adjusted (later work would earn ${grade.earned})`);
   if (grade.adjustments.some(({ dueMs }) => dueMs !== null)) marks.push('personal due time');

@@ -10,7 +10,7 @@ import { wallDatesIn } from '#domain/cohort/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';
-import { awaitsReview, marksOf } from './marks.ts';
+import { awaitsReview, exportedTotalOf, marksOf, pointsOf } from './marks.ts';
 
 /** Spreadsheets know no time zones, so a date's UTC fields hold what the cohort's clocks showed. */
 export type PlainCell = string | number | Date | null;
@@ -37,17 +37,17 @@ export function plainColumns({ katas, zone, rows }: Gradebook): Column[] {
     {
       name: 'total',
       heading: `Total\nout of ${totalOf(katas)}`,
-      cellOf: (row) => (isGraded(row) ? totalOf(row.grades) : null),
+      cellOf: (row) => (isGraded(row) ? exportedTotalOf(row.grades) : null),
     },
     { name: 'note', heading: 'Note', cellOf: (row) => noteOf(row, clashes.get(row)) },
     ...katas.flatMap((set, index) => {
       const column = (name: string, heading: string, cellOf: (grade: Grade) => PlainCell): Column => ({
         name: `${set.kata.replaceAll('-', '_')}_${name}`,
         heading: `${titleOf(set)}\n${heading}`,
-        cellOf: (row) => (isGraded(row) ? cellOf(row.grades[index]!) : null),
+        cellOf: (row) => (isGraded(row) && !row.grades[index]!.hidden ? cellOf(row.grades[index]!) : null),
       });
       return [
-        column('points', `points out of ${set.points}`, ({ points }) => points),
+        column('points', `points out of ${set.points}`, pointsOf),
         column('met_at', `met (${zoneWords(zone)})`, ({ metMs }) => wallOf(metMs)),
         column('late', 'late', ({ lateness }) => lateWords[lateness]),
       ];

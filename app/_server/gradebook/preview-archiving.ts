@@ -23,6 +23,8 @@ export interface ArchivePreview {
   /** Their clock still runs, or the judge has not finished. */
   awaitingVerdict: Affected[];
   notYetDue: Affected[];
+  /** Their cells would stay empty. */
+  pending: Affected[];
 }
 
 export interface RestorePreview {
@@ -47,8 +49,10 @@ export async function previewArchiving(actor: Actor, cohortId: string, archived:
 async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): Promise<ArchivePreview> {
   const onEarlierTerms = new Set(cohort.members.filter(({ gradesStay }) => !gradesStay).map(({ id }) => id));
   const graded = rows.filter(isGraded);
-  const hidden = graded.filter(({ id }) => onEarlierTerms.has(id));
-  const kept = graded.filter(({ id }) => !onEarlierTerms.has(id));
+  const hidden = graded.filter(
+    ({ id, grades }) => onEarlierTerms.has(id) && grades.some((one) => !one.hidden && !one.exam?.attempt),
+  );
+  const kept = graded.filter(({ id, grades }) => !onEarlierTerms.has(id) || grades.some(({ exam }) => exam?.attempt));
   const unfinished = await readUnfinished(cohort.id);
   return {
     kind: 'archive',
@@ -57,9 +61,10 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
     awaitingReview: affectedAmong(graded, awaitsReview),
     awaitingVerdict: affectedAmong(
       graded,
-      ({ kata, state, adjusted }, { id }) =>
-        state !== 'met' && adjusted === 'no' && (unfinished.get(id)?.includes(kata) ?? false),
+      ({ kata, state, adjusted, exam, hidden: isHidden }, { id }) =>
+        !exam && !isHidden && state !== 'met' && adjusted === 'no' && (unfinished.get(id)?.includes(kata) ?? false),
     ),
+    pending: affectedAmong(kept, ({ pending }) => pending !== undefined),
     notYetDue: affectedAmong(kept, (grade, { left }) => !left && stillHasTime(grade, atMs)),
   };
 }

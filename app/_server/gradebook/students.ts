@@ -32,7 +32,7 @@ export async function listStudents({ id: cohortId, members, former }: CohortDeta
   const formerIds = new Set(former.map(({ id }) => id));
   const learners = known
     .filter(({ role, removed }) => role === 'learner' && !removed)
-    .map(({ id, name, email, shares }): Enrolled => {
+    .map(({ id, name, email, shares, examined }): Enrolled => {
       const invited = byAccount.get(id)?.[0];
       return {
         id,
@@ -45,7 +45,7 @@ export async function listStudents({ id: cohortId, members, former }: CohortDeta
         offRoster: invitations.length > 0 && invited?.unlistedAt !== null,
         invited: invited !== undefined,
         left: formerIds.has(id),
-        ...(shares ? { accountId: id } : { ungraded: 'not shared' }),
+        ...(shares || examined ? { accountId: id } : { ungraded: 'not shared' }),
       };
     });
   const knownIds = new Set<string | null>(known.map(({ id }) => id));

@@ -1,14 +1,14 @@
 'use server';
 /** The server actions for completion records on the standing page. */
-import { currentActor } from '../session/session.ts';
+import { currentCaller } from '../session/session.ts';
 import { makeRecord, withdrawRecord, type RecordMade, type RecordWithdrawn } from './make-record.ts';
 
 /** Creates the actor's record, unless they already have a valid one. */
 export async function makeOwnRecord(): Promise<RecordMade> {
-  return makeRecord(await currentActor());
+  return makeRecord(await currentCaller());
 }
 
 /** Withdraws the record with this token, if it is the actor's. */
 export async function withdrawOwnRecord(token: unknown): Promise<RecordWithdrawn> {
-  return withdrawRecord(await currentActor(), token);
+  return withdrawRecord(await currentCaller(), token);
 }

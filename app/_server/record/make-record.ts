@@ -1,4 +1,5 @@
 /** Creates and withdraws a learner's completion record. */
+import type { Caller } from '../session/caller.ts';
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import { countInWords } from '#content/standing/count-in-words.ts';
@@ -22,7 +23,7 @@ export type RecordMade =
 /**
  * Snapshots the current standing. Refuses unless all five requirements are met. Two concurrent calls create one record.
  */
-export const makeRecord = (learner: Actor | null): Promise<RecordMade> =>
+export const makeRecord = (learner: Caller): Promise<RecordMade> =>
   answerJson({ schema: z.undefined(), limit: 'records', act: issue }, learner, undefined);
 
 async function issue(learner: Actor): Promise<RecordMade> {
@@ -63,7 +64,7 @@ const listReviewers = (reading: Prisma.TransactionClient, learnerId: string): Pr
 export type RecordWithdrawn = { kind: 'withdrawn' } | Refused;
 
 /** Withdraws a record permanently, and its link then says so. Withdrawing it again succeeds and changes nothing. */
-export const withdrawRecord = (learner: Actor | null, token: unknown): Promise<RecordWithdrawn> =>
+export const withdrawRecord = (learner: Caller, token: unknown): Promise<RecordWithdrawn> =>
   answerJson({ schema: z.string().regex(/^[\w-]{1,100}$/), invalid: missing.record, act: withdraw }, learner, token);
 
 async function withdraw(learner: Actor, token: string): Promise<RecordWithdrawn> {

@@ -14,7 +14,7 @@ import { readTries } from './tries.ts';
 
 /**
  * By account id, for those of `ids` who have grades in the cohort. A former member has neither tries nor attempts here,
- * because those would tell of later work. The caller must have checked the policy.
+ * because those would tell of later work. Nor has a learner who shares only exams. The caller must have checked the policy.
  */
 export async function listLearnerFacts(
   cohortId: string,
@@ -37,12 +37,12 @@ export async function listLearnerFacts(
 }
 
 function factsOf(
-  { grades, work, leftMs }: GradedLearner,
+  { grades, work, leftMs, examsOnly }: GradedLearner,
   { activeMs, unended }: ActivityRow,
   katas: readonly Tried[],
   at: Date,
 ): Activity {
-  if (leftMs !== null) return { grades, work, katas: [], open: [], seenAt: null };
+  if (leftMs !== null || examsOnly) return { grades, work, katas: [], open: [], seenAt: null };
   const seenMs = Math.max(activeMs ?? -Infinity, ...katas.map(({ triedAt }) => triedAt.getTime()), latestMs(work));
   return {
     grades,

@@ -1,5 +1,6 @@
 // @slow
 /** What a regrade does to grades. Its judge is scripted: regrade.database.test.ts has the real one. */
+import { storeExam } from '#server/testing/exam.ts';
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it, vi } from 'vitest';
 import SubmissionPage from '#app/(learn)/submissions/[id]/page.tsx';
@@ -211,4 +212,15 @@ it('a verdict with a conversation on a step keeps all but its stages', async () 
   expect(await pointsIn(cohort)).toBe(4);
   expect(await pageOf(id)).toContain('Only the stages are new');
   expect(await preview(holding(2))).toMatchObject({ judged: 0, staged: [] });
+});
+
+it('a regrade raises an exam’s points, even after the standard’s limit and for a learner who never shared', async () => {
+  await stored(error, 20);
+  await storeExam(cohort, { points: 10 });
+  const sitting = { examCohortId: cohort, sitting: 1, sessionId: randomUUID(), standardDeadlineAt: startedAt };
+  await database().attempt.update({ where: { id: attempt }, data: sitting });
+  await database().membership.updateMany({ where: { cohortId: cohort }, data: { sharesSince: null } });
+  await regrade(holding(3));
+  expect(await pointsIn(cohort)).toBe(6);
+  expect((await logOf(cohort)).join()).toMatch(/from 0 to 6/);
 });

@@ -51,6 +51,7 @@ export function requestOf(
 
 /** The server's own checks, made here first so that the dialog can point at the field. */
 export function faultOf(request: TypedAdjustment, kata: KataChoice): AdjustmentFault | null {
+  if (kata.exam && request.points.trim() === '') return { field: 'points', message: 'Enter the points.' };
   const parsed = adjustmentSchema.safeParse(request);
   if (parsed.success) return misfitOf(parsed.data, kata);
   const { path, message } = parsed.error.issues[0]!;

@@ -29,9 +29,11 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
       <tr>
         <SortHead column="name" title="Learner" {...head} />
         {columns.map((column, index) => {
-          const { id, title, due, points } = column;
+          const { id, title, due, points, isExam } = column;
           const met = shared.filter((work) => work.cells[index]!.state === 'met').length;
-          const when = due && `due ${wallWords(due.wall, new Date(nowMs).toISOString())} ${placeOf(timeZone)}`;
+          const when =
+            due &&
+            `${isExam ? 'exam until' : 'due'} ${wallWords(due.wall, new Date(nowMs).toISOString())} ${placeOf(timeZone)}`;
           const hint = [column.hint, !column.counts && 'optional', when].filter(Boolean).join(', ');
           return (
             <SortHead key={id} column={id} title={title} hint={hint} {...head}>
@@ -43,7 +45,9 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
                 <span className="sr-only"> met it</span>
               </span>
               <span className="board-due">{counted(points, 'point')}</span>
-              {hasDues && <span className="board-due">{due ? `due ${shortDay(due.wall)}` : '\u00a0'}</span>}
+              {hasDues && (
+                <span className="board-due">{due ? `${isExam ? 'exam' : 'due'} ${shortDay(due.wall)}` : '\u00a0'}</span>
+              )}
             </SortHead>
           );
         })}

@@ -1,4 +1,6 @@
 /** A learner's row on the board. On a phone its cells lie below their name. */
+import { hasNotStarted } from './board-view.ts';
+import { roomAddress } from '#server/room/address.ts';
 import { memo } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { BoardCell, BoardColumn, BoardRow as Row } from '#server/board/board.ts';
@@ -9,6 +11,8 @@ import { agoText, cellWords, shownState } from './cell-words.ts';
 
 /** What all rows have in common. */
 export interface RowLayout {
+  /** The cohort's id. */
+  cohort: string;
   columns: readonly BoardColumn[];
   /** How many columns count. */
   needed: number;
@@ -35,7 +39,7 @@ export const BoardRow = memo(PlainRow, ({ row: before, ...old }, { row, ...next 
 
 const agoOf = ({ work }: Row, nowMs: number): string => (work === null ? '' : agoText(work.seenMs, nowMs));
 
-function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabbable }: BoardRowProps) {
+function PlainRow({ row, layout: { cohort, columns, needed, points }, href, nowMs, tabbable }: BoardRowProps) {
   const { name, left, work } = row;
   const [reason, ...others] = work?.stuck ?? [];
   const ago = agoOf(row, nowMs);
@@ -70,7 +74,12 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
       ) : (
         <>
           {columns.map((column, index) => (
-            <KataCell key={column.id} column={column} cell={work.cells[index]!} />
+            <KataCell
+              key={column.id}
+              column={column}
+              cell={work.cells[index]!}
+              href={column.isExam && `${roomAddress(cohort, column.kata)}/${row.id}`}
+            />
           ))}
           <td className="num board-met" data-stop="met" tabIndex={-1}>
             {work.met === needed ? <b>{work.points}</b> : work.points}
@@ -78,7 +87,7 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
           </td>
           <td className="num board-seen" data-stop="seen" tabIndex={-1}>
             {ago === '' ? (
-              !left && <span className="wide:hidden">not started</span>
+              hasNotStarted(row) && <span className="wide:hidden">not started</span>
             ) : (
               <>
                 {ago}
@@ -92,10 +101,25 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
   );
 }
 
-function KataCell({ cell, column }: { cell: BoardCell; column: BoardColumn }) {
+interface KataCellProps {
+  cell: BoardCell;
+  column: BoardColumn;
+  /** An exam's cell opens the learner's marking page instead of their own. */
+  href: string | undefined;
+}
+
+function KataCell({ cell, column, href }: KataCellProps) {
+  if (cell.hidden)
+    return (
+      <td className="board-cell" data-stop={column.id} tabIndex={-1}>
+        <div data-kata={column.title}>
+          <small>not shared</small>
+        </div>
+      </td>
+    );
   const { points, time, tries, warning, note, spoken } = cellWords(cell, column);
   return (
-    <td className="board-cell" data-stop={column.id} tabIndex={-1}>
+    <td className="board-cell" data-stop={column.id} data-href={href} tabIndex={-1}>
       <div aria-hidden="true" title={spoken} data-kata={column.title}>
         <CellGlyph state={shownState(cell)} lateness={cell.lateness} />
         {points && <b>{points}</b>}

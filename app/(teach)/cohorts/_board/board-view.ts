@@ -60,7 +60,8 @@ export function inSection(rows: readonly BoardRow[], section: string): readonly 
   return own.length > 0 ? own : rows;
 }
 
-export const hasNotStarted = ({ left, work }: BoardRow): boolean => !left && work?.seenMs === null;
+export const hasNotStarted = ({ left, examsOnly, work }: BoardRow): boolean =>
+  !left && !examsOnly && work?.seenMs === null;
 
 function filtersOf(columns: readonly BoardColumn[]): Record<Show, (row: BoardRow) => boolean> {
   const needed = columns.filter(({ counts }) => counts).length;
@@ -119,6 +120,7 @@ function rankOf({ work }: BoardRow, by: string, index: number): readonly number[
   if (by === 'seen') return [work.seenMs === null ? 0 : -work.seenMs];
   const cell = work.cells[index];
   if (cell === undefined) return [];
+  if (cell.hidden) return null;
   return [-cell.points, stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, stageRank(cell), -cell.tries];
 }
 

@@ -57,6 +57,7 @@ export interface CellWords {
 }
 
 export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points' | 'stages'>): CellWords {
+  if (cell.exam) return examCellWords(cell, cell.exam, column.points);
   const { state, adjusted, missing, bestMs, tries, pasted, lateness } = cell;
   const shown = shownState(cell);
   const points = adjusted !== 'no' ? `${cell.points}*` : shown === 'open' ? '' : `${cell.points}`;
@@ -82,6 +83,21 @@ export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points' | 
       holds && 'all stages hold',
       shown !== 'open' && missing.length > 0 && `needs ${missingWords(missing)}`,
     ),
+  };
+}
+
+function examCellWords(
+  { points, adjusted }: BoardCell,
+  { words, hasPoints }: NonNullable<BoardCell['exam']>,
+  outOf: number,
+): CellWords {
+  return {
+    points: hasPoints ? `${points}${adjusted === 'no' ? '' : '*'}` : '',
+    time: '',
+    tries: '',
+    warning: listed(adjusted === 'overtaken' && 'now earns more'),
+    note: words,
+    spoken: listed(`exam: ${words}`, hasPoints && `${points} of ${counted(outOf, 'point')}`, adjustedWords[adjusted]),
   };
 }
 

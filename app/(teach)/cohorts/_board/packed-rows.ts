@@ -12,7 +12,15 @@ type Result = Omit<BoardCell, 'tries' | 'bestMs'>;
 type Cell = [result: number, tries: number, bestMs?: number];
 type Work = [cells: Cell[], met: number, points: number, seenMs: number | null, ...stuck: number[]];
 /** Zero stands for false. */
-type Row = [id: string, name: string, section: number, left: number, atWork: number, work: Work | null];
+type Row = [
+  id: string,
+  name: string,
+  section: number,
+  left: number,
+  atWork: number,
+  examsOnly: number,
+  work: Work | null,
+];
 
 interface Packed {
   rows: Row[];
@@ -32,8 +40,19 @@ function distinct<Value>(keyOf: (value: Value) => string | null) {
   return { values, placeOf };
 }
 
-const keyOfResult = ({ state, points, adjusted, missing, lateness, have, pasted, stage }: Result): string =>
-  `${state} ${points} ${adjusted} ${missing.join()} ${lateness} ${have} ${pasted} ${stage}`;
+const keyOfResult = ({
+  state,
+  points,
+  adjusted,
+  missing,
+  lateness,
+  have,
+  pasted,
+  stage,
+  hidden,
+  exam,
+}: Result): string =>
+  `${state} ${points} ${adjusted} ${missing.join()} ${lateness} ${have} ${pasted} ${stage} ${hidden} ${exam?.words} ${exam?.hasPoints}`;
 
 export function packRows(rows: readonly BoardRow[]): string {
   const results = distinct<BoardCell>(keyOfResult);
@@ -41,12 +60,13 @@ export function packRows(rows: readonly BoardRow[]): string {
   const sections = distinct<BoardRow['section']>((section) => section);
   const packCell = (cell: BoardCell): Cell =>
     cell.bestMs === null ? [results.placeOf(cell), cell.tries] : [results.placeOf(cell), cell.tries, cell.bestMs];
-  const packed = rows.map(({ id, name, section, left, atWork, work }): Row => [
+  const packed = rows.map(({ id, name, section, left, atWork, examsOnly, work }): Row => [
     id,
     name,
     sections.placeOf(section),
     Number(left),
     Number(atWork),
+    Number(examsOnly === true),
     work && [work.cells.map(packCell), work.met, work.points, work.seenMs, ...work.stuck.map(reasons.placeOf)],
   ]);
   return JSON.stringify({
@@ -60,8 +80,21 @@ export function packRows(rows: readonly BoardRow[]): string {
 export function unpackRows(text: string): BoardRow[] {
   const { rows, results, reasons, sections } = JSON.parse(text) as Packed;
   const unpackCell = ([result, tries, bestMs]: Cell): BoardCell => {
-    const { state, points, adjusted, missing, lateness, have, pasted, stage } = results[result]!;
-    return { state, points, adjusted, missing, lateness, have, pasted, stage, tries, bestMs: bestMs ?? null };
+    const { state, points, adjusted, missing, lateness, have, pasted, stage, hidden, exam } = results[result]!;
+    return {
+      state,
+      points,
+      adjusted,
+      missing,
+      lateness,
+      have,
+      pasted,
+      stage,
+      hidden,
+      exam,
+      tries,
+      bestMs: bestMs ?? null,
+    };
   };
   const unpackWork = ([cells, met, points, seenMs, ...stuck]: Work): BoardWork => ({
     cells: cells.map(unpackCell),
@@ -70,12 +103,13 @@ export function unpackRows(text: string): BoardRow[] {
     seenMs,
     stuck: stuck.map((place) => reasons[place]!),
   });
-  return rows.map(([id, name, section, left, atWork, work]) => ({
+  return rows.map(([id, name, section, left, atWork, examsOnly, work]) => ({
     id,
     name,
     section: sections[section] ?? null,
     left: left === 1,
     atWork: atWork === 1,
+    examsOnly: examsOnly === 1 || undefined,
     work: work && unpackWork(work),
   }));
 }

@@ -4,7 +4,7 @@ import type { ArchivePreview, RestorePreview } from '#server/gradebook/preview-a
 import { PointChanges } from '#ui/grade/point-changes.tsx';
 import { AffectedNote } from './affected-note.tsx';
 
-export function IfArchived({ kept, hidden, awaitingReview, awaitingVerdict, notYetDue }: ArchivePreview) {
+export function IfArchived({ kept, hidden, awaitingReview, awaitingVerdict, notYetDue, pending }: ArchivePreview) {
   return (
     <>
       {kept > 0 && (
@@ -17,6 +17,9 @@ export function IfArchived({ kept, hidden, awaitingReview, awaitingVerdict, notY
       </AffectedNote>
       <AffectedNote people={awaitingReview}>A review could still raise their points:</AffectedNote>
       <AffectedNote people={awaitingVerdict}>They’re in a timed attempt, or waiting for a verdict:</AffectedNote>
+      <AffectedNote people={pending}>
+        These points await an exam or a verdict. They’ll stay empty in every file:
+      </AffectedNote>
       <AffectedNote people={notYetDue}>
         These katas aren’t due yet. They’ll stay at 0 points, with no score in the platforms’ files:
       </AffectedNote>

@@ -5,7 +5,7 @@ import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { isGraded, type Gradebook, type GradebookRow, type Ungraded } from '#server/gradebook/gradebook.ts';
-import { marksOf, stillHasTime } from '#server/gradebook/marks.ts';
+import { exportedTotalOf, marksOf, pointsOf, stillHasTime } from '#server/gradebook/marks.ts';
 import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import './final-grades.css';
@@ -56,10 +56,10 @@ function Row({ row, katas, atMs }: { row: GradebookRow; katas: number; atMs: num
       </th>
       {isGraded(row) ? (
         <>
-          <td className="font-semibold">{totalOf(row.grades)}</td>
+          <td className="font-semibold">{exportedTotalOf(row.grades)}</td>
           {row.grades.map((grade) => (
             <td key={grade.kata}>
-              {grade.points} <Marks marks={[...marksOf(grade), timingOf(grade, atMs)]} />
+              {pointsOf(grade)} <Marks marks={[...marksOf(grade), timingOf(grade, atMs)]} />
             </td>
           ))}
         </>

@@ -6,6 +6,11 @@ import { GradebookCaveats } from './gradebook-caveats.tsx';
 
 function wordsFor(some: Partial<Caveats>): string {
   const caveats = {
+    awaitingVerdict: [],
+    hitByError: [],
+    stillExamined: [],
+    examsOnly: [],
+    absent: [],
     awaitingReview: [],
     lackingWriting: [],
     overtaken: [],
@@ -22,6 +27,9 @@ it('the export warns of each gap in the grades, even if it affects one learner',
   expect(wordsFor({})).toBe('');
   const ada = [{ name: 'Ada', katas: ['Clocks', 'Raft'] }];
   expect(wordsFor({ awaitingReview: ada })).toBe('They lack only a review for more points: Ada: Clocks, Raft');
+  for (const gap of ['awaitingVerdict', 'hitByError', 'stillExamined', 'examsOnly'])
+    expect(wordsFor({ [gap]: ada })).toMatch(/are empty.* Ada/);
+  expect(wordsFor({ absent: ada })).toContain('get 0 for it: Ada');
   expect(wordsFor({ lackingWriting: ada })).toContain('only a sentence or a revision: Ada');
   expect(wordsFor({ overtaken: ada })).toContain('more than their adjusted points: Ada');
   expect(wordsFor({ left: [{ name: 'Ada', katas: [] }] })).toMatch(/keep their grades: Ada$/);

@@ -34,6 +34,18 @@ export function GradebookCaveats({ checked }: { checked: Checked | null }) {
 function Named({ caveats }: { caveats: Caveats }) {
   return (
     <>
+      <AffectedNote people={caveats.hitByError}>
+        The judge failed on their work, so their points and total are empty. If that lasts, adjust the points or ask the
+        operator to regrade:
+      </AffectedNote>
+      <AffectedNote people={caveats.awaitingVerdict}>
+        They’re waiting for a verdict, so their points and total are empty. Export again shortly:
+      </AffectedNote>
+      <AffectedNote people={caveats.stillExamined}>
+        They’re writing an exam or can still start it, so its points and their total are empty:
+      </AffectedNote>
+      <AffectedNote people={caveats.absent}>They were absent from an exam, and get 0 for it:</AffectedNote>
+      <AffectedNote people={caveats.examsOnly}>They share only their exams, so these points are empty:</AffectedNote>
       <Clashes clashes={caveats.clashes} />
       <AffectedNote people={caveats.awaitingReview}>They lack only a review for more points:</AffectedNote>
       <AffectedNote people={caveats.lackingWriting}>They lack only a sentence or a revision:</AffectedNote>

@@ -1,6 +1,8 @@
 /** A learner, as their instructors see them. */
+import { roomAddress } from '#server/room/address.ts';
+import { selectOptionalLastExam } from '#server/gradebook/last-exam.ts';
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
 import { selectLearnerSheet } from '#server/learner/sheet.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
@@ -25,7 +27,10 @@ export async function generateMetadata({ params }: LearnerPageProps): Promise<Me
 export default async function LearnerPage({ params, searchParams }: LearnerPageProps) {
   const [{ id: cohort, account }, given, actor] = await Promise.all([params, searchParams, requireTeacher()]);
   const place = await selectOptionalPlace(actor, cohort, account);
-  if (place === null) notFound();
+  if (place === null) {
+    const exam = await selectOptionalLastExam(actor, cohort, account);
+    return exam === null ? notFound() : redirect(`${roomAddress(cohort, exam)}/${account}`);
+  }
   const query = readQuery(given);
   const [sheet, { previous, next, place: placeInList }] = await Promise.all([
     selectLearnerSheet(actor, place),

@@ -38,7 +38,8 @@ function Line({ submission }: { submission: SubmissionItem }) {
       <span className="min-w-0 grow">
         <Link href={`/submissions/${id}`}>{titleOf(submission)}</Link> {part !== null && partOnly(part)}
         <span className="block text-12 text-ink-2">
-          {modeNames[attempt.mode]}, attempt {attempt.number}, after {spanText(usedMs)}
+          {attempt.standardDeadlineAt ? 'Exam' : modeNames[attempt.mode]}, attempt {attempt.number}, after{' '}
+          {spanText(usedMs)}
           {!inTime(attempt, at) && ', in overtime'}
         </span>
       </span>

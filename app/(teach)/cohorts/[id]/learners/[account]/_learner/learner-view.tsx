@@ -1,4 +1,5 @@
 /** Everything about one learner. The printed page has their standing, attempts and texts. */
+import { selectLearnerGrades } from '#server/gradebook/learner-grades.ts';
 import type { ReactNode } from 'react';
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { findKata } from '#content/catalogue.ts';
@@ -42,6 +43,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
   const { attempts, writings, work, kept, hidden, titles } = sheet;
   const time = now();
   const open = openAttempts(attempts, work !== null, time, titles);
+  const exams = !work && !kept && place.hasSat ? await selectLearnerGrades(place) : null;
   const texts = <TextsPanel writings={writings} titles={titles} />;
   return (
     <main id="main" tabIndex={-1} className="page learner outline-none">
@@ -79,6 +81,11 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         )}
         {!work && !kept && place.reads && texts}
       </div>
+      {exams && (
+        <aside className="learner-side" aria-label="Exams">
+          <CoursePanel place={place} course={exams} hidden={hidden} submissions={[]} nowMs={time.getTime()} />
+        </aside>
+      )}
       {kept && (
         <aside className="learner-side" aria-label="Grades and written work">
           {kept.course && (

@@ -4,7 +4,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 
-export function NotShared({ place: { name, own, cohort } }: { place: LearnerPlace }) {
+export function NotShared({ place: { name, own, cohort, hasSat } }: { place: LearnerPlace }) {
   return (
     <div className="note max-w-[68ch]" data-not-shared>
       <EyeOff {...smallIcon} />
@@ -20,7 +20,7 @@ export function NotShared({ place: { name, own, cohort } }: { place: LearnerPlac
             share more. You can see
           </>
         )}{' '}
-        submitted written work and any attempt that’s currently open.
+        {hasSat && 'this cohort’s exams, '}submitted written work and any attempt that’s currently open.
       </p>
     </div>
   );

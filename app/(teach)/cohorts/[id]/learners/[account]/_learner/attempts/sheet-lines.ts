@@ -58,6 +58,7 @@ export function lineOf(attempt: SheetAttempt, now: Date, titles?: IncidentTitles
     title: findKata(kata)?.title ?? kata,
     about: [
       incident === null ? `attempt ${number}` : incidentInSentence(incident, titles),
+      attempt.standardDeadlineAt && 'exam',
       mode !== 'timed' && modeNames[mode].toLowerCase(),
       pass?.part && partOnly(pass.part),
     ]

@@ -1,4 +1,6 @@
 /** A learner's points in each kata that their cohort has set, and what they rest on. */
+import { roomAddress } from '#server/room/address.ts';
+import { examWords } from '#content/course/exam-words.ts';
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import { totalOf } from '#content/course/points.ts';
@@ -70,7 +72,7 @@ interface GradeLineProps extends Pick<CoursePanelProps, 'place' | 'submissions' 
 }
 
 function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) {
-  const { state, points, outOf, missing, shares, dueMs, movedMinutes, submittedMs, lateness } = grade;
+  const { state, points, outOf, missing, shares, dueMs, movedMinutes, submittedMs, lateness, exam, pending } = grade;
   const { glyph, word } = states[state];
   return (
     <li>
@@ -81,18 +83,26 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
         <p className="flex justify-between gap-2 text-13">
           {titleOf(grade)}
           <span className="num whitespace-nowrap">
-            <b>{points}</b> <span className="text-ink-3">of {outOf}</span>
+            <b>{exam && pending && points === 0 ? '–' : points}</b> <span className="text-ink-3">of {outOf}</span>
           </span>
         </p>
         <p>
-          <span className={`mr-1 ${state === 'met' ? 'text-ai' : 'text-ink-2'}`}>{word}</span>{' '}
+          <span className={`mr-1 ${state === 'met' ? 'text-ai' : 'text-ink-2'}`}>
+            {exam ? `Exam: ${examWords(exam, grade)}` : word}
+          </span>{' '}
           {lateWords[lateness] && <span className="tag tag-ochre font-medium">{lateWords[lateness]}</span>}
         </p>
+        {!exam && pending && <p className="text-ink-2">A submission has no verdict yet, and may earn more</p>}
+        {exam?.attempt && !place.own && (
+          <p className="print:hidden">
+            <Link href={`${roomAddress(place.cohort.id, grade.kata)}/${place.id}`}>Mark the exam</Link>
+          </p>
+        )}
         {shares && grade.earned > 0 && state !== 'met' && <SharesLine shares={shares} submissions={submissions} />}
         {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(missing)}</p>}
         {dueMs !== null && (
           <p className="text-ink-3">
-            Due {when(dueMs)}
+            {exam ? 'Window until' : 'Due'} {when(dueMs)}
             {movedMinutes > 0 && `, including ${counted(movedMinutes, 'extra minute')}`}
           </p>
         )}

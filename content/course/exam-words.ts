@@ -1,0 +1,19 @@
+/** Names how far an exam's grade has got, alike on a cohort's board and a learner's page. Pure, and shared with the browser. */
+import type { ExamBasis } from './exam-credit.ts';
+import type { Grade } from './grade.ts';
+
+export function examWords({ state, sitting }: ExamBasis, { pending }: Pick<Grade, 'pending'>): string {
+  if (pending === 'verdict') return 'being judged';
+  if (pending === 'our-error') return 'judge’s error';
+  switch (state) {
+    case 'upcoming':
+    case 'due':
+      return sitting === null ? 'not started' : 'resit to come';
+    case 'running':
+      return 'writing';
+    case 'sat':
+      return sitting === 1 ? 'sat' : 'resat';
+    case 'missed':
+      return 'absent';
+  }
+}
