@@ -40,7 +40,8 @@ export async function readKataTexts(slug: string): Promise<KataTexts> {
 
 /** A kata's prompt and hints in one language's words. `slug` must be in the catalogue. */
 export function textsIn(language: Language, slug: string, { prompt, hints }: Worded): Worded {
-  const key = `${slug} ${language}`;
+  // An exam may come without its hints.
+  const key = `${slug} ${language} ${hints.length}`;
   if (worded.has(key)) return worded.get(key)!;
   const vocabulary = readVocabulary(folderOf(slug), language, 'texts');
   const texts = { prompt: translate(prompt, vocabulary), hints: hints.map((hint) => translate(hint, vocabulary)) };

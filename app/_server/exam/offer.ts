@@ -54,7 +54,7 @@ export async function selectOptionalTrial(actor: Actor, cohortId: unknown, kata:
   const role = (await listOwnMemberships(actor.id)).find(({ id }) => id === cohortId.toLowerCase())?.role ?? null;
   if (role === 'learner' || mayManageCohort(actor, role).kind === 'denied') return null;
   const cohort = await database().cohort.findFirst({
-    where: { id: cohortId, closedAt: null },
+    where: { id: cohortId, archivedAt: null },
     select: { id: true, name: true },
   });
   if (cohort === null) return null;
@@ -62,10 +62,8 @@ export async function selectOptionalTrial(actor: Actor, cohortId: unknown, kata:
   return terms && { ...terms, kind: 'trial', cohort, extraMinutes: 0, closes: null, readMs: now().getTime() };
 }
 
-/** The exam that one of the actor's attempts tried, if it was a trial. Costs a learner no query. */
+/** The exam that one of the actor's trials tried. Null if they can no longer try it. */
 export async function selectOptionalTried(actor: Actor, attempt: string): Promise<ExamOffer | null> {
-  const manages = actor.operator || (await listOwnMemberships(actor.id)).some(({ role }) => role === 'instructor');
-  if (!manages) return null;
   const row = await database().attempt.findFirst({ where: { id: attempt, accountId: actor.id, sitting: null } });
   return row && selectOptionalTrial(actor, row.examCohortId, row.kata);
 }

@@ -70,13 +70,10 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const shown = texts.kind === 'shown' ? texts : null;
   const opening = workOf(kata, { ...work, language: language ?? work.language });
   const languages = [opening.language, cookieStore.get(textsCookie)?.value];
-  const hintsOff = attempt?.exam?.hintsOff ?? false;
-  const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory', hintsOff });
+  const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory' });
   const starters = opening.language && carried[opening.language]?.starters;
   return (
-    <RuleGuideProvider
-      guide={shown && { kata: kata.slug, rules: guidedRules(hintsOff ? { ...shown, hints: [] } : shown) }}
-    >
+    <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown) }}>
       <Workbench
         account={actor.id}
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}

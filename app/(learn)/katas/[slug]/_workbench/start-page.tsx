@@ -37,8 +37,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
   const { kata, attempts, onward, asked, stakes } = page;
   const start = useStart(page.account, attempts, workbench.controls, page.actions);
   // After an exam, its result comes before anything that the standard asks for.
-  const sat = stakes.some(({ exam }) => exam?.sat && exam.sat.attempt === attempts[0]?.id);
-  const afterExam = sat || page.trial !== null;
+  const afterExam = attempts[0]?.examKind !== undefined;
   // A link that asks for a mode has already chosen the next step.
   const step = asked.mode === null && !afterExam ? onward?.step : null;
   // The filled button stays with the form while this kata's points need another attempt.
@@ -107,11 +106,15 @@ function Texts({ texts }: { texts: RenderedTexts }) {
 }
 
 function LastExam({ page: { kata, attempts, onward, trial } }: { page: WorkbenchProps }) {
-  const { state, draftSubmitted, submissions } = attempts[0]!;
+  const { state, draftSubmitted, submissions, examKind } = attempts[0]!;
   const end = state.kind === 'ended' ? state.end : 'open';
   return (
     <p className="note mt-4 block" data-last={end}>
-      <b>{trial ? 'Your trial is over, and has no grade.' : 'Your exam is over, and the site is open again.'}</b>{' '}
+      <b>
+        {examKind === 'trial'
+          ? 'Your trial is over, and has no grade.'
+          : 'Your exam is over, and the site is open again.'}
+      </b>{' '}
       {end === 'expired' && `Time ran out${draftSubmitted ? ', and your last draft was submitted' : ''}. `}
       {submissions === 0 && 'No code was submitted. '}
       {trial ? (

@@ -33,9 +33,7 @@ export function useSubmissionList(page: WorkbenchProps, followed: Followed<Submi
   const missing = isRendered ? null : judged;
   const refreshedFor = useRef<string | null>(null);
 
-  const onList = useEffectEvent((all: Rows | null) => {
-    // The server hides nothing from an instructor's trial.
-    const rows = all && page.attempt?.exam ? all.filter(({ attempt }) => attempt === page.attempt?.id) : all;
+  const onList = useEffectEvent((rows: Rows | null) => {
     if (rows !== null) setFetched({ replaces: given, rows });
     const earns = followed?.state.kind === 'done' && mayRaise(page.stakes, page.attempt?.mode, followed.state.verdict);
     if (rows !== null && !earns && !outdatesPage(page, rows)) return;

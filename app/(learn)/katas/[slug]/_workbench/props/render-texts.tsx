@@ -12,16 +12,14 @@ interface Needs {
   languages: readonly unknown[];
   /** The signatures replace the starters. They do so even in overtime, which hides nothing. */
   fromMemory: boolean;
-  /** An exam may allow none. */
-  hintsOff: boolean;
 }
 
 /** A family shares one object, which React sends once. */
-export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory, hintsOff }: Needs): TextsByLanguage {
+export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory }: Needs): TextsByLanguage {
   const shown = seen.kind === 'shown' ? seen : null;
   const starters = shown && !fromMemory ? shown.starters : seen.signatures;
   const textsOf = (family: readonly Language[], first = family[0]!): FamilyTexts => ({
-    rendered: shown && render({ ...shown, ...textsIn(first, kata.slug, shown), ...(hintsOff && { hints: [] }) }, first),
+    rendered: shown && render({ ...shown, ...textsIn(first, kata.slug, shown) }, first),
     contract: shown?.contracts[first] ?? null,
     starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
   });

@@ -35,12 +35,12 @@ export async function selectContext(actor: Actor, kata: Kata, named: string | st
   const [newest] = attempts;
   // Only now, so that the points are never older than the verdict beside them.
   const [onward, stakes] = await Promise.all([selectOnward(actor, newest), listStakes(actor, kata.slug)]);
-  const trial = newest?.state.kind === 'ended' ? await selectOptionalTried(actor, newest.id) : null;
+  const trial = newest?.examKind === 'trial' ? await selectOptionalTried(actor, newest.id) : null;
   const teaches = needsNoPass(await listOwnMemberships(actor.id));
   return { texts, answer, attempts, extraMinutes, terms, onward, stakes, trial, teaches, canAsk: await canAsk(actor) };
 }
 
-/** Nothing but the exam's own attempt. It relies on no hiding, so a trial shows the same. */
+/** Nothing but the exam's own attempt. A trial shows the same, although it hides no work elsewhere. */
 export async function selectExamContext(
   actor: Actor,
   kata: Kata,

@@ -26,8 +26,7 @@ export async function selectShownIn(
   attempt: { id: string; kata: string },
   named: unknown,
 ): Promise<Shown> {
-  const all = await listSubmissions(actor, { kata: attempt.kata, limit: listedMax });
-  const own = all.filter((one) => one.attempt === attempt.id);
+  const own = await listSubmissions(actor, { kata: attempt.kata, attempt: attempt.id, limit: listedMax });
   return showAmong(actor, attempt.kata, own, own.find(({ id }) => id === named)?.id);
 }
 
