@@ -1,7 +1,8 @@
-/** A short fingerprint of everything that a cohort's page shows. The page changes only if the fingerprint does. */
+/** A short fingerprint of everything that a cohort's page and its exams' rooms show. They change only if it does. */
 import { now } from '#domain/clock.ts';
 import { mayManageCohort } from '../cohort/policy.ts';
 import { database } from '../database.ts';
+import { examPulse } from '../room/pulse.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 
@@ -25,6 +26,7 @@ interface Counts {
   requests: string;
   /** The entries in its log, which has every adjustment, change of the course or roster, departure and return. */
   changes: number;
+  exams: string;
 }
 
 /**
@@ -41,6 +43,7 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
   if (cohort === null || mayManageCohort(actor, cohort.memberships[0]?.role ?? null).kind === 'denied') return null;
   if (cohort.archivedAt !== null) return 'archived';
   const tick = Math.floor(now().getTime() / silenceMs);
+  const since = new Date(tick * silenceMs - recentMs);
   const [counts] = await database().$queryRaw<Counts[]>`
     with member as (select "accountId", role, "sharesSince" from "Membership" where "cohortId" = ${cohortId}::uuid and "leftAt" is null),
       learner as (select "accountId" from member where role = 'learner'),
@@ -48,7 +51,7 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
     select
       (select count(*) || '/' || count("sharesSince") || '/' || count(*) filter (where role = 'learner') from member) as members,
       (select count(*) from "Submission" join sharing using ("accountId")
-          where state in ('queued', 'running', 'done') and "createdAt" >= ${new Date(tick * silenceMs - recentMs)})::int
+          where state in ('queued', 'running', 'done') and "createdAt" >= ${since})::int
         - (select count(*) from "Submission" join sharing using ("accountId") where state in ('queued', 'running'))::int as judged,
       (select count(*)::int from "Attempt" join learner using ("accountId")) as attempts,
       (select count(*) || '/' || coalesce(sum(extract(epoch from "deadlineAt")), 0)
@@ -57,7 +60,8 @@ export async function selectOptionalPulse(actor: Actor, cohortId: string): Promi
       (select count(*)::int from "Review" r join "Writing" w on w.id = r."writingId" join learner using ("accountId")) as reviews,
       (select count(*) || '/' || coalesce(max(extract(epoch from "waitingSince")), 0)
         from "Conversation" where "cohortId" = ${cohortId}::uuid and "waitingSince" is not null) as requests,
-      (select count(*)::int from "Change" where "cohortId" = ${cohortId}::uuid) as changes`;
+      (select count(*)::int from "Change" where "cohortId" = ${cohortId}::uuid) as changes,
+      ${examPulse(cohortId, since, now().getTime())} as exams`;
   return [...Object.values(counts!), tick].join(' ');
 }
 
