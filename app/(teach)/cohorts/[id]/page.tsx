@@ -6,14 +6,17 @@ import { selectOptionalNotice } from '#server/announcement/queries.ts';
 import { selectFirstSteps } from '#server/board/first-steps.ts';
 import { selectOptionalPulse } from '#server/board/pulse.ts';
 import { selectOptionalBoard } from '#server/board/select-board.ts';
+import { readSyllabus } from '#server/board/syllabus.ts';
 import { selectOptionalCohort } from '#server/cohort/queries.ts';
 import { selectGradebook } from '#server/gradebook/select-gradebook.ts';
 import { countWaitingIn, requireTeacher } from '#server/review/teaching.ts';
+import { listRoomSummaries } from '#server/room/summaries.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { Checklist } from '#ui/controls/checklist.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { CohortWork } from '../_activity/cohort-work.tsx';
+import { ExamLines } from '../_activity/exam-lines.tsx';
 import { selectSide } from '../_activity/select-side.ts';
 import { Board } from '../_board/board.tsx';
 import { packRows } from '../_board/packed-rows.ts';
@@ -39,11 +42,12 @@ export default async function CohortPage({ params }: CohortPageProps) {
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);
   if (cohort === null || pulse === null) notFound();
-  const [board, side, waiting, notice] = await Promise.all([
+  const [board, side, waiting, notice, exams] = await Promise.all([
     selectOptionalBoard(actor, id),
     selectSide(actor, id),
     countWaitingIn(actor, id),
     cohort.archived ? null : selectOptionalNotice(cohort),
+    cohort.archived ? [] : readSyllabus(id).then(({ course }) => listRoomSummaries(id, course)),
   ]);
   const nowMs = now().getTime();
   const works = board !== null && !cohort.archived && board.rows.length > 0;
@@ -57,6 +61,7 @@ export default async function CohortPage({ params }: CohortPageProps) {
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
         <CohortHead cohort={cohort} notice={notice} waiting={waiting} hasFinalGrades={final?.kind === 'found'} />
+        <ExamLines cohort={id} exams={exams} nowMs={nowMs} />
         {notice && (
           <div className="mb-5">
             <NoticeLine from={cohort.name} notice={notice} />

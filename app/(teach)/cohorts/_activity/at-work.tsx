@@ -1,12 +1,12 @@
 'use client';
 /** Lists a cohort's open attempts with their time left, so that instructors can grant extra time. */
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { GrantMinutes } from './grant-minutes.tsx';
+import { TimeLeft, useServerTime } from './time-left.tsx';
 
 export interface AtWorkEntry {
   attempt: string;
@@ -64,28 +64,4 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
       )}
     </>
   );
-}
-
-function TimeLeft({ leftMs }: { leftMs: number }) {
-  const countdown = countdownAt(leftMs, Math.max(1, leftMs), 0);
-  const low = countdown.kind === 'over' || countdown.low;
-  return (
-    <span role="timer" className={`num ${low ? 'font-medium text-ochre' : ''}`}>
-      {timerText(countdown)}
-      <span className="sr-only"> left</span>
-    </span>
-  );
-}
-
-/** The server's time, updated each second: the time that it reported, plus the time since on a monotonic clock. */
-function useServerTime(saidMs: number): number {
-  const [time, setTime] = useState(saidMs);
-  useEffect(() => {
-    const began = performance.now();
-    const look = () => setTime(saidMs + performance.now() - began);
-    look();
-    const timer = setInterval(look, 1000);
-    return () => clearInterval(timer);
-  }, [saidMs]);
-  return time;
 }

@@ -1,0 +1,39 @@
+/** Sorts the room's learners into groups, with those who need an instructor first. Pure. */
+import { plain } from '#app/(teach)/cohorts/_board/board-view.ts';
+import type { Done, Writing } from '#server/room/place.ts';
+import type { RoomRow } from '#server/room/room-row.ts';
+
+export const groups = ['silent', 'writing', 'not-started', 'absent', 'done'] as const;
+export type Group = (typeof groups)[number];
+
+export const groupTitles: Record<Group, string> = {
+  silent: 'Silent',
+  writing: 'Writing',
+  'not-started': 'Not started',
+  absent: 'Absent',
+  done: 'Done',
+};
+
+export const groupOf = ({ place }: RoomRow): Group =>
+  place.kind === 'writing' && place.silentMs !== null ? 'silent' : place.kind;
+
+export type WritingRow = RoomRow & { place: Writing };
+export type DoneRow = RoomRow & { place: Done };
+
+export const isWriting = (row: RoomRow): row is WritingRow => row.place.kind === 'writing';
+export const canReopen = (row: RoomRow): row is DoneRow => row.place.kind === 'done' && row.place.isRecent;
+
+/** Each is empty for everyone. */
+export interface Filter {
+  section: string;
+  find: string;
+}
+
+type Person = Pick<RoomRow, 'name' | 'section'>;
+
+export function matching<One extends Person>(people: readonly One[], { section, find }: Filter): One[] {
+  const words = plain(find).split(/\s+/).filter(Boolean);
+  return people.filter(
+    (one) => (section === '' || one.section === section) && words.every((word) => plain(one.name).includes(word)),
+  );
+}

@@ -1,0 +1,84 @@
+'use client';
+/** One group of the room's learners, by name. Rows come and go, so each button only opens a dialog that names its learner. */
+import { useState } from 'react';
+import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { RoomRow } from '#server/room/room-row.ts';
+import type { Room } from '#server/room/select-room.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { canReopen, groupTitles, isWriting, type Group } from './groups.ts';
+import { LearnerName, nameOf } from './learner-name.tsx';
+import { Countdown } from './room-clock.tsx';
+import type { Asked } from './room-dialog.tsx';
+import { cautionWords, resultWords, stateWords } from './row-words.ts';
+
+interface Setting {
+  room: Room;
+  address: string;
+  clock: ZoneClock;
+  onAsk: (asked: Asked) => void;
+}
+
+/** More would push the next groups out of sight. */
+const firstRows = 20;
+
+export function LearnerGroup({ group, rows, ...setting }: Setting & { group: Group; rows: readonly RoomRow[] }) {
+  const [all, setAll] = useState(false);
+  if (rows.length === 0) return null;
+  return (
+    <section aria-labelledby={group}>
+      <div className="side-head">
+        <h2 id={group}>
+          {groupTitles[group]} <span className="font-normal text-ink-3">{rows.length}</span>
+        </h2>
+        {group === 'silent' && <span className="text-12 text-ink-3">no contact with their browser for a minute</span>}
+      </div>
+      <ul className="room-rows">
+        {(all ? rows : rows.slice(0, firstRows)).map((row) => (
+          <LearnerLine key={row.id} row={row} {...setting} />
+        ))}
+      </ul>
+      {rows.length > firstRows && (
+        <Button className="mt-2" aria-expanded={all} onClick={() => setAll(!all)}>
+          {all ? 'Show fewer' : `Show all ${rows.length}`}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+function LearnerLine({ row, room, address, clock, onAsk }: Setting & { row: RoomRow }) {
+  const name = <LearnerName row={row} />;
+  const caution = cautionWords(row, clock);
+  const state = stateWords(row, room.stages, clock);
+  const offer = (label: string, preposition: string, asked: Asked) => (
+    <Button look="ghost" aria-label={`${label} ${preposition} ${nameOf(row)}`} onClick={() => onAsk(asked)}>
+      {label}
+    </Button>
+  );
+  const window = { kind: 'window', account: row.id } as const;
+  return (
+    <li>
+      <p className="room-name">
+        <b>{row.sittings > 0 ? <Link href={`${address}/${row.id}`}>{name}</Link> : name}</b>{' '}
+        {row.section && <bdi className="ml-1 text-12 text-ink-3">{visibleText(row.section)}</bdi>}
+      </p>
+      <p className="room-state">
+        {caution && <span className="font-medium text-ochre">{caution}</span>}
+        {caution && state && ' · '}
+        {state}
+      </p>
+      <p className="room-figure">
+        {isWriting(row) ? <Countdown deadlineMs={row.place.deadlineMs} /> : resultWords(row, room.exam.points)}
+      </p>
+      <p className="room-offers">
+        {isWriting(row) && offer('Grant minutes', 'to', { kind: 'grant', rows: [row] })}
+        {canReopen(row) && offer('Reopen', 'for', { kind: 'reopen', row })}
+        {!isWriting(row) &&
+          !row.hasLeft &&
+          offer(row.place.kind === 'done' ? 'Allow a resit' : 'Another window', 'for', window)}
+      </p>
+    </li>
+  );
+}

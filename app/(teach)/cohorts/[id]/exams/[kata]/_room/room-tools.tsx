@@ -1,0 +1,63 @@
+'use client';
+/** The search, the choice of a section, and what an instructor does for everyone in that section. */
+import { NoticeButton } from '#app/(teach)/cohorts/_announce/notice-button.tsx';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Room } from '#server/room/select-room.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Choice } from './choice.tsx';
+import { canReopen, isWriting, matching, type Filter } from './groups.ts';
+import type { Asked } from './room-dialog.tsx';
+
+interface RoomToolsProps {
+  room: Room;
+  notice: string;
+  filter: Filter;
+  onFilter: (filter: Filter) => void;
+  onAsk: (asked: Asked) => void;
+}
+
+const inNaturalOrder = new Intl.Collator('en-GB', { numeric: true });
+
+export function RoomTools({ room, notice, filter, onFilter, onAsk }: RoomToolsProps) {
+  const { section, find } = filter;
+  // The chosen section stays on offer even if a new roster has emptied it.
+  const sections = new Set([filter, ...room.rows, ...room.unjoined].flatMap((one) => one.section || []));
+  const everyone = matching(room.rows, { section, find: '' });
+  const writing = everyone.filter(isWriting);
+  const ranOut = everyone.filter(canReopen).filter(({ place }) => place.by === 'deadline');
+  return (
+    <div className="room-tools">
+      <div className="room-buttons">
+        <NoticeButton cohort={room.cohort.id} saved={notice} />
+        {writing.length > 0 && (
+          <Button onClick={() => onAsk({ kind: 'grant', rows: writing, section })}>Grant minutes to all</Button>
+        )}
+        {ranOut.length > 0 && (
+          <Button onClick={() => onAsk({ kind: 'reopen-many', rows: ranOut, section })}>Reopen after an outage</Button>
+        )}
+      </div>
+      <div className="flex gap-2">
+        {sections.size > 0 && (
+          <Choice aria-label="Section" value={section} onChoose={(chosen) => onFilter({ section: chosen, find })}>
+            <option value="">All sections</option>
+            {[...sections].sort(inNaturalOrder.compare).map((one) => (
+              <option key={one} value={one}>
+                {visibleText(one)}
+              </option>
+            ))}
+          </Choice>
+        )}
+        <input
+          type="search"
+          className="input min-h-control w-52 min-w-0 grow wide:text-13"
+          aria-label="Find a learner"
+          placeholder="Find a learner"
+          autoComplete="off"
+          maxLength={100}
+          value={find}
+          onChange={({ target }) => onFilter({ section, find: target.value })}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,50 @@
+/** What the room says about one learner. Pure. */
+import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
+import { counted } from '#contract/text/counted.ts';
+import type { RoomRow } from '#server/room/room-row.ts';
+import type { Room } from '#server/room/select-room.ts';
+
+export function stateWords(row: RoomRow, stages: Room['stages'], clock: ZoneClock): string {
+  const { place, window, sittings, minutesAdded, grade } = row;
+  const resit = sittings > 1 && 'Resit';
+  switch (place.kind) {
+    case 'writing':
+      return listed(resit, stageWords(row, stages), minutesAdded > 0 && `${minutesAdded} min added`);
+    case 'done':
+      return listed(
+        resit,
+        `${place.by === 'learner' ? 'Finished' : 'Time ran out'} ${clock.time(place.endedMs)}`,
+        grade !== null && !grade.pending && (grade.sitting ?? sittings) < sittings && 'The earlier grade stands',
+        grade?.isAdjusted === true && 'Adjusted',
+      );
+    case 'not-started':
+    case 'absent':
+      return listed(
+        window !== null && `${sittings > 0 ? 'Resit' : 'Window'}: ${clock.window(window)}`,
+        minutesAdded > 0 && `${minutesAdded} min of extra time`,
+      );
+  }
+}
+
+function stageWords({ stage }: RoomRow, stages: Room['stages']): string {
+  if (stage === null) return 'No stage judged yet';
+  return stage === 'passed' ? 'Passed' : `Stage ${stage + 1} of ${stages.length}: ${stages[stage]}`;
+}
+
+/** What an instructor may want to ask them about. */
+export const cautionWords = ({ place, arrival, hasLeft }: RoomRow, clock: ZoneClock): string =>
+  listed(
+    place.kind === 'writing' && place.silentMs !== null && `Silent since ${clock.time(place.silentMs)}`,
+    arrival !== null &&
+      `${arrival.kind === 'joined' ? 'Joined' : 'Rejoined'} during the window (${clock.time(arrival.atMs)})`,
+    hasLeft && 'Left the cohort',
+  );
+
+/** Points that may still rise are never shown as a figure. */
+export function resultWords({ grade }: RoomRow, outOf: number): string {
+  if (grade === null) return '';
+  if (grade.pending === 'our-error') return 'Internal error';
+  return grade.pending ? 'Being judged' : `${grade.points} of ${counted(outOf, 'point')}`;
+}
+
+const listed = (...parts: (string | false)[]): string => parts.filter(Boolean).join(' · ');

@@ -1,0 +1,42 @@
+/** An exam's room, live: who waits, who is silent, who is writing, who has not started and who is done. */
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
+import { LiveCohort } from '#app/(teach)/cohorts/_cohort/live-cohort.tsx';
+import { selectOptionalNotice } from '#server/announcement/queries.ts';
+import { selectOptionalPulse } from '#server/board/pulse.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { roomAddress } from '#server/room/address.ts';
+import { selectOptionalRoom } from '#server/room/select-room.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { RoomHead } from './_room/room-head.tsx';
+import { RoomView } from './_room/room-view.tsx';
+import './_room/room.css';
+
+interface RoomPageProps {
+  params: Promise<{ id: string; kata: string }>;
+}
+
+export async function generateMetadata({ params }: RoomPageProps): Promise<Metadata> {
+  return cohortTitle((await params).id, 'Exam room');
+}
+
+export default async function RoomPage({ params }: RoomPageProps) {
+  const actor = await requireTeacher();
+  const { id, kata } = await params;
+  // Read the pulse first. Anything that happens during rendering then changes it, and the page refreshes.
+  const pulse = await selectOptionalPulse(actor, id);
+  const room = await selectOptionalRoom(actor, id, kata);
+  if (room === null || pulse === null) notFound();
+  const notice = await selectOptionalNotice(room.cohort);
+  return (
+    <>
+      <TopBar person={actor} />
+      <main id="main" tabIndex={-1} className="page room outline-none">
+        <RoomHead room={room} />
+        <RoomView room={room} address={roomAddress(id, kata)} notice={notice} />
+      </main>
+      <LiveCohort cohort={id} pulse={pulse} />
+    </>
+  );
+}
