@@ -6,6 +6,7 @@ import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { countUnjoined } from '#server/roster/queries.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { listHidings } from '#server/visibility/hiding.ts';
+import { closingOf } from '#server/visibility/policy.ts';
 
 export interface Side {
   atWork: readonly AtWork[];
@@ -24,6 +25,6 @@ export async function selectSide(actor: Actor, cohortId: string): Promise<Side> 
     listHidings(actor),
   ]);
   // An instructor may be a learner too, and reads no comment during their own attempt from memory.
-  const requests = hidings.length === 0 ? open : open.map((request) => ({ ...request, question: '…' }));
+  const requests = closingOf(hidings).length === 0 ? open : open.map((request) => ({ ...request, question: '…' }));
   return { atWork, requests, unjoined, titles };
 }

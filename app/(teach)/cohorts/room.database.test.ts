@@ -1,0 +1,96 @@
+/** An exam's room, and the way to it from its cohort's page. */
+import { randomUUID } from 'node:crypto';
+import { beforeAll, expect, it, vi } from 'vitest';
+import { readStages } from '#content/kata-files/read-stages.ts';
+import { withClock } from '#domain/clock.ts';
+import { statementsOf } from '#prisma/testing/count-statements.ts';
+import { database } from '#server/database.ts';
+import { selectOptionalRoom } from '#server/room/select-room.ts';
+import { finished, report, someHall } from '#server/room/testing/hall.ts';
+import { checkNumberOf } from '#server/seat/waiting.ts';
+import { withServerDatabase } from '#server/testing/database.ts';
+import { examKata as kata, examMinute, storeSitting } from '#server/testing/exam.ts';
+import { readPage } from '#server/testing/read-page.tsx';
+import { failure, judged, pass } from '#server/testing/stored-work.ts';
+import RoomPage from './[id]/exams/[kata]/page.tsx';
+import CohortPage from './[id]/page.tsx';
+
+vi.mock('next/headers', () => import('#server/testing/browser.ts'));
+withServerDatabase();
+
+let hall: Awaited<ReturnType<typeof someHall>>;
+const spare = randomUUID();
+const stages = (await readStages()).get(kata)!;
+
+const readAt = (minute: number, page = RoomPage) =>
+  withClock(examMinute(minute), () => readPage(page, hall.instructor, { params: { id: hall.cohort, kata } }));
+
+beforeAll(async () => {
+  hall = await someHall();
+  const cohortId = hall.cohort;
+  const ada = await hall.seat('Ada');
+  await report(ada, 19.5);
+  await judged(ada, 9, {
+    ...failure,
+    stages: stages.map((one, index) => ({ ...one, outcome: index ? 'broken' : 'held' })),
+  });
+  const ben = await hall.seat('Ben');
+  await report(ben, 12);
+  await report(ben, 20, spare);
+  await judged(await storeSitting(await hall.join('Cy', { leftAt: examMinute(6) }), cohortId, finished), 4, pass);
+  const di = await hall.seat('Di', finished);
+  await judged(di, 4, pass, { state: 'queued', verdict: undefined });
+  const rejoined = { cohortId, at: examMinute(0), aboutId: di.accountId, kind: 'learner-rejoined', detail: {} };
+  await database().change.create({ data: rejoined });
+  await hall.join('Ed', { joinedAt: examMinute(3), extraPercent: 50 });
+  const { id: accountId } = await hall.join('Flo');
+  const window = { cohortId, kata, accountId, opens: '2026-03-02T09:00', closes: '2026-03-02T10:00' };
+  await database().examWindow.create({ data: window });
+  await hall.join('Gone', { leftAt: examMinute(-5) });
+  const invitation = { cohortId, name: 'Hal', email: 'hal@example.test', code: spare, invitedAt: examMinute(-90) };
+  await database().invitation.create({ data: invitation });
+});
+
+it('the room lists everybody, with those who need the instructor first', async () => {
+  const page = await readAt(20);
+  const lines = page.each('li').filter((line) => !/^Gradebook|as CSV$/.test(line));
+  expect(lines.slice(0, 6)).toEqual(['1 Waiting', '1 Silent', '1 Writing', '2 Not started', '0 Absent', '2 Done']);
+  expect(lines.slice(6)).toEqual([
+    `Check number ${checkNumberOf(spare)} Ben Unknown browser First browser silent since 10:12 Admit`,
+    'Ben Silent since 10:12 · No stage judged yet 10:00 left Grant minutes',
+    `Ada Stage 2 of ${stages.length}: ${stages[1]!.title} 10:00 left Grant minutes`,
+    'Ed Joined during the window (10:03) · 15 min of extra time Another window',
+    'Flo Window: Mon 2 Mar, 09:00 to 10:00 Another window',
+    'Cy Left the cohort · Finished 10:05 40 of 40 points Reopen',
+    'Di Rejoined during the window (10:00) · Finished 10:05 Being judged Reopen Allow a resit',
+  ]);
+  expect(page.text).toMatch(/1 person on the roster must join before they can start: .Hal/);
+  expect(page.targetsOf('Try it')).toEqual([`/katas/${kata}?trial=${hall.cohort}`]);
+});
+
+it('a learner is absent once their own window closes, and done even if no worker has ended their attempt', async () => {
+  expect((await readAt(74)).each('h2')).toEqual(['Not started 2', 'Done 4']);
+  const page = await readAt(75);
+  expect(page.each('h2')).toEqual(['Not started 1', 'Absent 1', 'Done 4']);
+  expect(page.each('li')).toContain('Ada Time ran out 10:30 Being judged Reopen Allow a resit');
+  expect(page.targetsOf('Mark')).toEqual([page.targetsOf('Ada')[0]]);
+  expect((await readAt(24 * 60)).text).not.toContain('Reopen');
+});
+
+it('the cohort’s page leads to the room, and says that somebody waits', async () => {
+  const page = await readAt(20, CohortPage);
+  expect(page.text).toContain('Open until 11:00. 2 learners are writing. 1 is waiting to be admitted.');
+  expect(page.targetsOf('Exam room')).toEqual([`/cohorts/${hall.cohort}/exams/${kata}`]);
+});
+
+it('only an exam has a room, and only for its cohort’s managers', async () => {
+  expect(await selectOptionalRoom(hall.instructor, hall.cohort, 'logical-clocks')).toBeNull();
+  expect(await selectOptionalRoom((await someHall()).instructor, hall.cohort, kata)).toBeNull();
+});
+
+it('more learners cost the room no more statements', async () => {
+  const small = await someHall();
+  await small.seat('Ada');
+  const few = await statementsOf(() => selectOptionalRoom(small.instructor, small.cohort, kata));
+  expect(await statementsOf(() => selectOptionalRoom(hall.instructor, hall.cohort, kata))).toHaveLength(few.length);
+});
