@@ -24,34 +24,24 @@ export interface LearnerHolder extends SectionHolder {
   isAdjusted: boolean;
 }
 
-const select = { id: true, opens: true, closes: true, sitting: true } as const;
-
 /** The cohort's present learners, by name, or only the one with this `id`. */
-export async function readLearnerHolders(
+export const readLearnerHolders = (
   reading: Prisma.TransactionClient,
-  { cohort: cohortId, kata }: ExamKey,
-  id?: string,
-): Promise<LearnerHolder[]> {
-  const accounts = await reading.account.findMany({
-    where: { id, removedAt: null, memberships: { some: { cohortId, role: 'learner', leftAt: null } } },
-    select: {
-      id: true,
-      name: true,
-      email: true,
-      examWindows: { where: { cohortId, kata }, select },
-      attempts: { where: { examCohortId: cohortId, kata, sitting: { not: null } }, select: { endedAt: true } },
-      adjustments: { where: { cohortId, kata, points: { not: null } }, select: { id: true } },
-    },
-    orderBy: [{ name: 'asc' }, { id: 'asc' }],
-  });
-  return accounts.map(({ examWindows, attempts, adjustments, ...person }) => ({
-    ...person,
-    window: examWindows[0] ?? null,
-    sittings: attempts.length,
-    isWriting: attempts.some(({ endedAt }) => endedAt === null),
-    isAdjusted: adjustments.length > 0,
-  }));
-}
+  { cohort, kata }: ExamKey,
+  id: string | null = null,
+): Promise<LearnerHolder[]> => reading.$queryRaw`
+  select person.id, person.name, person.email, sat.*,
+    (select json_build_object('id', id, 'opens', opens, 'closes', closes, 'sitting', sitting) from "ExamWindow"
+      where "accountId" = person.id and "cohortId" = m."cohortId" and kata = ${kata}) as "window",
+    person.id in (select "accountId" from "Adjustment"
+      where "cohortId" = ${cohort}::uuid and kata = ${kata} and points is not null) as "isAdjusted"
+  from "Membership" m join "Account" person on person.id = m."accountId" and person."removedAt" is null,
+    lateral (
+      select coalesce(max(sitting), 0) as sittings, count(*) > count("endedAt") as "isWriting" from "Attempt"
+      where "examCohortId" = m."cohortId" and "accountId" = person.id and kata = ${kata} and sitting is not null) as sat
+  where m."cohortId" = ${cohort}::uuid and m.role = 'learner' and m."leftAt" is null
+    and (${id}::uuid is null or person.id = ${id}::uuid)
+  order by person.name, person.id`;
 
 const inOrder = new Intl.Collator('en-GB', { numeric: true });
 
@@ -63,7 +53,7 @@ export async function readSectionHolders(
   const listed = await reading.invitation.groupBy({ by: ['section'], where: { cohortId } });
   const windows = await reading.examWindow.findMany({
     where: { cohortId, kata, accountId: null },
-    select: { ...select, section: true },
+    select: { id: true, opens: true, closes: true, sitting: true, section: true },
   });
   const names = new Set([...listed, ...windows].flatMap(({ section }) => section || []));
   return [...names]
