@@ -18,7 +18,7 @@ export interface PageFigures {
   large: Measured | null;
 }
 
-const small: Size = { learners: 40 };
+const small: Size = { learners: 40, withoutExam: true };
 
 interface Site extends MeasuredSite {
   countsFolder: string;

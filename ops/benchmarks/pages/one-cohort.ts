@@ -2,7 +2,7 @@
 import type { Size } from '#ops/commands/demo/seed.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 
-export const large: Size = { learners: 600, submissions: 40_000 };
+export const large: Size = { learners: 600, submissions: 40_000, withoutExam: true };
 
 /** Returns the cohort's id. */
 export async function makeOneCohort(database: PrismaClient, instructorId: string): Promise<string> {

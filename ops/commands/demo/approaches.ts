@@ -8,6 +8,13 @@ interface ChosenApproach {
   mistakes: readonly string[];
 }
 
+/** The exam's kata is slow to judge, so it has few programs. The mistakes hold three stages and one. */
+export const examApproach: ChosenApproach = {
+  kata: 'election-on-etcd',
+  solution: 'polling.js',
+  mistakes: ['ttl-from-the-answer', 'leaves-its-key-to-expire'],
+};
+
 export const approaches: readonly ChosenApproach[] = [
   {
     kata: 'logical-clocks',

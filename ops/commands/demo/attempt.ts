@@ -31,11 +31,13 @@ export interface AttemptPlan {
   pasted?: boolean;
   /** Submitted with the code. */
   prose?: string;
+  /** Its number, if it is a sitting of the cohort's exam. That lasts as long as a timed attempt, without hints. */
+  sitting?: number;
 }
 
 /** Adds the rows, and returns the attempt. */
 export function addCodeAttempt(learner: Learner, plan: AttemptPlan): { id: string; endedAt: Date | null } {
-  const { kata, mode, startedAt, end, granted } = plan;
+  const { kata, mode, startedAt, end, granted, sitting } = plan;
   const { rows, random } = learner;
   const after = (ms: number): Date => new Date(startedAt.getTime() + Math.round(ms));
   const id = idAt(random, startedAt);
@@ -54,6 +56,13 @@ export function addCodeAttempt(learner: Learner, plan: AttemptPlan): { id: strin
     endedAt,
     end: end?.as ?? null,
     contentHash: learner.contentHashes[kata]!,
+    ...(sitting && {
+      examCohortId: learner.cohortId,
+      sitting,
+      sessionId: idAt(random, startedAt),
+      hintsOff: true,
+      standardDeadlineAt: deadlineAt,
+    }),
   });
   if (granted)
     rows.grants.push({
@@ -86,7 +95,7 @@ export function addCodeAttempt(learner: Learner, plan: AttemptPlan): { id: strin
       pastedPercent: random.below(15),
       createdAt: deadlineAt!,
     });
-  addHints(learner, id, plan);
+  if (!sitting) addHints(learner, id, plan);
   return { id, endedAt };
 }
 

@@ -10,6 +10,7 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import { analyse } from './analysis.ts';
 import { minuteMs } from './calendar.ts';
 import type { Exception } from './course.ts';
+import type { ExamStory } from './exam.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';
 import { solve } from './solving.ts';
@@ -78,6 +79,7 @@ export interface Character {
   underOldTerms?: boolean;
   pastes?: boolean;
   exception?: Exception;
+  exam?: ExamStory;
 }
 
 const explain =
@@ -109,6 +111,12 @@ const [beforeElection, electionPractised, beforePayments, paymentsPractised] = [
 
 const gettingOn = (...steps: readonly number[]): Character[] => steps.map((count) => ({ steps: count }));
 
+const examStories: readonly Character[] = [
+  { steps: 17, exam: 'extra-time' },
+  { steps: 17, exam: 'dead-laptop' },
+  { steps: 17, exam: 'resit' },
+];
+
 const waitsForHelp = asking(
   breaksOneRule,
   'I’ve changed this five times, and the same rule breaks. What am I missing?',
@@ -129,10 +137,11 @@ const passedInPractice: Exception = {
 /** Twenty per cohort. Larger cohorts repeat them. */
 export const characters: readonly (readonly Character[])[] = [
   [
-    ...gettingOn(17, 17, 17, 17, 16, 15, 14, 14, 13, 12, 9, 8),
-    { steps: 14, underOldTerms: true },
+    ...examStories,
+    ...gettingOn(17, 16, 15, 14, 14, 13, 12, 9, 8),
+    { steps: 14, underOldTerms: true, exam: 'absent' },
     { steps: 12, pastes: true },
-    { steps: 2, joinedDaysAgo: 6, exception: joinedLate },
+    { steps: 2, joinedDaysAgo: 6, exception: joinedLate, exam: 'absent' },
     { steps: paymentsPractised, atWork: writesPayments },
     { steps: beforeElection, daysAgo: 0, last: waitsForHelp },
     { steps: electionPractised, atWork: runsOutOfTime },
@@ -140,8 +149,9 @@ export const characters: readonly (readonly Character[])[] = [
     { steps: 6, daysAgo: 12, exception: passedInPractice },
   ],
   [
-    ...gettingOn(17, 17, 17, 16, 15, 14, 13, 13, 12, 10, 8, 7),
-    { steps: 0 },
+    ...examStories,
+    ...gettingOn(16, 15, 14, 13, 13, 12, 10, 8, 7),
+    { steps: 0, exam: 'absent' },
     { steps: beforePayments, daysAgo: 0, last: failsTwice },
     { steps: electionPractised, atWork: writesElection },
     { steps: 11 },

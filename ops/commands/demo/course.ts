@@ -29,7 +29,7 @@ export interface Exception {
 
 /** The instructor made it yesterday at noon. */
 export function adjust(learner: Learner, { kata, points, dueDaysAgo, reason }: Exception): void {
-  const { id: accountId, cohortId, instructorId, rows, random, now } = learner;
+  const { id: accountId, cohortId, rows, random, now } = learner;
   const at = new Date(dayBefore(now, 1).getTime() + 12 * 60 * minuteMs);
   const due = dueDaysAgo === undefined ? null : endOfDay(now, dueDaysAgo);
   const id = idAt(random, at);
@@ -45,6 +45,15 @@ export function adjust(learner: Learner, { kata, points, dueDaysAgo, reason }: E
       reason,
     },
   };
+  logChange(learner, change, at);
+}
+
+/** A change that the instructor made for this learner. */
+export function logChange(
+  { id: accountId, cohortId, instructorId, rows, random }: Learner,
+  change: ChangeOf,
+  at: Date,
+): void {
   const nameOf = (wanted: string): string => rows.accounts.find((account) => account.id === wanted)!.name;
   rows.changes.push({
     ...change,

@@ -11,6 +11,8 @@ import { database } from '#server/database.ts';
 import { claim } from '#server/level/testing/player.ts';
 import { submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { inBrowser, storeSitting } from '#server/testing/exam.ts';
+import { judged, pass } from '#server/testing/stored-work.ts';
 import { removeDemo } from './remove.ts';
 import { seedDemo } from './seed.ts';
 import { someApproaches } from './testing/some-approaches.ts';
@@ -64,14 +66,18 @@ async function threeToFiveStuck(): Promise<void> {
   await removeDemo(database());
 }
 
-it('the demo’s course shows partial credit and adjustments, and removing it takes them along', async () => {
+it('the demo’s course shows partial credit, an exam and adjustments, and removing it takes them along', async () => {
   const before = await everything();
   await seedDemo(database(), { learners: 40 }, someApproaches);
   const { cohortId } = await database().adjustment.findFirstOrThrow();
   const { learners } = await readGrades(database(), cohortId);
   const grades = [...learners.values()].flatMap((learner) => learner.grades);
   const partial = grades.filter(({ earned, outOf }) => earned > 0 && earned < outOf);
-  expect(new Set(partial.map(({ kata }) => kata))).toEqual(new Set(['raft-election']));
+  expect(new Set(partial.map(({ kata }) => kata))).toEqual(new Set(['raft-election', 'election-on-etcd']));
+  const results = grades.flatMap(({ exam, points }) => (exam ? `${exam.state} ${exam.sitting}: ${points}` : []));
+  expect(new Set(results)).toEqual(new Set(['sat 1: 40', 'sat 1: 16', 'sat 2: 40', 'missed null: 0']));
+  const logged = (await database().change.findMany({ where: { cohortId } })).map(({ kind }) => kind);
+  expect(logged).toEqual(expect.arrayContaining(['extra-time-set', 'browser-admitted', 'resit-allowed']));
   const adjusted = grades.filter(({ adjustments }) => adjustments.length > 0).toSorted((a, b) => a.points - b.points);
   expect(adjusted).toMatchObject([
     { kata: 'logical-clocks', earned: 0, adjusted: 'no' },
@@ -128,4 +134,21 @@ it('removing the demo leaves no trace, even after real people have used it', asy
 
   expect(await removeDemo(database())).toBe(11);
   expect(await everything()).toEqual(before);
+});
+
+it('real people keep their sittings and trials of the demo’s exam, as ordinary attempts', async () => {
+  await seedDemo(database(), { learners: 2 }, someApproaches);
+  const { id: cohortId } = await database().cohort.findFirstOrThrow();
+  const learner = await someActor();
+  const sitting = await storeSitting(learner, cohortId);
+  const trial = await storeSitting(await someActor(true), cohortId, { sitting: null, sessionId: null });
+  const submissions = [await judged(sitting, 5, pass), await judged(trial, 5, pass)];
+
+  await removeDemo(database());
+  const kept = await database().attempt.findMany({
+    where: { submissions: { some: { id: { in: submissions } } } },
+    orderBy: { id: 'asc' },
+  });
+  expect(kept).toEqual([sitting, trial].map((one) => ({ ...one, examCohortId: null, sitting: null, sessionId: null })));
+  expect((await inBrowser(learner)).seat).toBeFalsy();
 });

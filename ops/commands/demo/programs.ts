@@ -8,7 +8,7 @@ import { type Language, languageOfFile } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
-import { approaches } from './approaches.ts';
+import { approaches, examApproach } from './approaches.ts';
 
 export interface Program {
   kata: string;
@@ -32,7 +32,7 @@ export type Source = Omit<Program, 'verdict'>;
 
 /** Judges one program per processor at a time. `onJudged` reports progress. */
 export async function judgeApproaches(onJudged: (judged: number, of: number) => void): Promise<Approach[]> {
-  const sources = await Promise.all(approaches.map(sourcesOf));
+  const sources = await Promise.all([...approaches, examApproach].map(sourcesOf));
   const waiting = sources.flat();
   const verdicts = new Map<Source, Verdict>();
   const children = availableParallelism();

@@ -31,6 +31,12 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
       await transaction.hintUse.deleteMany({ where: ofAttempts });
       await transaction.grant.deleteMany({ where: { OR: [{ grantedBy: demo }, ofAttempts] } });
       await transaction.attempt.deleteMany(owned);
+      // Real people's sittings and trials become ordinary attempts.
+      await transaction.examBrowser.deleteMany({ where: { attempt: { examCohort: demo } } });
+      await transaction.attempt.updateMany({
+        where: { examCohort: demo },
+        data: { examCohortId: null, sitting: null, sessionId: null, hintsOff: false },
+      });
       await transaction.spotting.deleteMany(owned);
       await transaction.win.deleteMany(owned);
       await transaction.completionRecord.deleteMany(owned);

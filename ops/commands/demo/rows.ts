@@ -43,6 +43,7 @@ export interface Rows {
   assignments: Prisma.AssignmentCreateManyInput[];
   memberships: Prisma.MembershipCreateManyInput[];
   adjustments: Prisma.AdjustmentCreateManyInput[];
+  examWindows: Prisma.ExamWindowCreateManyInput[];
   changes: Prisma.ChangeCreateManyInput[];
   attempts: AttemptRow[];
   grants: Prisma.GrantCreateManyInput[];
@@ -63,6 +64,7 @@ export const noRows = (): Rows => ({
   assignments: [],
   memberships: [],
   adjustments: [],
+  examWindows: [],
   changes: [],
   attempts: [],
   grants: [],

@@ -12,7 +12,7 @@ import { termOf, type TermOptions } from './term.ts';
 import { winsOf } from './wins.ts';
 import { writeTerm } from './write.ts';
 
-export type Size = Pick<TermOptions, 'learners' | 'submissions'>;
+export type Size = Pick<TermOptions, 'learners' | 'submissions' | 'withoutExam'>;
 
 /** `password`: the instructor's. */
 export async function seedDemo(

@@ -22,7 +22,8 @@ const moments = [monday, new Date(2026, 2, 3, 0, 5), new Date(2026, 2, 7, 23, 50
 describe.each(moments)('a demo term seeded on %s', (now) => {
   const rows = termAt(now);
   const attempts = new Map(rows.attempts.map((attempt) => [attempt.id, attempt]));
-  const byLearner = [...Map.groupBy(rows.attempts, ({ accountId }) => accountId).values()];
+  const inOrder = rows.attempts.toSorted((one, other) => +one.startedAt - +other.startedAt);
+  const byLearner = [...Map.groupBy(inOrder, ({ accountId }) => accountId).values()];
 
   it('a learner’s attempts never overlap, and are numbered per kata', () => {
     for (const own of byLearner) {

@@ -4,9 +4,11 @@
  */
 import type { Language } from '#contract/language/languages.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
+import { examApproach } from './approaches.ts';
 import { dayBefore, dayMs, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';
 import { adjust, assignmentsOf } from './course.ts';
+import { examOf, sitExam } from './exam.ts';
 import type { Learner } from './learner.ts';
 import { instructorEmail, nameOf } from './names.ts';
 import type { Approach } from './programs.ts';
@@ -16,6 +18,8 @@ export interface TermOptions {
   learners: number;
   /** The approximate number of submissions. By default, the characters decide. */
   submissions?: number;
+  /** For benchmarks, which compare the same rows with versions that have no exams. */
+  withoutExam?: true;
   now: Date;
   approaches: readonly Approach[];
   /** By kata. */
@@ -36,13 +40,15 @@ const cohorts: readonly { name: string; timetable: Timetable }[] = [
 export function termOf(options: TermOptions): Rows {
   const natural = tell(options, 1);
   if (options.submissions === undefined) return natural;
-  const passes = natural.submissions.filter(({ program }) => program.verdict.kind === 'passed').length;
-  return tell(options, Math.max(0, options.submissions - passes) / (natural.submissions.length - passes));
+  const fixed = natural.submissions.filter(
+    ({ program }) => program.verdict.kind === 'passed' || program.kata === examApproach.kata,
+  ).length;
+  return tell(options, Math.max(0, options.submissions - fixed) / (natural.submissions.length - fixed));
 }
 
 /** `tries`: a factor on the usual number of tries. */
 function tell(options: TermOptions, tries: number): Rows {
-  const { learners, now, passwordHashes, joinCodes } = options;
+  const { learners, now, passwordHashes, joinCodes, withoutExam } = options;
   const random = randomOf(learners);
   const rows = noRows();
   const today = dayBefore(now, 0);
@@ -62,6 +68,7 @@ function tell(options: TermOptions, tries: number): Rows {
     const cohortId = idAt(random, begin);
     rows.cohorts.push({ id: cohortId, name, joinCode: joinCodes[index]!, timeZone, createdAt: begin, demo: true });
     rows.assignments.push(...assignmentsOf(cohortId, now));
+    if (!withoutExam) rows.assignments.push(examOf(cohortId, now));
     rows.memberships.push({ cohortId, accountId: instructorId, role: 'instructor', joinedAt: begin });
     const own = places.filter((place) => place % cohorts.length === index);
     for (const [place, number] of own.entries()) {
@@ -72,7 +79,11 @@ function tell(options: TermOptions, tries: number): Rows {
       const terms = character.underOldTerms ? {} : { sharesSince: joinedAt, gradesStaySince: joinedAt };
       rows.memberships.push({ cohortId, accountId: id, role: 'learner', joinedAt, ...terms });
       const common = { id, cohortId, instructorId, rows, tries, today, now, random: random.split(number) };
-      live(learnerOf(common, character, options), character, timetable, joinedAt);
+      const learner = learnerOf(common, character, options);
+      live(learner, character, timetable, joinedAt);
+      // Its own draws, because those of an open attempt depend on the time of day.
+      const examinee = { ...learner, random: randomOf(learners + 1).split(number) };
+      if (!withoutExam) sitExam(examinee, (0.8 * character.steps) / path.length, character.exam);
     }
   }
   return rows;
@@ -93,7 +104,7 @@ function learnerOf(common: Common, character: Character, { approaches, contentHa
     tries: common.tries * (0.3 + 1.4 * common.random.fraction()),
     contentHashes,
     // Python is slow to judge, so the demo has it for one kata only.
-    approachTo: (kata) => approachIn(liked, kata) ?? approachIn('typescript', kata)!,
+    approachTo: (kata) => approachIn(liked, kata) ?? approaches.find((one) => one.kata === kata)!,
     nextNumber(kata) {
       const number = (numbers.get(kata) ?? 0) + 1;
       numbers.set(kata, number);

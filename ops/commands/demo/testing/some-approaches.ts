@@ -1,7 +1,8 @@
 /** Approaches that need no judge. Each mistake breaks one rule, and some also break a shared one. */
-import { languageOfFile, languages } from '#contract/language/languages.ts';
+import { findKata } from '#content/catalogue.ts';
+import { languageOfFile } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { approaches } from '../approaches.ts';
+import { approaches, examApproach } from '../approaches.ts';
 import type { Approach, Program } from '../programs.ts';
 
 const violation = (rule: string) => ({
@@ -10,6 +11,9 @@ const violation = (rule: string) => ({
   message: '',
   counterexample: { seed: 1, schedule: [], violatedAt: 0, causes: [], shrunkFrom: 0, trace: { nodes: 1, events: [] } },
 });
+
+const twoStagesOf = (kata: string) =>
+  findKata(kata)!.stages!.map((id, index) => ({ id, title: id, outcome: index < 2 ? 'held' : 'broken' }));
 
 function program(kata: string, language: Program['language'], name: string, rules: readonly string[] | null): Program {
   const common = {
@@ -23,7 +27,8 @@ function program(kata: string, language: Program['language'], name: string, rule
     coverage: {},
     invariants: 9,
   };
-  const verdict = rules === null ? { kind: 'passed' } : { kind: 'failed', violations: rules.map(violation) };
+  const stages = kata === examApproach.kata && rules?.length ? twoStagesOf(kata) : undefined;
+  const verdict = rules === null ? { kind: 'passed' } : { kind: 'failed', violations: rules.map(violation), stages };
   return {
     kata,
     language,
@@ -32,17 +37,15 @@ function program(kata: string, language: Program['language'], name: string, rule
   };
 }
 
-export const someApproaches: readonly Approach[] = ['logical-clocks', 'raft-election', 'idempotent-payments'].flatMap(
-  (kata) =>
-    languages
-      .filter((language) => approaches.some((one) => one.kata === kata && languageOfFile(one.solution) === language))
-      .map((language) => ({
-        kata,
-        language,
-        solution: program(kata, language, 'solution', null),
-        unfinished: program(kata, language, 'unfinished', []),
-        mistakes: [1, 2, 3, 4, 5, 6].map((number) =>
-          program(kata, language, `mistake ${number}`, [`rule-${number}`, ...(number > 4 ? ['shared-rule'] : [])]),
-        ),
-      })),
-);
+export const someApproaches: readonly Approach[] = [...approaches, examApproach].map(({ kata, solution }) => {
+  const language = languageOfFile(solution);
+  return {
+    kata,
+    language,
+    solution: program(kata, language, 'solution', null),
+    unfinished: program(kata, language, 'unfinished', []),
+    mistakes: [1, 2, 3, 4, 5, 6].map((number) =>
+      program(kata, language, `mistake ${number}`, [`rule-${number}`, ...(number > 4 ? ['shared-rule'] : [])]),
+    ),
+  };
+});
