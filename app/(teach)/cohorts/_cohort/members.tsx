@@ -120,6 +120,7 @@ function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDo
               ? 'They’re on the earlier terms, so the gradebook will have no grades for them. You’ll still see the written work they’ve already submitted, but nothing else.'
               : 'Their grades stay with the cohort, and you’ll still see what they submitted for the course as a member. You won’t see later work.'}
           </p>
+          <p>Any exam that they have started here stays with the cohort, and so does its grade.</p>
           <p>They can rejoin with the join code. To prevent that, replace the code.</p>
         </>
       ) : (
