@@ -19,7 +19,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 const sibling = 'payments-on-dynamodb';
 const ended = { endedAt: examMinute(30), end: 'expired' } as const;
-const ourError = { kind: 'internal-error', id: 'lost' } as const;
+const ourError = { ...pass, kind: 'internal-error', id: 'lost' } as const;
 
 async function setExam(terms: Parameters<typeof storeExam>[1] = {}) {
   const instructor = await someActor();

@@ -77,3 +77,17 @@ test('attempts are counted in words', () => {
     '111th',
   ]);
 });
+
+const exam = { ...attempt, exam: { cohort: 'autumn', isTrial: false } };
+
+test('an exam has no overtime', () => {
+  expect(phaseOf({ ...exam, state: { kind: 'expiring' } })).toBe('over');
+  expect(phaseOf({ ...exam, state: ended('expired') })).toBe('over');
+});
+
+test('an exam’s whole time follows its close and granted minutes, but leaves out the wait for a reopening', () => {
+  const minutesGranted = [{ minutes: 5, by: 'Ada' }];
+  expect(timingOf({ ...exam, deadlineAt: 12 * minute })?.wholeMs).toBe(12 * minute);
+  expect(timingOf({ ...exam, deadlineAt: 17 * minute, minutesGranted })?.wholeMs).toBe(17 * minute);
+  expect(timingOf({ ...exam, deadlineAt: 90 * minute, minutesGranted })?.wholeMs).toBe(25 * minute);
+});
