@@ -1,6 +1,7 @@
 'use client';
 /** Keeps a page up to date after an exam: it fetches an awaited result, and returns to an attempt that is reopened. */
 import { attemptNewsSchema } from '#contract/attempt/attempt-events.ts';
+import { reopenHoursMax } from '#contract/teaching/reopening.ts';
 import type { Stake } from '#server/assignment/stake.ts';
 import { useEventStream } from '#ui/browser/use-event-stream.ts';
 import { TurnPage } from './turn-page.tsx';
@@ -8,12 +9,11 @@ import { TurnPage } from './turn-page.tsx';
 /** A whole hall waits at once, while the judge needs the machine. */
 const askAgainMs = 20_000;
 
-/** A page that loads later than this after the end holds no connection for it. */
-const recentMs = 6 * 3_600_000;
+const reopenMsMax = reopenHoursMax * 3_600_000;
 
 export function AfterExam({ stakes }: { stakes: readonly Stake[] }) {
   const [last] = stakes
-    .flatMap(({ exam, readMs }) => (exam?.sat && readMs - exam.sat.endedMs < recentMs ? exam.sat : []))
+    .flatMap(({ exam, readMs }) => (exam?.sat && readMs - exam.sat.endedMs < reopenMsMax ? exam.sat : []))
     .toSorted((one, other) => other.endedMs - one.endedMs);
   useEventStream(last ? `/api/attempts/${last.attempt}/events` : null, (news) => {
     // A new document, so that nothing that was read in between stays in the router's cache.

@@ -40,15 +40,17 @@ function Figures({ timing, attempt, clock, drafted }: TimerProps & { timing: Tim
       >
         <b>{isStopped ? clockText(0) : timerText(countdown)}</b>
         <span className="timer-of">
-          {countdown.kind === 'left'
-            ? `left of ${clockText(timing.wholeMs)}`
-            : overWords(attempt, drafted)}
+          {countdown.kind === 'left' ? leftWords(countdown.leftMs, timing) : overWords(attempt, drafted)}
         </span>
       </span>
       <Announcer countdown={countdown} drafted={drafted} />
     </>
   );
 }
+
+/** An exam may be reopened for longer than its duration. The second allows for the clock's error at the start. */
+const leftWords = (leftMs: number, { wholeMs }: Timing): string =>
+  leftMs > wholeMs + 1000 ? 'left' : `left of ${clockText(wholeMs)}`;
 
 function overWords({ exam, state }: PageAttempt, drafted: boolean): string {
   if (exam) return 'time is up';

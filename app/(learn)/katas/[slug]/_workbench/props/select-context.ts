@@ -32,6 +32,8 @@ export async function selectContext(actor: Actor, kata: Kata, named: string | st
     selectExtraMinutes(actor, kata),
     selectStartTerms(actor, kata),
   ]);
+  // A reopened exam follows the attempts that began after it.
+  attempts.sort((one, other) => other.number - one.number);
   const [newest] = attempts;
   // Only now, so that the points are never older than the verdict beside them.
   const [onward, stakes] = await Promise.all([selectOnward(actor, newest), listStakes(actor, kata.slug)]);
