@@ -1,6 +1,7 @@
 /** A learner's attempts, without those that are hidden now. */
 import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
@@ -10,7 +11,6 @@ import { database } from '../database.ts';
 import { isProse } from '../draft/queries.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings, seenAttempts } from '../visibility/hiding.ts';
-import { examKindOf, type ExamKind } from './exam-kind.ts';
 
 export type AttemptRow = AttemptSummary & {
   examKind?: ExamKind;

@@ -1,4 +1,5 @@
 /** The context of one submission in its learner's history. */
+import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import { type ShownOutcome, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { database } from '../database.ts';
@@ -6,7 +7,6 @@ import type { Actor } from '../session/actor.ts';
 import { listSubmissions, type SubmissionDetail, type SubmissionRow } from '../submission/queries.ts';
 import { quoted, readRuleTitles } from '../submission/rule-titles.ts';
 import type { Gist } from '../submission/summary.ts';
-import { examKindOf, type ExamKind } from './exam-kind.ts';
 
 export type Surroundings = {
   /** The other submissions for the same kata, newest first. */

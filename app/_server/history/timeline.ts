@@ -3,6 +3,7 @@ import { findKata } from '#content/catalogue.ts';
 import { countWords } from '#content/prose/prose.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
@@ -14,7 +15,6 @@ import type { Actor } from '../session/actor.ts';
 import { listSubmissions, type SubmissionRow } from '../submission/queries.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
 import { listWritings, type WritingRow } from '../writing/queries.ts';
-import { examKindOf, type ExamKind } from './exam-kind.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
 export type TimelineEvent = { at: Date } & (

@@ -1,7 +1,7 @@
 /** Which of a learner's attempts belong to exams. Checks no policy. */
 import type { AttemptItem } from '#content/standing/work.ts';
+import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import { database } from '../database.ts';
-import { examKindOf, type ExamKind } from '../history/exam-kind.ts';
 
 export interface ExamAttempt extends AttemptItem {
   examKind?: ExamKind;

@@ -2,17 +2,19 @@
 import { EyeOff } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { findKata } from '#content/catalogue.ts';
-import type { Hiding } from '#server/visibility/policy.ts';
 import { Link } from '../controls/link.tsx';
 import { smallIcon } from '../signs/icon.ts';
+
+/** `exam` is the kata of the due exam that hides `kata`. Without it, an attempt from memory does. */
+type Hiding = { kata: string; exam?: string };
 
 const titleOf = (slug: string): string => findKata(slug)?.title ?? slug;
 
 /** One note per attempt or exam. */
 export function HiddenNotes({ hidings }: { hidings: readonly Hiding[] }) {
-  const byCause = Map.groupBy(hidings, (hiding) => (hiding.kind === 'exam-due' ? hiding.exam : hiding.kata));
+  const byCause = Map.groupBy(hidings, ({ kata, exam }) => exam ?? kata);
   return [...byCause].map(([slug, all]) =>
-    all[0]!.kind === 'from-memory' ? (
+    all[0]!.exam === undefined ? (
       <HiddenNote key={slug} slug={slug} title={titleOf(slug)} />
     ) : (
       <Note key={slug} slug={slug} way="Go to the exam">

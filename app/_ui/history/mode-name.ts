@@ -1,5 +1,5 @@
 import type { Mode } from '#contract/attempt/attempt.ts';
-import type { ExamKind } from '#server/history/exam-kind.ts';
+import type { ExamKind } from '#contract/teaching/exam-kind.ts';
 import { modeNames } from '../attempt/mode-words.ts';
 
 const examNames: Record<ExamKind, string> = { exam: 'Exam', resit: 'Resit', trial: 'Exam trial' };

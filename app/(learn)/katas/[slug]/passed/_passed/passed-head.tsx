@@ -6,6 +6,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
+import { modeName } from '#ui/history/mode-name.ts';
 import { StandingRing } from '#ui/standing/ring.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { summarisePassed } from '#ui/verdict/words.ts';
@@ -28,7 +29,8 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
           {kata.title}, {compared?.own ? 'passed' : 'part passed'}
         </h1>
         <p className="mt-1 text-ink-2">
-          {attemptName(pass.attempt)}. {row && passedSentence(row, attempts)}
+          {row?.examKind ? modeName(row.mode, row.examKind) : attemptName(pass.attempt)}.{' '}
+          {row && passedSentence(row, attempts)}
         </p>
         <p className="text-ink-2">
           {summarisePassed(verdict)}{' '}
