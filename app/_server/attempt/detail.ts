@@ -46,8 +46,6 @@ interface ExamDetail {
   cohort: string;
   /** An instructor is trying the exam, without a grade. */
   isTrial: boolean;
-  /** 1, and one more for each resit. Null for a trial. */
-  sitting: number | null;
   hintsOff: boolean;
   /** Those of the kata's languages that the course accepts. */
   languages: readonly Language[];
@@ -86,7 +84,7 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   const serverNow = now();
   return {
     ...attemptSummary(row, serverNow),
-    exam: cohort === null ? null : { cohort, isTrial: sitting === null, sitting, hintsOff, languages },
+    exam: cohort === null ? null : { cohort, isTrial: sitting === null, hintsOff, languages },
     limitSeconds,
     minutesGranted: grants.map(({ at, ...grant }) => ({ ...grant, at: new Date(at) })),
     // An empty hash means that the attempt began before hashes were recorded.

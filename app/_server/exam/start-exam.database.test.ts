@@ -17,13 +17,13 @@ it('a learner starts an exam once and only in its window, until they are allowed
   expect(await ada.start(-0.001)).toEqual(refusal('doesn’t open until'));
   expect(await ada.start(60)).toEqual(refusal('has closed'));
   const { id, exam } = await ada.sit(0);
-  expect(exam).toMatchObject({ cohort, isTrial: false, sitting: 1, hintsOff: true });
+  expect(exam).toMatchObject({ cohort, isTrial: false, hintsOff: true });
   expect(await deadlineJobs(id)).toHaveLength(1);
   await ada.finish(1, id);
   expect(await ada.start(2)).toEqual(refusal('already sat'));
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
   await database().examWindow.create({ data: { cohortId: cohort, accountId: actor.id, kata, ...window } });
-  expect(await ada.sit(120)).toMatchObject({ exam: { sitting: 2 } });
+  expect(await rowOf((await ada.sit(120)).id)).toMatchObject({ sitting: 2 });
 });
 
 it('nobody starts the exam of a cohort that they are not in, or a kata that is no exam', async () => {
