@@ -3,6 +3,7 @@ import { roomAddress } from '#server/room/address.ts';
 import { selectOptionalLastExam } from '#server/gradebook/last-exam.ts';
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
 import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
 import { selectLearnerSheet } from '#server/learner/sheet.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
@@ -10,7 +11,6 @@ import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortHref, neighbourHref, readQuery } from './_learner/attempts/sheet-address.ts';
 import { LearnerView } from './_learner/learner-view.tsx';
-import { Pager } from './_learner/pager.tsx';
 import { selectNeighbours } from './_learner/select-neighbours.ts';
 
 interface LearnerPageProps {

@@ -1,5 +1,5 @@
 'use client';
-/** Moves to the previous or next learner in the cohort's list, with K and J or the named buttons. */
+/** Moves to the previous or next learner in a list, with K and J or the named buttons. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -27,8 +27,8 @@ export function Pager({ previous, next, place }: PagerProps) {
     k: previous ? () => router.push(previous.href) : undefined,
   });
   return (
-    <nav className="learner-pager" aria-label="Other learners">
-      <span className="text-12 text-ink-3">{place}</span>
+    <nav className="flex flex-wrap items-center gap-2" aria-label="Other learners">
+      <span className="text-12 text-ink-3 max-wide:basis-full">{place}</span>
       {previous && (
         <Link className={buttonClass()} href={previous.href} aria-keyshortcuts="K">
           <ChevronLeft {...smallIcon} />

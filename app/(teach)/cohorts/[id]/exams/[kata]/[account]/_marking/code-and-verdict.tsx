@@ -1,0 +1,72 @@
+'use client';
+/** The last code beside its verdict, or beside the judge's progress until the verdict arrives. */
+import { useRouter } from 'next/navigation';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { SubmissionState } from '#contract/job/progress.ts';
+import { Link } from '#ui/controls/link.tsx';
+import type { Subject } from '#ui/job/job.ts';
+import { useSubmission } from '#ui/job/use-job.ts';
+import { Listing } from '#ui/listing/listing.tsx';
+import { JobProgress } from '#ui/verdict/job-progress.tsx';
+import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
+import { VerdictView } from '#ui/verdict/verdict-view.tsx';
+
+/** Far more than a solution has. A source of nothing but line breaks would otherwise stall the page. */
+const linesMax = 2000;
+
+export function CodeAndVerdict({ subject, state: stateAtRender }: { subject: Subject; state: SubmissionState }) {
+  const { state, connection } = useSubmission(subject, stateAtRender);
+  useStepThroughKey(subject.id, state.kind === 'done' ? state.verdict : null);
+
+  const router = useRouter();
+  const pointsAreStale = state.kind === 'done' && stateAtRender.kind !== 'done';
+  useEffect(() => {
+    if (pointsAreStale) router.refresh();
+  }, [pointsAreStale, router]);
+
+  const lines = useMemo(() => subject.source.split(/\r\n|\r|\n/), [subject.source]);
+  const listing = useRef<HTMLElement>(null);
+  const [marked, mark] = useState<number[]>([]);
+  const reveal = (line: number): void => {
+    mark([line]);
+    listing.current?.children[line - 1]?.scrollIntoView({ block: 'center' });
+  };
+
+  return (
+    <div className="grid grid-cols-2 gap-x-12 gap-y-8 [--behind-diagram:var(--color-page)] max-wide:grid-cols-1">
+      <section aria-label="Verdict" className="min-w-0">
+        {state.kind === 'done' ? (
+          <VerdictView
+            submission={subject.id}
+            verdict={state.verdict}
+            ruleNotes={state.ruleNotes}
+            explained={state.explained}
+            createdAt={subject.createdAt}
+            edited={0}
+            lineNow={(line) => line}
+            onReveal={reveal}
+          />
+        ) : (
+          <JobProgress progress={state} connection={connection} />
+        )}
+      </section>
+      <section aria-label="Last code" className="min-w-0">
+        <div className="mb-2 flex items-baseline justify-between gap-4">
+          <h2>Last code</h2>
+          <Link href={`/submissions/${subject.id}`} className="text-13">
+            {lines.length > linesMax ? 'Open the whole submission' : 'Open the submission'}
+          </Link>
+        </div>
+        <div className="border border-line bg-panel py-2">
+          <Listing
+            ref={listing}
+            lines={lines}
+            language={subject.language}
+            marked={marked}
+            excerpt={{ first: 1, last: linesMax }}
+          />
+        </div>
+      </section>
+    </div>
+  );
+}

@@ -1,0 +1,35 @@
+/** Whose exam it is, with Adjust and the way to the next learner. */
+import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
+import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
+import { titleOf } from '#content/course/grade.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { Examinee, MarkingPlace } from '#server/marking/select-marking.ts';
+import { roomAddress } from '#server/room/address.ts';
+import { Link } from '#ui/controls/link.tsx';
+
+export function MarkingHead({ place }: { place: MarkingPlace }) {
+  const { cohort, kata, learner, examinees } = place;
+  const room = roomAddress(cohort.id, kata);
+  const index = examinees.indexOf(learner);
+  const linked = (other: Examinee | undefined) => (other ? { name: other.name, href: `${room}/${other.id}` } : null);
+  return (
+    <div className="flex flex-wrap items-end justify-between gap-x-8 gap-y-4">
+      <div className="min-w-0">
+        <p className="text-13">
+          <Link href={room}>Exam: {titleOf(place)}</Link>
+        </p>
+        <h1 className="mt-1 wrap-anywhere">
+          <bdi>{visibleText(learner.name)}</bdi>
+        </h1>
+      </div>
+      <div className="flex flex-wrap items-end gap-x-6 gap-y-2 print:hidden">
+        <Pager
+          previous={linked(examinees[index - 1])}
+          next={linked(examinees[index + 1])}
+          place={`${index + 1} of ${examinees.length}`}
+        />
+        <AdjustButton key={learner.id} cohort={cohort.id} learner={learner} kata={kata} hotkey />
+      </div>
+    </div>
+  );
+}

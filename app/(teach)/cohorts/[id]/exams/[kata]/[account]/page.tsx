@@ -1,0 +1,63 @@
+/** One learner's exam, for an instructor who goes through them all. */
+import type { Metadata } from 'next';
+import { notFound, redirect } from 'next/navigation';
+import { selectRuleGuide } from '#server/attempt/queries.ts';
+import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
+import { selectOptionalMarking, selectOptionalMarkingPlace } from '#server/marking/select-marking.ts';
+import { requireTeacher } from '#server/review/teaching.ts';
+import { HiddenNotes } from '#ui/history/hidden-note.tsx';
+import { shownSource } from '#ui/history/shown-source.ts';
+import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { CodeAndVerdict } from './_marking/code-and-verdict.tsx';
+import { MarkingFacts } from './_marking/marking-facts.tsx';
+import { MarkingHead } from './_marking/marking-head.tsx';
+
+interface MarkingPageProps {
+  params: Promise<{ id: string; kata: string; account: string }>;
+}
+
+export async function generateMetadata({ params }: MarkingPageProps): Promise<Metadata> {
+  const place = await selectOptionalMarkingPlace(await requireTeacher(), await params);
+  return place ? titled(place.learner.name, 'Exam', place.cohort.name) : notFoundTitle;
+}
+
+export default async function MarkingPage({ params }: MarkingPageProps) {
+  const [asked, actor] = await Promise.all([params, requireTeacher()]);
+  const place = await selectOptionalMarkingPlace(actor, asked);
+  const marking = place && (await selectOptionalMarking(actor, place));
+  if (place === null || marking === null) {
+    // The board's cell leads here for absentees too, and their own page has Adjust.
+    if ((await selectOptionalPlace(actor, asked.id, asked.account)) === null) notFound();
+    redirect(`/cohorts/${asked.id}/learners/${asked.account}`);
+  }
+  const { code } = marking;
+  return (
+    <>
+      <TopBar person={actor} />
+      <main id="main" tabIndex={-1} className="page outline-none">
+        <MarkingHead place={place} />
+        <MarkingFacts marking={marking} />
+        <div className="mt-8">
+          {code.kind === 'none' && <p className="text-ink-2">No code has been submitted in this attempt.</p>}
+          {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} />}
+          {code.kind === 'submitted' && (
+            <RuleGuideProvider guide={await selectRuleGuide(actor, place.kata)}>
+              <CodeAndVerdict
+                key={code.submission.id}
+                subject={{
+                  id: code.submission.id,
+                  language: code.submission.language,
+                  source: shownSource(code.submission.source).text,
+                  createdAt: code.submission.createdAt.getTime(),
+                }}
+                state={code.submission.state}
+              />
+            </RuleGuideProvider>
+          )}
+        </div>
+      </main>
+    </>
+  );
+}
