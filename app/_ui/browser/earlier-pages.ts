@@ -51,5 +51,6 @@ export function watchForSitting(close: () => void): () => void {
   window.addEventListener('pageshow', look, { signal });
   window.addEventListener('popstate', onBack, { signal, capture: true });
   document.addEventListener('visibilitychange', look, { signal });
+  look();
   return () => watching.abort();
 }
