@@ -64,7 +64,7 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
     const gradesStay = membership.gradesStaySince !== null;
     const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];
     const finalGrades = kept
-      .filter(({ hidden }) => !hidden)
+      .filter(({ hidden, pending }) => !hidden && !pending)
       .map((grade) => ({
         title: titleOf(grade),
         points: grade.points,
