@@ -5,6 +5,7 @@ import { selectScores } from '#server/level/wins.ts';
 import { requireActor } from '#server/session/session.ts';
 import { selectAccuracy } from '#server/spotting/queries.ts';
 import { selectStanding } from '#server/standing/work.ts';
+import { listHidings } from '#server/visibility/hiding.ts';
 import { Hashes } from './_standing/hashes.tsx';
 import { RequirementSection } from './_standing/requirement-section.tsx';
 import { SpottingSection } from './_standing/spotting-section.tsx';
@@ -15,7 +16,7 @@ export const metadata: Metadata = { title: 'Standing' };
 export default async function StandingPage() {
   const actor = await requireActor();
   const [standing, accuracy, titles, scores] = await Promise.all([
-    selectStanding(actor),
+    listHidings(actor).then((hidings) => selectStanding(actor, hidings)),
     selectAccuracy(actor),
     selectIncidentTitles(actor),
     selectScores(actor),

@@ -15,7 +15,7 @@ import { attemptFields } from '../attempt/detail.ts';
 import { isOfCohort } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import { leadColumn, summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
-import type { Hiding } from '../visibility/policy.ts';
+import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { selfAcceptance, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
 
 export interface LearnerWork {
@@ -26,8 +26,8 @@ export interface LearnerWork {
 }
 
 /**
- * The caller must have checked the policy. `hidings` are the viewer's, if the viewer is not the learner. Hidden work
- * comes without its broken rule and its sentence.
+ * The caller must have checked the policy. `hidings` are the viewer's, which a page must give if it shows headlines or
+ * sentences. Hidden work comes without its broken rule and its sentence.
  */
 export const selectLearnerWork = ({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerWork> =>
   readLearnerWork(id, null, hidings);
@@ -47,7 +47,7 @@ async function readLearnerWork(id: string, kata: string | null, hidings?: readon
     memberships
       .filter((one) => isOfCohort(one, row) && (!isOwnIncident(row.incident) || one.cohortId === row.setBy))
       .map(({ cohortId }) => cohortId);
-  const hiding = hidings ? new Map(hidings.map((one) => [one.kata, one.attempt])) : openFromMemory(attempts);
+  const hiding = hidings ?? openFromMemory(attempts);
   const work = [
     ...submissions.map((row) => submissionItem(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
     ...writings.map((row) => writingItem(row, row.attemptId ? byId.get(row.attemptId)! : null, cohortsOf(row), hiding)),
@@ -56,12 +56,14 @@ async function readLearnerWork(id: string, kata: string | null, hidings?: readon
 }
 
 /** A standing is never stored, but computed each time. */
-export const selectStanding = async (learner: { id: string }): Promise<Standing> =>
-  standingOf((await selectLearnerWork(learner)).work);
+export const selectStanding = async (learner: { id: string }, hidings?: readonly Hiding[]): Promise<Standing> =>
+  standingOf((await selectLearnerWork(learner, hidings)).work);
 
-/** The open from-memory attempts, by kata. While one is open, we withhold what broke in the kata's other attempts. */
-const openFromMemory = (attempts: readonly AttemptItem[]): ReadonlyMap<string, string> =>
-  new Map(attempts.filter(({ mode, end }) => mode === 'from-memory' && end === null).map(({ kata, id }) => [kata, id]));
+/** The open from-memory attempts. While one is open, we withhold what broke in the kata's other attempts. */
+const openFromMemory = (attempts: readonly AttemptItem[]): Hiding[] =>
+  attempts
+    .filter(({ mode, end }) => mode === 'from-memory' && end === null)
+    .map(({ kata, id, startedAt }) => ({ kata, attempt: id, since: startedAt }));
 
 async function readAttempts(accountId: string, kata: string | null): Promise<AttemptItem[]> {
   const rows = await database().attempt.findMany({
@@ -97,10 +99,10 @@ const readSubmissions = (accountId: string, kata: string | null): Promise<Submis
 function submissionItem(
   { attemptId: _attemptId, unfinished, stages, lead, ...row }: SubmissionRow,
   attempt: AttemptItem,
-  hiding: ReadonlyMap<string, string>,
+  hidings: readonly Hiding[],
   rules: readonly RuleWords[] | undefined,
 ): SubmissionItem {
-  const hidden = hiding.has(row.kata) && hiding.get(row.kata) !== attempt.id;
+  const hidden = maySeeOldWork(hidings, { kata: row.kata, attempt: attempt.id }).kind === 'denied';
   // Only a verdict that did not pass has a headline.
   const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
   const { shown, headway, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, lead }, rules);
@@ -146,10 +148,11 @@ function writingItem(
   row: WritingRow,
   attempt: AttemptItem | null,
   cohortIds: readonly string[],
-  hiding: ReadonlyMap<string, string>,
+  hidings: readonly Hiding[],
 ): WritingItem {
   const { id, kind, kata, incident, words, createdAt: at } = row;
-  const sentence = row.text === null || hiding.has(kata) ? null : sentenceOf(row.text);
+  const hidden = maySeeOldWork(hidings, { kata, attempt: null }).kind === 'denied';
+  const sentence = row.text === null || hidden ? null : sentenceOf(row.text);
   const used = attempt && usedMs(attempt, at);
   const reviews = row.reviews
     .filter(({ selfAssessed }) => !selfAssessed)
