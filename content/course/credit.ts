@@ -1,10 +1,10 @@
 /** What a learner's work earns in a course: the part of a grade that needs neither an instructor nor a clock. Pure. */
-import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { findKata } from '../catalogue.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import { inCourse, type Course, type SetKata } from './course.ts';
 import type { Missing } from './missing-words.ts';
 import { missingOf } from './missing.ts';
+import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { roundPoints } from './points.ts';
 import { fractionOf, isWithinLimit, sharesOf, type Shares } from './shares.ts';
 import { sentenceOf, submittedMsOf, workOf, type Parts } from './submitted.ts';

@@ -1,9 +1,9 @@
 /** When a kata is due for one learner, and whether they were late. Pure. */
-import { examOf } from './exam.ts';
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { findKata } from '../catalogue.ts';
 import type { Course } from './course.ts';
 import type { Enrolment, ExamWindow, Granted } from './enrolment.ts';
+import { examOf } from './exam.ts';
 
 export interface DatedCourse extends Course {
   /** The IANA name of the zone that its dates are in. */

@@ -1,8 +1,8 @@
 /** What an exam earns: the best timely verdict of one sitting in this cohort, and nothing else. Pure. */
-import { adjustmentsOf, isResitSince } from './adjustments.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { findKata } from '../catalogue.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
+import { adjustmentsOf, isResitSince } from './adjustments.ts';
 import type { SetKata } from './course.ts';
 import { fractionEarned, type Credit } from './credit.ts';
 import type { DatedCourse } from './due.ts';

@@ -1,8 +1,7 @@
 /** Where one learner stands with one cohort's exam. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
-import type { Exam } from './course.ts';
-import type { DatedCourse } from './due.ts';
-import type { Enrolment, Sitting } from './enrolment.ts';
+import type { Course, Exam } from './course.ts';
+import type { Enrolment, ExamWindow, Sitting } from './enrolment.ts';
 
 export type ExamState =
   /** `number` is that of the sitting to come. While it is `due`, the learner may start it. */
@@ -25,7 +24,12 @@ export interface OwnExam extends Exam {
 const minuteMs = 60_000;
 
 /** Null unless the course sets the kata as an exam. */
-export function examOf(kata: string, course: DatedCourse, learner: Enrolment, nowMs: number): OwnExam | null {
+export function examOf(
+  kata: string,
+  course: Course & { windows: readonly ExamWindow[] },
+  learner: Enrolment,
+  nowMs: number,
+): OwnExam | null {
   const isOfKata = (one: { kata: string }): boolean => one.kata === kata;
   const exam = course.katas.find(isOfKata)?.exam;
   const window = exam && (learner.windows.find(isOfKata) ?? course.windows.find(isOfKata));

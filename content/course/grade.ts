@@ -1,12 +1,12 @@
 /** A learner's grade in each set kata. Every page, file, command and API answer takes it from here. Pure. */
-import { adjustmentsOf } from './adjustments.ts';
-import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { findKata } from '../catalogue.ts';
 import { forCohort, type Stay } from '../standing/cohort-count.ts';
 import type { WorkItem } from '../standing/work.ts';
+import { adjustmentsOf } from './adjustments.ts';
 import { creditsOf, type Credit } from './credit.ts';
 import { dueOf, latenessOf, type DatedCourse, type Due, type Lateness } from './due.ts';
 import type { Adjustment, Enrolment } from './enrolment.ts';
+import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { roundPoints } from './points.ts';
 import { remembered } from './remembered.ts';
 

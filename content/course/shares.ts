@@ -1,6 +1,6 @@
 /** Partial credit: an equal share for each stage, and one more for all else that a kata asks for. Pure. */
-import { countsInTime } from '../standing/evidence.ts';
 import type { Kata } from '../kata-definition/kata.ts';
+import { countsInTime } from '../standing/evidence.ts';
 import type { AttemptItem, SubmissionItem, WorkItem } from '../standing/work.ts';
 import { argumentOf, type Parts } from './submitted.ts';
 

@@ -1,7 +1,7 @@
 /** Stores and reads an archived cohort's grades, in a fixed number of statements. Checks no policy. */
 import { adjustmentsOf } from '#content/course/adjustments.ts';
-import { hiddenGrade } from '#content/course/grade.ts';
 import type { SetKata } from '#content/course/course.ts';
+import { hiddenGrade } from '#content/course/grade.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { Reading } from '../bulk-sql.ts';
 import { finalGradesSchema, type StoredGrades } from './final-format.ts';

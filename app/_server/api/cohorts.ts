@@ -1,11 +1,11 @@
 /** The operations about cohorts. */
-import { isWithheld } from '../gradebook/marks.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { pageOf } from '#contract/api/paging.ts';
 import * as cohorts from '../cohort/queries.ts';
 import { downloadOf } from '../export/exported-file.ts';
 import { isGraded, type GradebookRow, type GradedRow, type Ungraded } from '../gradebook/gradebook.ts';
+import { isWithheld } from '../gradebook/marks.ts';
 import { archived, selectCohortFile, selectGradebook } from '../gradebook/select-gradebook.ts';
 import { limits } from '../limit/limits.ts';
 import { missing, type Refused } from '../refusal.ts';

@@ -14,7 +14,8 @@ export interface BoardColumn {
   stages: readonly string[];
   /** False for a variant that nobody needs in order to be complete (content/course/syllabus.ts). */
   counts: boolean;
-  isExam?: true;
+  /** The address of its room, if it is an exam. */
+  room?: string;
   due: BoardDue | null;
   points: number;
 }

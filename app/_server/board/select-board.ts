@@ -5,6 +5,7 @@ import { readStages, type KataStages } from '#content/kata-files/read-stages.ts'
 import { commonestLanguage } from '#content/trouble/rule-language.ts';
 import { now } from '#domain/clock.ts';
 import { selectOptionalCohort, byName, type CohortDetail } from '../cohort/queries.ts';
+import { roomAddress } from '../room/address.ts';
 import { readSections } from '../roster/sections.ts';
 import type { Actor } from '../session/actor.ts';
 import { listLearnerFacts } from '../standing/learner-facts.ts';
@@ -71,7 +72,7 @@ export async function selectOptionalTable(actor: Actor, cohortId: string): Promi
       measured.map((learner) => triesAt(kata, learner).at(-1)?.language).filter((one) => one !== undefined),
     ),
   );
-  const columns = columnsOf(syllabus, stages);
+  const columns = columnsOf(cohortId, syllabus, stages);
   const terms = { columns, stages, nameOf: quoted(titleOf) };
   const workIn = ({ id }: BoardRow): BoardWork | null => {
     if (!facts.has(id)) return null;
@@ -108,7 +109,7 @@ function hasBegun({ columns, rows }: BoardTable, { course, unopened }: CohortSyl
   return opened.length > 0 && rows.some(({ work }) => work?.cells.some(({ tries }) => tries > 0));
 }
 
-function columnsOf({ course, set, requirements }: CohortSyllabus, stages: KataStages): BoardColumn[] {
+function columnsOf(cohortId: string, { course, set, requirements }: CohortSyllabus, stages: KataStages): BoardColumn[] {
   return course.katas.map(({ kata, due, points, exam }, index) => {
     const { requirement, shortTitle } = findKata(kata)!;
     return {
@@ -117,7 +118,7 @@ function columnsOf({ course, set, requirements }: CohortSyllabus, stages: KataSt
       kata,
       stages: stages.get(kata)?.map(({ title }) => title) ?? [],
       counts: requirements.includes(set[index]!),
-      ...(exam && { isExam: true }),
+      ...(exam && { room: roomAddress(cohortId, kata) }),
       due: due ? { wall: due, atMs: course.duesMs.get(kata)! } : null,
       points,
     };

@@ -1,8 +1,8 @@
 /** Cohort queries for pages. */
-import { examinedIn, sharesGrades } from '#domain/grade/read-enrolments.ts';
 import { cache } from 'react';
 import { ms, readBulk } from '#domain/bulk-sql.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
+import { examinedIn, sharesGrades } from '#domain/grade/read-enrolments.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';

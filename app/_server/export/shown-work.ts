@@ -1,6 +1,6 @@
 /** Narrows an export to the work that a cohort sees. cohort/kept-work.ts has the same rule for pages. */
-import { sharesGrades } from '#domain/grade/read-enrolments.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
+import { sharesGrades } from '#domain/grade/read-enrolments.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { Member } from '../cohort/queries.ts';
 import { database } from '../database.ts';

@@ -1,9 +1,9 @@
 /** What a gradebook says beside a grade, and when it gives a platform no score. Pure. */
-import { totalOf } from '#content/course/points.ts';
-import type { Pending } from '#content/course/pending.ts';
 import { latenessOf } from '#content/course/due.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
+import type { Pending } from '#content/course/pending.ts';
+import { totalOf } from '#content/course/points.ts';
 
 /** Whether an acceptance alone would raise the points. It never changes adjusted ones. */
 export const awaitsReview = ({ adjusted, state, shares }: Grade): boolean =>

@@ -1,5 +1,4 @@
 /** Creates and withdraws a learner's completion record. */
-import type { Caller } from '../session/caller.ts';
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import { countInWords } from '#content/standing/count-in-words.ts';
@@ -10,6 +9,7 @@ import { database } from '../database.ts';
 import { refused, missing, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
+import type { Caller } from '../session/caller.ts';
 import { selectStanding } from '../standing/work.ts';
 import { snapshotOf, writingsIn } from './snapshot.ts';
 import { selectTextHashes } from './text-hashes.ts';

@@ -1,6 +1,5 @@
 // @slow
 /** What a regrade does to grades. Its judge is scripted: regrade.database.test.ts has the real one. */
-import { storeExam } from '#server/testing/exam.ts';
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it, vi } from 'vitest';
 import SubmissionPage from '#app/(learn)/submissions/[id]/page.tsx';
@@ -14,6 +13,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { after, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { storeExam } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { applyVerdicts } from './apply.ts';
 import { findGains } from './regrade.ts';

@@ -1,10 +1,10 @@
 'use client';
 /** Opens the dialog that sets points or a due time. Closing it keeps what was typed. */
-import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
+import { useKeys } from '#ui/keyboard/use-keys.ts';
 import { AdjustDialog } from './adjust-dialog.tsx';
 import { blank } from './typed.ts';
 

@@ -29,11 +29,11 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
       <tr>
         <SortHead column="name" title="Learner" {...head} />
         {columns.map((column, index) => {
-          const { id, title, due, points, isExam } = column;
+          const { id, title, due, points, room } = column;
           const met = shared.filter((work) => work.cells[index]!.state === 'met').length;
           const when =
             due &&
-            `${isExam ? 'exam until' : 'due'} ${wallWords(due.wall, new Date(nowMs).toISOString())} ${placeOf(timeZone)}`;
+            `${room ? 'exam until' : 'due'} ${wallWords(due.wall, new Date(nowMs).toISOString())} ${placeOf(timeZone)}`;
           const hint = [column.hint, !column.counts && 'optional', when].filter(Boolean).join(', ');
           return (
             <SortHead key={id} column={id} title={title} hint={hint} {...head}>
@@ -46,7 +46,7 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
               </span>
               <span className="board-due">{counted(points, 'point')}</span>
               {hasDues && (
-                <span className="board-due">{due ? `${isExam ? 'exam' : 'due'} ${shortDay(due.wall)}` : '\u00a0'}</span>
+                <span className="board-due">{due ? `${room ? 'exam' : 'due'} ${shortDay(due.wall)}` : '\u00a0'}</span>
               )}
             </SortHead>
           );

@@ -14,7 +14,7 @@ export function BoardLegend({ columns }: { columns: readonly BoardColumn[] }) {
           {stateWords[state]}
         </span>
       ))}
-      {columns.some(({ due, isExam }) => due !== null && !isExam) && (
+      {columns.some(({ due, room }) => due !== null && !room) && (
         <>
           <span>
             <CellGlyph state="met" lateness="late" />
@@ -37,7 +37,7 @@ export function BoardLegend({ columns }: { columns: readonly BoardColumn[] }) {
       <span>
         <u>11:04</u> pasted
       </span>
-      {columns.some(({ isExam }) => isExam) && <span>An exam’s cell opens its marking page</span>}
+      {columns.some(({ room }) => room) && <span>An exam’s cell opens its marking page</span>}
     </p>
   );
 }

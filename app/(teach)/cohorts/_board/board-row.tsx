@@ -1,18 +1,15 @@
 /** A learner's row on the board. On a phone its cells lie below their name. */
-import { hasNotStarted } from './board-view.ts';
-import { roomAddress } from '#server/room/address.ts';
 import { memo } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { BoardCell, BoardColumn, BoardRow as Row } from '#server/board/board.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Tip } from '#ui/controls/tip.tsx';
+import { hasNotStarted } from './board-view.ts';
 import { CellGlyph } from './cell-glyph.tsx';
 import { agoText, cellWords, shownState } from './cell-words.ts';
 
 /** What all rows have in common. */
 export interface RowLayout {
-  /** The cohort's id. */
-  cohort: string;
   columns: readonly BoardColumn[];
   /** How many columns count. */
   needed: number;
@@ -39,7 +36,7 @@ export const BoardRow = memo(PlainRow, ({ row: before, ...old }, { row, ...next 
 
 const agoOf = ({ work }: Row, nowMs: number): string => (work === null ? '' : agoText(work.seenMs, nowMs));
 
-function PlainRow({ row, layout: { cohort, columns, needed, points }, href, nowMs, tabbable }: BoardRowProps) {
+function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabbable }: BoardRowProps) {
   const { name, left, work } = row;
   const [reason, ...others] = work?.stuck ?? [];
   const ago = agoOf(row, nowMs);
@@ -78,7 +75,7 @@ function PlainRow({ row, layout: { cohort, columns, needed, points }, href, nowM
               key={column.id}
               column={column}
               cell={work.cells[index]!}
-              href={column.isExam && `${roomAddress(cohort, column.kata)}/${row.id}`}
+              href={column.room && `${column.room}/${row.id}`}
             />
           ))}
           <td className="num board-met" data-stop="met" tabIndex={-1}>

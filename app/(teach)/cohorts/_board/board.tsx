@@ -44,7 +44,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
 
   // Typed text shows at once, and the hundreds of rows follow when they can.
   const shownView = useDeferredValue(view);
-  const layout = useLayout(cohort, columns);
+  const layout = useLayout(columns);
   const found = rowsOf(table, shownView);
   const shown = all ? found : found.slice(0, firstRows);
   const stop = shown.some(({ id }) => id === tabStop) ? tabStop : shown[0]?.id;
@@ -112,12 +112,12 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
 }
 
 /** The same object until the course changes, so that a refresh redraws only changed rows. */
-function useLayout(cohort: string, given: readonly BoardColumn[]): RowLayout {
+function useLayout(given: readonly BoardColumn[]): RowLayout {
   const json = JSON.stringify(given);
   return useMemo(() => {
     const columns = JSON.parse(json) as BoardColumn[];
-    return { cohort, columns, needed: columns.filter(({ counts }) => counts).length, points: totalOf(columns) };
-  }, [cohort, json]);
+    return { columns, needed: columns.filter(({ counts }) => counts).length, points: totalOf(columns) };
+  }, [json]);
 }
 
 /** Whether all rows may render: the page has hydrated, or a browser without scripts has asked for them. */

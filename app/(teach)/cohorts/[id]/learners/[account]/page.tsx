@@ -1,12 +1,12 @@
 /** A learner, as their instructors see them. */
-import { roomAddress } from '#server/room/address.ts';
-import { selectOptionalLastExam } from '#server/gradebook/last-exam.ts';
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
 import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
+import { selectOptionalLastExam } from '#server/gradebook/last-exam.ts';
 import { selectLearnerSheet } from '#server/learner/sheet.ts';
 import { requireTeacher } from '#server/review/teaching.ts';
+import { roomAddress } from '#server/room/address.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortHref, neighbourHref, readQuery } from './_learner/attempts/sheet-address.ts';

@@ -1,11 +1,11 @@
 /** Everything about one learner. The printed page has their standing, attempts and texts. */
-import { selectLearnerGrades } from '#server/gradebook/learner-grades.ts';
 import type { ReactNode } from 'react';
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { now } from '#domain/clock.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
+import { selectLearnerGrades } from '#server/gradebook/learner-grades.ts';
 import type { LearnerSheet, SheetAttempt } from '#server/learner/sheet.ts';
 import { PrintButton } from '#ui/controls/print-button.tsx';
 import { HiddenNote } from '#ui/history/hidden-note.tsx';

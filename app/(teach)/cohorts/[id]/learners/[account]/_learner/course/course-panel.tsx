@@ -1,5 +1,4 @@
 /** A learner's points in each kata that their cohort has set, and what they rest on. */
-import { roomAddress } from '#server/room/address.ts';
 import { examWords } from '#content/course/exam-words.ts';
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
@@ -12,6 +11,7 @@ import { wallWords } from '#contract/text/wall-time.ts';
 import { wallAt } from '#domain/cohort/moment-of.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import type { LearnerGrades } from '#server/gradebook/learner-grades.ts';
+import { roomAddress } from '#server/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 import { Adjustments } from './adjustments.tsx';
