@@ -14,8 +14,6 @@ export interface LearnerPlace {
   leftAt: Date | null;
   /** Whether they have agreed to that. */
   gradesStay: boolean;
-  /** Whether they have started one of the cohort's exams. */
-  hasSat: boolean;
   /** What their timed attempts get beyond the limit. */
   extra: ExtraTime;
   /** Whether they share their work in this cohort (sharing.ts), which ends when they leave. */
@@ -33,7 +31,6 @@ export async function selectOptionalPlace(
   accountId: string,
 ): Promise<LearnerPlace | null> {
   if (!z.tuple([z.uuid(), z.uuid()]).safeParse([cohortId, accountId]).success) return null;
-  const sittings = { accountId, examCohortId: cohortId, sitting: { not: null } };
   const found = await database().membership.findFirst({
     where: {
       cohortId,
@@ -49,7 +46,7 @@ export async function selectOptionalPlace(
       gradesStaySince: true,
       extraPercent: true,
       extraMinutes: true,
-      account: { select: { name: true, _count: { select: { attempts: { where: sittings } } } } },
+      account: { select: { name: true } },
       cohort: {
         select: { name: true, memberships: { where: { accountId: actor.id, leftAt: null }, select: { role: true } } },
       },
@@ -67,7 +64,6 @@ export async function selectOptionalPlace(
     joinedAt: found.joinedAt,
     leftAt: found.leftAt,
     gradesStay: found.gradesStaySince !== null,
-    hasSat: found.account._count.attempts > 0,
     extra: { percent: found.extraPercent, minutes: found.extraMinutes },
     shares,
     own,

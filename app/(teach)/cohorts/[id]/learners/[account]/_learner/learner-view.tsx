@@ -8,7 +8,7 @@ import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import { selectLearnerGrades } from '#server/gradebook/learner-grades.ts';
 import type { LearnerSheet, SheetAttempt } from '#server/learner/sheet.ts';
 import { PrintButton } from '#ui/controls/print-button.tsx';
-import { HiddenNote } from '#ui/history/hidden-note.tsx';
+import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { AtWorkNow } from './at-work-now.tsx';
 import { AttemptsSection } from './attempts/attempts-section.tsx';
 import type { SheetQuery } from './attempts/sheet-address.ts';
@@ -20,6 +20,7 @@ import { KeptSubmissions } from './kept-submissions.tsx';
 import { LearnerHead } from './learner-head.tsx';
 import { NotShared } from './not-shared.tsx';
 import { openAttempts } from './open-attempts.ts';
+import { Sittings } from './sittings.tsx';
 import { StagesPanel } from './stages-panel.tsx';
 import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
@@ -43,7 +44,8 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
   const { attempts, writings, work, kept, hidden, titles } = sheet;
   const time = now();
   const open = openAttempts(attempts, work !== null, time, titles);
-  const exams = !work && !kept && place.hasSat ? await selectLearnerGrades(place) : null;
+  const hasSat = sheet.sittings.length > 0;
+  const exams = !work && !kept && hasSat ? await selectLearnerGrades(place) : null;
   const texts = <TextsPanel writings={writings} titles={titles} />;
   return (
     <main id="main" tabIndex={-1} className="page learner outline-none">
@@ -68,16 +70,15 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         />
       )}
       <div className="learner-main">
-        {hidden.map((slug) => (
-          <HiddenNote key={slug} slug={slug} title={findKata(slug)?.title ?? slug} />
-        ))}
+        <HiddenNotes hidings={sheet.hidings} />
+        {!work && <Sittings sittings={sheet.sittings} own={place.own} />}
         {work?.trouble && <TroubleView trouble={work.trouble} cohort={place.own ? null : place.cohort.id} />}
         {work ? (
           <AttemptsSection attempts={attempts} titles={titles} query={query} base={base} now={time} />
         ) : kept ? (
           <KeptSubmissions kept={kept} own={place.own} />
         ) : (
-          <NotShared place={place} />
+          <NotShared hasSat={hasSat} place={place} />
         )}
         {!work && !kept && place.reads && texts}
       </div>

@@ -4,7 +4,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { LearnerPlace } from '#server/cohort/learner-place.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 
-export function NotShared({ place: { name, own, cohort, hasSat } }: { place: LearnerPlace }) {
+export function NotShared({ place: { name, own, cohort }, hasSat }: { place: LearnerPlace; hasSat: boolean }) {
   return (
     <div className="note max-w-[68ch]" data-not-shared>
       <EyeOff {...smallIcon} />

@@ -7,8 +7,8 @@ import type { WritingItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import type { SheetAttempt, SheetSubmission } from '#server/learner/sheet.ts';
-import { modeNames } from '#ui/attempt/mode-words.ts';
 import { outcomeOf, type AttemptOutcome } from '#ui/history/attempt-outcome.tsx';
+import { modeName } from '#ui/history/mode-name.ts';
 import { spanText } from '#ui/history/time-words.ts';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import { outcomes } from '#ui/signs/status.tsx';
@@ -58,8 +58,7 @@ export function lineOf(attempt: SheetAttempt, now: Date, titles?: IncidentTitles
     title: findKata(kata)?.title ?? kata,
     about: [
       incident === null ? `attempt ${number}` : incidentInSentence(incident, titles),
-      attempt.standardDeadlineAt && 'exam',
-      mode !== 'timed' && modeNames[mode].toLowerCase(),
+      (mode !== 'timed' || attempt.examKind) && modeName(mode, attempt.examKind).toLowerCase(),
       pass?.part && partOnly(pass.part),
     ]
       .filter(Boolean)
