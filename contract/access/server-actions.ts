@@ -119,6 +119,18 @@ export const serverActions = {
   'gradebook/checkArchiving': doneBy(managers),
   'gradebook/checkGradebook': doneBy(managers),
 
+  // A learner starts a sitting, and a manager a trial: readTerms (exam/terms.ts). During an exam, both only lead to it.
+  'exam/beginExam': despiteExam(doneBy(['owner', 'classmate', ...managers])),
+  'exam/postExamStart': despiteExam(doneBy(['owner', 'classmate', ...managers])),
+
+  // An exam's windows and its room: selectManagedCohort (cohort/managed.ts).
+  'exam-window/loadWindows': doneBy(managers),
+  'exam-window/setExamWindow': doneBy(managers),
+  'exam-window/removeExamWindow': doneBy(managers),
+  'room/grantExamMinutes': doneBy(managers),
+  'room/reopenExams': doneBy(managers),
+  'seat/admitBrowser': doneBy(managers),
+
   // What instructors tell a whole cohort: mayManageCohort (cohort/policy.ts).
   'announcement/setNotice': doneBy(managers),
   'announcement/setRuleNote': doneBy(managers),

@@ -6,6 +6,7 @@ import { database } from '../database.ts';
 import { runSteps } from '../request/action-steps.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { calls } from './testing/calls.ts';
+import { effectOf } from './testing/effect.ts';
 import { secret, someScene, type Scene } from './testing/scene.ts';
 
 /** The calling browser's session cookie. */
@@ -33,21 +34,6 @@ async function enterAs(role: Role, unchanged?: Scene): Promise<Scene> {
   const scene = reused ? { ...unchanged, cookie: await unchanged.cookieOf(role) } : await someScene(role);
   browser.cookie = scene.cookie;
   return scene;
-}
-
-const refusals = ['refused', 'signed-out', 'later'];
-
-/** An action returns a value, returns a string to refuse, or redirects, which Next implements by throwing. */
-async function effectOf(call: Promise<unknown>): Promise<Effect> {
-  try {
-    const answer = await call;
-    if (typeof answer === 'string') return 'refused';
-    return refusals.includes((answer as { kind: string }).kind) ? 'refused' : 'done';
-  } catch (error) {
-    const { digest } = error as { digest?: string };
-    if (!digest?.startsWith('NEXT_REDIRECT')) throw error;
-    return digest.includes(';/sign-in') ? 'sign-in' : 'done';
-  }
 }
 
 const names = Object.keys(serverActions) as (keyof typeof serverActions)[];
@@ -103,6 +89,7 @@ const changesNobodyElse: readonly string[] = [
   'adjustment/loadChoices',
   'cohort/findAppointeeByEmail',
   'cohort/joinCohortByForm',
+  'exam-window/loadWindows',
   'gradebook/checkArchiving',
   'gradebook/checkGradebook',
   'mail/sendTestByForm',

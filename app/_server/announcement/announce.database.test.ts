@@ -8,6 +8,7 @@ import { attemptEvents } from '../attempt/events.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { storeSitting } from '../testing/exam.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { heardCohorts } from './heard-cohorts.ts';
 import { someClass } from './testing/class.ts';
@@ -121,4 +122,18 @@ it('a notice is one paragraph, and the longest allowed can be posted', async () 
   expect(noticeTextSchema.parse('Room 4.\r\n\r\n  Bring\0 a pen.')).toBe('Room 4. Bring a pen.');
   expect(noticeTextSchema.safeParse('字'.repeat(noticeLengthMax + 1)).success).toBe(false);
   expect(await post(noticeTextSchema.parse('字'.repeat(noticeLengthMax)))).toEqual({ kind: 'done' });
+});
+
+it('a learner in an exam hears only its cohort’s notice, and of no notes', async () => {
+  const own = await someClass();
+  const other = await someClass('Evening');
+  const learner = await other.admit(await own.admit());
+  await own.post('Ten minutes left.');
+  await other.post('Remember to take the maximum.');
+  const { id, kata } = await storeSitting(learner, own.cohort);
+  expect(await listHeardCohorts(learner.id, kata)).toMatchObject([
+    { notice: { text: 'Ten minutes left.' }, notesMark: null },
+  ]);
+  await database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'handed_in' } });
+  expect(await listHeardCohorts(learner.id, kata)).toMatchObject([{ notesMark: '' }, { notesMark: '' }]);
 });

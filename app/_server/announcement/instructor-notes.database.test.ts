@@ -104,3 +104,15 @@ it('a failed verdict reaches a learner without a cohort in one statement', async
   await listening();
   expect(await statementsOf(() => streamed(actor, id))).toHaveLength(1);
 });
+
+it('an exam’s verdict comes without notes until the exam has ended', async () => {
+  const { admit, note, cohort } = await someClass();
+  const learner = await admit();
+  await note('a', 'On a.');
+  const sitting = { ...fromMemory, mode: 'timed', examCohortId: cohort, sitting: 1, sessionId: learner.id };
+  const id = await judged(learner, breaksA, sitting);
+  const state = await streamed(learner, id);
+  expect([state.kind, notesIn(state)]).toEqual(['done', []]);
+  await database().attempt.updateMany({ where: { accountId: learner.id }, data: ended });
+  expect(await textsFor(learner, id)).toEqual(['Autumn: On a.']);
+});

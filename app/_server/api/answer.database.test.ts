@@ -7,8 +7,10 @@ import { setPassword } from '#domain/account/set-password.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '../database.ts';
 import { ownLists } from '../own-data/lists.ts';
+import { cohortOf } from '../review/testing/classroom.ts';
 import { endSessions, removeAndEndSessions } from '../session/end-sessions.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { storeSitting } from '../testing/exam.ts';
 import { someToken } from '../token/testing/some-token.ts';
 import { createToken, listOwnTokens, revokeToken } from '../token/tokens.ts';
 import { clientOf, practice } from './testing/client.ts';
@@ -135,4 +137,18 @@ it('the API answers 503 if the database fails, and logs no token', async () => {
   expect([said, headers.get('retry-after')]).toEqual(['503 unavailable', '5']);
   expect(logged).toHaveBeenCalledOnce();
   expect(inspect(logged.mock.calls)).not.toContain(token);
+});
+
+it('no token works during its owner’s exam, and each works again afterwards', async () => {
+  const actor = await someActor(true);
+  const reading = await clientOf(actor, 'read');
+  const practising = await clientOf(actor, 'practise');
+  const { id } = await storeSitting(actor, await cohortOf());
+  expect(await reading.said('/submissions')).toBe('403 in-exam');
+  expect((await practising.submit()).body).toEqual({
+    error: { code: 'in-exam', message: 'You’re sitting an exam. Your tokens will work again when it ends.' },
+  });
+  await database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'handed_in' } });
+  expect(await reading.said('/submissions')).toBe('200');
+  expect(await practising.said('/me')).toBe('200');
 });

@@ -4,6 +4,7 @@ import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { selectNewsRow } from '../attempt/news-row.ts';
 import { database } from '../database.ts';
+import { cohortOf } from '../review/testing/classroom.ts';
 import { actorOf } from '../session/actor.ts';
 import { keepSeen, listOwnSessions, recordSession } from '../session/session-rows.ts';
 import type { Session } from '../session/session-token.ts';
@@ -84,4 +85,12 @@ it('tokens stop 30 days after a sign-on, or at once for an unlinked account if p
   expect(await working(30)).toEqual([false, true, true]);
   vi.stubEnv('SIGN_ON_ONLY', '1');
   expect(await working(29)).toEqual([true, false, true]);
+});
+
+it('a sign-on session lasts through an exam that it began after its end', async () => {
+  const session = await someSession(hour(12));
+  const sitting = { examCohortId: await cohortOf(), sitting: 1, sessionId: session.id };
+  await someAttempt(database(), session.accountId, { ...timed(13, 15), ...sitting });
+  expect(await withClock(hour(15), () => actorOf(session, 'seated'))).not.toBeNull();
+  expect(await withClock(hour(16), () => actorOf(session, 'seated'))).toBeNull();
 });

@@ -6,10 +6,12 @@ import { signOutEverywhere } from '../account/actions.ts';
 import { refusalOfProof } from '../account/proof.ts';
 import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
+import { cohortOf } from '../review/testing/classroom.ts';
 import { optionalActor } from '../session/session.ts';
 import { problemPath } from './problems.ts';
 import { signOnStatus } from './status.ts';
 import { jar } from '../testing/browser.ts';
+import { storeSitting } from '../testing/exam.ts';
 import { comeBack, leave, post, signInThere, signOn, signUpAs, site, withProvider } from './testing/journey.ts';
 import { startProvider } from './testing/provider.ts';
 
@@ -137,4 +139,17 @@ it('the operator learns of a wrong secret, a wrong issuer or an outage, by one c
   expect(await signOn(provider.add())).toBe(problemPath('misconfigured'));
   vi.stubEnv('SIGN_ON_ISSUER', `${provider.issuer}realm`);
   await statusAt(6).toContain('SIGN_ON_ISSUER');
+});
+
+it('during an exam, signing on again keeps its session, and another browser gets one that waits', async () => {
+  const member = await someMember();
+  const forgottenTab = await leave();
+  await signOn(member);
+  const learner = (await optionalActor())!;
+  await storeSitting(learner, await cohortOf(), { sessionId: learner.sessionId });
+  expect(await comeBack(await signInThere(forgottenTab, member))).toBe('/');
+  expect(await optionalActor('open')).toMatchObject({ seat: { isHere: true } });
+  jar.clear();
+  await signOn(member);
+  expect(await optionalActor('open')).toMatchObject({ seat: { isHere: false } });
 });

@@ -40,6 +40,7 @@ import * as tokens from '#server/token/actions.ts';
 import { someToken } from '#server/token/testing/some-token.ts';
 import { listOwnTokens } from '#server/token/tokens.ts';
 import * as writing from '#server/writing/actions.ts';
+import { examCalls } from './exam-calls.ts';
 import { password, secret, sentence, type Scene } from './scene.ts';
 
 function form(fields: Record<string, string | File>): FormData {
@@ -63,6 +64,7 @@ const [story] = stories;
 
 /** One valid call per action. */
 export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise<unknown>> = {
+  ...examCalls,
   'account/signUp': () => post(account.signUp, somebodyNew()),
   'account/setUp': () => post(account.setUp, { ...somebodyNew(), token: 'a guess' }),
   'account/signOutEverywhere': () => post(account.signOutEverywhere, {}),
