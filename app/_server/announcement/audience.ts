@@ -14,7 +14,7 @@ export const hasJoined = (accountId: Prisma.Sql): Prisma.Sql => Prisma.sql`exist
   select from "Membership" where "accountId" = ${accountId} and role = 'learner' and "leftAt" is null)`;
 
 /** Whether this account works from memory or sits an exam, at any kata. A note on one kata may give away another. */
-export const isFromMemory = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
+export const isUnaided = (accountId: string | Prisma.Sql): Prisma.Sql => Prisma.sql`exists (
   select from "Attempt"
   where "accountId" = ${accountId}::uuid and (mode = 'from-memory' or sitting is not null) and "endedAt" is null)`;
 

@@ -2,7 +2,7 @@
 import type { Announcement, HeardCohort, Notice } from '#contract/teaching/announcements.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import type { StoredNotice } from '../cohort/own-memberships.ts';
-import { hasJoined, isFromMemory, ownCohorts, sitsElsewhere } from './audience.ts';
+import { hasJoined, isUnaided, ownCohorts, sitsElsewhere } from './audience.ts';
 
 /** An expression for `HeardCohort.notesMark`. */
 export const notesMark = (cohortId: Prisma.Sql, kata: string | Prisma.Sql): Prisma.Sql => Prisma.sql`(
@@ -21,7 +21,7 @@ export const heardCohorts = (accountId: Prisma.Sql, kata: Prisma.Sql): Prisma.Sq
     select coalesce(json_agg(json_build_object('id', own.id, 'name', name,
       'notice', case when notice is not null and "noticeAt" is not null
         then json_build_object('text', notice, 'at', (extract(epoch from "noticeAt") * 1000)::bigint) end,
-      'notesMark', case when not ${isFromMemory(accountId)} then ${notesMark(Prisma.sql`own.id`, kata)} end
+      'notesMark', case when not ${isUnaided(accountId)} then ${notesMark(Prisma.sql`own.id`, kata)} end
     ) order by name, own.id), '[]')
     from (${ownCohorts(accountId)}) as own where not ${sitsElsewhere(accountId, Prisma.sql`own.id`)}) end`;
 

@@ -10,7 +10,7 @@ import { answerNothing, json } from '../request/answers.ts';
 import { sessionHolds } from '../session/actor.ts';
 import type { Session } from '../session/session-token.ts';
 import { isUuid } from '../uuid.ts';
-import { isFromMemory, ownCohorts } from './audience.ts';
+import { isUnaided, ownCohorts } from './audience.ts';
 
 /**
  * Null unless the submission is this account's and `condition` holds. It unpacks the verdict only if there are notes.
@@ -29,7 +29,7 @@ async function selectNotes(
     select (
       select coalesce(json_agg(json_build_object('rule', rule, 'cohort', name, 'text', text) order by name, own.id, rule), '[]')
       from (${ownCohorts(accountId)}) as own join "RuleNote" as note on "cohortId" = own.id
-      where note.kata = submission.kata and (select rules from broken) @> to_jsonb(rule) and not ${isFromMemory(accountId)}
+      where note.kata = submission.kata and (select rules from broken) @> to_jsonb(rule) and not ${isUnaided(accountId)}
     ) as notes
     from "Submission" as submission
     where id = ${submission}::uuid and "accountId" = ${accountId}::uuid and ${condition}`;

@@ -1,8 +1,8 @@
 import { answerWin, type LevelAddress } from '#server/level/requests.ts';
-import { currentActor } from '#server/session/session.ts';
+import { currentCaller } from '#server/session/session.ts';
 
 export const dynamic = 'force-dynamic';
 
 export async function POST(request: Request, { params }: { params: Promise<LevelAddress> }): Promise<Response> {
-  return answerWin(await currentActor(), await params, request);
+  return answerWin(await currentCaller(), await params, request);
 }
