@@ -8,6 +8,7 @@ import { serverActions } from '#contract/access/server-actions.ts';
 import { apiRoot } from '#contract/api/errors.ts';
 import { descriptionPath, operations, type Operation } from '#contract/api/operations.ts';
 import { hotRoutes } from '../hot/routes.ts';
+import { addressOf } from './testing/address-of.ts';
 
 const app = join(import.meta.dirname, '../..');
 const files = readdirSync(app, { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
@@ -22,13 +23,6 @@ async function exportsOf(file: string): Promise<string[]> {
 /** An operation's key in contract/access/addresses.ts. */
 const addressOfOperation = ({ method, path }: Operation): string =>
   `${method} ${apiRoot}${path.replaceAll(/\{(\w+)\}/g, '[$1]')}`;
-
-/** A file's URL path. Route groups do not appear in it, and files in private folders have none. */
-function addressOf(file: string): string | null {
-  const folders = dirname(file).split('/');
-  if (folders.some((folder) => folder.startsWith('_'))) return null;
-  return `/${folders.filter((folder) => folder !== '.' && !folder.startsWith('(')).join('/')}`;
-}
 
 it('the access table lists every page and route, and each has one implementation', async () => {
   const found = Object.keys(hotRoutes);
