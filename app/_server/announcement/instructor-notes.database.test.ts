@@ -9,6 +9,7 @@ import type { Actor } from '../session/actor.ts';
 import { jobEvents } from '../submission/events.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { storeExam } from '../testing/exam.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { answerInstructorNotes } from './instructor-notes.ts';
 import { someClass } from './testing/class.ts';
@@ -115,4 +116,13 @@ it('an exam’s verdict comes without notes until the exam has ended', async () 
   expect([state.kind, notesIn(state)]).toEqual(['done', []]);
   await database().attempt.updateMany({ where: { accountId: learner.id }, data: ended });
   expect(await textsFor(learner, id)).toEqual(['Autumn: On a.']);
+});
+
+it('a learner gets no notes on a kata while its exam is due', async () => {
+  const { admit, note, cohort } = await someClass();
+  const learner = await admit();
+  await note('a', 'On a.');
+  const id = await judged(learner, breaksA);
+  await storeExam(cohort, { kata: 'logical-clocks', due: '2099-01-01T10:00' });
+  expect(await (await answerInstructorNotes(sessionFor(learner), id)).json()).toEqual([]);
 });

@@ -2,10 +2,12 @@ import { expect, it } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import { exportFiles } from '#contract/api/resources.ts';
 import { failedAt, failedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { someClass } from '../announcement/testing/class.ts';
 import { database } from '../database.ts';
 import { etcd, explain, pass, raft, someTerm } from '../gradebook/testing/term.ts';
 import { started, startedAt, submitted } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { storeExam } from '../testing/exam.ts';
 import { clientOf } from './testing/client.ts';
 
 withServerDatabase();
@@ -108,4 +110,16 @@ it('the API gives a verdict with its stages, lead, headline, cause and node at f
   await database().submission.update({ where: { id }, data: { state: 'done', verdict } });
   const { body } = await (await clientOf(actor, 'read')).ask(`/submissions/${id}`);
   expect(body.verdict).toEqual(verdict);
+});
+
+it('the API says that a due exam closes its kata’s earlier work and practice', async () => {
+  const { admit, cohort } = await someClass();
+  const learner = await admit();
+  const { id } = await submitted(learner, startedAt);
+  await storeExam(cohort, { kata: 'logical-clocks', due: '2099-01-01T10:00' });
+  const { all, ask, submit } = await clientOf(learner, 'practise');
+  for (const path of [`/submissions/${id}`, '/submissions?kata=logical-clocks'])
+    expect((await ask(path)).body.error.message).toContain('hidden until you have sat your exam');
+  expect(await all('/submissions')).toEqual([]);
+  expect((await submit()).said).toBe('409 locked');
 });

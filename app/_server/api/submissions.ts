@@ -5,12 +5,17 @@ import { missing } from '../refusal.ts';
 import { publicUrl } from '../settings.ts';
 import * as queries from '../submission/queries.ts';
 import type { Bearer } from '../token/bearer.ts';
+import { selectDueExam } from '../visibility/hiding.ts';
+import { howLong, type Hiding } from '../visibility/policy.ts';
+import { sightOfSubmission } from '../visibility/sight.ts';
 import { failure, type Handler } from './handler.ts';
 
 export const urlOf = (id: string): string => `${publicUrl()}/submissions/${id}`;
 
 /** The token in an instructor's editor must not open their learners' work. */
 const isInScope = ({ actor, token }: Bearer, owner: string): boolean => owner === actor.id || token.scope === 'read';
+
+const hiddenBy = (hiding: Hiding): Response => failure('not-found', `This work is hidden ${howLong(hiding)}.`);
 
 export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query) => {
   const { actor } = bearer;
@@ -21,6 +26,8 @@ export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query)
   if ((await queries.whereSeen(actor, account)) === null)
     return failure('not-found', 'No learner with this id shares their work with you.');
   if (kata !== undefined && findKata(kata) === undefined) return failure('not-found', missing.kata);
+  const due = kata === undefined ? undefined : await selectDueExam(actor, kata);
+  if (due) return hiddenBy(due);
   const [ms, id] = cursor?.split('_') ?? [];
   const before = id === undefined ? undefined : { createdAt: new Date(Number(ms)), id };
   const rows = await queries.listSubmissions(actor, { owner: account, kata, before, limit: limit + 1 });
@@ -33,6 +40,8 @@ export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query)
 
 export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) => {
   const found = await queries.selectOptionalSubmission(bearer.actor, id);
+  const sight = found === null ? await sightOfSubmission(bearer.actor, id) : null;
+  if (sight?.kind === 'hidden' && sight.by.kind === 'exam-due') return hiddenBy(sight.by);
   if (found === null || !isInScope(bearer, found.owner)) return failure('not-found', 'Submission not found.');
   const { owner, attempt, state, createdAt } = found;
   const verdict = state.kind === 'done' ? state.verdict : null;
