@@ -1,3 +1,4 @@
+// @slow
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { examRoles, roles, type ExamRole } from '#contract/access/roles.ts';
@@ -52,8 +53,10 @@ async function someExaminee(name: Name) {
 
 it.each(passedBy([]))('%s says that an exam closes it, and works again afterwards', async (name) => {
   const { sitting, callAs } = await someExaminee(name);
-  expect((await callAs('straying')).said).toBeOneOf(['/exam', closedByExam.message]);
-  expect((await callAs('waiting')).said).toBeOneOf(['/exam', examIsElsewhere.message]);
+  // The page checks a quotation in the background, and shows no reason.
+  const wordless = name === 'publication/checkQuotation' ? ['later'] : [];
+  expect((await callAs('straying')).said).toBeOneOf(['/exam', closedByExam.message, ...wordless]);
+  expect((await callAs('waiting')).said).toBeOneOf(['/exam', examIsElsewhere.message, ...wordless]);
   expect((await callAs('token')).effect).not.toBe('done');
   await endSitting(sitting);
   const { effect, said } = await callAs('straying');

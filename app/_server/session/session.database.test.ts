@@ -11,7 +11,7 @@ import { askRoute } from '../hot/testing/ask-route.ts';
 import { submitSolution } from '../submission/actions.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { endSessions, removeAndEndSessions } from './end-sessions.ts';
-import { currentActor } from './session.ts';
+import { currentCaller } from './session.ts';
 
 /**
  * A browser with one cookie, which it drops on expiry. `inPage` means that a page is rendering, when Next cannot set
@@ -106,11 +106,11 @@ describe('a learner', () => {
   it('a learner who is away for 30 days is signed out', async () => {
     await signedIn();
     after(10 * days);
-    expect(await currentActor()).not.toBeNull();
+    expect(await currentCaller()).not.toBeNull();
     after(40 * days - 1000);
-    expect(await currentActor()).not.toBeNull();
+    expect(await currentCaller()).not.toBeNull();
     after(70 * days);
-    expect(await currentActor()).toBeNull();
+    expect(await currentCaller()).toBeNull();
   });
 });
 
@@ -119,7 +119,7 @@ describe('a session', () => {
     await signedIn();
     for (let hour = 0; hour <= 72; hour += 1) {
       after(hour * hours);
-      await currentActor();
+      await currentCaller();
     }
     expect(browser.sets).toBe(2);
     expect(browser.cookie!.maxAge).toBe(30 * 24 * 3600);
@@ -129,7 +129,7 @@ describe('a session', () => {
     const id = await signedIn();
     after(10 * days);
     browser.inPage = true;
-    expect(await currentActor()).toMatchObject({ id });
+    expect(await currentCaller()).toMatchObject({ id });
     expect(browser.sets).toBe(0);
   });
 
@@ -137,13 +137,13 @@ describe('a session', () => {
     await signedIn();
     const before = browser.cookie!;
     after(2 * days);
-    await currentActor();
+    await currentCaller();
     const renewed = browser.cookie!;
     browser.cookie = before;
     await signOut();
     for (const cookie of [renewed, before]) {
       browser.cookie = cookie;
-      expect(await currentActor()).toBeNull();
+      expect(await currentCaller()).toBeNull();
     }
     expect(browser.sets).toBe(1);
   });
@@ -163,7 +163,7 @@ describe('a session', () => {
       expect(await isKnown()).toBe(known);
     }
     browser.cookie = { ...cookie!, endsAt: Infinity };
-    expect(await currentActor()).toBeNull();
+    expect(await currentCaller()).toBeNull();
   });
 
   it('next-auth’s session route reports a live session and renews it', async () => {
@@ -190,10 +190,10 @@ describe('a session', () => {
   ])('a session ends with %s, renewed or not, and is not renewed any more', async (_what, end) => {
     const id = await signedIn();
     after(2 * days);
-    expect(await currentActor()).not.toBeNull();
+    expect(await currentCaller()).not.toBeNull();
     await end(id);
     after(4 * days);
-    expect(await currentActor()).toBeNull();
+    expect(await currentCaller()).toBeNull();
     expect(browser.sets).toBe(1);
   });
 
@@ -203,7 +203,7 @@ describe('a session', () => {
     await signIn(id);
     await signOut();
     browser.cookie = elsewhere;
-    expect(await currentActor()).toMatchObject({ id });
+    expect(await currentCaller()).toMatchObject({ id });
   });
 
   it('a cookie opens no session if it is incomplete or sealed with another secret', async () => {
@@ -215,7 +215,7 @@ describe('a session', () => {
       '',
     ]) {
       browser.cookie = { value, maxAge: 0, endsAt: Infinity };
-      expect(await currentActor()).toBeNull();
+      expect(await currentCaller()).toBeNull();
     }
   });
 });

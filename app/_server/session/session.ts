@@ -30,26 +30,22 @@ const present = cache(async (): Promise<{ session: Session; actor: Actor } | nul
 });
 
 /**
- * The user who calls an action or a route, or null if nobody is signed in. Renews the session once a day, so that a
+ * The user who calls an action or a route, for `answerJson` or `turnAway`. Renews the session once a day, so that a
  * daily user stays signed in, up to any fixed end (`sessionLasts`).
  */
-export async function currentActor(during: DuringExam = 'closed'): Promise<Actor | null> {
+export async function currentCaller(during: DuringExam = 'closed'): Promise<Caller> {
   const found = await present();
-  if (found === null || !passesExamGate(found.actor, during)) return null;
+  if (found === null) return null;
   if (isDueForRenewal(found.session, now())) await renew(found.session);
-  return found.actor;
+  return atExamGate(found.actor, during);
 }
-
-/** As `currentActor`, for `answerJson` and `turnAway`. */
-export const currentCaller = async (during: DuringExam = 'closed'): Promise<Caller> =>
-  atExamGate(await currentActor('open'), during);
 
 /**
  * The body for next-auth's session endpoint, or `{}` without a session. We answer it because next-auth would renew any
  * cookie, even that of an ended session.
  */
 export async function tellSession(): Promise<{ expires?: Date; accountId?: string; version?: number }> {
-  if ((await currentActor('open')) === null) return {};
+  if ((await currentCaller('open')) === null) return {};
   const { endsAt, accountId, version } = (await ownSession())!;
   return { expires: endsAt, accountId, version };
 }
