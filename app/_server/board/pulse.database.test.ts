@@ -11,6 +11,7 @@ import { siteNews } from '../event-stream/news.ts';
 import { someTerm } from '../gradebook/testing/term.ts';
 import { after, kata, saved, started, startedAt, submitted } from '../testing/attempt.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
+import { failure } from '../testing/stored-work.ts';
 import { listening, statesOf } from '../testing/streams.ts';
 import { cohortEvents } from './events.ts';
 import { selectOptionalPulse } from './pulse.ts';
@@ -38,7 +39,7 @@ it('a cohort’s page refreshes for new members, attempts and verdicts, but not 
   await expectNew();
   const { id } = await submitted(learner, startedAt);
   expect(await pulse()).toBe(last);
-  await database().submission.update({ where: { id }, data: { state: 'done' } });
+  await database().submission.update({ where: { id }, data: { state: 'done', verdict: failure } });
   await expectNew();
   const explanation = { kind: 'explanation', kata, text: new Uint8Array(), words: 0, complete: true } as const;
   await database().writing.create({ data: { accountId: learner.id, ...explanation, createdAt: startedAt } });
@@ -53,7 +54,7 @@ it('a cohort’s page refreshes for new members, attempts and verdicts, but not 
   await started(quiet, 'timed');
   await expectNew();
   const unshared = await submitted(quiet, startedAt);
-  await database().submission.update({ where: { id: unshared.id }, data: { state: 'done' } });
+  await database().submission.update({ where: { id: unshared.id }, data: { state: 'done', verdict: failure } });
   expect(await pulse()).toBe(last);
 
   // Inactivity is one way of being stuck.
