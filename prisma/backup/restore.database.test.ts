@@ -28,6 +28,18 @@ const addWork = (email: string) => String.raw`
   select gen_random_uuid(), "accountId", id, kata, 'typescript', decode(repeat('00ff0a5c2e0a', 100000), 'hex'), '{"kind": "passed"}' from attempt;
   insert into pgboss.job (name, data) values ('judging', '{"kind": "submission"}')`;
 
+/** An exam with a resit's window, a running sitting and a trial. */
+const addExam = `
+  insert into "Cohort" (id, name, "joinCode") values (gen_random_uuid(), 'Autumn', 'code');
+  insert into "Assignment" ("cohortId", kata, opens, due, "examMinutes", "roomCode")
+  select id, 'logical-clocks', '2026-03-01T10:00', '2026-03-01T11:00', 30, 'HERON' from "Cohort";
+  insert into "ExamWindow" (id, "cohortId", kata, "accountId", opens, closes, sitting)
+  select gen_random_uuid(), "cohortId", kata, id, opens, due, 2 from "Assignment", "Account";
+  insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "deadlineAt", "limitSeconds", "contentHash", "examCohortId", sitting, "sessionId")
+  select gen_random_uuid(), a.id, kata, 'timed', 1, now(), now(), 1800, '', c.id, sitting, gen_random_uuid()
+  from "Account" a, "Cohort" c, (values ('logical-clocks', 2), ('payments-on-redis', null)) as exam (kata, sitting);
+  insert into "ExamBrowser" select id, "sessionId", now(), now() from "Attempt" where sitting is not null`;
+
 /** The released backup, edited and sealed again. */
 async function edited(edit: (text: string) => string): Promise<string> {
   const file = newFile();
@@ -53,6 +65,7 @@ const duringBackup = <T>(
 test('a restore gives the same rows and constraints under any date style', async () => {
   const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
   await query(original, addWork('ada@example.org'));
+  await query(original, addExam);
   const undoStep = `insert into "PublisherTextUndo" (incident) values ('outage') returning id`;
   await query(original, undoStep);
   const before = await allRows(original);

@@ -30,7 +30,7 @@ export const isKept = (kept: Kept, work: Omit<Submitted, 'accountId'>): boolean 
   kept.katas.includes(work.kata) && isOfCohort(kept, work);
 
 /** `isKept` as a condition on a row. */
-export const whereKept = ({ katas, joinedAt, leftAt }: Kept): Prisma.Sql =>
+const whereKept = ({ katas, joinedAt, leftAt }: Kept): Prisma.Sql =>
   Prisma.sql`(kata = any(${katas}::text[]) and "createdAt" >= ${joinedAt} and "createdAt" < ${leftAt})`;
 
 /** What the actor's open cohorts keep of a learner who has left them. The one that they left last comes first. */

@@ -2,9 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
+import { cohortOf, learnerIn } from '../review/testing/classroom.ts';
 import type { Actor } from '../session/actor.ts';
 import { kata, started } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
+import { examKata, examMinute, storeExam, storeSitting } from '../testing/exam.ts';
 import { exportOwnData } from './download.ts';
 import { someScene } from '../erasure/testing/scene.ts';
 
@@ -64,6 +66,29 @@ it('a learner downloads all their work exactly as they wrote it, and nobody else
     wins: [],
   });
   expect(text).not.toMatch(/somebody else|passwordHash/);
+});
+
+it('a download holds a learner’s exams, windows and browsers’ times, but no room code or session', async () => {
+  const cohortId = await cohortOf();
+  await storeExam(cohortId, { roomCode: 'HERON' });
+  const learner = await learnerIn(cohortId);
+  const window = { kata: examKata, opens: '2020-03-02T10:00', closes: '2020-03-02T11:00', sitting: 2 };
+  await database().examWindow.create({ data: { ...window, cohortId, accountId: learner.id } });
+  const sessionId = randomUUID();
+  const times = { arrivedAt: examMinute(0).toISOString(), seenAt: examMinute(9).toISOString() };
+  const browsers = { create: { ...times, sessionId } };
+  const { id } = await storeSitting(learner, cohortId, {
+    sessionId,
+    browsers,
+    endedAt: examMinute(9),
+    end: 'handed_in',
+  });
+  const text = await download(learner);
+  expect(JSON.parse(text)).toMatchObject({
+    exams: [{ attemptId: id, cohort: { name: 'Autumn' }, sitting: 1, browsers: [times] }],
+    examWindows: [window],
+  });
+  expect(text).not.toMatch(new RegExp(`HERON|${sessionId}`));
 });
 
 it('a learner cannot download their data during a from-memory attempt', async () => {

@@ -4,7 +4,7 @@ import { maySeeKataTexts, maySeeOldWork, maySeeWork, type Hiding } from './polic
 const actor = { id: 'a', name: 'Ada', email: 'a@example.test', operator: false };
 const operator = { ...actor, id: 'o', operator: true };
 const since = new Date('2026-03-01T10:00:00Z');
-const hidings: Hiding[] = [{ kata: 'logical-clocks', attempt: 'now', since }];
+const hidings: Hiding[] = [{ kind: 'from-memory', kata: 'logical-clocks', attempt: 'now', since }];
 
 it('users see only their own and shared work, even if they are operators', () => {
   expect(maySeeWork(actor, { accountId: 'a' }, { shared: false }).kind).toBe('allowed');

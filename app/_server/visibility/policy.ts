@@ -17,9 +17,9 @@ interface OpenAttempt {
 /** A reason to keep texts or work from a reader for now. */
 export type Hiding =
   /** Hides everything about its kata that the learner should be recalling. */
-  | ({ kind?: 'from-memory' } & OpenAttempt)
+  | ({ kind: 'from-memory' } & OpenAttempt)
   /** The learner has yet to start the exam on the kata `exam`. Each kata of its family has such a hiding. */
-  | { kind: 'exam-due'; kata: string; exam: string; attempt: '' }
+  | { kind: 'exam-due'; kata: string; exam: string }
   /** Hides all other work, in every kata. */
   | ({ kind: 'sitting'; fromMemory: boolean } & OpenAttempt)
   /** An instructor tries an exam. It changes only its own workbench and verdicts. */
