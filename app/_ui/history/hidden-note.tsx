@@ -15,7 +15,7 @@ export function HiddenNotes({ hidings }: { hidings: readonly Hiding[] }) {
   const byCause = Map.groupBy(hidings, ({ kata, exam }) => exam ?? kata);
   return [...byCause].map(([slug, all]) =>
     all[0]!.exam === undefined ? (
-      <HiddenNote key={slug} slug={slug} title={titleOf(slug)} />
+      <FromMemoryNote key={slug} slug={slug} />
     ) : (
       <Note key={slug} slug={slug} way="Go to the exam">
         <b>Hidden until you have sat your exam on {titleOf(slug)}.</b> Earlier work on{' '}
@@ -26,11 +26,11 @@ export function HiddenNotes({ hidings }: { hidings: readonly Hiding[] }) {
   );
 }
 
-export function HiddenNote({ title, slug }: { title: string; slug: string }) {
+function FromMemoryNote({ slug }: { slug: string }) {
   return (
     <Note slug={slug} way="Continue attempt">
       <b>Hidden while your from-memory attempt is open.</b> Your earlier attempts, submissions, drafts and written work
-      for {title} will reappear when it ends.
+      for {titleOf(slug)} will reappear when it ends.
     </Note>
   );
 }

@@ -18,7 +18,8 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   const { pass, verdict, attempts, progress, compared } = passed;
   const { standing, read } = progress;
   const row = attempts.find(({ id }) => id === pass.attempt.id);
-  const shortfall = argumentSentence(standing.requirements, pass.attempt.id);
+  // An exam's pass earns its points without an argument.
+  const shortfall = row?.examKind ? null : argumentSentence(standing.requirements, pass.attempt.id);
   const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
   const { figure, caption } = achievement(standing.requirements, kata.slug, progress.course.set.includes(kata.slug));
   const stakes = progress.course.stakes[kata.slug]!.filter(isWorthShowing);
