@@ -64,6 +64,11 @@ export const learner: readonly KeyHelp[] = [
   { keys: ['←', '→'], does: 'Previous and next submission in an attempt' },
 ];
 
+export const marking: readonly KeyHelp[] = [
+  { keys: ['J', 'K'], does: 'Next and previous learner' },
+  { keys: ['A'], does: 'Adjust the points' },
+];
+
 export const rule: readonly KeyHelp[] = [
   { keys: ['F'], does: 'Show in class (full screen)' },
   { keys: ['←', '→'], does: 'In class: previous and next event' },

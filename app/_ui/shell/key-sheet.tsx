@@ -12,6 +12,7 @@ import {
   game,
   type KeyHelp,
   learner,
+  marking,
   reviews,
   rule,
   solutions,
@@ -40,6 +41,7 @@ export function KeySheet({ path, onClose }: { path: string; onClose: () => void 
         {inGame && <Section title="Moves" keys={game} />}
         {inViewer && <Section title="Execution" keys={viewer} />}
         {path.includes('/learners/') && <Section title="Learner" keys={learner} />}
+        {/\/exams\/[^/]+\/[^/]+$/.test(path) && <Section title="Marking" keys={marking} />}
         {path.includes('/rules/') && <Section title="Rule" keys={rule} />}
         {/^\/reviews\/[^/]+$/.test(path) && <Section title="Reviews" keys={reviews} />}
         {path.startsWith('/reviews/explanations/') && <Section title="Explanations" keys={explanations} />}
