@@ -30,9 +30,9 @@ export type SubmissionRow = PassRow & {
   outcomes?: string[] | null;
 };
 
-/** Of the submission `s` and its attempt `a`. */
+/** Of the submission `s` and its attempt `a`. To a grade, a running submission is as good as queued. */
 const submissionColumns = Prisma.sql`a."accountId", s.id, s.kata, ${ms('s."createdAt"')} as "atMs", s.language,
-  coalesce(s.outcome, s.state::text) as outcome, s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}`;
+  coalesce(s.outcome, 'queued') as outcome, s."judgedPart" as part, s."pastedPercent", a.incident, ${attemptColumns}`;
 
 const stageColumns = Prisma.sql`s.outline->'stages' as stages, s.progress->'stages' as outcomes`;
 
@@ -44,7 +44,7 @@ export const readPasses = rowsByLearner<SubmissionRow>(
   (ids) => Prisma.sql`
     select distinct on (a.id, s.language, s.outcome) ${submissionColumns}
     from "Submission" s join "Attempt" a on a.id = s."attemptId"
-    where s."accountId" = any(${ids}) and (s.outcome in ('passed', 'internal-error') or s.outcome is null)
+    where s."accountId" = any(${ids}) and (s.outcome in ('passed', 'internal-error') or s.state <> 'done')
       and a.mode <> 'practice'
     order by a.id, s.language, s.outcome, s."createdAt", s.id`,
 );
