@@ -38,17 +38,19 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
     awaitingVerdict: affectedAmong(graded, ({ pending }) => pending === 'verdict'),
     hitByError: affectedAmong(graded, ({ pending }) => pending === 'our-error'),
     stillExamined: affectedAmong(graded, isStillExamined),
-    examsOnly: affectedAmong(graded, ({ hidden }) => hidden === true),
+    examsOnly: graded.filter(({ grades }) => grades.some(({ hidden }) => hidden)).map(onlyNamed),
     absent: affectedAmong(graded, ({ exam, adjusted }) => exam?.state === 'missed' && adjusted === 'no'),
     awaitingReview: affectedAmong(graded, awaitsReview),
     lackingWriting: affectedAmong(graded, lacksOnlyWriting),
     overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),
-    left: graded.filter(({ left }) => left).map(({ name }) => ({ name, katas: [] })),
+    left: graded.filter(({ left }) => left).map(onlyNamed),
     ungraded: rows.length - graded.length,
     withoutId: graded.filter(({ studentId }) => usesIds && studentId === null).length,
     clashes: [...findClashes(rows)].flatMap(([row, clash]) => (isGraded(row) ? clash : [])),
   };
 }
+
+const onlyNamed = ({ name }: GradedRow): Affected => ({ name, katas: [] });
 
 export const affectedAmong = (
   rows: readonly GradedRow[],

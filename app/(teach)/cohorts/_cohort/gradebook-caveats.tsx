@@ -45,7 +45,9 @@ function Named({ caveats }: { caveats: Caveats }) {
         They’re writing an exam or can still start it, so its points and their total are empty:
       </AffectedNote>
       <AffectedNote people={caveats.absent}>They were absent from an exam, and get 0 for it:</AffectedNote>
-      <AffectedNote people={caveats.examsOnly}>They share only their exams, so these points are empty:</AffectedNote>
+      <AffectedNote people={caveats.examsOnly}>
+        They share only their exams, so their other points are empty:
+      </AffectedNote>
       <Clashes clashes={caveats.clashes} />
       <AffectedNote people={caveats.awaitingReview}>They lack only a review for more points:</AffectedNote>
       <AffectedNote people={caveats.lackingWriting}>They lack only a sentence or a revision:</AffectedNote>
