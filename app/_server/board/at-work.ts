@@ -17,6 +17,8 @@ export type AtWork = {
   /** Null for a practice attempt. */
   deadlineAt: Date | null;
   minutesGranted: number;
+  /** Whose exam it is, if it is a sitting. Only that cohort may extend it. */
+  exam: 'here' | 'elsewhere' | null;
 };
 
 /** Most recently started first. Empty if the actor does not manage the cohort or it is archived. Read once per page. */
@@ -25,6 +27,7 @@ export const listAtWork = cache(async (actor: Actor, cohortId: string): Promise<
   if (cohort === null || cohort.archived) return [];
   const rows = await database().$queryRaw<(AtWork & { savedAt: Date | null })[]>`
     select a.id as attempt, a."accountId", a.kata, a.incident, a.mode::text, a."startedAt", a."deadlineAt",
+      case when a.sitting is null then null when a."examCohortId" = m."cohortId" then 'here' else 'elsewhere' end as exam,
       (select coalesce(sum(minutes), 0)::int from "Grant" where "attemptId" = a.id) as "minutesGranted",
       (select "savedAt" from "Draft" where "attemptId" = a.id order by revision desc limit 1) as "savedAt"
     from "Attempt" a

@@ -8,12 +8,15 @@ import { Button } from '#ui/controls/button.tsx';
 import { GrantMinutes } from './grant-minutes.tsx';
 import { TimeLeft, useServerTime } from './time-left.tsx';
 
+const examNames = { here: 'exam', elsewhere: 'another cohort’s exam' };
+
 export interface AtWorkEntry {
   attempt: string;
   name: string;
   /** The kata's title, or the incident's for an analysis. */
   title: string;
   mode: Mode;
+  exam: keyof typeof examNames | null;
   /** The stage that the board shows for this learner and kata. */
   stage: string | null;
   /** ms since 1970; null in practice. */
@@ -33,14 +36,14 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
     <>
       <ul className="lines">
         {(all ? entries : entries.slice(0, firstEntries)).map(
-          ({ attempt, name, title, mode, stage, deadlineMs, minutesGranted }) => (
+          ({ attempt, name, title, mode, exam, stage, deadlineMs, minutesGranted }) => (
             <li key={attempt} className="items-center" data-attempt={attempt}>
               <span className="min-w-0 grow">
                 <b className="block truncate">
                   <bdi>{visibleText(name)}</bdi>
                 </b>
                 <span className="block text-12 text-ink-2">
-                  {title}, {modeNames[mode].toLowerCase()}
+                  {title}, {exam ? examNames[exam] : modeNames[mode].toLowerCase()}
                   {stage !== null && `, reached “${stage}”`}
                   {minutesGranted > 0 && `, ${minutesGranted} min added`}
                 </span>
@@ -50,7 +53,7 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
               ) : (
                 <>
                   <TimeLeft leftMs={deadlineMs - nowMs} />
-                  <GrantMinutes attempt={attempt} name={name} />
+                  {exam !== 'elsewhere' && <GrantMinutes attempt={attempt} name={name} />}
                 </>
               )}
             </li>

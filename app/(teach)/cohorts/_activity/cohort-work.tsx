@@ -31,9 +31,10 @@ export function CohortWork({ cohort: { id, members }, board, side, nowMs }: Coho
   const nameOf = new Map(members.map((member) => [member.id, member.name]));
   // The earliest deadline comes first.
   const byDeadline = atWork.toSorted((one, other) => timeOf(one) - timeOf(other));
-  const entries = byDeadline.map(({ accountId, kata, incident, deadlineAt, attempt, mode, minutesGranted }) => ({
+  const entries = byDeadline.map(({ accountId, kata, incident, deadlineAt, attempt, mode, exam, minutesGranted }) => ({
     attempt,
     mode,
+    exam,
     minutesGranted,
     stage: stageOn(board, accountId, kata),
     name: nameOf.get(accountId) ?? '',

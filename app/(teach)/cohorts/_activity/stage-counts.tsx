@@ -1,11 +1,11 @@
-/** How many learners stand at each stage, in the katas that someone is still building. */
+/** How many learners stand at each stage, in the katas that someone is still building. An exam's are in its room. */
 import type { BoardCell, BoardColumn, BoardTable } from '#server/board/board.ts';
 
 export function StageCounts({ columns, rows }: BoardTable) {
   const shared = rows.map(({ work }) => work).filter((work) => work !== null);
   const katas = columns
     .map((column, index) => ({ column, cells: shared.map(({ cells }) => cells[index]!) }))
-    .filter(({ column, cells }) => column.stages.length > 0 && cells.some(isBuilding));
+    .filter(({ column, cells }) => !column.room && column.stages.length > 0 && cells.some(isBuilding));
   if (katas.length === 0) return <p className="py-3 text-13 text-ink-3">No one is partway through a kata.</p>;
   return katas.map(({ column, cells }) => <KataCounts key={column.id} column={column} cells={cells} />);
 }
