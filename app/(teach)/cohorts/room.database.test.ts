@@ -61,8 +61,8 @@ it('the room lists everybody, with those who need the instructor first', async (
     `Ada Stage 2 of ${stages.length}: ${stages[1]!.title} 10:00 left Grant minutes`,
     'Ed Joined during the window (10:03) · 15 min of extra time Another window',
     'Flo Window: Mon 2 Mar, 09:00 to 10:00 Another window',
-    'Cy Left the cohort · Finished 10:05 40 of 40 points Reopen',
     'Di Rejoined during the window (10:00) · Finished 10:05 Being judged Reopen Allow a resit',
+    'Cy Left the cohort · Finished 10:05 40 of 40 points Reopen',
   ]);
   expect(page.text).toMatch(/1 person on the roster must join before they can start: .Hal/);
   expect(page.targetsOf('Try it')).toEqual([`/katas/${kata}?trial=${hall.cohort}`]);
@@ -81,6 +81,14 @@ it('the cohort’s page leads to the room, and says that somebody waits', async 
   const page = await readAt(20, CohortPage);
   expect(page.text).toContain('Open until 11:00. 2 learners are writing. 1 is waiting to be admitted.');
   expect(page.targetsOf('Exam room')).toEqual([`/cohorts/${hall.cohort}/exams/${kata}`]);
+});
+
+it('another cohort’s page offers no minutes for the exam', async () => {
+  const { cohort, instructor, join } = await someHall();
+  await storeSitting(await join('Ada'), (await someHall()).cohort);
+  const page = await withClock(examMinute(20), () => readPage(CohortPage, instructor, { params: { id: cohort } }));
+  expect(page.text).toContain('another cohort’s exam');
+  expect(page.each('button')).not.toContain('Grant minutes');
 });
 
 it('only an exam has a room, and only for its cohort’s managers', async () => {

@@ -54,6 +54,8 @@ export function MinutesDialog<Answer extends { kind: 'done' | 'granted' }>(props
             step={1}
             required
             value={minutes}
+            // Otherwise typing 5 would make 105 minutes, which nobody can take back.
+            onFocus={({ target }) => target.select()}
             onChange={({ target }) => setMinutes(target.value)}
           />
         </label>

@@ -3,13 +3,14 @@
 import { useEffect, useState } from 'react';
 import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 
-export function TimeLeft({ leftMs }: { leftMs: number }) {
+/** `saysLeft` is for a page on which the figure could pass for a time of day. */
+export function TimeLeft({ leftMs, saysLeft }: { leftMs: number; saysLeft?: boolean }) {
   const countdown = countdownAt(leftMs, Math.max(1, leftMs), 0);
   const low = countdown.kind === 'over' || countdown.low;
   return (
     <span role="timer" className={`num ${low ? 'font-medium text-ochre' : ''}`}>
       {timerText(countdown)}
-      <span className="sr-only"> left</span>
+      <span className={saysLeft ? 'text-ink-3' : 'sr-only'}> left</span>
     </span>
   );
 }

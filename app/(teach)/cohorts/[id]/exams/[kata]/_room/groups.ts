@@ -17,6 +17,12 @@ export const groupTitles: Record<Group, string> = {
 export const groupOf = ({ place }: RoomRow): Group =>
   place.kind === 'writing' && place.silentMs !== null ? 'silent' : place.kind;
 
+const needsLook = ({ arrival, grade }: RoomRow): boolean => arrival !== null || grade?.pending === 'our-error';
+
+/** A long group shows only its first rows, so those that need a look come first. */
+export const inGroup = (rows: readonly RoomRow[], group: Group): RoomRow[] =>
+  rows.filter((row) => groupOf(row) === group).sort((one, other) => Number(needsLook(other)) - Number(needsLook(one)));
+
 export type WritingRow = RoomRow & { place: Writing };
 export type DoneRow = RoomRow & { place: Done };
 

@@ -1,5 +1,5 @@
 'use client';
-/** One group of the room's learners, by name. Rows come and go, so each button only opens a dialog that names its learner. */
+/** One group of the room's learners. Rows come and go, so each button only opens a dialog that names its learner. */
 import { useState } from 'react';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { visibleText } from '#content/words/visible-text.ts';

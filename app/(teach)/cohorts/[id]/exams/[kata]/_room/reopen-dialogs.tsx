@@ -23,7 +23,7 @@ const minuteMs = 60_000;
 
 const reopening = (rows: readonly DoneRow[], { exam, onDone, onClose }: DialogSetting) => ({
   label: 'Minutes from now',
-  hint: `The clock starts at once, and their work and verdicts stay. The rest of the site has been open to them meanwhile. You can reopen an attempt for ${reopenHoursMax} hours after its end.`,
+  hint: `The clock starts at once, and their work and verdicts stay. They may have seen solutions meanwhile. You can reopen an attempt for ${reopenHoursMax} hours after its end.`,
   send: (minutes: number) => reopenExams({ ...exam, attempts: rows.map(({ place }) => place.attempt), minutes }),
   onDone,
   onClose,

@@ -9,7 +9,9 @@ export function RoomClock({ serverMs, children }: { serverMs: number; children: 
   return <Now value={useServerTime(serverMs)}>{children}</Now>;
 }
 
-export const Countdown = ({ deadlineMs }: { deadlineMs: number }) => <TimeLeft leftMs={deadlineMs - use(Now)} />;
+export const Countdown = ({ deadlineMs }: { deadlineMs: number }) => (
+  <TimeLeft leftMs={deadlineMs - use(Now)} saysLeft />
+);
 
 /** A cohort's pulse changes every minute, and its stream notices within 15 seconds. */
 const staleMs = 90_000;

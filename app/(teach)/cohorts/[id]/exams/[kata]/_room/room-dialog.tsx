@@ -39,7 +39,7 @@ function Grant({ rows, section, exam, onDone, onClose }: DialogSetting & Extract
     <MinutesDialog
       title={<>Grant minutes to {whom}</>}
       label="Minutes to add"
-      hint="Their clock shows the minutes at once, and may run past the window’s close."
+      hint="Their clock shows the minutes at once, and may run past the window’s close. You can’t take them back."
       verb="Grant minutes"
       send={(minutes) => grantExamMinutes({ ...exam, attempts, minutes, key })}
       onDone={onDone}

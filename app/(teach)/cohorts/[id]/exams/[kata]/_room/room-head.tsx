@@ -42,7 +42,9 @@ export function RoomHead({ room }: { room: Room }) {
       </div>
       <dl className="facts">
         <div>
-          <dt>Window, {phaseWords[phase]}</dt>
+          <dt>
+            {rows.some((row) => row.window !== null) ? 'Usual window' : 'Window'}, {phaseWords[phase]}
+          </dt>
           <dd>
             {zoneClock(zone, nowMs).window(window)} <span className="text-ink-3">{zone.replaceAll('_', ' ')}</span>
           </dd>

@@ -11,7 +11,7 @@ import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
-import { groupOf, groups, matching, type Filter } from './groups.ts';
+import { groups, inGroup, matching, type Filter } from './groups.ts';
 import { LearnerGroup } from './learner-group.tsx';
 import { RoomClock, StaleNote } from './room-clock.tsx';
 import { RoomCounts } from './room-counts.tsx';
@@ -28,6 +28,10 @@ export function RoomView({ room, address, notice }: { room: Room; address: strin
   const clock = useMemo(() => zoneClock(zone, nowMs), [zone, nowMs]);
   useFreshPage();
 
+  const ask = (next: Asked) => {
+    setTold('');
+    setAsked(next);
+  };
   const tell = (message: string) => {
     setTold(message);
     refresh();
@@ -42,17 +46,17 @@ export function RoomView({ room, address, notice }: { room: Room; address: strin
     <RoomClock serverMs={nowMs}>
       <RoomCounts rows={matching(room.rows, { ...filter, find: '' })} waiting={room.waiters.length} />
       <WaitingList waiters={room.waiters} clock={clock} onTell={tell} />
-      <RoomTools room={room} notice={notice?.text ?? ''} filter={filter} onFilter={setFilter} onAsk={setAsked} />
+      <RoomTools room={room} notice={notice?.text ?? ''} filter={filter} onFilter={setFilter} onAsk={ask} />
       {notice && <NoticeLine from={cohort.name} notice={notice} />}
       {groups.map((group) => (
         <LearnerGroup
           key={group}
           group={group}
-          rows={rows.filter((row) => groupOf(row) === group)}
+          rows={inGroup(rows, group)}
           room={room}
           address={address}
           clock={clock}
-          onAsk={setAsked}
+          onAsk={ask}
         />
       ))}
       {rows.length === 0 && (

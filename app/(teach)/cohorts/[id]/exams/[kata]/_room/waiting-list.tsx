@@ -12,6 +12,7 @@ import { placesInLine } from './places-in-line.ts';
 
 interface Setting {
   clock: ZoneClock;
+  /** The message is empty after a success, which the button itself reports. */
   onTell: (message: string) => void;
 }
 
@@ -59,7 +60,7 @@ function WaitingLine({ waiter, isGone, clock, onTell }: Setting & { waiter: Wait
     setPhase('sending');
     const answer = await answered(admitBrowser({ attempt, session }));
     setPhase(answer.kind === 'refused' ? 'ready' : 'admitted');
-    onTell(answer.kind === 'refused' ? answer.message : `Admitted the browser with check number ${checkNumber}.`);
+    onTell(answer.kind === 'refused' ? answer.message : '');
   };
   const silentMs = learner.place.kind === 'writing' ? learner.place.silentMs : null;
   const first =
