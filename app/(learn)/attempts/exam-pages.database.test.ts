@@ -12,6 +12,7 @@ import ExplanationPage from '../explanations/[kata]/page.tsx';
 import PassedPage from '../katas/[slug]/passed/page.tsx';
 import SharedPage from '../shared/[cohort]/page.tsx';
 import SubmissionPage from '../submissions/[id]/page.tsx';
+import { GET as getSource } from '../submissions/[id]/source/route.ts';
 import WritingPage from '../writings/[id]/page.tsx';
 import AttemptPage from './[id]/page.tsx';
 import HistoryPage from './page.tsx';
@@ -49,6 +50,9 @@ it('every page that a due exam closes says so, and leads to the exam', async () 
     expect(text, page.name).not.toMatch(/Minute 1|majorities|from-memory attempt/);
     expect(targets, page.name).toContain(`/katas/${kata}`);
   }
+  const params = Promise.resolve({ id: passed });
+  const download = await withClock(examMinute(5), () => getSource(new Request('http://dojo.test/'), { params }));
+  expect(await download.text()).toContain('Hidden until you have sat your exam');
 });
 
 it('a verdict in an exam leads only to its executions and back, and any other leads to the exam', async () => {

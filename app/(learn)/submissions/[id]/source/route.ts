@@ -1,18 +1,28 @@
 import { fileNameIn } from '#contract/language/languages.ts';
 import { turnAway } from '#server/request/answers.ts';
 import { closedByExam, isActor } from '#server/session/caller.ts';
-import { currentCaller } from '#server/session/session.ts';
+import { currentCaller, type Actor } from '#server/session/session.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { howLong } from '#server/visibility/policy.ts';
+import { sightOfSubmission } from '#server/visibility/sight.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
+
+async function whyMissing(actor: Actor | null, id: string): Promise<string> {
+  const sight = actor && (await sightOfSubmission(actor, id));
+  return sight?.kind === 'hidden' && sight.by.kind === 'exam-due'
+    ? `Hidden ${howLong(sight.by)}.`
+    : 'Submission not found.';
+}
 
 /** Downloads a submission's whole source. The headers make every browser treat it as plain text. */
 export async function GET(_request: Request, { params }: { params: Promise<{ id: string }> }): Promise<Response> {
   const actor = await currentCaller('seated');
   if (actor !== null && !isActor(actor)) return turnAway(actor);
-  const submission = actor && (await selectOptionalSubmission(actor, (await params).id));
-  if (!submission) return actor?.seat ? turnAway(closedByExam) : missingFile('Submission not found.');
+  const { id: asked } = await params;
+  const submission = actor && (await selectOptionalSubmission(actor, asked));
+  if (!submission) return actor?.seat ? turnAway(closedByExam) : missingFile(await whyMissing(actor, asked));
   const { id, kata, language, source } = submission;
   return new Response(source, {
     headers: {
