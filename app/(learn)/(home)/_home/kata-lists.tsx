@@ -75,8 +75,9 @@ function rowOf({ summaries, steps, course }: Home, kata: Kata): Row {
   );
   const optional = !kata.required && stakes.length === 0 && !course.narrowed;
   const isDue = stakes.some(({ exam }) => exam?.state === 'due');
+  const ahead = stakes.find(({ exam }) => exam?.state === (isDue ? 'due' : 'upcoming'))?.exam;
   return {
-    kata,
+    kata: ahead ? { ...kata, limitMinutes: ahead.minutes } : kata,
     summary: summaries[slug]!,
     needed: steps[slug] ?? null,
     languages: course.languages[slug]!,

@@ -104,12 +104,14 @@ export function StartChoice(props: StartChoiceProps) {
             {starting === null ? (
               <>
                 <span data-if="practice">Start practice{props.points !== 'none' && ' (no points)'}</span>
-                <span data-if="timed from-memory">Start the {limitMinutes}-minute clock{props.points === 'exam' && ' (no points)'}</span>
+                <span data-if="timed from-memory">
+                  Start the {limitMinutes}-minute clock{props.points === 'exam' && ' (no points)'}
+                </span>
               </>
             ) : (
               'Starting'
             )}
-            {keyed && props.points !== 'exam' && (
+            {keyed && (
               <kbd className="max-wide:hidden" aria-hidden="true" translate="no">
                 Ctrl ↵
               </kbd>

@@ -29,7 +29,9 @@ interface StartLayoutProps {
 
 export function StartLayout({ person, kata, href, title, notes, attempt, form, children }: StartLayoutProps) {
   const panel = useRef<HTMLElement>(null);
-  useCaughtKeys({ 'Ctrl+Enter': () => panel.current?.querySelector<HTMLElement>('[type=submit]')?.click() });
+  useCaughtKeys({
+    'Ctrl+Enter': () => panel.current?.querySelector<HTMLElement>('[type=submit][aria-keyshortcuts]')?.click(),
+  });
   return (
     <>
       <TopBar person={person} />

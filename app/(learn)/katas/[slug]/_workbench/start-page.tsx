@@ -55,8 +55,9 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
               pass.
             </p>
           )}
+          {afterExam && <LastExam page={page} />}
           <Stakes stakes={stakes} afterPass={attempts.some(({ passed }) => passed !== null)} />
-          {afterExam ? <LastExam page={page} /> : <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />}
+          {!afterExam && <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />}
           {step && <NextStepNote step={step} primary={leadsOn} className="mt-4" />}
           <LeftList behind={start.behind} attempts={attempts} />
         </>
@@ -106,7 +107,7 @@ function Texts({ texts }: { texts: RenderedTexts }) {
 }
 
 function LastExam({ page: { kata, attempts, onward, trial } }: { page: WorkbenchProps }) {
-  const { state, draftSubmitted, submissions, examKind } = attempts[0]!;
+  const { state, draftSubmitted, submissions, examKind, passed } = attempts[0]!;
   const end = state.kind === 'ended' ? state.end : 'open';
   return (
     <p className="note mt-4 block" data-last={end}>
@@ -117,6 +118,10 @@ function LastExam({ page: { kata, attempts, onward, trial } }: { page: Workbench
       </b>{' '}
       {end === 'expired' && `Time ran out${draftSubmitted ? ', and your last draft was submitted' : ''}. `}
       {submissions === 0 && 'No code was submitted. '}
+      {end === 'expired' &&
+        !passed &&
+        !trial &&
+        'If an outage cost you time, tell your instructor, who can reopen the exam with your work. '}
       {trial ? (
         <BackToCourse cohortId={trial.cohort.id} />
       ) : (

@@ -71,7 +71,8 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
       limitMinutes={limitMinutes}
       post={{ action: start.post, fields: { kata: kata.slug } }}
       firstTime={attempts.length === 0 && !isUrgent(stakes)}
-      keyed
+      // This form replaces an exam's editor, where the same keys submit.
+      keyed={points !== 'exam' && attempts[0]?.examKind === undefined}
     >
       <Terms page={page} />
     </StartChoice>
