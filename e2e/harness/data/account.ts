@@ -68,7 +68,7 @@ const days = 24 * 3600;
 
 /** The cookie that signing in gives, now or at an earlier time (app/_server/account/auth-options.ts). */
 export async function sessionCookie(
-  site: InstallationUnderTest,
+  site: Pick<InstallationUnderTest, 'authSecret'>,
   account: TestAccount,
   daysAgo = 0,
 ): Promise<{ name: string; value: string }> {
@@ -80,7 +80,7 @@ export async function sessionCookie(
 /** Gives the browser that session. */
 export async function signIn(
   context: BrowserContext,
-  site: InstallationUnderTest,
+  site: Pick<InstallationUnderTest, 'url' | 'authSecret'>,
   account: TestAccount,
   daysAgo = 0,
 ): Promise<void> {

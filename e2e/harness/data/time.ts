@@ -8,7 +8,8 @@ export async function passMinutes(database: PrismaClient, attempt: string, minut
   await database.$transaction([
     database.$executeRaw`update "Draft" set "savedAt" = "savedAt" - ${by}::interval where "attemptId" = ${attempt}::uuid`,
     database.$executeRaw`update "Submission" set "createdAt" = "createdAt" - ${by}::interval where "attemptId" = ${attempt}::uuid`,
-    database.$executeRaw`update "Attempt" set "startedAt" = "startedAt" - ${by}::interval, "deadlineAt" = "deadlineAt" - ${by}::interval
+    database.$executeRaw`update "Attempt" set "startedAt" = "startedAt" - ${by}::interval, "deadlineAt" = "deadlineAt" - ${by}::interval,
+      "standardDeadlineAt" = "standardDeadlineAt" - ${by}::interval
       where id = ${attempt}::uuid`,
     database.$executeRaw`update pgboss.job set start_after = start_after - ${by}::interval
       where name = 'deadlines' and data->>'attempt' = ${attempt}`,

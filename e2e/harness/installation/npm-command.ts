@@ -10,7 +10,7 @@ export interface NpmCommand {
   processes(): string[];
   /** Signals npm, and nothing else. */
   signal(signal: NodeJS.Signals): void;
-  /** Kills what is left, for a test that failed. */
+  /** Kills every process at once, as a power cut would. */
   clear(): void;
 }
 
@@ -49,7 +49,8 @@ export function runProgram(program: 'npm' | 'npx', args: string[], options: Spaw
     },
     clear() {
       const left = livingProcesses(groups).map(({ pid }) => String(pid));
-      spawnSync('kill', ['-KILL', ...left], { stdio: 'ignore' }); // Some end before their turn comes.
+      // Stopped first, so that none reacts to another's end.
+      for (const signal of ['-STOP', '-KILL']) spawnSync('kill', [signal, ...left], { stdio: 'ignore' });
     },
   };
 }

@@ -14,6 +14,8 @@ export interface NpmStart {
   dataDir: string;
   /** Signals npm alone, and expects every process to end and the database to shut down cleanly. */
   expectCleanEnd(signal: NodeJS.Signals): Promise<void>;
+  /** Runs `npm start` again, on the same data and port. */
+  startAgain(): NpmCommand;
   /** Kills what is left, and removes the data. */
   clear(): void;
 }
@@ -35,8 +37,14 @@ export async function npmStart(): Promise<NpmStart> {
   const port = await choosePort();
   const url = `http://127.0.0.1:${port}`;
   const settings = { PORT: String(port), PUBLIC_URL: url, DATA_DIR: dataDir, JUDGE_CHILDREN: '1' };
-  const command = runNpm('start', { ...unset, ...settings });
+  const commands: NpmCommand[] = [];
+  const start = (): NpmCommand => {
+    commands.push(runNpm('start', { ...unset, ...settings }));
+    return commands.at(-1)!;
+  };
+  const command = start();
   return {
+    startAgain: start,
     command,
     url,
     dataDir,
@@ -48,7 +56,7 @@ export async function npmStart(): Promise<NpmStart> {
       expect(endOfPostgres(dataDir)).toBe(1);
     },
     clear() {
-      command.clear();
+      for (const each of commands) each.clear();
       rmSync(dataDir, { recursive: true, force: true, maxRetries: 5 });
     },
   };
