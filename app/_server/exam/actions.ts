@@ -1,6 +1,8 @@
 'use server';
 /** The server actions that start an exam, or an instructor's trial of it. */
 import { redirect } from 'next/navigation';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import type { Refused } from '../refusal.ts';
 import { currentCaller } from '../session/session.ts';
 import { startExam, startExamByForm, type ExamRequest, type ExamStarted } from './start-exam.ts';
 
@@ -9,9 +11,12 @@ export async function beginExam(input: ExamRequest): Promise<ExamStarted> {
   return startExam(await currentCaller('open'), input);
 }
 
+/** The form is rendered anew, and must keep the learner's choice. */
+type PostRefused = Refused & { language: Language | undefined };
+
 /** Takes a native form post and redirects to the exam. Returns the reason if the start is refused. */
-export async function postExamStart(_before: string | null, data: FormData): Promise<string | null> {
+export async function postExamStart(_before: PostRefused | null, data: FormData): Promise<PostRefused | null> {
   const posted = await startExamByForm(await currentCaller('open'), data);
-  if (posted.kind === 'refused') return posted.message;
+  if (posted.kind === 'refused') return { ...posted, language: languageSchema.safeParse(data.get('language')).data };
   redirect(posted.path);
 }

@@ -17,7 +17,7 @@ interface ExamFormProps {
   kata: Kata;
   offer: ExamOffer;
   /** The language that is chosen at first. */
-  first: Language;
+  usual: Language;
   asksForCode: boolean;
 }
 
@@ -26,11 +26,12 @@ const unanswered = {
   message: 'The server didn’t answer. Try again: if your exam has started, the button takes you to it.',
 } as const;
 
-export function ExamForm({ kata, offer, first, asksForCode }: ExamFormProps) {
+export function ExamForm({ kata, offer, usual, asksForCode }: ExamFormProps) {
   const staysId = useId();
   const code = useRef<HTMLInputElement>(null);
-  const [postRefusal, post] = useActionState(postExamStart, null);
-  const [refusal, setRefusal] = useState(postRefusal);
+  const [posted, post] = useActionState(postExamStart, null);
+  const [refusal, setRefusal] = useState(posted?.message ?? null);
+  const first = offer.languages.find((one) => one === posted?.language) ?? usual;
   const [language, setLanguage] = useState(first);
   const [sending, setSending] = useState(false);
   const { refresh } = useRefresh();

@@ -81,7 +81,7 @@ async function Start({ actor, kata, offer }: { actor: Actor; kata: Kata; offer: 
             key={cohort.id}
             kata={kata}
             offer={offer}
-            first={usualLanguage(last, languages)}
+            usual={usualLanguage(last, languages)}
             asksForCode={asksForCode}
           />
         ) : (
