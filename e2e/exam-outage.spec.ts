@@ -81,7 +81,7 @@ test('killing the site, the worker and PostgreSQL across an exam’s end loses n
 
   await test.step('a third learner types on until the time is up', async () => {
     await typist.desk.type(solution);
-    await expect(typist.page.getByText('Time is up. Your last')).toBeVisible(patiently);
+    await expect(typist.page.getByText('Time is up. Your last saved code')).toBeVisible(patiently);
     await expect.poll(Date.now).toBeGreaterThan(deadlineMs + graceMs);
   });
 
