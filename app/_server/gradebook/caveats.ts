@@ -12,7 +12,6 @@ export interface Affected {
 
 /** Each list is by name, and each figure counts people. */
 export interface Caveats {
-  /** The first four have empty cells. */
   awaitingVerdict: Affected[];
   hitByError: Affected[];
   stillExamined: Affected[];

@@ -1,6 +1,7 @@
 import Papa from 'papaparse';
 import { readSheet } from 'read-excel-file/node';
 import { expect, test } from 'vitest';
+import { titleOf } from '#content/course/grade.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
@@ -90,14 +91,17 @@ test('no file and no answer gives a figure that may still rise, and the export w
   });
 });
 
-test('homework waits for its verdict too, but a later exam holds no total back', async () => {
+test('neither waiting homework nor a later exam holds a total back, but a platform gets no 0 for them', async () => {
   const term = await someExamTerm();
   const id = await judged(await pastAttempt(await term.member('Ada'), { kata: etcd }), 5, pass, queued);
   const cells = () =>
     withClock(examMinute(-1), () =>
       Promise.all([homeworkPoints, examPoints, 'total'].map((heading) => columnIn(term, 'gradebook.csv', heading))),
     );
-  expect(await cells()).toEqual([[''], [''], ['']]);
+  expect(await cells()).toEqual([['0'], [''], ['0']]);
+  expect(await columnIn(term, 'gradebook.csv', 'note')).toEqual([expect.stringContaining('awaiting a verdict')]);
+  expect(await columnIn(term, 'gradebook-moodle.csv', titleOf({ kata: etcd }))).toEqual(['-']);
+  expect(await apiRowsOf(term)).toMatchObject([{ ungraded: null, total: 0 }]);
   await database().submission.update({ where: { id }, data: { state: 'done', verdict: pass } });
   expect(await cells()).toEqual([['5'], [''], ['5']]);
 });

@@ -20,8 +20,12 @@ const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
 export const stillHasTime = (grade: Grade, atMs: number): boolean =>
   hasNothing(grade) && !grade.exam && grade.dueMs !== null && latenessOf(null, grade, atMs) === 'not-late';
 
-/** Null if the figure could be too low, or is not the cohort's to see. */
-export const pointsOf = ({ points, pending, hidden }: Grade): number | null => (pending || hidden ? null : points);
+/**
+ * Null if an exam's figure could be too low, or the grade is not the cohort's to see. Homework can always rise, and
+ * released programs expect its figure, so a waiting verdict only gets a note there.
+ */
+export const pointsOf = ({ points, pending, exam, hidden }: Grade): number | null =>
+  (exam && pending) || hidden ? null : points;
 
 /** Whether it keeps its row from having a total. An exam that is still ahead does not, or no total would show all term. */
 export const isWithheld = (grade: Grade): boolean => pointsOf(grade) === null && grade.pending !== 'exam-ahead';
@@ -32,11 +36,12 @@ export const exportedTotalOf = (grades: readonly Grade[]): number | null =>
 export const isStillExamined = ({ pending }: Grade): boolean => pending === 'attempt' || pending === 'window';
 
 /**
- * What a platform gets. Learners would see a 0 in their running grade, so it waits for the due time and the review.
- * Earned and adjusted points wait for neither: an empty cell could erase those of an earlier import.
+ * What a platform gets. Learners would see a 0 in their running grade, so it waits for the due time, the verdict and
+ * the review. Homework's other figures never wait: an empty cell could erase those of an earlier import.
  */
 export function scoreOf(grade: Grade, atMs: number): number | null {
-  const waits = stillHasTime(grade, atMs) || (hasNothing(grade) && grade.state === 'in-review');
+  const isUndecided = grade.state === 'in-review' || grade.pending !== undefined;
+  const waits = stillHasTime(grade, atMs) || (hasNothing(grade) && isUndecided);
   return waits ? null : pointsOf(grade);
 }
 

@@ -35,11 +35,11 @@ function Named({ caveats }: { caveats: Caveats }) {
   return (
     <>
       <AffectedNote people={caveats.hitByError}>
-        The judge failed on their work, so their points and total are empty. If that lasts, adjust the points or ask the
-        operator to regrade:
+        The judge failed on their work, so their points are empty or may rise. If that lasts, adjust the points or ask
+        the operator to regrade:
       </AffectedNote>
       <AffectedNote people={caveats.awaitingVerdict}>
-        They’re waiting for a verdict, so their points and total are empty. Export again shortly:
+        They’re waiting for a verdict, so their points are empty or may rise. Export again shortly:
       </AffectedNote>
       <AffectedNote people={caveats.stillExamined}>
         They’re writing an exam or can still start it, so its points and their total are empty:
