@@ -54,7 +54,10 @@ function ofLearner(learner: Windows['learners'][number], { sections, usual }: Wi
       ? 'They are sitting the exam now. You can allow a resit once it ends.'
       : learner.sittings > 0 &&
         'They have already sat this exam. A resit begins from the starter. Once it is judged, its grade replaces the earlier one, even if it is lower.',
-    learner.isAdjusted && 'Their points are adjusted. Undo that on their page, or the exam won’t change them.',
+    learner.isAdjusted &&
+      (learner.sittings > 0
+        ? 'A resit also replaces their adjusted points.'
+        : 'Their points are adjusted. Undo that on their page, or the exam won’t change them.'),
   ];
   return {
     key: learner.id,
