@@ -14,7 +14,7 @@ import type { CohortDone } from './cohorts.ts';
 import { holdCohort } from './hold-cohort.ts';
 import { mayBeAppointed, mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
 import { roleIn } from './roles.ts';
-import { countWriting } from './running-exams.ts';
+import { countWriting, hasExamDue } from './running-exams.ts';
 
 /** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
 export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {
@@ -119,6 +119,9 @@ async function findCandidate(actor: Actor, cohortId: string, email: string): Pro
 /** Removes the actor as a learner. Their terms decide what stays with the cohort (kept-work.ts). */
 export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   holdCohort(cohortId, 'member', async (transaction) => {
+    // Otherwise they could leave, read the solutions, rejoin and start.
+    if (await hasExamDue(transaction, cohortId, actor.id))
+      return refused('This cohort’s exam is open. You can leave once you have sat it or it has closed.');
     const { count } = await transaction.membership.updateMany({
       where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },
       data: { leftAt: now() },

@@ -1,5 +1,10 @@
 /** Finds a cohort's running sittings, which no change to the cohort may cut short. Checks no policy. */
+import { examOf } from '#content/course/exam.ts';
+import { now } from '#domain/clock.ts';
+import { datedCourseOf } from '#domain/grade/read-course.ts';
+import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { learnsIn, readMemberships } from './own-memberships.ts';
 
 /** How many learners are writing, by kata. It leaves out trials, and katas that nobody is sitting. */
 export async function countWriting(
@@ -13,4 +18,18 @@ export async function countWriting(
     _count: true,
   });
   return new Map(groups.map(({ kata, _count }) => [kata, _count]));
+}
+
+/** Whether the learner has yet to start an exam of this cohort whose window is open. */
+export async function hasExamDue(
+  transaction: Prisma.TransactionClient,
+  cohortId: string,
+  accountId: string,
+): Promise<boolean> {
+  const memberships = await readMemberships(transaction, accountId);
+  const membership = memberships.filter(learnsIn).find(({ id }) => id === cohortId.toLowerCase());
+  if (membership === undefined) return false;
+  const course = datedCourseOf(membership);
+  const [enrolment] = enrolmentsOf(membership.id, course.zone, [membership]);
+  return course.windows.some(({ kata }) => examOf(kata, course, enrolment!, now().getTime())?.state.kind === 'due');
 }

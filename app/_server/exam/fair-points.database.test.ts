@@ -102,11 +102,14 @@ test('a learner with half as much time again passes after the close, and is not 
   expect((await ada.gradebookRow())['payments_on_redis_late']).toBe('no');
 });
 
-test.for([-3, 3])('a learner who leaves, passes at minute %d and rejoins earns nothing by that', async (minute) => {
+test('a learner who leaves, passes and rejoins earns nothing by that, and cannot leave during the window', async () => {
   const ada = await learner();
-  await ada.at(minute - 1, (who) => leaveCohort(who, term.cohortId));
-  await ada.passOutside(minute, 'timed');
-  await ada.join(minute + 1);
+  const leave = (minute: number) => ada.at(minute, (who) => leaveCohort(who, term.cohortId));
+  expect(await leave(-5)).toEqual({ kind: 'done' });
+  await ada.passOutside(-3, 'timed');
+  await ada.join(-1);
+  expect(await leave(0)).toMatchObject(refusal('You can leave once you have sat it'));
+  expect(await leave(30)).toEqual({ kind: 'done' });
   expect(await ada.points()).toBe('0');
 });
 
