@@ -1,4 +1,4 @@
-/** Finds a cohort's running sittings, which no change to the cohort may cut short. Checks no policy. */
+/** Finds a cohort's running and due exams, which hold up some changes to the cohort. Checks no policy. */
 import { examOf } from '#content/course/exam.ts';
 import { now } from '#domain/clock.ts';
 import { datedCourseOf } from '#domain/grade/read-course.ts';

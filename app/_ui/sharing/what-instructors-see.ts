@@ -9,7 +9,7 @@ export const seenOfEveryLearner = [
   'your name and email address',
   'the analyses, arguments and explanations you submit, which they review',
   'your open attempt and its remaining time, so that they can add minutes',
-  'any exam that you start for this cohort: its drafts, submissions, verdicts and grade, and which of your browsers had it open when',
+  'any exam that you start for this cohort: its drafts, submissions, verdicts and grade, which of your browsers had it open when, and whether you have practised its kata since',
 ] as const;
 
 /** Seen for learners who share their work (app/_server/cohort/sharing.ts). */

@@ -17,6 +17,7 @@ export const guides = {
   helping: 'Helping',
   rosters: 'Rosters',
   courses: 'Courses',
+  exams: 'Exams',
   incidents: 'Incidents',
   accounts: 'Accounts',
   operating: 'Operating',
