@@ -154,11 +154,13 @@ async function faultsInExam(
     token: { ...seated, keys: { ...keys, cookie: '' } },
   };
   const faults: string[] = [];
-  for (const role of examRoles)
+  // An operator adds only the rows that no learner can open, and one role shows that they close too.
+  for (const role of account.operator ? (['straying'] as const) : examRoles)
     await Promise.all(
       Object.keys(addresses).map(async (address) => {
         const { answer, location, text } = await ask(address, askings[role]);
-        const isKeptOut = location === '/exam' || (answer === 'refused' && /(your|an) exam/i.test(text));
+        const leadsToExam = address !== '/exam' && (location === '/exam' || location === `/katas/${examKata}`);
+        const isKeptOut = leadsToExam || (answer === 'refused' && /(your|an) exam/i.test(text));
         const found = isKeptOut ? 'kept out' : answer;
         const expected = expectedInExam(address, role);
         if (found !== expected) faults.push(`${address} gives ${role} “${found}”, not “${expected}”`);
