@@ -19,7 +19,7 @@ interface Params {
 
 /** Cached per request, because each failed lookup counts against the visitor's address. */
 const selectOnce = cache(async (token: string) => {
-  // A record quotes earlier work, so it is closed to an account in an exam.
+  // A record needs no account, but this sends one that sits an exam back to it.
   await optionalActor();
   return selectSharedRecord(linkToken(token), addressOf((await headers()).get('x-forwarded-for')));
 });
