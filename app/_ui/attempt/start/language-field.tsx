@@ -45,4 +45,3 @@ export function LanguageField({ languages, first, warnings = {}, onChoose }: Lan
     </fieldset>
   );
 }
-

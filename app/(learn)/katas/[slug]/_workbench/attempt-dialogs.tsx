@@ -30,8 +30,7 @@ export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extra
   if (draft.sync.kind === 'diverged')
     return <DivergedDialog theirs={draft.sync.theirs} draft={draft} pasteOff={solution.pasteOff} />;
   if (controls.phase === null) return null;
-  if (controls.attempt?.exam)
-    return ending.asking !== null && !workbench.examIsOver && <FinishExamDialog {...props} />;
+  if (controls.attempt?.exam) return ending.asking !== null && !workbench.examIsOver && <FinishExamDialog {...props} />;
   // A pass that arrives while one of the first two is open closes it.
   const mayLeave = controls.phase === 'open' && !passed;
   switch (ending.asking) {

@@ -57,7 +57,11 @@ export function ActionBar({ workbench, commands, ending }: ButtonsProps) {
 function EndButtons({ workbench, ending, endLabel }: Omit<ButtonsProps, 'commands'> & { endLabel: string }) {
   if (workbench.controls.attempt?.exam)
     return (
-      <Button look={workbench.passed ? 'primary' : 'ghost'} disabled={workbench.examIsOver} onClick={() => ending.ask('finish')}>
+      <Button
+        look={workbench.passed ? 'primary' : 'ghost'}
+        disabled={workbench.examIsOver}
+        onClick={() => ending.ask('finish')}
+      >
         {endings.finishExam.act}
       </Button>
     );

@@ -68,7 +68,9 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
           <LockedStart lock={page.terms.lock} />
         ) : (
           <StartPanel
-            {...{ page, start, onLanguage }}
+            page={page}
+            start={start}
+            onLanguage={onLanguage}
             starting={workbench.controls.starting}
             plain={leadsOn || afterExam}
           />

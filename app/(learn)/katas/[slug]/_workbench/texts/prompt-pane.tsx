@@ -90,7 +90,7 @@ export function PromptPane(props: PromptPaneProps) {
         tabs={[
           { name: 'prompt', label: 'Prompt', panel: prompt, kept: true },
           { name: 'contract', label: 'Contract', panel: <div className="contract">{shown.contract}</div>, kept: true },
-...(shown.hints.length > 0 ? [hintsTab] : []),
+          ...(shown.hints.length > 0 ? [hintsTab] : []),
         ]}
         foot={foot}
       />
