@@ -8,6 +8,7 @@ import { attempt, submission } from '../testing/work-items.ts';
 import type { SetKata } from './course.ts';
 import type { Enrolment, Sitting } from './enrolment.ts';
 import { gradesOf } from './grade.ts';
+import { lacksFigure } from './pending.ts';
 
 type Terms = Partial<Enrolment> & { set?: Partial<SetKata>; now?: number };
 
@@ -110,4 +111,21 @@ test('a resit replaces our error, and points that were set before it began', () 
   expect(gradeOf(work, { ...both, ...setTo(5, 70) })).toMatchObject({ points: 16, adjusted: 'no', pending: undefined });
   expect(gradeOf(work, { ...both, ...setTo(5, 140) }).points).toBe(5);
   expect(gradeOf([submission(resit, { outcome: 'queued' })], { ...both, ...setTo(0, 70) }).pending).toBe('verdict');
+});
+
+test.for<[string, Terms, SubmissionItem[]]>([
+  ['window', { now: 70, windows: [{ ...windowOf(100, 160), sitting: 2 }] }, []],
+  ['attempt', { sittings: [sat(), sat(2, { endedMs: null })] }, []],
+  ['verdict', both, [submission(resit, { outcome: 'queued' })]],
+  ['our-error', both, [submission(resit, { outcome: 'internal-error' }), holding(resit, 1)]],
+])('a grade warns of a resit’s %s, and only earned points are exported meanwhile', ([pending, terms, later]) => {
+  const earlier = [
+    [],
+    [holding(first, 3)],
+    [submission(first)],
+    [holding(first, 3), submission(first, { outcome: 'queued' })],
+  ];
+  const grades = earlier.map((work) => gradeOf([...work, ...later], terms));
+  expect(grades.map((grade) => grade.pending)).toEqual(earlier.map(() => pending));
+  expect(grades.map((grade) => (lacksFigure(grade) ? null : grade.points))).toEqual([null, 24, 40, null]);
 });

@@ -21,6 +21,8 @@ export interface ExamBasis {
   attempt: string | null;
   /** The id of its best timely submission. Null if none has a verdict. */
   submission: string | null;
+  /** Set if its result is complete, so that only a resit is `pending`. */
+  standsUntilResit?: true | undefined;
 }
 
 /** One sitting's result so far. */
@@ -52,15 +54,20 @@ export function examCreditOf(
     submission: best?.id ?? null,
   };
   const set = adjustmentsOf({ kata, exam }, learner).at(-1);
-  const canRise = set ? set.points! < points && isResitSince(set, results.at(-1)?.sitting) : state !== 'met';
+  const latest = results.at(-1);
+  const isResitAhead = latest !== undefined && (kind === 'upcoming' || kind === 'due');
+  const awaitsResit = isResitAhead || (set ? isResitSince(set, latest?.sitting) : latest !== counted);
+  const isSettled = set !== undefined || state === 'met';
 
   const pendingNow = (): Pending | undefined => {
     if (kind === 'running') return 'attempt';
-    if (kind === 'due') return 'window';
+    if (kind === 'due' || isResitAhead) return 'window';
     if (counted) return results.slice(results.indexOf(counted)).findLast(({ awaited }) => awaited)?.awaited;
     if (kind === 'missed') return undefined;
     return nowMs < course.windows.find((one) => one.kata === kata)!.opensMs ? 'exam-ahead' : 'window';
   };
+  const pending = awaitsResit || !isSettled ? pendingNow() : undefined;
+  const stands = pending && awaitsResit && (isSettled || !counted?.awaited);
   return {
     kata,
     outOf: points,
@@ -71,8 +78,8 @@ export function examCreditOf(
     metMs: best?.outcome === 'passed' ? best.at.getTime() : null,
     submittedMs: best?.at.getTime() ?? null,
     sharedMs: null,
-    pending: canRise ? pendingNow() : undefined,
-    exam,
+    pending,
+    exam: stands ? { ...exam, standsUntilResit: true } : exam,
   };
 }
 

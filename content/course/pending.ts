@@ -1,4 +1,4 @@
-/** Why a grade may still rise although the learner owes nothing for it. No export gives such a figure. Pure. */
+/** Why a grade may still change although the learner owes nothing for it, and whether that holds its figure back. Pure. */
 import type { SubmissionItem } from '../standing/work.ts';
 
 export type Pending =
@@ -21,3 +21,16 @@ export function pendingAmong(submissions: readonly SubmissionItem[]): Pending | 
   if (submissions.some(({ outcome }) => outcome === 'internal-error')) return 'our-error';
   return submissions.some(isUnjudged) ? 'verdict' : undefined;
 }
+
+interface Figure {
+  points: number;
+  pending?: Pending | undefined;
+  exam?: { standsUntilResit?: true | undefined } | undefined;
+}
+
+/**
+ * Whether an exam has no figure to export yet. An earlier sitting's points stand until the resit is judged, but a 0
+ * waits for it. Homework can always rise, and released programs expect its figure.
+ */
+export const lacksFigure = ({ points, pending, exam }: Figure): boolean =>
+  exam !== undefined && pending !== undefined && !(exam.standsUntilResit && points > 0);

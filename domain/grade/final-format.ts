@@ -31,6 +31,7 @@ const examSchema = z.object({
   sitting: z.int().nullable(),
   attempt: z.string().nullable(),
   submission: z.string().nullable(),
+  standsUntilResit: z.literal(true).optional(),
 });
 
 /** The fields mean the same as in a `Grade`. */

@@ -1,4 +1,5 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
+import { lacksFigure } from '#content/course/pending.ts';
 import { titleOf } from '#content/course/grade.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
@@ -64,7 +65,7 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
     const gradesStay = membership.gradesStaySince !== null;
     const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];
     const finalGrades = kept
-      .filter(({ hidden, pending }) => !hidden && !pending)
+      .filter((grade) => !grade.hidden && !lacksFigure(grade))
       .map((grade) => ({
         title: titleOf(grade),
         points: grade.points,

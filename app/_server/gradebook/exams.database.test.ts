@@ -8,12 +8,14 @@ import { readGrades } from '#domain/grade/read-grades.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { adjustAs } from '../adjustment/testing/adjusting.ts';
 import { clientOf } from '../api/testing/client.ts';
+import { listPlaces } from '../cohort/agreement.ts';
 import { archiveCohort } from '../cohort/cohorts.ts';
 import { database } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
 import { examKata, examMinute } from '../testing/exam.ts';
 import { judged, pass, pastAttempt } from '../testing/stored-work.ts';
 import { caveatsOf } from './caveats.ts';
+import { previewArchiving } from './preview-archiving.ts';
 import { selectGradebook } from './select-gradebook.ts';
 import { holding, someExamTerm } from './testing/exam-term.ts';
 import { etcd } from './testing/term.ts';
@@ -149,4 +151,16 @@ test('another cohort counts a sitting only as an ordinary attempt, and sees a mo
   expect(await pointsIn(cohortId)).toBe(16);
   await database().attempt.update({ where: { id: sitting.id }, data: { standardDeadlineAt: examMinute(60) } });
   expect(await pointsIn(cohortId)).toBe(40);
+});
+
+test('homework keeps its final grade despite an earlier internal error', async () => {
+  const { cohortId, instructor, member } = await someExamTerm();
+  await database().assignment.updateMany({ where: { cohortId }, data: { examMinutes: null } });
+  const ada = await member('Ada', { gradesStaySince: new Date(0) });
+  const attempt = await pastAttempt(ada, { kata: examKata });
+  await judged(attempt, 3, error);
+  await judged(attempt, 5, holding(4));
+  expect(await previewArchiving(instructor, cohortId, true)).toMatchObject({ pending: [] });
+  await archiveCohort(instructor, cohortId, true);
+  expect(await listPlaces(ada)).toMatchObject([{ finalGrades: [{ points: 0 }, { points: 32 }] }]);
 });

@@ -2,7 +2,7 @@
 import { latenessOf } from '#content/course/due.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
-import type { Pending } from '#content/course/pending.ts';
+import { lacksFigure, type Pending } from '#content/course/pending.ts';
 import { totalOf } from '#content/course/points.ts';
 
 /** Whether an acceptance alone would raise the points. It never changes adjusted ones. */
@@ -20,12 +20,8 @@ const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
 export const stillHasTime = (grade: Grade, atMs: number): boolean =>
   hasNothing(grade) && !grade.exam && grade.dueMs !== null && latenessOf(null, grade, atMs) === 'not-late';
 
-/**
- * Null if an exam's figure could be too low, or the grade is not the cohort's to see. Homework can always rise, and
- * released programs expect its figure, so a waiting verdict only gets a note there.
- */
-export const pointsOf = ({ points, pending, exam, hidden }: Grade): number | null =>
-  (exam && pending) || hidden ? null : points;
+/** Null if an exam has no figure yet, or the grade is not the cohort's to see. */
+export const pointsOf = (grade: Grade): number | null => (lacksFigure(grade) || grade.hidden ? null : grade.points);
 
 /** Whether it keeps its row from having a total. An exam that is still ahead does not, or no total would show all term. */
 export const isWithheld = (grade: Grade): boolean => pointsOf(grade) === null && grade.pending !== 'exam-ahead';

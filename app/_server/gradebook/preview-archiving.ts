@@ -1,4 +1,5 @@
 /** What archiving or restoring a cohort would do to its grades. Changes nothing. */
+import { lacksFigure } from '#content/course/pending.ts';
 import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
@@ -64,7 +65,7 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
       ({ kata, state, adjusted, exam, hidden: isHidden }, { id }) =>
         !exam && !isHidden && state !== 'met' && adjusted === 'no' && (unfinished.get(id)?.includes(kata) ?? false),
     ),
-    pending: affectedAmong(kept, ({ pending }) => pending !== undefined),
+    pending: affectedAmong(kept, lacksFigure),
     notYetDue: affectedAmong(kept, (grade, { left }) => !left && stillHasTime(grade, atMs)),
   };
 }

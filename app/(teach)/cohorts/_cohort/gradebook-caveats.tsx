@@ -35,14 +35,14 @@ function Named({ caveats }: { caveats: Caveats }) {
   return (
     <>
       <AffectedNote people={caveats.hitByError}>
-        The judge failed on their work, so their points are empty or may rise. If that lasts, adjust the points or ask
+        The judge failed on their work, so their points are empty or may change. If that lasts, adjust the points or ask
         the operator to regrade:
       </AffectedNote>
       <AffectedNote people={caveats.awaitingVerdict}>
-        They’re waiting for a verdict, so their points are empty or may rise. Export again shortly:
+        They’re waiting for a verdict, so their points are empty or may change. Export again shortly:
       </AffectedNote>
       <AffectedNote people={caveats.stillExamined}>
-        They’re writing an exam or can still start it, so its points and their total are empty:
+        They’re writing an exam or can still start it, so its points are empty or may change:
       </AffectedNote>
       <AffectedNote people={caveats.absent}>They were absent from an exam, and get 0 for it:</AffectedNote>
       <AffectedNote people={caveats.examsOnly}>
