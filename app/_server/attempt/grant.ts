@@ -96,7 +96,10 @@ export async function addMinutes(
         attempt, ${minutes}::int, ${by}::uuid, ${now()}::timestamptz
       from unnest(${uuids(attempts)}) as attempt
       on conflict do nothing returning "attemptId", minutes * interval '1 minute' as added)
-    update "Attempt" set "deadlineAt" = "deadlineAt" + added, "standardDeadlineAt" = "standardDeadlineAt" + added
+    update "Attempt" set "deadlineAt" = "deadlineAt" + added,
+      -- If the standard's clock has run out before the exam's, an ordinary attempt would have ended by now.
+      "standardDeadlineAt" = case when "standardDeadlineAt" < least("deadlineAt", ${now()}::timestamptz)
+        then "standardDeadlineAt" else "standardDeadlineAt" + added end
     from granted where id = "attemptId" returning id, "accountId", kata, "deadlineAt"`;
   const changes = extended.map(({ id: attempt, accountId, kata }) => ({
     kind: 'minutes-granted' as const,

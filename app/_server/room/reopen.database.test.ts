@@ -35,6 +35,25 @@ it('a reopened attempt keeps its browser and work, and ends again at its new dea
   expect(await reread(ada)).toMatchObject({ endedAt: examMinute(80), end: 'expired' });
 });
 
+it.for([true, false])('reopening keeps the timely draft’s verdict (the worker came first: %s)', async (hasExpired) => {
+  const hall = await someHall();
+  const ada = await hall.seat('Ada');
+  await saved(await inBrowser(ada.learner), ada.id, examMinute(29), { source: 'timely' });
+  if (hasExpired) await expireAt(examMinute(31), ada.id);
+  await saved(await inBrowser(ada.learner), ada.id, examMinute(35), { source: 'half an edit' });
+  await hall.reopenAt(36, [ada]);
+  await expireAt(examMinute(47), ada.id);
+  expect(await sourcesIn(ada.id)).toEqual(['timely', 'half an edit']);
+});
+
+it('minutes that are granted after a reopening leave the standard’s clock stopped', async () => {
+  const hall = await someHall();
+  const ada = await hall.seat('Ada', ranOut);
+  await hall.reopenAt(32, [ada]);
+  await hall.grantAt(33, [ada]);
+  expect(await reread(ada)).toMatchObject({ deadlineAt: examMinute(52), standardDeadlineAt: examMinute(30) });
+});
+
 it('a pass after reopening earns the points, but the gap moves no other deadline', async () => {
   const hall = await someHall();
   const ada = await hall.seat('Ada', ranOut);

@@ -70,7 +70,8 @@ async function reopenOne(
   const decision = mayReopen(actor, sitting, facts, at);
   if (decision.kind === 'denied') return decision;
 
-  if (newest !== sitting && newest.endedAt === null) await makeWay(transaction, newest, at);
+  // This may be the sitting itself, if no worker has got to it. Its timely draft must not depend on that race.
+  if (newest.endedAt === null) await makeWay(transaction, newest, at);
   const number = newest === sitting ? sitting.number : newest.number + 1;
   const data = { ...reopenedTimes(sitting, minutes, at), number };
   await awaitDeadline(transaction, await transaction.attempt.update({ where: { id }, data }));
