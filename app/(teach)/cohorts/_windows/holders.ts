@@ -32,7 +32,10 @@ function ofSection({ name, window }: Windows['sections'][number], { learners, us
   const members = learners.filter(({ section }) => section === name);
   const started = members.filter(({ sittings }) => sittings > 0).length;
   const apart = members.filter((one) => one.sittings === 0 && one.window !== null).length;
+  const unplaced = learners.filter((one) => one.section === null && one.sittings === 0 && one.window === null).length;
   const notes = [
+    unplaced > 0 &&
+      `The usual window applies to ${counted(unplaced, 'learner')} without a section. Match them to the roster under Invite people.`,
     started > 0 && `This changes nothing for ${counted(started, 'learner')} who already started the exam.`,
     apart > 0 && `This changes nothing for ${counted(apart, 'learner')} with a window of their own.`,
   ];
