@@ -10,6 +10,7 @@ import { ownSessions, requireActor } from '#server/session/session.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { mayUnlink } from '#server/sign-on/policy.ts';
 import { listOwnTokens } from '#server/token/tokens.ts';
+import { ThemeChoice } from '#ui/theme/theme-choice.tsx';
 import { readTheme, themeCookie } from '#ui/theme/theme.ts';
 import { AccountDetails } from './account-details.tsx';
 import { Cohorts } from './cohorts.tsx';
@@ -19,7 +20,6 @@ import { PasswordForm } from './password-form.tsx';
 import { Sessions } from './sessions.tsx';
 import { SignOn } from './sign-on.tsx';
 import { SignOutEverywhere } from './sign-out-everywhere.tsx';
-import { ThemeChoice } from '#ui/theme/theme-choice.tsx';
 import { Tokens } from './tokens.tsx';
 
 export const metadata: Metadata = { title: 'Settings' };

@@ -1,6 +1,6 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
-import { lacksFigure } from '#content/course/pending.ts';
 import { titleOf } from '#content/course/grade.ts';
+import { lacksFigure } from '#content/course/pending.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
 import { database } from '../database.ts';

@@ -2,13 +2,13 @@ import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '../database.ts';
+import { someScene } from '../erasure/testing/scene.ts';
 import { cohortOf, learnerIn } from '../review/testing/classroom.ts';
 import type { Actor } from '../session/actor.ts';
 import { kata, started } from '../testing/attempt.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '../testing/exam.ts';
 import { exportOwnData } from './download.ts';
-import { someScene } from '../erasure/testing/scene.ts';
 
 withServerDatabase();
 

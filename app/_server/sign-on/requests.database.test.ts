@@ -8,10 +8,10 @@ import { database } from '../database.ts';
 import { limits } from '../limit/limits.ts';
 import { cohortOf } from '../review/testing/classroom.ts';
 import { optionalActor } from '../session/session.ts';
-import { problemPath } from './problems.ts';
-import { signOnStatus } from './status.ts';
 import { jar } from '../testing/browser.ts';
 import { storeSitting } from '../testing/exam.ts';
+import { problemPath } from './problems.ts';
+import { signOnStatus } from './status.ts';
 import { comeBack, leave, post, signInThere, signOn, signUpAs, site, withProvider } from './testing/journey.ts';
 import { startProvider } from './testing/provider.ts';
 

@@ -1,8 +1,8 @@
 /** The katas' rows: in one list, or the course's first if it leaves out a required kata. */
 import { StakeChanges } from '#app/(learn)/_course/stake-changes.tsx';
-import { isWorthShowing } from '#server/assignment/stake.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, numberOf, variantsOf } from '#content/kata-definition/variants.ts';
+import { isWorthShowing } from '#server/assignment/stake.ts';
 import { KataDate } from './kata/kata-date.tsx';
 import { Points, Total } from './kata/kata-points.tsx';
 import { KataRow, type Row } from './kata/kata-row.tsx';

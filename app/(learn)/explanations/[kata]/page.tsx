@@ -1,11 +1,11 @@
 /** A kata's core technique in one sentence: the question, the field, and earlier submissions. */
-import { listStakes } from '#server/standing/stakes.ts';
-import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import { findKata, findExplanationTask } from '#content/catalogue.ts';
 import { standaloneName } from '#contract/attempt/draft.ts';
 import { requireActor } from '#server/session/session.ts';
+import { listStakes } from '#server/standing/stakes.ts';
 import { selectDueExam } from '#server/visibility/hiding.ts';
 import { selectExplanationPage } from '#server/writing/explanation-page.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';

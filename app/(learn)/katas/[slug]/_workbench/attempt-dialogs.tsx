@@ -1,10 +1,10 @@
 'use client';
 /** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
-import type { Stake } from '#server/assignment/stake.ts';
-import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
 import { isInPart, openPointsOf } from '#app/(learn)/_course/at-stake.ts';
+import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
+import type { Stake } from '#server/assignment/stake.ts';
 import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
 import { StartDialog } from '#ui/attempt/start/start-dialog.tsx';
 import { DivergedDialog } from './editor/diverged-dialog.tsx';

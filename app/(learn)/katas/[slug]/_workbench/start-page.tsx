@@ -1,9 +1,9 @@
 'use client';
 /** A kata's page while no attempt is open: the prompt to read, how the last attempt ended, and the form to start. */
-import { Stakes } from '#app/(learn)/_course/stakes.tsx';
-import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import { useRef, type ReactNode } from 'react';
+import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
+import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Language } from '#contract/language/languages.ts';
 import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
 import { Hints, type HintsHandle } from '#ui/attempt/hints/hints.tsx';

@@ -1,8 +1,8 @@
 'use client';
 /** The start page's form: the language, the mode and the one button. */
-import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
-import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import { useMemo, useState } from 'react';
+import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
+import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';

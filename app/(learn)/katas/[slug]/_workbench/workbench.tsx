@@ -1,9 +1,9 @@
 'use client';
 /** The desk for coding katas: prompt, editor and verdict. Without an active attempt, the start page replaces it. */
-import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
+import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';

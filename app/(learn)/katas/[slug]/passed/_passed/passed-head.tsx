@@ -1,9 +1,9 @@
 /** The pass in two lines, with its points. The learner's standing joins them once no points are open. */
-import { isWorthShowing } from '#server/assignment/stake.ts';
 import { canRise } from '#app/(learn)/_course/at-stake.ts';
 import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
+import { isWorthShowing } from '#server/assignment/stake.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
