@@ -63,7 +63,7 @@ export const selectStanding = async (learner: { id: string }, hidings?: readonly
 const openFromMemory = (attempts: readonly AttemptItem[]): Hiding[] =>
   attempts
     .filter(({ mode, end }) => mode === 'from-memory' && end === null)
-    .map(({ kata, id, startedAt }) => ({ kata, attempt: id, since: startedAt }));
+    .map(({ kata, id, startedAt }) => ({ kind: 'from-memory', kata, attempt: id, since: startedAt }));
 
 async function readAttempts(accountId: string, kata: string | null): Promise<AttemptItem[]> {
   const rows = await database().attempt.findMany({
