@@ -60,7 +60,7 @@ it('a submission that got an internal error passes after the deadline, and count
   await expireAt(closed, id);
   const cohortsPasses = async () =>
     (await readPasses(database(), await readVersions(database(), [actor.id]))).get(actor.id);
-  expect(await cohortsPasses()).toEqual([]);
+  expect(await cohortsPasses()).toMatchObject([{ outcome: 'internal-error' }]);
 
   await Promise.all([rejudgeAt(muchLater), rejudgeAt(muchLater)]);
   const job = (await take())!;
@@ -71,7 +71,7 @@ it('a submission that got an internal error passes after the deadline, and count
   await rejudgeAt(muchLater);
   expect(await row()).toMatchObject({ outcome: 'passed', createdAt: submittedAt, rejudgings: 1 });
   expect((await selectStanding(actor)).requirements[0]!.evidence).toMatchObject([{ counting: { kind: 'counts' } }]);
-  expect(await cohortsPasses()).toMatchObject([{ id: job.id }]);
+  expect(await cohortsPasses()).toMatchObject([{ id: job.id, outcome: 'passed' }]);
 });
 
 it('a submission that keeps failing gets seven more tries, after growing waits', async () => {
