@@ -65,6 +65,8 @@ test('an instructor sets an exam, runs the room and exports the points that each
   const laptop = await laptopOf(ada);
   const spare = await laptopOf(ada);
   const practised = await passOutside(laptop.page);
+  await laptop.page.goto('/');
+  await spare.open(`/katas/${kata}`);
 
   await test.step('the instructor sets the exam', async () => {
     await room.goto(`/cohorts/${cohortId}/dates`);
@@ -88,7 +90,10 @@ test('an instructor sets an exam, runs the room and exports the points that each
     const { page } = laptop;
     for (const path of [`/submissions/${practised}`, `/katas/${kata}/passed`, `/katas/${kata}`])
       expect(await (await page.request.get(path)).text()).not.toContain('IFEQ: claim');
-    await page.goto('/');
+    // Both pages were open before the exam was set. This spares the wait for their next question.
+    for (const open of [page, spare.page])
+      await open.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    await expect(spare.page.getByRole('button', { name: 'Start the exam' })).toBeVisible();
     await page.getByRole('link', { name: 'Go to the exam', exact: true }).click();
     await expect(page.getByRole('main')).toContainText('This attempt and its grade stay with');
     await takeScreenshots(page, 'exam-start', expectAccessible);

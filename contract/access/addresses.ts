@@ -75,6 +75,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /settings/data': accountsPage,
   '/spotting': accountsPage,
   '/standing': accountsPage,
+  'GET /api/exam/due': accountsApi,
   'POST /api/submissions': partOfExam(accountsApi),
   'POST /api/runs': partOfExam(accountsApi),
   'POST /api/inspections': partOfExam(accountsApi),

@@ -9,7 +9,7 @@ import { bestLanguages } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import { nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
 import { setting, type OwnCourse } from './own-course.ts';
-import { examClosing, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
+import { dueMarkOf, examClosing, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
 import { stakeOf, type Stake } from './stake.ts';
 
 export interface Score {
@@ -37,6 +37,8 @@ export interface CourseProgress {
   /** The slugs of the katas that are closed until the learner has sat an exam. */
   closed: readonly string[];
   turn: Turn | null;
+  /** The exams that they may start now (contract/exam/due.ts). Null if they learn in no cohort. */
+  dueMark: string | null;
 }
 
 /** `katas` have the languages on offer. */
@@ -68,6 +70,7 @@ export function courseProgressOf(
     stakes: Object.fromEntries(catalogue.map(({ slug }) => [slug, stakes.filter(({ kata }) => kata === slug)])),
     closed: catalogue.map(({ slug }) => slug).filter((slug) => examClosing(exams, slug) !== null),
     turn: nextTurn(exams, nowMs),
+    dueMark: courses.length === 0 ? null : dueMarkOf(exams),
   };
 }
 

@@ -27,6 +27,13 @@ export const examsOfFamily = (exams: readonly CourseExam[], kata: string): Cours
 export const examClosing = (exams: readonly CourseExam[], kata: string): CourseExam | null =>
   examsOfFamily(exams, kata).find(({ state }) => state.kind === 'due') ?? null;
 
+/** As in contract/exam/due.ts. */
+export const dueMarkOf = (exams: readonly OwnExam[]): string =>
+  exams
+    .filter(({ state }) => state.kind === 'due')
+    .map(({ kata, minutes, closesMs }) => `${kata} ${minutes} ${closesMs}`)
+    .join();
+
 /** When a page must ask the server again. Both are ms since 1970, by the server's clock. */
 export interface Turn {
   atMs: number;

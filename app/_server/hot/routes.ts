@@ -10,6 +10,7 @@ import { cohortEvents } from '../board/events.ts';
 import { discussionEvents } from '../conversation/discussion.ts';
 import { database } from '../database.ts';
 import { answerDraftText, answerStandaloneDraft, answerDraftSave } from '../draft/requests.ts';
+import { answerDue } from '../exam/due.ts';
 import { answerInspection } from '../inspection/request.ts';
 import { answerHealth, answerMetrics } from '../installation/monitor-requests.ts';
 import { answerPresence } from '../seat/presence.ts';
@@ -43,6 +44,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   'GET /api/katas/[slug]/submissions': signed((session, { slug }) => answerSubmissionList(session, slug)),
   'GET /api/submissions/[id]/notes': signed((session, { id }) => answerInstructorNotes(session, id)),
   'GET /api/attempts/[id]': signed((session, { id }) => attemptNow(session, id)),
+  'GET /api/exam/due': signed(answerDue),
   'POST /api/exam/presence': signed((session, _params, request) => answerPresence(session, request)),
 
   // All streams are here, so one process counts them and holds the site's one LISTEN connection.

@@ -43,8 +43,9 @@ export const nearWindows = (accountId: string): Prisma.Sql => Prisma.sql`(
       where "accountId" = m."accountId" and sitting is not null
         and ("endedAt" is null or "examCohortId" = c.id and kata = a.kata and sitting >= w.sitting)))`;
 
+export const hasOpened = (near: NearWindows): boolean =>
+  near?.some(({ opens, zone }) => momentOf(opens, storedZone(zone), 'opens') <= now().getTime()) ?? false;
+
 /** Reads nothing unless one of the windows has opened. */
-export async function listDueHidings(accountId: string, near: NearWindows): Promise<ExamDue[]> {
-  const hasOpened = near?.some(({ opens, zone }) => momentOf(opens, storedZone(zone), 'opens') <= now().getTime());
-  return hasOpened ? dueHidingsOf(await listOwnMemberships(accountId)) : [];
-}
+export const listDueHidings = async (accountId: string, near: NearWindows): Promise<ExamDue[]> =>
+  hasOpened(near) ? dueHidingsOf(await listOwnMemberships(accountId)) : [];

@@ -3,6 +3,7 @@ import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
 import { examAddress } from '#app/(learn)/_course/exam-address.ts';
 import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
+import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { titleOf } from '#content/course/grade.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -16,11 +17,11 @@ const isAtHand = ({ stake: { readMs }, exam }: Examined): boolean =>
   readMs > exam.opens.atMs - 7 * dayMs && readMs < (exam.sat?.endedMs ?? exam.closes.atMs) + dayMs;
 
 export function ExamNotes({ home: { exams, course, next } }: { home: Home }) {
-  if (exams.length === 0) return null;
   const noted = exams.filter(isAtHand).filter(({ stake }) => next.kind !== 'exam' || stake !== next.stake);
   return (
     <>
-      <KeepFresh />
+      {exams.length > 0 && <KeepFresh />}
+      <WatchDue mark={course.dueMark} />
       {course.turn && <TurnPage {...course.turn} />}
       <AfterExam stakes={exams.map(({ stake }) => stake)} />
       {noted.length > 0 && (

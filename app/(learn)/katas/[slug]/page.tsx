@@ -8,6 +8,7 @@ import { now } from '#domain/clock.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/attempt/actions.ts';
 import { selectOpenAttempt, selectPracticeWork } from '#server/attempt/queries.ts';
 import { selectLastLanguage } from '#server/attempt/work.ts';
+import { selectDueMark } from '#server/exam/due.ts';
 import { requireActor } from '#server/session/session.ts';
 import { requestRun, submitSolution } from '#server/submission/actions.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
@@ -48,14 +49,15 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const actor = await requireActor('seated');
   if (actor.seat && actor.seat.kata !== kata.slug) redirect(`/katas/${actor.seat.kata}`);
   const query = await searchParams;
-  const [attempt, offers, cookieStore] = await Promise.all([
+  const [attempt, offers, dueMark, cookieStore] = await Promise.all([
     selectOpenAttempt(actor, kata.slug),
     chooseOffers(actor, kata.slug, query),
+    actor.seat ? null : selectDueMark(actor.id),
     cookies(),
   ]);
   // An exam has begun or ended since the gate let the actor in, so it must decide again.
   if (Boolean(actor.seat) !== (attempt?.exam?.isTrial === false)) redirect(`/katas/${kata.slug}`);
-  if (offers.length > 0) return <ExamPage actor={actor} kata={kata} offers={offers} />;
+  if (offers.length > 0) return <ExamPage actor={actor} kata={kata} offers={offers} dueMark={dueMark} />;
 
   const { texts, answer, ...context } = attempt?.exam
     ? await selectExamContext(actor, kata, attempt, query.submission)
@@ -82,6 +84,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         work={{ ...opening, sources: { ...starters, ...opening.sources } }}
         texts={carried}
         {...context}
+        dueMark={dueMark}
         asked={asked}
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}
         shown={answer.shown}

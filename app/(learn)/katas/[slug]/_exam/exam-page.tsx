@@ -1,6 +1,7 @@
 /** A kata's page while an exam of its family waits to be started. It carries neither the prompt nor earlier work. */
 import { examAddress } from '#app/(learn)/_course/exam-address.ts';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
+import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { titleOf } from '#content/course/grade.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { noticeOf } from '#server/announcement/heard-cohorts.ts';
@@ -25,14 +26,16 @@ interface ExamPageProps {
   kata: Kata;
   /** At least one. The page is about the first, and links to the others. */
   offers: readonly ExamOffer[];
+  dueMark: string | null;
 }
 
-export function ExamPage({ actor, kata, offers }: ExamPageProps) {
+export function ExamPage({ actor, kata, offers, dueMark }: ExamPageProps) {
   const offer = offers[0]!;
   return (
     <>
       <TopBar person={actor} />
       <KeepFresh />
+      <WatchDue mark={dueMark} />
       {offer.closes && <TurnPage atMs={offer.closes.atMs} readMs={offer.readMs} />}
       <main id="main" tabIndex={-1} className="page max-w-[46rem] pt-6 outline-none">
         {offer.kata === kata.slug ? (

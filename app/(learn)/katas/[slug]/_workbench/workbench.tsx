@@ -5,6 +5,7 @@ import { flushSync } from 'react-dom';
 import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
 import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
+import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { headwayOf, shownOutcome } from '#contract/verdict/shown-outcome.ts';
 import { InstructorNotes } from '#ui/announcement/notes-on.tsx';
@@ -130,6 +131,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
         <TabTitle attempt={active.attempt} clock={active.clock} followed={workbench.jobs.submission.followed} />
       )}
       {page.terms.turn && <TurnPage {...page.terms.turn} save={active?.draft.flush} />}
+      <WatchDue mark={page.dueMark} save={active?.draft.flush} />
       {help.dialog}
       <AttemptDialogs
         kata={kata}

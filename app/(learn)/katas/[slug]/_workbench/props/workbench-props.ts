@@ -56,6 +56,8 @@ export interface WorkbenchProps {
   canAsk: boolean;
   /** What the learner's courses say about this kata. */
   terms: StartTerms;
+  /** The exams that the learner may start now (contract/exam/due.ts). Null if the page need not watch for others. */
+  dueMark: string | null;
   /** In an exam, only its own. */
   stakes: readonly Stake[];
   /** Set if the newest attempt is an instructor's trial of an exam. */
