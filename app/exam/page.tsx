@@ -17,10 +17,10 @@ export default async function ExamPage() {
   const { cohort, waiting } = await selectWait(seat);
   return (
     <StatePage>
-      <h1 className="text-20 tracking-normal">Your exam is open in another browser</h1>
+      <h1 className="text-20 tracking-normal">An instructor must admit this browser</h1>
       <p className="mt-2 text-ink-2">
-        To continue here, raise your hand and show an instructor this number. Once they admit you, the exam opens by
-        itself with your saved work, and the other browser is signed out.
+        Your exam began under another sign-in. To continue here, raise your hand and show an instructor this number.
+        Once they admit you, the exam opens by itself with your saved work, and that sign-in ends.
       </p>
       <WaitingPanel kata={seat.kata} cohort={cohort} rendered={waiting}>
         <p className="text-13 text-ink-2">Check number</p>

@@ -64,7 +64,7 @@ it('the room lists everybody, with those who need the instructor first', async (
     'Di Rejoined during the window (10:00) · Finished 10:05 Being judged Reopen Allow a resit',
     'Cy Left the cohort · Finished 10:05 40 of 40 points Reopen',
   ]);
-  expect(page.text).toMatch(/1 person on the roster must join before they can start: .Hal/);
+  expect(page.text).toMatch(/1 person on the roster must join, or be matched to a learner above: .Hal/);
   expect(page.targetsOf('Try it')).toEqual([`/katas/${kata}?trial=${hall.cohort}`]);
 });
 

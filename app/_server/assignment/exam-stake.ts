@@ -41,7 +41,11 @@ export function examStakeOf(grade: Grade, course: OwnCourse, nowMs: number): Exa
     opens: dateIn(course, exam.opensMs),
     closes: dateIn(course, exam.closesMs),
     minutes: exam.minutes + exam.extraMinutes,
-    byStages: earnsByStages(course.katas.find((set) => set.kata === kata)!),
+    // The mode may have changed since this sitting began.
+    byStages:
+      'sitting' in state && grade.shares
+        ? grade.shares.stages > 1
+        : earnsByStages(course.katas.find((set) => set.kata === kata)!),
     awaits: pending === 'verdict' || pending === 'our-error' ? pending : null,
     sat: state.kind === 'sat' ? { attempt: state.sitting.attempt, endedMs: state.sitting.endedMs! } : null,
   };

@@ -4,6 +4,7 @@ import { readStages } from '#content/kata-files/read-stages.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { earnsByStages } from '../assignment/exam-stake.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
 import { readSections } from '../roster/sections.ts';
@@ -60,7 +61,7 @@ export async function selectOptionalRoom(actor: Actor, cohortId: string, kata: s
   return {
     cohort,
     kata,
-    exam: { ...set.exam, points: set.points, partial: set.partial, roomCode: assignment?.roomCode ?? null },
+    exam: { ...set.exam, points: set.points, partial: earnsByStages(set), roomCode: assignment?.roomCode ?? null },
     window: course.windows.find(isOfKata)!,
     zone: course.zone,
     stages: stages.map(({ title }) => title),

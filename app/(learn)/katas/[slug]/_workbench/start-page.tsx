@@ -118,7 +118,8 @@ function LastExam({ page: { kata, attempts, onward, trial } }: { page: Workbench
           ? 'Your trial is over, and has no grade.'
           : 'Your exam is over, and the site is open again.'}
       </b>{' '}
-      {end === 'expired' && `Time ran out${draftSubmitted ? ', and your last draft was submitted' : ''}. `}
+      {end === 'expired' &&
+        `Time ran out${draftSubmitted ? ', and the last draft that arrived in time was submitted' : ''}. `}
       {submissions === 0 && 'No code was submitted. '}
       {end === 'expired' &&
         !passed &&
@@ -127,7 +128,8 @@ function LastExam({ page: { kata, attempts, onward, trial } }: { page: Workbench
       {trial ? (
         <BackToCourse cohortId={trial.cohort.id} />
       ) : (
-        onward?.solutions && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>
+        // An exam without a pass may yet be reopened.
+        passed && onward?.solutions && <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>
       )}
     </p>
   );

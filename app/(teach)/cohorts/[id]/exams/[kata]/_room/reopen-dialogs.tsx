@@ -46,6 +46,11 @@ export function ReopenOne({ row, ...setting }: DialogSetting & { row: DoneRow })
       <p className="mt-2 text-ink-2">
         {by === 'learner' ? `They finished at ${time}, with ${left} left.` : `Their time ran out at ${time}.`}
       </p>
+      {row.grade?.isAdjusted && (
+        <p className="note note-ochre mt-3">
+          Their points are adjusted. Undo that on their page, or more work won’t change them.
+        </p>
+      )}
       {hasPractised && (
         <p className="note note-ochre mt-3">
           They have practised this kata since. Reopening ends that attempt, and keeps its work.
@@ -106,7 +111,8 @@ export function ReopenMany({
               <input type="checkbox" checked={!spared.includes(row)} onChange={() => toggle(row)} />
               <span className="grow wrap-anywhere">
                 <LearnerName row={row} />{' '}
-                {row.place.hasPractised && <span className="font-medium text-ochre">has practised since</span>}
+                {row.place.hasPractised && <span className="font-medium text-ochre">has practised since</span>}{' '}
+                {row.grade?.isAdjusted && <span className="font-medium text-ochre">keeps adjusted points</span>}
               </span>
               <span className="num text-ink-2">{time(row.place.endedMs)}</span>
             </label>

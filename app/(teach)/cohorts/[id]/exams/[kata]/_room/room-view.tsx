@@ -95,7 +95,7 @@ function Unjoined({ cohort, names }: { cohort: string; names: readonly string[] 
   return (
     <p className="text-13 wrap-anywhere text-ink-2">
       <Link href={`/cohorts/${cohort}/people`}>{counted(names.length, 'person', 'people')} on the roster</Link> must
-      join before they can start: {listedNames([...names.slice(0, namesMax), ...rest])}.
+      join, or be matched to a learner above: {listedNames([...names.slice(0, namesMax), ...rest])}.
     </p>
   );
 }

@@ -22,7 +22,7 @@ export function MarkingHead({ place }: { place: MarkingPlace }) {
           <bdi>{visibleText(learner.name)}</bdi>
         </h1>
       </div>
-      <div className="flex flex-wrap items-end gap-x-6 gap-y-2 print:hidden">
+      <div className="flex flex-wrap items-end gap-x-6 gap-y-2 max-wide:w-full max-wide:justify-between print:hidden">
         <Pager
           previous={linked(examinees[index - 1])}
           next={linked(examinees[index + 1])}
