@@ -159,7 +159,10 @@ const forContributors = {
       ...json,
     },
   },
-  'bench:pages': { does: 'measures an instructor’s pages in a large cohort', options: json },
+  'bench:pages': {
+    does: 'measures an instructor’s pages in a large cohort',
+    options: { '--against COMMIT': 'also measures that commit, on the same rows', ...json },
+  },
   'bench:steps': { does: 'measures counterexamples, games and runs in the browser', options: json },
   'bench:turns': { does: 'measures the wait for a verdict while another learner floods the judge', options: json },
   'bench:load': {
