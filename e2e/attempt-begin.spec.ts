@@ -39,7 +39,7 @@ test('an attempt from memory sends no prompt or hints, and refuses paste and dro
   expect(promptSentences.length).toBeGreaterThan(20);
   for (const sentence of promptSentences) expect(bytes).not.toContain(sentence);
   const help = await (await context.request.get('/help/judge')).text();
-  expect([help.includes('hidden while'), help.includes('leader-has-majority')]).toEqual([true, false]);
+  expect([help.includes('so it is hidden'), help.includes('leader-has-majority')]).toEqual([true, false]);
 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await signedIn.evaluate(() => navigator.clipboard.writeText('PASTED'));
