@@ -51,8 +51,10 @@ async function walk(site: MeasuredSite, { wanted, executablePath, approaches, lo
 /** Returns a line for the log. */
 async function save(page: Page, part: Locator | void, file: string): Promise<string> {
   await page.mouse.move(0, 0);
-  // Diagrams lay themselves out again once they know their width.
-  await page.evaluate(() => document.fonts.ready.then(() => new Promise((idle) => requestIdleCallback(idle))));
+  // Diagrams lay themselves out again once they know their width. Chromium may never report that it is idle.
+  await page.evaluate(() =>
+    document.fonts.ready.then(() => new Promise((idle) => requestIdleCallback(idle, { timeout: 2000 }))),
+  );
   const box = part && (await part.boundingBox());
   const clip = box
     ? {
