@@ -41,4 +41,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261230044100_regrade_stages': 'Lets a regrade supply the stages that older verdicts lack.',
   '20261230061000_shares_index': 'Indexes the submissions that may earn partial credit.',
   '20261230073744_exams': 'Adds exams, with their windows, attempts and browsers.',
+  '20261230105000_closed_until_pass': 'Lets a cohort open solutions and levels before a pass.',
 };
