@@ -16,6 +16,8 @@ export interface OwnMembership extends CourseRow, EnrolmentRow, StoredNotice {
   name: string;
   archived: boolean;
   role: CohortRole;
+  /** Whether its learners need a pass for solutions and levels. */
+  closedUntilPass: boolean;
   /** Whether the user has accepted or declined today's terms. */
   answeredSharing: boolean;
   shares: boolean;
@@ -27,7 +29,7 @@ export const readMemberships = (
   reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
   accountId: string,
 ): Promise<OwnMembership[]> => reading.$queryRaw<OwnMembership[]>`
-  select c.id, c.name, c."closedAt" is not null as archived, m.role::text,
+  select c.id, c.name, c."closedAt" is not null as archived, m.role::text, c."closedUntilPass",
     (m."gradesStaySince" is not null or m."gradesDeclinedAt" is not null) as "answeredSharing",
     m."sharesSince" is not null as shares,
     m."extraById", c.notice, c."noticeAt", ${courseColumns}, ${enrolmentColumns({ accountId })}
@@ -40,7 +42,7 @@ export const listOwnMemberships: (accountId: string) => Promise<readonly OwnMemb
   async (accountId) => await readMemberships(database(), accountId),
 );
 
-export const learnsIn = ({ role, archived }: OwnMembership): boolean => role === 'learner' && !archived;
+export const learnsIn = ({ role, archived }: Place): boolean => role === 'learner' && !archived;
 
 /** The open cohorts in which the user is a learner. */
 export const listOwnCohorts = async (accountId: string): Promise<OwnMembership[]> =>

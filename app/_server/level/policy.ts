@@ -1,15 +1,14 @@
-/** Who may play a level. A wrong program is nearly a solution, so the solutions' policy decides. */
+/** Who may play a level. A wrong program is nearly a solution, so the solutions' policy decides, but nobody has to ask. */
 import { findKata } from '#content/catalogue.ts';
 import { levelSets } from '#content/level-sets.ts';
 import type { Level, LevelSet } from '#content/levels/level.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
-import type { SolutionAccess } from '../solution/policy.ts';
-import type { RefusedSolutions } from '../solution/queries.ts';
+import { onceAsked, type AskedAccess } from '../solution/policy.ts';
 
 export interface AskedLevel {
   set: LevelSet;
   level: Level;
-  access: SolutionAccess;
+  access: AskedAccess;
 }
 
 /** `number` is as an address gives it, from 1. Null if there is no such level. */
@@ -18,17 +17,16 @@ export async function askForLevel(account: { id: string }, kata: string, number:
   const level = set?.levels.find((_level, index) => String(index + 1) === number);
   if (set === undefined || level === undefined) return null;
   const accessTo = await selectSolutionAccess(account);
-  return { set, level, access: accessTo(kata) };
+  return { set, level, access: onceAsked(accessTo(kata)) };
 }
 
 /** Why a kata's levels are closed, and what opens them. */
-export function whyClosed(kata: string, access: RefusedSolutions): string {
-  const { title } = findKata(kata)!;
+export function whyClosed(kata: string, access: Exclude<AskedAccess, { kind: 'shown' }>): string {
   switch (access.kind) {
     case 'not-passed':
-      return `These programs are nearly solutions. To open the levels, pass ${title}, in practice or against the clock.`;
+      return `Your cohort keeps the levels closed until you pass ${findKata(kata)!.title}, in practice or against the clock.`;
     case 'attempt-open':
-      return `The levels are closed during your attempt at ${title}. End it first.`;
+      return `The levels are closed during your attempt at ${findKata(access.attempt.kata)!.title}. End it first.`;
     case 'exam':
       return `The levels are closed until you have sat your exam on ${findKata(access.exam)!.title}.`;
   }

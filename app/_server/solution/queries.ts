@@ -4,7 +4,7 @@ import { readSolutions, type KataSolution } from '#content/solution-files/read-s
 import { isOffered } from '../account/offered-languages.ts';
 import type { Actor } from '../session/actor.ts';
 import { selectSolutionAccess } from './access.ts';
-import type { SolutionAccess } from './policy.ts';
+import { onceAsked, type SolutionAccess } from './policy.ts';
 import { listWild, type RuleInTheWild } from './wild.ts';
 
 export type { RuleInTheWild } from './wild.ts';
@@ -15,10 +15,10 @@ export type SeenSolutions =
   | (SolutionAccess & { kind: 'shown'; solutions: KataSolution[]; wild: RuleInTheWild[] })
   | RefusedSolutions;
 
-/** The solutions of a coding kata, or why this actor may not see them now. */
-export async function selectSolutions(actor: Actor, kata: Kata): Promise<SeenSolutions> {
+/** The solutions of a coding kata, or why this actor may not see them now. `asked`: they chose to look without a pass. */
+export async function selectSolutions(actor: Actor, kata: Kata, { asked = false } = {}): Promise<SeenSolutions> {
   const accessTo = await selectSolutionAccess(actor);
-  const access = accessTo(kata.slug);
+  const access = asked ? onceAsked(accessTo(kata.slug)) : accessTo(kata.slug);
   if (access.kind !== 'shown') return access;
   const [all, wild] = await Promise.all([readSolutions(kata), listWild(actor.id, kata.slug)]);
   const solutions = all.filter(({ language }) => isOffered(actor, language) || language === access.pass?.language);

@@ -13,7 +13,7 @@ export function HiddenPrompt({ kata, inExam = false }: { kata: Kata; inExam?: bo
         </p>
       )}
       <p>
-        The prompt, contract, hints and your earlier work on this kata are hidden until this attempt ends. The server
+        The task, contract, hints and your earlier work on this kata are hidden until this attempt ends. The server
         doesn’t send them to your browser.
       </p>
       <p>

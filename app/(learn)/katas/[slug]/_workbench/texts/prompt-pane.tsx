@@ -53,9 +53,9 @@ export function PromptPane(props: PromptPaneProps) {
   );
   if (shown === null)
     return (
-      <section className="pane h-full" aria-label="Prompt">
+      <section className="pane h-full" aria-label="Task">
         <div className="pane-head">
-          <h2>Prompt</h2>
+          <h2>Task</h2>
         </div>
         <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="About from-memory attempts">
           <HiddenPrompt kata={kata} inExam={inExam} />
@@ -67,7 +67,7 @@ export function PromptPane(props: PromptPaneProps) {
     <>
       {contentChanged && (
         <p className="note note-ochre mb-4">
-          The prompt has changed since you started. Your attempt continues, but submissions are judged by the current
+          The task has changed since you started. Your attempt continues, but submissions are judged by the current
           rules.
         </p>
       )}
@@ -81,14 +81,14 @@ export function PromptPane(props: PromptPaneProps) {
     panel: <Hints ref={hints} hints={shown.hints} note={note} />,
   } as const;
   return (
-    <section className="pane h-full" aria-label="Prompt">
+    <section className="pane h-full" aria-label="Task">
       <Tabs
         label="About this kata"
         selected={selected}
         onSelect={select}
         bodyRef={bodyRef}
         tabs={[
-          { name: 'prompt', label: 'Prompt', panel: prompt, kept: true },
+          { name: 'prompt', label: 'Task', panel: prompt, kept: true },
           { name: 'contract', label: 'Contract', panel: <div className="contract">{shown.contract}</div>, kept: true },
           ...(shown.hints.length > 0 ? [hintsTab] : []),
         ]}
