@@ -15,7 +15,7 @@ import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { chooseOffers } from './_exam/choose-offers.ts';
 import { ExamPage } from './_exam/exam-page.tsx';
 import { layoutCookie, readLayout } from './_workbench/layout/pane-layout.ts';
-import { readAsked } from './_workbench/props/asked.ts';
+import { asksAbout, readAsked } from './_workbench/props/asked.ts';
 import { pageAttemptOf, workOf } from './_workbench/props/page-attempt-of.ts';
 import { renderTexts } from './_workbench/props/render-texts.tsx';
 import { selectContext, selectExamContext } from './_workbench/props/select-context.ts';
@@ -25,7 +25,9 @@ import { Workbench } from './_workbench/workbench.tsx';
 
 interface WorkbenchPageProps {
   params: Promise<{ slug: string }>;
-  searchParams: Promise<Partial<Record<'submission' | 'start' | 'language' | 'exam' | 'trial', string | string[]>>>;
+  searchParams: Promise<
+    Partial<Record<'submission' | 'start' | 'about' | 'language' | 'exam' | 'trial', string | string[]>>
+  >;
 }
 
 const actions = {
@@ -65,6 +67,8 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const { terms, attempts } = context;
   if (answer.kind === 'unknown') notFound();
   const asked = readAsked(query, terms.offered);
+  const pageAttempt = attempt && pageAttemptOf(kata, attempt);
+  const about = asksAbout(query, pageAttempt);
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
   const language = attempt?.draft
     ? null
@@ -80,12 +84,13 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         account={actor.id}
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}
         kata={kata}
-        attempt={attempt && pageAttemptOf(kata, attempt)}
+        attempt={pageAttempt}
         work={{ ...opening, sources: { ...starters, ...opening.sources } }}
         texts={carried}
         {...context}
         dueMark={dueMark}
         asked={asked}
+        about={about}
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}
         shown={answer.shown}
         named={answer.named}

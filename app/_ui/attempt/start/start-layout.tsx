@@ -20,6 +20,8 @@ interface StartLayoutProps {
   title: ReactNode;
   /** How the last attempt ended and what to do next. A print leaves them out. */
   notes: ReactNode;
+  /** Why the kata matters. It takes the page's whole width, above the task. */
+  opening?: ReactNode;
   /** The form's heading. */
   attempt: string;
   form: ReactNode;
@@ -27,7 +29,7 @@ interface StartLayoutProps {
   children: ReactNode;
 }
 
-export function StartLayout({ person, kata, href, title, notes, attempt, form, children }: StartLayoutProps) {
+export function StartLayout({ person, kata, href, title, notes, opening, attempt, form, children }: StartLayoutProps) {
   const panel = useRef<HTMLElement>(null);
   useCaughtKeys({
     'Ctrl+Enter': () => panel.current?.querySelector<HTMLElement>('[type=submit][aria-keyshortcuts]')?.click(),
@@ -54,6 +56,7 @@ export function StartLayout({ person, kata, href, title, notes, attempt, form, c
             </a>
             {notes}
           </div>
+          {opening}
           {children}
         </div>
         <section ref={panel} id="start" tabIndex={-1} className="start-panel outline-none" aria-label="Start">

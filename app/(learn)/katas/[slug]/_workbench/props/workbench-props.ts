@@ -64,6 +64,8 @@ export interface WorkbenchProps {
   trial: ExamOffer | null;
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */
   asked: Asked;
+  /** Whether the URL asks for the start page although practice or overtime is open. */
+  about: boolean;
   layout: PaneLayout;
   shown: ShownSubmission | null;
   /** Whether the URL names the shown submission. */
