@@ -32,7 +32,7 @@ export default {
     'content/{katas,examples}/*/suite/{index,parts/*,static/index,static/rules}.ts',
     'content/{katas,examples}/*/mutants/*.ts',
     'content/examples/*/content.test.ts',
-    'content/{katas,examples}/*/{rubric-key,wild,words/words}.ts',
+    'content/{katas,examples}/*/{opening,rubric-key,wild,words/words}.ts',
     'content/testing/{describe-kata,print-mutant}.ts',
     'grader/sandbox/testing/static-toy.ts',
     'ops/{start,build}.ts',

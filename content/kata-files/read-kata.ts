@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { type Language, fileNameIn, languageTraits } from '#contract/language/languages.ts';
 import { translate } from '#contract/language/vocabulary.ts';
 import { findKata } from '../catalogue.ts';
+import { type Opening, openingSchema } from '../opening/opening.ts';
 import { readVocabulary } from './read-vocabulary.ts';
 
 export interface KataTexts {
@@ -36,6 +37,12 @@ export async function readKataTexts(slug: string): Promise<KataTexts> {
     inEveryLanguage((language) => fileNameIn(language, 'memory')),
   ]);
   return { prompt, hints: hintsOf(hints), contracts, starters, signatures };
+}
+
+/** Null if the kata has no opening, or is not in the catalogue. */
+export async function readOpening(slug: string): Promise<Opening | null> {
+  const json = findKata(slug) && (await textOf(join(folderOf(slug), 'opening.json')));
+  return json ? openingSchema.parse(JSON.parse(json)) : null;
 }
 
 /** A kata's prompt and hints in one language's words. `slug` must be in the catalogue. */

@@ -1,6 +1,6 @@
 /**
  * Generates the Prisma client, the rule texts and the kata lists if their sources changed. Type checks, lint and tests
- * need them. With `--front-door`, the judge also plays the front door's example again.
+ * need them. With `--front-door` or `--openings`, the judge also plays those pages' executions again.
  */
 import { runCommand } from '#contract/command/failure.ts';
 import { ensureGenerated } from './products.ts';
@@ -9,8 +9,9 @@ const log = (line: string): void => console.log(line);
 
 await runCommand(async () => {
   await ensureGenerated(log);
-  if (!process.argv.includes('--front-door')) return;
+  const wanted = { frontDoor: process.argv.includes('--front-door'), openings: process.argv.includes('--openings') };
+  if (!wanted.frontDoor && !wanted.openings) return;
   // Imported late, as the judge takes a second to load.
-  const { writeExample } = await import('./judge-example.ts');
-  await writeExample(log);
+  const { writeExecutions } = await import('./write-executions.ts');
+  await writeExecutions(wanted, log);
 });

@@ -3,9 +3,8 @@ import { join } from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { execFileSync } from 'node:child_process';
 import type { Example } from '#content/front-door/example.ts';
-import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import { createJudge, type Judge } from '#grader/judge.ts';
+import { type Grader, replayCorrect } from './replay-correct.ts';
 import { root } from './root.ts';
 
 const wrong = readFileSync(join(root, 'content/katas/raft-election/samples/counts-replies.js'), 'utf8');
@@ -51,32 +50,25 @@ const excerptOf = (source: string): string[] =>
     .map((line) => line.slice(2));
 
 /** Throws unless the wrong program breaks the rule, and the rule holds for the fixed one. */
-export async function judgeExample(judge: Pick<Judge, 'grade'>): Promise<Example> {
+export async function judgeExample(judge: Grader): Promise<Example> {
   const before = await judge.grade({ ...requestFor('wrong'), replay });
   const violation =
     before.kind === 'failed' && before.violations.find(({ invariant }) => invariant === replay.invariant);
   if (!violation) throw new Error(`The wrong program must break ${replay.invariant}: ${JSON.stringify(before)}`);
 
-  const after = await judge.grade({ ...requestFor('fixed'), replay });
-  const rule = after.kind === 'passed' && after.rules?.find(({ id }) => id === replay.invariant);
-  if (!rule || rule.outcome !== 'held')
-    throw new Error(`The fix must keep ${replay.invariant}: ${JSON.stringify(after)}`);
-
+  const after = await replayCorrect(judge, { ...requestFor('fixed'), replay });
   const { trace, violatedAt, causes, cited } = violation.counterexample;
   return {
-    rule: rule.title,
+    rule: after.rule,
     wrong: { lines: excerptOf(sources.wrong), message: violation.message, violatedAt, causes, cited, trace },
-    fixed: { lines: excerptOf(sources.fixed), trace: after.sample },
+    fixed: { lines: excerptOf(sources.fixed), trace: after.trace },
   };
 }
 
 const file = 'content/front-door/example.json';
 
-/** Writes the front door's data. The file is committed, because a machine that only serves pages may have no judge. */
-export async function writeExample(log: (line: string) => void): Promise<void> {
-  const judge = createJudge({ katas: suiteFiles(), children: 1, log });
-  const example = await judgeExample(judge).finally(() => judge.close());
-  writeFileSync(join(root, file), JSON.stringify(example));
+export async function writeExample(judge: Grader, log: (line: string) => void): Promise<void> {
+  writeFileSync(join(root, file), JSON.stringify(await judgeExample(judge)));
   execFileSync(process.execPath, ['node_modules/.bin/oxfmt', file], { cwd: root });
   log(`Wrote ${file}.`);
 }
