@@ -184,22 +184,23 @@ function begin(standing: RequirementStanding, katas: readonly Kata[]): NextBestS
   const kata = katas.find(({ slug }) => slug === requirement.katas[0] && isOpen(slug));
   if (!kata || missing === null || !isOwed(standing)) return [];
   const about = { kind: 'begin', kata: kata.slug, title: kata.title, text: missing } as const;
-  if (kata.languages.length === 0) return [{ ...about, act: 'Choose an incident', href: `/katas/${kata.slug}` }];
+  if (kata.languages.length === 0) return [{ ...about, ...wayInto(kata, 'timed') }];
   const mode = modeOf(standing);
   const practice = `You can practise first, ${standing.clock ? 'but practice earns no points' : 'without a clock'}.`;
   const text = mode === 'practice' ? `${missing} ${practice}` : missing;
   return [{ ...about, text, ...wayInto(kata, mode) }];
 }
 
-/** A link that opens a coding kata with a mode selected. It starts no clock, so its label must not say “start”. */
-export const wayInto = ({ slug, limitMinutes }: Kata, mode: Mode): Pick<NextBestStep, 'act' | 'href'> => ({
-  act: {
+/** A link that opens a kata with a mode selected. It starts no clock, so its label must not say “start”. */
+export function wayInto({ slug, languages, limitMinutes }: Kata, mode: Mode): Pick<NextBestStep, 'act' | 'href'> {
+  if (languages.length === 0) return { act: 'Choose an incident', href: `/katas/${slug}` };
+  const acts = {
     practice: 'Open kata',
     timed: `Timed, ${limitMinutes} min`,
     'from-memory': `From memory, ${limitMinutes} min`,
-  }[mode],
-  href: `/katas/${slug}?start=${mode}`,
-});
+  };
+  return { act: acts[mode], href: `/katas/${slug}?start=${mode}` };
+}
 
 /** Practice until a first pass, or until points are nearly due. After that, the mode that the requirement still needs. */
 function modeOf({ requirement, evidence, clock }: RequirementStanding): Mode {

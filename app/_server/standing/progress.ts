@@ -1,7 +1,7 @@
 /** What a page needs to suggest a next step: the learner's standing, their own time limits and their courses. */
 import { countedIn } from '#content/course/grade.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { nextBestStep } from '#content/standing/next-best-step.ts';
+import { nextStepOf } from '#content/standing/next-step.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import { now } from '#domain/clock.ts';
@@ -28,6 +28,7 @@ export interface Progress {
   cohorts: readonly CohortStanding[];
   course: CourseProgress;
   agenda: Agenda;
+  at: Date;
 }
 
 /** Reads the actor's own progress. `at` decides which dates are still ahead. */
@@ -43,11 +44,8 @@ export async function selectProgress(actor: Actor, at: Date = now()): Promise<Pr
   }));
   const course = courseProgressOf(courses, read, at.getTime(), katas);
   const agenda = agendaOf(courses, course, read.work, katas);
-  return { read, katas, standing: standingOf(read.work, katas), cohorts, course, agenda };
+  return { read, katas, standing: standingOf(read.work, katas), cohorts, course, agenda, at };
 }
 
 /** The step that the home page would suggest. */
-export async function selectNextStep(actor: Actor): Promise<NextBestStep> {
-  const { agenda } = await selectProgress(actor);
-  return nextBestStep(agenda.requirements, agenda.katas);
-}
+export const selectNextStep = async (actor: Actor): Promise<NextBestStep> => nextStepOf(await selectProgress(actor));
