@@ -17,7 +17,7 @@ export default async function ConceptsPage() {
           <p className="mt-1 text-ink-2">Fifteen ideas that explain most outages, and how to tell them apart.</p>
         </div>
         <SpottingLink account={actor.id} className={buttonClass({ look: 'primary' })}>
-          Spot them in a story
+          Take the quiz
         </SpottingLink>
       </div>
       <ol className="mt-6 border-t border-line-strong">

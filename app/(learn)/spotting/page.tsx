@@ -6,7 +6,7 @@ import { TopBar } from '#ui/shell/top-bar.tsx';
 import { AccuracyTable } from '#ui/spotting/accuracy-table.tsx';
 import { Drill } from './_drill/drill.tsx';
 
-export const metadata: Metadata = { title: 'Spotting' };
+export const metadata: Metadata = { title: 'Quiz' };
 
 interface SpottingPageProps {
   /** `more` asks for new stories beyond the daily limit. */
@@ -29,7 +29,7 @@ export default async function SpottingPage({ searchParams }: SpottingPageProps) 
         className="page grid max-w-[1240px] grid-cols-[minmax(0,1fr)_380px] gap-16 outline-none max-wide:grid-cols-1 max-wide:gap-8"
       >
         <div className="min-w-0">
-          <h1>Spotting</h1>
+          <h1>Quiz</h1>
           <Drill account={actor.id} spotting={spotting} concepts={concepts.map(({ id, name }) => ({ id, name }))} />
         </div>
         <section aria-labelledby="accuracy">

@@ -3,21 +3,18 @@ import type { ReactNode } from 'react';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { selectScores } from '#server/level/wins.ts';
 import { requireActor } from '#server/session/session.ts';
-import { selectAccuracy } from '#server/spotting/queries.ts';
 import { selectStanding } from '#server/standing/work.ts';
 import { listHidings } from '#server/visibility/hiding.ts';
 import { Hashes } from './_standing/hashes.tsx';
 import { RequirementSection } from './_standing/requirement-section.tsx';
-import { SpottingSection } from './_standing/spotting-section.tsx';
 import { StandingSide } from './_standing/standing-side.tsx';
 
-export const metadata: Metadata = { title: 'Standing' };
+export const metadata: Metadata = { title: 'Progress' };
 
 export default async function StandingPage() {
   const actor = await requireActor();
-  const [standing, accuracy, titles, scores] = await Promise.all([
+  const [standing, titles, scores] = await Promise.all([
     listHidings(actor).then((hidings) => selectStanding(actor, hidings)),
-    selectAccuracy(actor),
     selectIncidentTitles(actor),
     selectScores(actor),
   ]);
@@ -28,7 +25,6 @@ export default async function StandingPage() {
           <RequirementSection key={one.requirement.number} standing={one} titles={titles} />
         ))}
       </ol>
-      <SpottingSection accuracy={accuracy} />
       <Hashes standing={standing} />
     </StandingFrame>
   );
@@ -43,7 +39,7 @@ function StandingFrame({ aside, children }: { aside: ReactNode; children: ReactN
       className="page grid grid-cols-[276px_minmax(0,1fr)] gap-16 outline-none max-wide:grid-cols-1 max-wide:gap-8"
     >
       <div>
-        <h1>Standing</h1>
+        <h1>Progress</h1>
         {aside}
       </div>
       <div>{children}</div>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { destinationsFor, isWithin, mainPages, matching, teachingPages } from './destinations.ts';
+import { barPages, destinationsFor, isWithin, mainPages, matching, teachingPages } from './destinations.ts';
 
 const katas = [
   { slug: 'logical-clocks', title: 'Lamport and vector clocks' },
@@ -12,6 +12,7 @@ const titles = (query: string) => matching(destinationsFor(katas, true, learns),
 test('Go to offers People only to an operator', () => {
   expect(destinationsFor(katas, false, learns).map(({ href }) => href)).toEqual([
     '/katas',
+    '/learn',
     '/standing',
     '/attempts',
     '/concepts',
@@ -39,10 +40,11 @@ test('Go to offers Reviews to instructors, and Cohorts once to instructors and o
 test('an empty query lists every destination, in order', () => {
   expect(titles('  ')).toEqual([
     'Katas',
-    'Standing',
+    'Learn',
+    'Progress',
     'History',
     'Concepts',
-    'Spotting',
+    'Quiz',
     'Break it',
     'Lamport and vector clocks',
     'Raft leader election',
@@ -64,17 +66,22 @@ test('a query’s words match anywhere, in any order and in any case', () => {
 
 test('a title that begins with the query comes before one that only contains it', () => {
   expect(titles('k')[0]).toBe('Katas');
-  expect(titles('l')[0]).toBe('Lamport and vector clocks');
+  expect(titles('la')[0]).toBe('Lamport and vector clocks');
 });
 
-test('each page in the top bar has its own key', () => {
+test('each main page has its own key', () => {
   expect(new Set(mainPages.map(({ key }) => key)).size).toBe(mainPages.length);
 });
 
-test('the top bar marks a section on all its pages, and Katas on the home page', () => {
-  expect(isWithin('/attempts/0193', '/attempts')).toBe(true);
-  expect(isWithin('/attemptsx', '/attempts')).toBe(false);
-  expect(isWithin('/', '/katas')).toBe(true);
-  expect(isWithin('/katas/raft-election/passed', '/katas')).toBe(true);
-  expect(isWithin('/standing', '/katas')).toBe(false);
+test.each([
+  ['/', ['Katas']],
+  ['/katas/raft-election/passed', ['Katas']],
+  ['/concepts/quorums', ['Learn']],
+  ['/spotting', ['Learn']],
+  ['/break-it', ['Learn']],
+  ['/standing', ['Progress']],
+  ['/attempts/0193', ['Progress']],
+  ['/attemptsx', []],
+])('on %s the top bar marks %j', (path, marked) => {
+  expect(barPages.filter((page) => isWithin(path, page)).map(({ title }) => title)).toEqual(marked);
 });

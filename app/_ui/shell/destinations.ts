@@ -15,13 +15,19 @@ interface Open {
   title: string;
 }
 
-/** The pages of the bar, each with the key that follows a G. */
+/** A learner's entries in the bar. `covers` lists the other pages on which an entry is the current one. */
+export const barPages = [
+  { title: 'Katas', href: '/katas', key: 'K', covers: ['/'] },
+  { title: 'Learn', href: '/learn', key: 'L', covers: ['/break-it', '/concepts', '/spotting'] },
+  { title: 'Progress', href: '/standing', key: 'P', covers: ['/attempts'] },
+] as const;
+
+/** The pages that have a shortcut, each with the key that follows a G. */
 export const mainPages = [
-  { title: 'Katas', href: '/katas', key: 'K' },
-  { title: 'Standing', href: '/standing', key: 'S' },
+  ...barPages,
   { title: 'History', href: '/attempts', key: 'H' },
   { title: 'Concepts', href: '/concepts', key: 'C' },
-  { title: 'Spotting', href: '/spotting', key: 'P' },
+  { title: 'Quiz', href: '/spotting', key: 'Q' },
   { title: 'Break it', href: '/break-it', key: 'B' },
 ] as const;
 
@@ -40,9 +46,9 @@ export const teachingPages = ({ instructs, waiting }: Teaching): { title: string
       ]
     : [];
 
-/** Whether a path is one of `mainPages` or lies below it. The root shows the katas too. */
-export const isWithin = (path: string, href: string): boolean =>
-  `${path === '/' ? '/katas' : path}/`.startsWith(`${href}/`);
+/** Whether a path is one of an entry's pages, or lies below one. */
+export const isWithin = (path: string, { href, covers = [] }: { href: string; covers?: readonly string[] }): boolean =>
+  [href, ...covers].some((page) => `${path}/`.startsWith(`${page}/`));
 
 /** Everywhere this person can go, in the order in which an empty query lists it. */
 export function destinationsFor(katas: readonly Open[], operator: boolean, teaching: Teaching): Destination[] {

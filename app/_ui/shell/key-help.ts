@@ -19,7 +19,7 @@ export const workbench: readonly KeyHelp[] = [
   { keys: ['Shift', 'Alt', 'F'], does: 'Format your code' },
   { keys: ['Alt', 'Z'], does: 'Toggle word wrap' },
   { keys: ['Ctrl', 'M'], does: 'Toggle whether Tab indents or moves focus' },
-  { keys: ['Ctrl', '1 2 3'], does: 'Focus the prompt, editor or verdict' },
+  { keys: ['Ctrl', '1 2 3'], does: 'Focus the task, editor or verdict' },
 ];
 
 export const verdict: readonly KeyHelp[] = [{ keys: ['V'], does: 'Step through the failure (outside the editor)' }];
@@ -37,7 +37,7 @@ export const viewer: readonly KeyHelp[] = [
   { keys: ['T'], does: 'Rotate the diagram' },
   { keys: ['L'], does: 'Copy a link to this event' },
   { keys: ['N'], does: 'In a cohort: ask about this event, or comment on it' },
-  { keys: ['O'], does: 'Take over: steer your own Raft or payments code from this event' },
+  { keys: ['O'], does: 'Play from here: steer your own Raft or payments code from this event' },
   { keys: ['F'], does: 'Toggle full screen' },
   { keys: ['Esc'], does: 'In an attempt: back to your code' },
 ];
@@ -97,5 +97,5 @@ export const game: readonly KeyHelp[] = [
   { keys: ['H'], does: 'In a level: show the next hint' },
   { keys: ['→'], does: 'After a win: go to the next level' },
   { keys: ['F'], does: 'For instructors: show a level in class' },
-  { keys: ['Esc'], does: 'After Take over: back to the counterexample' },
+  { keys: ['Esc'], does: 'After Play from here: back to the counterexample' },
 ];

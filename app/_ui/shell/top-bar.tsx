@@ -9,7 +9,7 @@ import { icon, smallIcon } from '../signs/icon.ts';
 import { AccountMenu, type Person } from './account-menu.tsx';
 import { Brand } from './brand.tsx';
 import { useCommands } from './commands.tsx';
-import { isWithin, mainPages, teachingPages } from './destinations.ts';
+import { barPages, isWithin, teachingPages } from './destinations.ts';
 import { ExamMenu } from './exam-menu.tsx';
 import { useInExam } from './examinee.ts';
 
@@ -33,16 +33,16 @@ function SiteBar({ person }: { person: Person }) {
   const path = usePathname();
   const commands = useCommands();
   const taught = commands ? teachingPages(commands.teaching) : [];
-  const links = [...mainPages, ...taught].map(({ href, title, ...more }) => ({
-    href,
-    title,
-    count: 'count' in more ? more.count : undefined,
-    current: isWithin(path, href) ? ('page' as const) : undefined,
+  const links = [...barPages, ...taught].map((page) => ({
+    href: page.href,
+    title: page.title,
+    count: 'count' in page ? page.count : undefined,
+    current: isWithin(path, page) ? ('page' as const) : undefined,
   }));
   return (
     <header className="topbar">
       <Brand />
-      <nav className="tabs flex-1 gap-5 whitespace-nowrap max-[1000px]:gap-3" aria-label="Main">
+      <nav className="tabs flex-1 gap-5 whitespace-nowrap" aria-label="Main">
         {links.map(({ href, title, count, current }) => (
           <Link key={href} href={href} aria-current={current} className="tab relative text-14 max-wide:hidden">
             {title} <Count count={count} />

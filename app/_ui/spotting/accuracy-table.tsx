@@ -14,7 +14,7 @@ interface AccuracyTableProps {
 export function AccuracyTable({ accuracy, linked }: AccuracyTableProps) {
   return (
     <table className="ledger ledger-dense">
-      <caption className="sr-only">Accuracy by concept in the spotting drill</caption>
+      <caption className="sr-only">Accuracy by concept in the quiz</caption>
       <LedgerHead columns={['Concept', ['Asked', 'num'], ['Correct', 'num'], ['Last ten', 'num']]} />
       <tbody>
         {accuracy.map(({ concept, asked, right, lastTenRight }) => (

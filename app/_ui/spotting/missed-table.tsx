@@ -7,7 +7,7 @@ import { Link } from '../controls/link.tsx';
 export function MissedTable({ missed }: { missed: readonly MissedConcept[] }) {
   return (
     <table className="ledger">
-      <caption className="sr-only">Concepts missed in the spotting drill</caption>
+      <caption className="sr-only">Concepts missed in the quiz</caption>
       <LedgerHead
         columns={['Concept', ['Missed', 'num'], ['By', 'num'], ['Most often mistaken for', 'max-wide:hidden']]}
       />

@@ -58,11 +58,11 @@ export function ConceptSide({ account, concept, accuracy }: ConceptSideProps) {
       </section>
       <section aria-labelledby="accuracy">
         <h2 id="accuracy" className="border-b border-line-strong pb-1.5 text-14">
-          Your spotting accuracy
+          Your answers in the quiz
         </h2>
         <p className="mt-2 text-13 text-ink-2">{accuracyWords(accuracy)}</p>
         <p className="mt-1 text-13">
-          <SpottingLink account={account}>Spotting drill</SpottingLink>
+          <SpottingLink account={account}>Take the quiz</SpottingLink>
         </p>
       </section>
     </aside>

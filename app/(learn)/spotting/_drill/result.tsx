@@ -27,7 +27,7 @@ export function Result({ result, headingRef, onNext, pending }: ResultProps) {
         </Status>
       </h2>
       {earlier && (
-        <p className="mt-1 text-13 text-ink-2">You’ve already answered this one. Only your first answer counts.</p>
+        <p className="mt-1 text-13 text-ink-2">You’ve already answered this one. Your first answer stands.</p>
       )}
       <div className="mt-3">
         <h3>

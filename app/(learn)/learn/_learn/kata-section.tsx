@@ -21,11 +21,11 @@ export function KataSection({ of, suggested }: { of: KataLevels; suggested: bool
   const { kata, name, access, levels } = of;
   const next = nextLevel(of);
   return (
-    <section aria-labelledby={kata} className="mt-8">
+    <section aria-labelledby={kata} className="mt-6">
       <div className="flex items-baseline gap-3">
-        <h2 id={kata} className="scroll-mt-72 text-20">
+        <h3 id={kata} className="scroll-mt-72 text-16">
           {name}
-        </h2>
+        </h3>
         <span className="grow text-13 text-ink-3">
           {access.kind === 'shown' ? `${countWon(levels)} of ${levels.length} won` : 'Closed'}
         </span>
@@ -39,7 +39,7 @@ export function KataSection({ of, suggested }: { of: KataLevels; suggested: bool
           </Link>
         )}
         {access.kind !== 'shown' && (
-          <Link href={`/katas/${access.kind === 'exam' ? access.exam : kata}`} className={buttonClass()}>
+          <Link href={`/katas/${closingKata(of)}`} className={buttonClass()}>
             {waysOn[access.kind]}
             <span className="sr-only">: {name}</span>
           </Link>
@@ -54,6 +54,12 @@ export function KataSection({ of, suggested }: { of: KataLevels; suggested: bool
       {levels.length > 0 && <LevelTable {...of} />}
     </section>
   );
+}
+
+/** The kata whose exam, clock or missing pass closes the levels. It may be another of the family. */
+function closingKata({ kata, access }: KataLevels): string {
+  if (access.kind === 'exam') return access.exam;
+  return access.kind === 'attempt-open' ? access.attempt.kata : kata;
 }
 
 function LevelTable({ kata, access, levels }: KataLevels) {
