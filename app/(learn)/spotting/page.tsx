@@ -30,7 +30,11 @@ export default async function SpottingPage({ searchParams }: SpottingPageProps) 
       >
         <div className="min-w-0">
           <h1>Quiz</h1>
-          <Drill account={actor.id} spotting={spotting} concepts={concepts.map(({ id, name }) => ({ id, name }))} />
+          <Drill
+            account={actor.id}
+            spotting={spotting}
+            concepts={concepts.map(({ id, name, definition }) => ({ id, name, definition }))}
+          />
         </div>
         <section aria-labelledby="accuracy">
           <h2 id="accuracy" className="mb-1 text-14">

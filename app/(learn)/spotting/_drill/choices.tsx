@@ -1,10 +1,12 @@
 /** The fifteen concepts' names, each with its shortcut. */
-import type { ConceptId } from '#content/concepts/concept.ts';
+import type { Concept, ConceptId } from '#content/concepts/concept.ts';
 import { keyOfConcept } from './concept-keys.ts';
 import './choices.css';
 
+export type Choice = Pick<Concept, 'id' | 'name' | 'definition'>;
+
 interface ChoicesProps {
-  concepts: readonly { id: ConceptId; name: string }[];
+  concepts: readonly Choice[];
   picks: 1 | 2;
   picked: readonly ConceptId[];
   onPick: (id: ConceptId) => void;
@@ -38,5 +40,21 @@ export function Choices({ concepts, picks, picked, onPick }: ChoicesProps) {
         })}
       </div>
     </fieldset>
+  );
+}
+
+/** What the picked concepts mean, so that a beginner can look each one up before answering. */
+export function Meanings({ concepts, picked }: Pick<ChoicesProps, 'concepts' | 'picked'>) {
+  return (
+    <div className="mt-4 grid max-w-[72ch] gap-2 text-ink-2" aria-live="polite">
+      {picked.length === 0 && <p>Pick a concept to see what it means.</p>}
+      {concepts
+        .filter(({ id }) => picked.includes(id))
+        .map(({ id, name, definition }) => (
+          <p key={id}>
+            <b className="font-semibold text-ink">{name}.</b> {definition}
+          </p>
+        ))}
+    </div>
   );
 }

@@ -2,8 +2,8 @@
 /** Shows the story that this tab still has open, or else the server's next story, if there is one. */
 import { useRouter } from 'next/navigation';
 import { useLayoutEffect, useState } from 'react';
-import type { ConceptId } from '#content/concepts/concept.ts';
 import type { SpottingNow } from '#server/spotting/queries.ts';
+import type { Choice } from './choices.tsx';
 import { Done } from './done.tsx';
 import { dropPlace, placeAt, readPlace, type Place } from './place.ts';
 import { Question } from './question.tsx';
@@ -12,7 +12,7 @@ interface DrillProps {
   /** The learner's id. */
   account: string;
   spotting: SpottingNow;
-  concepts: readonly { id: ConceptId; name: string }[];
+  concepts: readonly Choice[];
 }
 
 export function Drill({ account, spotting, concepts }: DrillProps) {

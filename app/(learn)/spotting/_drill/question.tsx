@@ -9,7 +9,7 @@ import type { SpottingNow } from '#server/spotting/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
-import { Choices } from './choices.tsx';
+import { Choices, Meanings, type Choice } from './choices.tsx';
 import { conceptAt } from './concept-keys.ts';
 import { dropPlace, keepPlace, type Place } from './place.ts';
 import { Result } from './result.tsx';
@@ -21,7 +21,7 @@ interface QuestionProps {
   begin: Place;
   /** Moves on to the next story. */
   onNext: () => void;
-  concepts: readonly { id: ConceptId; name: string }[];
+  concepts: readonly Choice[];
 }
 
 const unreachable = {
@@ -110,6 +110,7 @@ export function Question({ account, begin, concepts, onNext }: QuestionProps) {
               {picked.length} of {question.picks} selected
             </span>
           </p>
+          <Meanings concepts={concepts} picked={picked} />
         </>
       ) : (
         <Result result={result} headingRef={outcome} onNext={goOn} pending={pending} />
