@@ -11,10 +11,18 @@ import { listWritings, type WritingRow } from '../writing/queries.ts';
 import { standpointOf } from '../writing/standpoint.ts';
 import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
 
+export type WritingEntry = {
+  kind: 'writing';
+  at: Date;
+  writing: WritingRow;
+  /** The writer must assess it, because no instructor will review it. */
+  toAssess: boolean;
+};
+
+/** An analysis has no entry of its own: its attempt carries the newest version. */
 export type HistoryEntry =
-  | { kind: 'attempt'; at: Date; attempt: AttemptRow }
-  /** `toAssess`: the writer must assess it, because no instructor will review it. */
-  | { kind: 'writing'; at: Date; writing: WritingRow; toAssess: boolean };
+  | { kind: 'attempt'; at: Date; attempt: AttemptRow; analysis: WritingEntry | null }
+  | WritingEntry;
 
 export type HistoryPage = {
   entries: HistoryEntry[];
@@ -52,14 +60,13 @@ export async function listHistory(
   ]);
   const shown = found.slice(0, attempts);
   const last = found.length > attempts ? shown.at(-1)! : null;
-  const entries: HistoryEntry[] = [
-    ...shown.map((attempt): HistoryEntry => ({ kind: 'attempt', at: attempt.startedAt, attempt })),
-    ...(await Promise.all(
-      writings
-        .filter((writing) => isSeen(hidings, writing) && isWithin(writing.createdAt, before, last))
-        .map((writing) => writingEntry(actor, writing)),
-    )),
-  ];
+  const seen = writings.filter((writing) => isSeen(hidings, writing));
+  const entries = await Promise.all([
+    ...shown.map((attempt) => attemptEntry(actor, attempt, seen)),
+    ...seen
+      .filter(({ kind, createdAt }) => kind !== 'analysis' && isWithin(createdAt, before, last))
+      .map((writing) => writingEntry(actor, writing)),
+  ]);
   return {
     entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
     next: last && cursorOf(last),
@@ -67,7 +74,14 @@ export async function listHistory(
   };
 }
 
-async function writingEntry(actor: Actor, writing: WritingRow): Promise<HistoryEntry> {
+/** `writings` are newest first. */
+async function attemptEntry(actor: Actor, attempt: AttemptRow, writings: readonly WritingRow[]): Promise<HistoryEntry> {
+  const newest = writings.find(({ kind, attemptId }) => kind === 'analysis' && attemptId === attempt.id);
+  const analysis = newest ? await writingEntry(actor, newest) : null;
+  return { kind: 'attempt', at: attempt.startedAt, attempt, analysis };
+}
+
+async function writingEntry(actor: Actor, writing: WritingRow): Promise<WritingEntry> {
   const waits = writing.state.kind === 'waiting';
   const toAssess = waits && !(await standpointOf(actor, { ...writing, accountId: actor.id })).writerInCohort;
   return { kind: 'writing', at: writing.createdAt, writing, toAssess };

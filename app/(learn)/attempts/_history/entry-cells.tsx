@@ -6,7 +6,7 @@ import { partOnly } from '#content/words/verdict-titles.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
-import type { HistoryEntry } from '#server/history/history-page.ts';
+import type { HistoryEntry, WritingEntry } from '#server/history/history-page.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
@@ -25,13 +25,20 @@ export const heads = [
 
 export function EntryCells({ entry, titles, now }: { entry: HistoryEntry; titles: IncidentTitles; now: number }) {
   return entry.kind === 'attempt' ? (
-    <AttemptCells attempt={entry.attempt} titles={titles} now={now} />
+    <AttemptCells attempt={entry.attempt} analysis={entry.analysis} titles={titles} now={now} />
   ) : (
-    <WritingCells writing={entry.writing} titles={titles} toAssess={entry.toAssess} />
+    <WritingCells entry={entry} />
   );
 }
 
-function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: IncidentTitles; now: number }) {
+interface AttemptCellsProps {
+  attempt: AttemptRow;
+  analysis: WritingEntry | null;
+  titles: IncidentTitles;
+  now: number;
+}
+
+function AttemptCells({ attempt, analysis, titles, now }: AttemptCellsProps) {
   const { id, kata, incident, mode, number, language, hintsOpened, submissions, state, passed, outcome } = attempt;
   const prose = findKata(kata)?.languages.length === 0;
   const pass = passed && { inTime: passed.inTime, whole: passed.part === null };
@@ -45,10 +52,14 @@ function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: I
   return (
     <>
       <td>
-        <AttemptOutcomeStatus
-          outcome={outcomeOf({ mode, state, passed: pass, submissions, last: outcome, prose })}
-          small
-        />
+        {analysis ? (
+          <WritingStatus entry={analysis} />
+        ) : (
+          <AttemptOutcomeStatus
+            outcome={outcomeOf({ mode, state, passed: pass, submissions, last: outcome, prose })}
+            small
+          />
+        )}
       </td>
       <th scope="row" className="what">
         <Link href={`/attempts/${id}`}>
@@ -56,7 +67,14 @@ function AttemptCells({ attempt, titles, now }: { attempt: AttemptRow; titles: I
         </Link>
         {incident && <span className="block text-12 wrap-anywhere text-ink-3">{incidentTitle(incident, titles)}</span>}
       </th>
-      <td className="text-ink-2">{how.filter(Boolean).join(', ')}</td>
+      <td className="text-ink-2">
+        {how.filter(Boolean).join(', ')}
+        {analysis && (
+          <>
+            , <Link href={`/writings/${analysis.writing.id}`}>{analysis.writing.words}-word analysis</Link>
+          </>
+        )}
+      </td>
       <td className="num" data-label="Hints">
         {hintsOpened}
       </td>
@@ -85,45 +103,37 @@ function TimeUsed({ attempt, now }: { attempt: AttemptRow; now: number }) {
   );
 }
 
-type Writing = Extract<HistoryEntry, { kind: 'writing' }>['writing'];
+type Writing = WritingEntry['writing'];
 
 const writingStates: Record<Writing['state']['kind'], Pick<StatusProps, 'tone' | 'glyph'> & { word: string }> = {
   accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
-  returned: { tone: 'caution', glyph: RotateCcw, word: 'Returned' },
+  returned: { tone: 'caution', glyph: RotateCcw, word: 'Needs another try' },
   waiting: { tone: 'caution', glyph: Hourglass, word: 'Awaiting review' },
   incomplete: { tone: 'none', glyph: Scissors, word: 'Unfinished' },
 };
 
-const writingNames: Record<Writing['kind'], string> = {
-  analysis: 'analysis',
-  argument: 'argument',
-  explanation: 'explanation',
-};
+function WritingStatus({ entry: { writing, toAssess } }: { entry: WritingEntry }) {
+  const { tone, glyph, word } = writingStates[writing.state.kind];
+  return (
+    <Status tone={tone} glyph={glyph} small>
+      {toAssess ? 'Ready to check' : word}
+    </Status>
+  );
+}
 
-function WritingCells({
-  writing: { id, kind, kata, incident, state, words },
-  titles,
-  toAssess,
-}: {
-  writing: Writing;
-  titles: IncidentTitles;
-  toAssess: boolean;
-}) {
-  const { tone, glyph, word } = writingStates[state.kind];
+function WritingCells({ entry }: { entry: WritingEntry }) {
+  const { id, kind, kata, words } = entry.writing;
   return (
     <>
       <td>
-        <Status tone={tone} glyph={glyph} small>
-          {toAssess ? 'To assess' : word}
-        </Status>
+        <WritingStatus entry={entry} />
       </td>
       <th scope="row" className="what">
         <Link href={`/writings/${id}`}>
-          {findKata(kata)?.title ?? kata}, {writingNames[kind]}
+          {findKata(kata)?.title ?? kata}, {kind === 'explanation' ? 'sentence' : kind}
         </Link>
-        {incident && <span className="block text-12 wrap-anywhere text-ink-3">{incidentTitle(incident, titles)}</span>}
       </th>
-      <td className="text-ink-2">Prose, {counted(words, 'word')}</td>
+      <td className="text-ink-2">{counted(words, 'word')}</td>
       <td />
       <td />
       <td />
