@@ -150,8 +150,8 @@ function Sight({ place }: { place: Place }) {
         );
       return (
         <p>
-          You left this cohort. Its instructors can still see the analyses, arguments and explanations you submitted
-          before <Moment ms={place.at.getTime()} />.
+          You left this cohort. Its instructors can still see the analyses, arguments and sentences you submitted before{' '}
+          <Moment ms={place.at.getTime()} />.
         </p>
       );
     case 'shares':

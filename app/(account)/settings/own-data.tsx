@@ -21,7 +21,7 @@ export async function OwnData({ actor }: { actor: Actor }) {
   return (
     <div className="flex flex-col items-start gap-3 text-ink-2">
       <p>
-        One JSON file with your account details, attempts, drafts, submissions, verdicts, written work and its reviews.
+        One JSON file with your account details, attempts, code, submissions, verdicts, written work and its reviews.
       </p>
       {obstacle ? (
         <p className="note">{obstacle}</p>

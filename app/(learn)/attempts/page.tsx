@@ -74,7 +74,7 @@ function Empty({ kata, beyond }: { kata: string | undefined; beyond: boolean }) 
         <p className="max-w-[48ch] text-ink-2">
           {beyond
             ? 'No older entries.'
-            : 'No attempts yet. Each attempt will appear here with its drafts, submissions and verdicts.'}
+            : 'No attempts yet. Each attempt will appear here with its saved versions, submissions and verdicts.'}
         </p>
         <p className="mt-3">
           <Link className={buttonClass({ look: 'primary' })} href={kata ? `/katas/${kata}` : '/katas'}>

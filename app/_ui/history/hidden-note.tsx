@@ -29,8 +29,8 @@ export function HiddenNotes({ hidings }: { hidings: readonly Hiding[] }) {
 function FromMemoryNote({ slug }: { slug: string }) {
   return (
     <Note slug={slug} way="Continue attempt">
-      <b>Hidden while your from-memory attempt is open.</b> Your earlier attempts, submissions, drafts and written work
-      for {titleOf(slug)} will reappear when it ends.
+      <b>Hidden while your from-memory attempt is open.</b> Your earlier attempts, code and written work for{' '}
+      {titleOf(slug)} will reappear when it ends.
     </Note>
   );
 }

@@ -20,7 +20,7 @@ export function choicesOf(
   others: readonly ComparableAttempt[],
 ): Choice[] {
   const here = events.flatMap((event): Named[] => {
-    if (event.kind === 'draft') return [{ id: `d${event.revision}`, at: event.at, name: `Draft ${event.revision}` }];
+    if (event.kind === 'draft') return [{ id: `d${event.revision}`, at: event.at, name: `Version ${event.revision}` }];
     return event.kind === 'submission'
       ? [{ id: event.submission.id, at: event.at, name: `Submission ${event.number}` }]
       : [];
@@ -42,13 +42,13 @@ export function choicesOf(
 
 function nameOf(id: string): string {
   const revision = /(?:^|[.])d(\d+)$/.exec(id)?.[1];
-  return revision === undefined ? 'Submission' : `Draft ${revision}`;
+  return revision === undefined ? 'Submission' : `Version ${revision}`;
 }
 
 /** Groups versions under the attempt's name, each with its time into that attempt. */
 function ofAttempt({ id, mode, number, startedAt, drafts, submissions }: ComparableAttempt): Choice[] {
   const works = [
-    ...drafts.map(({ revision, savedAt }) => ({ id: `${id}.d${revision}`, at: savedAt, name: `Draft ${revision}` })),
+    ...drafts.map(({ revision, savedAt }) => ({ id: `${id}.d${revision}`, at: savedAt, name: `Version ${revision}` })),
     ...submissions.map((submission) => ({ id: submission.id, at: submission.createdAt, name: 'Submission' })),
   ];
   const group = attemptName({ mode, number });

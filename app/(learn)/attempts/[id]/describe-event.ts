@@ -26,7 +26,7 @@ function linesOf(event: TimelineEvent, timeline: Of): Omit<TimelineItem, 'at' | 
         ...plain,
         id: `d${event.revision}`,
         glyph: { kind: 'draft' },
-        title: `Draft ${event.revision}`,
+        title: `Version ${event.revision}`,
         detail: severalLanguages(timeline.kata) && event.language ? languageTraits[event.language].name : '',
         figures: sizeOf(event),
         href: `/attempts/${timeline.id}/drafts/${event.revision}`,
@@ -84,7 +84,7 @@ function submissionLines({
       .filter(Boolean)
       .join(', '),
     detail: summary?.replaceAll('`', '') ?? (said ? headline : ''),
-    figures: schedules > 0 ? counted(schedules, 'schedule') : '',
+    figures: schedules > 0 ? counted(schedules, 'execution') : '',
     href: `/submissions/${id}`,
     comparable: true,
   };

@@ -51,7 +51,7 @@ export default async function AttemptPage({ params, searchParams }: AttemptPageP
       {timeline.earlier && (
         <p className="mt-6 text-13">
           <Link className={buttonClass()} href={`/attempts/${id}?before=${timeline.earlier.getTime()}`}>
-            Earlier drafts
+            Earlier versions
           </Link>
         </p>
       )}
@@ -66,7 +66,7 @@ export default async function AttemptPage({ params, searchParams }: AttemptPageP
       {query.before !== undefined && (
         <p className="mt-6">
           <Link className={buttonClass()} href={`/attempts/${id}`}>
-            Latest drafts
+            Latest versions
           </Link>
         </p>
       )}

@@ -40,7 +40,7 @@ export function SubmissionFacts({ submission, surroundings, seated }: Submission
       <Fact name="Time used">
         {spanText(attempt.usedMs)}
         {limitMs !== null && <span className="unit"> of {spanText(limitMs)}</span>}
-        {!attempt.inTime && <span className="tag tag-ochre ml-2">overtime, not counted</span>}
+        {!attempt.inTime && <span className="tag tag-ochre ml-2">overtime</span>}
       </Fact>
       <Fact name="Hints used">{hintsBefore}</Fact>
       {learner !== null && pastedPercent !== null && isPasted(pastedPercent) && (

@@ -29,7 +29,7 @@ const revisionOf = (text: string): number => (/^\d{1,10}$/.test(text) ? Number(t
 
 export async function generateMetadata({ params }: DraftPageProps): Promise<Metadata> {
   const { id, revision } = await params;
-  return attemptTitle(id, `Draft ${revisionOf(revision)}`);
+  return attemptTitle(id, `Version ${revisionOf(revision)}`);
 }
 
 export default async function DraftPage({ params }: DraftPageProps) {
@@ -50,15 +50,15 @@ export default async function DraftPage({ params }: DraftPageProps) {
   const prose = proseText(draft.prose);
   return (
     <HistoryPageFrame
-      crumbs={[{ title, href: `/attempts/${id}` }, { title: `Draft ${draft.revision}` }]}
+      crumbs={[{ title, href: `/attempts/${id}` }, { title: `Version ${draft.revision}` }]}
       learner={learner}
     >
       <div className="mt-3 flex flex-wrap items-center justify-between gap-x-8 gap-y-3">
-        <h1>Draft {draft.revision}</h1>
+        <h1>Version {draft.revision}</h1>
         <p className="flex flex-wrap gap-2">
           {previous !== undefined && (
             <Link className={buttonClass()} href={`/attempts/${id}/compare?left=d${previous}&right=d${draft.revision}`}>
-              Compare with draft {previous}
+              Compare with version {previous}
             </Link>
           )}
           <Step id={id} revision={previous}>
@@ -79,7 +79,7 @@ export default async function DraftPage({ params }: DraftPageProps) {
       {draft.language && (
         <SourceView
           key={draft.revision}
-          options={{ source: draft.source, language: draft.language, label: `Draft ${draft.revision}` }}
+          options={{ source: draft.source, language: draft.language, label: `Version ${draft.revision}` }}
         />
       )}
       <PrintedText title="Code" text={draft.source} />

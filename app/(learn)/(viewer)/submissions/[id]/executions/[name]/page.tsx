@@ -28,7 +28,7 @@ import { OpenedViewer } from './opened-viewer.tsx';
 type Params = Promise<{ id: string; name: string }>;
 
 const executionWords = new Map([
-  [sampleName, 'Typical schedule'],
+  [sampleName, 'Typical execution'],
   [crashName, 'Error'],
 ]);
 
