@@ -3,6 +3,7 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { catalogue } from '../catalogue.ts';
 import type { WorkItem } from '../standing/work.ts';
+import { earnsPoints } from './incident-choice.ts';
 
 /** An exam's rules. Its room code is no part of a course, so that no learner's page can carry it. */
 export interface Exam {
@@ -31,8 +32,10 @@ export interface Course {
   katas: readonly SetKata[];
   /** The languages that earn points. Null for all. */
   languages: readonly Language[] | null;
-  /** Slugs of the incidents that earn points. Null for all. */
+  /** Slugs of the incidents that earn points. Null for all but personal ones. */
   incidents: readonly string[] | null;
+  /** Set if an outage of a learner's own choice earns points. */
+  personalIncidents?: true;
   /**
    * For a cohort that an earlier version stored with dates and without points. Its learners heard of no date for their
    * sentences, and a date did not make a variant a requirement.
@@ -44,6 +47,7 @@ export interface Course {
 export interface StoredCourse {
   languages: readonly string[];
   incidents: readonly string[];
+  personalIncidents?: boolean;
   datesOnly: boolean;
   assignments: readonly StoredAssignment[];
 }
@@ -73,6 +77,7 @@ export function courseOf(stored: StoredCourse): Course {
     katas,
     languages: stored.languages.length > 0 ? languages.filter((one) => stored.languages.includes(one)) : null,
     incidents: stored.incidents.length > 0 ? stored.incidents : null,
+    ...(stored.personalIncidents && { personalIncidents: true }),
     datesOnly: stored.datesOnly,
   };
 }
@@ -87,5 +92,5 @@ export const inCourse = (work: readonly WorkItem[], course: Course): WorkItem[] 
   work.filter((item) =>
     item.kind === 'submission'
       ? (course.languages?.includes(item.language) ?? true)
-      : item.incident === null || (course.incidents?.includes(item.incident) ?? true),
+      : item.incident === null || earnsPoints(course, item.incident),
   );

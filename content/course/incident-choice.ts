@@ -1,4 +1,5 @@
 /** Which incidents earn a cohort's points. Pure. */
+import { isPersonalIncident } from '../katas/outage-postmortem/own-incident.ts';
 
 /** The requirement asks for analyses of two different incidents. */
 const leastTicked = 2;
@@ -12,6 +13,12 @@ export interface Choosable {
 /** `stored` is `Cohort.incidents`, where an empty list means all. */
 export const isTicked = (stored: readonly string[], slug: string): boolean =>
   stored.length === 0 || stored.includes(slug);
+
+/** For a course, or a cohort's columns. "All" never includes personal incidents, which have a tick of their own. */
+export const earnsPoints = (
+  { incidents, personalIncidents = false }: { incidents: readonly string[] | null; personalIncidents?: boolean },
+  slug: string,
+): boolean => (isPersonalIncident(slug) ? personalIncidents : isTicked(incidents ?? [], slug));
 
 /** Whether a learner who starts today can still earn the points. */
 export const offersEnough = (ticked: readonly Choosable[]): boolean =>

@@ -6,7 +6,7 @@ import type { KataRequirement } from '../kata-definition/requirement.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, countsInTime, explanationsOf, isWhole } from '../standing/evidence.ts';
 import type { AttemptEvidence, Evidence } from '../standing/standing.ts';
-import type { AttemptItem, WorkItem, WritingItem } from '../standing/work.ts';
+import { countedIncident, type AttemptItem, type WorkItem, type WritingItem } from '../standing/work.ts';
 
 export type Submitted =
   /** `in-review`: a review could make it `met`. `returned`: the learner must revise a text first. In ms since 1970. */
@@ -73,7 +73,7 @@ function twoAnalyses(work: Work, kata: string): Submitted {
     .flatMap(({ attempt, incident }) =>
       texts.filter((text) => text.attempt?.id === attempt.id && text.incident === incident),
     );
-  const perIncident = [...Map.groupBy(inTime, ({ incident }) => incident).values()];
+  const perIncident = [...Map.groupBy(inTime, countedIncident).values()];
   return submitted(second(perIncident.map(firstMs)), reviewed(evidence, 2));
 }
 

@@ -12,7 +12,7 @@ import {
   type ExplanationEvidence,
   type WhyNot,
 } from './standing.ts';
-import type { AttemptItem, WorkItem, SubmissionItem, WritingItem } from './work.ts';
+import { countedIncident, type AttemptItem, type WorkItem, type SubmissionItem, type WritingItem } from './work.ts';
 
 const counts: Counting = { kind: 'counts' };
 const not = (why: WhyNot): Counting => ({ kind: 'does-not-count', why });
@@ -130,12 +130,13 @@ export function analysesOf(work: readonly WorkItem[], kata: string): AnalysisEvi
       };
     },
   );
-  const seen = new Set<string>();
+  const seen = new Set<string | null>();
   return sorted(
     sorted(perAttempt).map((evidence) => {
       if (evidence.counting.kind === 'does-not-count') return evidence;
-      if (seen.has(evidence.incident)) return { ...evidence, counting: not('same-incident') };
-      seen.add(evidence.incident);
+      const incident = countedIncident(evidence.writing);
+      if (seen.has(incident)) return { ...evidence, counting: not('same-incident') };
+      seen.add(incident);
       return evidence;
     }),
   );

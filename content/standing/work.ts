@@ -84,6 +84,8 @@ export interface WritingItem {
   id: string;
   kata: string;
   incident: string | null;
+  /** Set if the incident is personal, and has the same link as the one with this slug. */
+  sameAs?: string;
   /** Null for an explanation, which is written outside any attempt. */
   attempt: AttemptItem | null;
   at: Date;
@@ -99,3 +101,6 @@ export interface WritingItem {
 }
 
 export type WorkItem = SubmissionItem | WritingItem;
+
+/** Analyses for which this is equal count once. */
+export const countedIncident = ({ sameAs, incident }: WritingItem): string | null => sameAs ?? incident;

@@ -104,6 +104,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     under('Grant.attemptId', their('Attempt')),
     under('ExamBrowser.attemptId', their('Attempt')),
     own('Attempt', 'Attempts and their drafts'),
+    own('OwnIncident', 'Outages of their own choice'),
     own('LeisureDraft', 'Unsent texts'),
     own('Spotting', 'Spotting answers'),
     own('Win', 'Wins in Break it'),

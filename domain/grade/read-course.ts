@@ -10,7 +10,7 @@ import { windowOf } from './exam-windows.ts';
 export type CourseRow = StoredCourse & { timeZone: string };
 
 /** Of the cohort `c`. Learners' pages read them too, so they leave out the room codes. */
-export const courseColumns = Prisma.sql`c."timeZone", c.languages, c.incidents, c."datesOnly",
+export const courseColumns = Prisma.sql`c."timeZone", c.languages, c.incidents, c."personalIncidents", c."datesOnly",
   (select coalesce(json_agg(to_jsonb(a) - 'roomCode' order by kata), '[]')
     from "Assignment" a where a."cohortId" = c.id) as assignments`;
 

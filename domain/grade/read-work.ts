@@ -108,6 +108,7 @@ function writingItem(rows: readonly WritingRow[]): WorkItem {
     id,
     kata,
     incident,
+    ...(row.sameAs !== null && { sameAs: row.sameAs }),
     words,
     at,
     attempt,

@@ -92,15 +92,20 @@ export type WritingRow = Pick<WritingItem, 'id' | 'kind' | 'kata' | 'incident' |
   accountId: string;
   atMs: number;
   complete: boolean;
+  sameAs: string | null;
 } & (ReviewRow | { outcome: null }) &
   ({ attemptId: null } | AttemptColumns);
+
+/** Of the writing `w`. It changes only along with a new attempt, so `readVersions` covers it. */
+export const sameAsColumn = Prisma.sql`case when w.incident like 'personal-%' then (
+  select "sameAs" from "OwnIncident" own where own."accountId" = w."accountId" and 'personal-' || own.id = w.incident) end as "sameAs"`;
 
 /** Reads each submitted writing with its attempt, but without its text: once for each review. */
 export const readWritings = rowsByLearner<WritingRow>(
   (ids) => Prisma.sql`
     select w."accountId", w.id, w.kind::text, w.kata, w.incident, ${ms('w."createdAt"')} as "atMs", w.words, w.complete,
       r.id as "reviewId", r.outcome::text, r."selfAssessed", r."cohortIds", ${ms('r."createdAt"')} as "reviewedMs",
-      ${attemptColumns}
+      ${sameAsColumn}, ${attemptColumns}
     from "Writing" w
     left join "Attempt" a on a.id = w."attemptId"
     left join "Review" r on r."writingId" = w.id

@@ -42,4 +42,6 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261230061000_shares_index': 'Indexes the submissions that may earn partial credit.',
   '20261230073744_exams': 'Adds exams, with their windows, attempts and browsers.',
   '20261230105000_closed_until_pass': 'Lets a cohort open solutions and levels before a pass.',
+  '20261230110000_personal_incidents':
+    'Lets learners add outages of their own choice, and cohorts give points for them.',
 };

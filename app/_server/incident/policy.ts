@@ -6,12 +6,14 @@ type Where = Prisma.OwnIncidentWhereInput;
 
 /** The cohort's managers, who alone see the key at any time, and other people's analyses. */
 export const managedBy = ({ id: accountId, operator }: Actor): Where =>
-  operator ? {} : { cohort: { memberships: { some: { accountId, role: 'instructor', leftAt: null } } } };
+  operator
+    ? { cohortId: { not: null } }
+    : { cohort: { memberships: { some: { accountId, role: 'instructor', leftAt: null } } } };
 
 /** The managers, and the cohort's learners until they leave or it is archived. They see the title, link and text. */
 export const knownTo = (actor: Actor): Where =>
   actor.operator
-    ? {}
+    ? managedBy(actor)
     : {
         OR: [
           managedBy(actor),

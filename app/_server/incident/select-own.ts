@@ -56,7 +56,7 @@ export async function selectOptionalEdited(actor: Actor, id: string): Promise<Ed
   const row = await database().ownIncident.findFirst({ where: { id, ...managedBy(actor) } });
   if (row === null) return null;
   const fields = fieldsOf(row);
-  return { id, cohortId: row.cohortId, fields, version: versionOf(fields), withdrawn: row.withdrawnAt !== null };
+  return { id, cohortId: row.cohortId!, fields, version: versionOf(fields), withdrawn: row.withdrawnAt !== null };
 }
 
 export const fieldsOf = ({ title, url, text, key }: OwnIncident): OwnIncidentFields => ({

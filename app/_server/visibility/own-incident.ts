@@ -1,8 +1,8 @@
 /**
  * Narrows sharing for work on an own incident. An analysis and its drafts quote and retell the incident, so the
- * learner's other cohorts learn only that it exists, and its state.
+ * learner's other cohorts learn only that it exists, and its state. So does an operator, if the incident is personal.
  */
-import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isOwnIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { seesSubmitted, selectAttemptOwner, type Submitted } from '../cohort/kept-work.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
@@ -21,8 +21,15 @@ export const readsWriting = async (actor: Actor, writing: Submitted & { incident
   // An argument's later versions name its attempt too, but are no part of a sitting.
   (await seesSubmitted(actor, { ...writing, attemptId: null })) && (await knowsIncident(actor, writing));
 
-const knowsIncident = async (actor: Actor, { incident }: { incident: string | null }): Promise<boolean> =>
-  !isOwnIncident(incident) || managesIncident(actor, incident);
+/** Whether its incident lets the actor read work that is shared with them. */
+export async function knowsIncident(
+  actor: Actor,
+  { accountId, incident }: { accountId: string; incident: string | null },
+): Promise<boolean> {
+  // Only reviewers read work on a personal incident, and an operator reviews only the cohorts that they instruct.
+  if (isPersonalIncident(incident)) return !actor.operator || seesWorkOf({ ...actor, operator: false }, accountId);
+  return !isOwnIncident(incident) || managesIncident(actor, incident);
+}
 
 /** Whether the actor's pages list this work, although they may not read it. The id may be any string. */
 export async function isWithheld(actor: Actor, work: { attempt: string } | { writing: string }): Promise<boolean> {

@@ -1,7 +1,7 @@
 import type { Rubric, RubricLine, Rubrics } from '#content/prose/rubric.ts';
 import type { Key } from './keys/key.ts';
 import { keyOf } from './keys/keys.ts';
-import { isOwnIncident } from './own-incident.ts';
+import { isAddedIncident } from './own-incident.ts';
 
 const explanation: Rubric = {
   lines: [
@@ -34,10 +34,10 @@ const lineOf = ({ answer, lookFor, acceptable = [] }: Key['questions'][number], 
 });
 
 /**
- * What the questions' guidance asks of any analysis. It says nothing about the incident, so a learner who has left its
- * cohort can still assess their work.
+ * What the questions' guidance asks of any analysis. It says nothing about the incident, so it serves for a personal
+ * one, and for a learner who has left the cohort that set one.
  */
-const ofOwnIncident: Rubric = {
+const general: Rubric = {
   lines: [
     {
       text: 'It names the fallacy that the design relied on, and the quotation supports it.',
@@ -69,7 +69,7 @@ const ofOwnIncident: Rubric = {
 };
 
 function analysis(incident: string): Rubric | undefined {
-  if (isOwnIncident(incident)) return ofOwnIncident;
+  if (isAddedIncident(incident)) return general;
   const key = keyOf(incident);
   return key && { lines: key.questions.map(lineOf), model: '', traps: key.traps };
 }

@@ -1,0 +1,50 @@
+/** Tells whether two links lead to one report, by their spelling alone: the site never fetches them. Pure. */
+import type { Incident } from './incident.ts';
+
+/** The Wayback Machine and archive.today put a date before the original address, whose scheme is optional. */
+const archived =
+  /^(?:(?:web\.|wayback\.)?archive\.org\/web|archive\.(?:today|ph|is))\/(?:(?:[\d*][\d*.-]*(?:[a-z]{2}_)?|newest|oldest)\/)?(?:https?:\/+)?([^/]+\..+)$/i;
+
+/** Other parameters stay, because some sites name a page by one. */
+const tracking =
+  /^(?:utm_.*|mc_[ce]id|_hs.*|_g[al]|(?:fb|g|d|y|tw)clid|msclkid|igshid|mkt_tok|ref|ref_src|source|trk|usp)$/i;
+
+const hostOf = ({ host }: URL): string => host.replace(/^www\./, '').replace(/\.$/, '');
+
+function unwrapped(url: URL): URL {
+  const inner = archived.exec(`${hostOf(url)}${url.pathname}`)?.[1];
+  const original = inner && URL.parse(`https://${inner}${url.search}`);
+  return original ? unwrapped(original) : url;
+}
+
+/** An escaped letter is that letter, and an escape's case means nothing (RFC 3986, section 6.2.2). */
+const unescaped = (path: string): string =>
+  path.replaceAll(/%[\da-f]{2}/gi, (escape) => {
+    const character = String.fromCodePoint(Number.parseInt(escape.slice(1), 16));
+    return /[\w.~-]/.test(character) ? character : escape.toUpperCase();
+  });
+
+function normalised(link: string): string {
+  const url = unwrapped(new URL(link));
+  const path = unescaped(url.pathname).split('/').filter(Boolean).join('/');
+  const query = new URLSearchParams([...url.searchParams].filter(([name]) => !tracking.test(name)));
+  query.sort();
+  // Archives often spell out the port of plain HTTP.
+  return `${hostOf(url).replace(/:80$/, '')}/${path}?${query.toString()}`;
+}
+
+/** An incident of any kind, with the addresses of its report. */
+export interface Linked {
+  slug: string;
+  links: readonly string[];
+}
+
+export const linkedOf = ({ slug, url, sources }: Incident): Linked => ({
+  slug,
+  links: [url, ...sources.flatMap((source) => source.url ?? [])],
+});
+
+/** Throws unless all are valid URLs. */
+export function hasLink({ links }: Pick<Linked, 'links'>, link: string): boolean {
+  return links.map(normalised).includes(normalised(link));
+}
