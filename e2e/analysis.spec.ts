@@ -140,7 +140,7 @@ test('the deadline submits an unfinished analysis of 200 words, and notes what i
   await answersOf(page)
     .first()
     .fill(`The failure detectors were wrong. ${'It was down. '.repeat(65)}`);
-  await expect(page.locator('[data-check=concepts]')).toContainText('1 of 15 concepts cited.');
+  await expect(page.locator('[data-check=concepts]')).toContainText('1 of 15 concepts named.');
   await expect(page.locator('[data-concept=failure-detectors]')).toContainText('Q1');
   await expect(savedOf(page)).toBeVisible();
   await passMinutes(database, await openAttempt(page), 61);
@@ -153,7 +153,7 @@ test('the deadline submits an unfinished analysis of 200 words, and notes what i
     'It has 200 words instead of 400 to 1,200.',
     'The quotation is missing.',
   ]);
-  await expect(page.getByText('Cites: Failure detectors')).toBeVisible();
+  await expect(page.getByText('Concepts: Failure detectors')).toBeVisible();
   await takeScreenshots(page, 'writing-unfinished', expectAccessible);
 });
 

@@ -89,7 +89,7 @@ test.describe('an operator', () => {
       await startAnalysis(learner, incident);
       await writeAnalysis(learner, goodGithubAnalysis);
       const told = learner.locator('[data-check=verbatim]');
-      await expect(told).toContainText('You can still submit: the reviewer will check the quotation.');
+      await expect(told).toContainText('You can still submit.');
       await expect(savedOf(learner)).toBeVisible();
       await takeScreenshots(learner, 'analysis-not-found', expectAccessible);
       await learner.keyboard.press('Control+Enter');

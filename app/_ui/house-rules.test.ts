@@ -31,7 +31,7 @@ function openingTags(path: string, text: string): string[] {
  */
 const verbatim = [
   /^<(code|pre|kbd|samp|blockquote)\b/,
-  /^<(?:[a-z]|Link\b)[^<]*className=[^=]*(=== [^=]*)?["'` ](font-mono|inspector|proof|answer-paint)["'` ]/,
+  /^<(?:[a-z]|Link\b)[^<]*className=[^=]*(=== [^=]*)?["'` ](font-mono|inspector|proof)["'` ]/,
   /^<div[^<]* data-(editor|diff|source)=/,
 ];
 

@@ -4,7 +4,7 @@ export const consensus: Concept = {
   id: 'consensus',
   name: 'Consensus and FLP',
   definition:
-    'Several nodes settle on one value: no two decide differently, the chosen value was proposed by someone, and every node that does not fail eventually decides. Fischer, Lynch and Paterson proved that with no bound on delays no deterministic protocol can promise all three if even one node may crash. Real protocols always preserve agreement, and give up progress while the network misbehaves or a majority is missing.',
+    'Several nodes settle on one value: no two decide differently, the chosen value was proposed by someone, and every node that does not fail eventually decides. Fischer, Lynch and Paterson (FLP) proved that with no bound on delays no deterministic protocol can promise all three if even one node may crash. Real protocols, such as Raft and Paxos, always preserve agreement, and give up progress while the network misbehaves or a majority is missing.',
   atWorkWhere: 'several parties must settle on one value, but settle on two or never settle',
   goesWrong:
     'Three gate controllers at a railway junction must agree which of two trains goes first. Each proposes the train that it saw, sends its choice to the others, and adopts the first proposal that reaches it. All messages arrive, but in different orders, and two controllers clear the eastbound train while one clears the westbound. No controller failed and nobody was cut off. Adopting the first proposal you hear is not a decision, since nothing makes everyone hear the same thing first. A decision needs a second step: a value counts only when a majority has accepted it in the same numbered round.',

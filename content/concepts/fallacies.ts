@@ -1,5 +1,17 @@
 import type { Concept } from './concept.ts';
 
+/** In their traditional order. */
+export const eightFallacies = [
+  'The network is reliable',
+  'Latency (delay) is zero',
+  'Bandwidth (capacity) is infinite',
+  'The network is secure',
+  'Topology (layout) doesn’t change',
+  'There is one administrator',
+  'Transport (moving data) costs nothing',
+  'The network is the same everywhere',
+] as const;
+
 export const fallacies: Concept = {
   id: 'fallacies',
   name: 'Fallacies of distributed computing',

@@ -4,7 +4,7 @@ export const leaderElection: Concept = {
   id: 'leader-election',
   name: 'Leader election, terms, fencing',
   definition:
-    'One node at a time is chosen to act for all, and each choice opens a new numbered term with at most one leader. A leader that was paused or cut off cannot know that it has been replaced, so the number travels with every order it gives. The resource itself must remember the highest number it has seen and refuse anything lower: that is fencing, and without it an old leader’s late write still lands.',
+    'One node at a time is chosen to act for all, and each choice opens a new numbered term with at most one leader. In Raft, a node that hears from no leader starts the next term, and leads if a majority votes for it. A leader that was paused or cut off cannot know that it has been replaced, so the number travels with every order it gives. The resource itself must remember the highest number it has seen and refuse anything lower: that is fencing, and without it an old leader’s late write still lands.',
   atWorkWhere: 'two nodes believe that they are in charge, and the thing they act on obeys both',
   goesWrong:
     'A dam’s control room has a main and a spare operator station. The main one freezes while its disk recovers; after a minute the spare takes over and closes a gate for divers. The main station wakes, knows nothing of the minute it missed, and sends the next command of its old programme: open the gate. The gate obeys whoever speaks. Electing the spare was right, and a longer wait before doing so would only have made the collision rarer. If each takeover had a number, and the gate refused any command with a lower one than it had already seen, the old programme would have ended there.',

@@ -4,7 +4,7 @@ export const quorums: Concept = {
   id: 'quorums',
   name: 'Quorums and membership',
   definition:
-    'A quorum is a group large enough to act for the whole, chosen so that groups that must learn from each other share a member: two majorities do, and so do a read set and a write set that add up to more than the number of copies. The shared member is what carries knowledge from one decision to the next. This works only if everyone agrees who the members are, so a change of membership is itself a decision.',
+    'A quorum is a group large enough to act for the whole, chosen so that groups that must learn from each other share a member: two majorities do, and so do a read set and a write set that add up to more than the number of copies. The shared member is what carries knowledge from one decision to the next: in Raft it votes only once per term, so two candidates cannot both win. This works only if everyone agrees who the members are, so a change of membership is itself a decision.',
   atWorkWhere: 'it matters how many nodes must take part, or who counts as a member',
   goesWrong:
     'A museum’s alarm is armed or disarmed by any two of three guard posts. Two new posts open in the annexe, and a technician adds them to the configuration of the posts one after the other over lunch. For twenty minutes the old posts still act as two of three, while the annexe, already on the new list, acts as three of five with the first post that was updated. One pair disarms the halls for cleaning; the other three record them as armed. Every group had the number it needed. They were counting against different lists, and nothing forced the two groups to share a post.',

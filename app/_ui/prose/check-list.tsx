@@ -14,7 +14,7 @@ export function CheckList({ findings }: { findings: readonly Finding[] }) {
             </Status>
           ) : finding.state === 'not-found' ? (
             <Status tone="none" glyph={Flag} small wordHidden>
-              Flagged for the reviewer
+              Flagged
             </Status>
           ) : (
             <Status tone={finding.blocks ? 'caution' : 'none'} glyph={CircleDashed} small wordHidden>

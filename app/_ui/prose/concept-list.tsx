@@ -1,35 +1,42 @@
-/** The fifteen concepts, with their numbers and the answers that cite them. Clicking one cites it. */
-import { concepts } from '#content/concepts/concepts.ts';
-import { citedIn, conceptNumber } from '#content/katas/outage-postmortem/citations.ts';
+/** Concepts by name. Each opens to show its meaning, also without scripts. */
+import { ChevronRight } from 'lucide-react';
+import { conceptIds, type ConceptId } from '#content/concepts/concept.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
+import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
+import { Fold } from '../prompt/prompt-view.tsx';
+import { smallIcon } from '../signs/icon.ts';
+import './writing.css';
 
 interface ConceptListProps {
-  answers: readonly string[];
-  /** Null while the answers are read-only. */
-  onCite: ((number: number) => void) | null;
+  ids: readonly ConceptId[];
+  /** The list shows which of them name each concept. */
+  answers?: readonly string[];
 }
 
-export function ConceptList({ answers, onCite }: ConceptListProps) {
-  const cited = answers.map((answer) => citedIn([answer]));
+export function ConceptList({ ids, answers = [] }: ConceptListProps) {
+  const named = answers.map((answer) => citedIn([answer]));
   return (
-    <ol className="concepts">
-      {concepts.map(({ id, name, definition }) => {
-        const where = cited.flatMap((ids, index) => (ids.includes(id) ? [`Q${index + 1}`] : []));
-        return (
-          <li key={id} className={where.length > 0 ? 'concept-cited' : undefined} data-concept={id}>
-            <button
-              type="button"
-              disabled={onCite === null}
-              title={definition}
-              onPointerDown={(event) => event.preventDefault()}
-              onClick={() => onCite?.(conceptNumber(id))}
-            >
-              <span className="cite">{conceptNumber(id)}</span>
-              <span className="grow">{name}</span>
-              <span className="num text-ink-3">{where.join(' ')}</span>
-            </button>
-          </li>
-        );
-      })}
-    </ol>
+    <ul className="concepts">
+      {ids.map(conceptOf).map(({ id, name, definition }) => (
+        <li key={id} data-concept={id}>
+          <details>
+            <summary>
+              <ChevronRight {...smallIcon} />
+              <span className="grow">{name}</span>{' '}
+              <span className="num text-ink-3">
+                {named.flatMap((found, index) => (found.includes(id) ? [`Q${index + 1}`] : [])).join(' ')}
+              </span>
+            </summary>
+            <p>{definition}</p>
+          </details>
+        </li>
+      ))}
+    </ul>
   );
 }
+
+export const ConceptsFold = ({ answers }: Pick<ConceptListProps, 'answers'>) => (
+  <Fold title="The 15 concepts" inside="what each means">
+    <ConceptList ids={conceptIds} answers={answers} />
+  </Fold>
+);

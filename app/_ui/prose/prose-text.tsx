@@ -81,7 +81,7 @@ const AsTyped = ({ text }: { text: string }) => (
   </>
 );
 
-/** A citation, shown as the concept's name. */
+/** A citation that a released version stored, shown as the concept's name. */
 function Cite({ concept }: { concept: ConceptId }) {
   return (
     <span className="cite" data-concept={concept}>

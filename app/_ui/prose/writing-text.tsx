@@ -97,7 +97,7 @@ function Cited({ answer }: { answer: string }) {
   const ids = citedIn([answer]);
   // Some names contain commas.
   const names = concepts.flatMap(({ id, name }) => (ids.includes(id) ? [name] : [])).join('; ');
-  return names && <span>Cites: {names}</span>;
+  return names && <span>Concepts: {names}</span>;
 }
 
 function PlainText({

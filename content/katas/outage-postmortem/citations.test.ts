@@ -1,7 +1,16 @@
 import { expect, it } from 'vitest';
 import { conceptIds } from '#content/concepts/concept.ts';
-import { citationOf, citedIn, conceptNumber, piecesOf, withoutCitations } from './citations.ts';
+import { citationsInWords, citedIn, conceptNumber, piecesOf, withoutCitations } from './citations.ts';
 import { wordsPerAnswer } from './structure.ts';
+
+const citationOf = (id: string) => `[[${id}]]`;
+
+it('a stored citation is edited as its concept’s name, which counts for the same concept', () => {
+  expect(citationsInWords('It was slow. [[failure-detectors]] [[other]]')).toBe(
+    'It was slow. [Failure detectors] [[other]]',
+  );
+  for (const id of conceptIds) expect(citedIn([citationsInWords(`the disk${citationOf(id)}key`)])).toEqual([id]);
+});
 
 it('each cited concept is found once, in glossary order', () => {
   const texts = ['It was out of reach. [[failure-detectors]] Really.', '[[consensus]][[failure-detectors]]', ''];

@@ -1,19 +1,18 @@
 /**
- * Finds the concepts that an answer cites, as `[[failure-detectors]]` or by name. The page uses it while the learner
- * writes, and so does code that later shows or counts an analysis. Pure.
+ * Finds the concepts that an answer names. Released versions also stored them as `[[failure-detectors]]`, and such a
+ * citation still counts. Pure.
  */
 import { conceptIds, isConceptId, type ConceptId } from '#content/concepts/concept.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
 import { namedIn } from '#content/concepts/named-in.ts';
 
 /** Matches anything shaped like an id. Callers then check that it is one. */
 const citation = /\[\[([a-z-]{1,40})\]\]/g;
 
-export const citationOf = (id: ConceptId): string => `[[${id}]]`;
-
 /** 1 to 15, in the order of the glossary. */
 export const conceptNumber = (id: ConceptId): number => conceptIds.indexOf(id) + 1;
 
-export type Piece = { kind: 'text'; text: string } | { kind: 'citation'; concept: ConceptId };
+type Piece = { kind: 'text'; text: string } | { kind: 'citation'; concept: ConceptId };
 
 /** Splits the text into pieces, in order. Brackets around an unknown id stay plain text. */
 export function piecesOf(text: string): Piece[] {
@@ -35,6 +34,10 @@ export const withoutCitations = (text: string): string =>
   piecesOf(text)
     .map((piece) => (piece.kind === 'text' ? piece.text : ' '))
     .join('');
+
+/** Spells citations out for a plain-text field. The brackets keep a name apart from the sentence that it follows. */
+export const citationsInWords = (text: string): string =>
+  text.replaceAll(citation, (found, id: string) => (isConceptId(id) ? `[${conceptOf(id).name}]` : found));
 
 /** Each concept once, in the order of the glossary. */
 export function citedIn(texts: readonly string[]): ConceptId[] {

@@ -105,8 +105,7 @@ export type Verbatim = 'held' | 'not-found' | 'not-checked';
 
 const verbatimMessages: Record<Verbatim, string> = {
   held: 'Found word for word in the report.',
-  'not-found':
-    'Not found in the stored report. Try quoting one unbroken passage. You can still submit: the reviewer will check the quotation.',
+  'not-found': 'Not found in the stored report. Try quoting one unbroken passage. You can still submit.',
   'not-checked': 'Not checked: the report is not stored here.',
 };
 
@@ -133,7 +132,7 @@ export function conceptsFinding(ids: readonly string[]): Finding {
   }
   // Reviewers look for two, but a formality must not block an hour's work, so one is enough to submit.
   if (about.cited === 0)
-    return { ...about, state: 'missing', blocks: true, message: 'No concept cited. Question 6 asks for two or more.' };
+    return { ...about, state: 'missing', blocks: true, message: 'No concept named. Question 6 asks for two or more.' };
   const more = about.cited === 1 ? ' You can submit, but question 6 asks for two or more.' : '';
-  return { ...about, state: 'held', blocks: false, message: `${about.cited} of 15 concepts cited.${more}` };
+  return { ...about, state: 'held', blocks: false, message: `${about.cited} of 15 concepts named.${more}` };
 }

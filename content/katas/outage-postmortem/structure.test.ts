@@ -32,7 +32,7 @@ describe('a complete analysis', () => {
       'Quotation added.',
       'Not checked: the report is not stored here.',
       // It lists six, and names three more in words.
-      '9 of 15 concepts cited.',
+      '9 of 15 concepts named.',
     ]);
   });
 
@@ -111,7 +111,7 @@ const naming = (text: string): Analysis['answers'] => [
 test('concepts that are named in words are enough to submit', () => {
   const answers = naming('I would cite failure detectors, replication and leader election.');
   expect(blocking({ ...good, answers, concepts: [] })).toEqual([]);
-  expect(messages({ ...good, answers, concepts: [] })).toContain('3 of 15 concepts cited.');
+  expect(messages({ ...good, answers, concepts: [] })).toContain('3 of 15 concepts named.');
 });
 
 test('a concept that is cited twice counts once', () => {
@@ -119,7 +119,7 @@ test('a concept that is cited twice counts once', () => {
   expect(found).toMatchObject({
     state: 'held',
     cited: 1,
-    message: '1 of 15 concepts cited. You can submit, but question 6 asks for two or more.',
+    message: '1 of 15 concepts named. You can submit, but question 6 asks for two or more.',
   });
   expect(checkAnalysis({ ...good, concepts: [...conceptIds] }).at(-1)).toMatchObject({ state: 'held', cited: 15 });
 });

@@ -1,5 +1,7 @@
 /** Drives the analysis page as a learner would. */
 import { expect, type Locator, type Page } from '@playwright/test';
+import { conceptId } from '#content/concepts/concept.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
 
 export interface SampleAnalysis {
   incident: string;
@@ -24,12 +26,12 @@ export async function startAnalysis(page: Page, incident: string): Promise<void>
   await expect(answersOf(page).first()).toBeEditable();
 }
 
-/** Fills the sheet, with a concept cited in each answer. */
+/** Fills the sheet, with a concept named in each answer. */
 export async function writeAnalysis(page: Page, { answers, concepts, quotation }: SampleAnalysis): Promise<void> {
   for (const [index, text] of answers.entries())
     await answersOf(page)
       .nth(index)
-      .fill(concepts[index] ? `${text} [[${concepts[index]}]]` : text);
+      .fill(concepts[index] ? `${text} (${conceptOf(conceptId.parse(concepts[index])).name})` : text);
   await quotationOf(page).fill(quotation);
 }
 

@@ -1,21 +1,20 @@
 'use client';
 /** The six questions, a field for each, and the quotation. */
-import { useId, useImperativeHandle, useRef, useState, type ReactNode, type Ref } from 'react';
+import { useId, useImperativeHandle, useRef, type ReactNode, type Ref } from 'react';
+import { citationsInWords } from '#content/katas/outage-postmortem/citations.ts';
 import { leastWordsPerAnswer } from '#content/katas/outage-postmortem/findings.ts';
 import { questions } from '#content/katas/outage-postmortem/questions.ts';
 import { wordsPerAnswer, type Analysis } from '#content/katas/outage-postmortem/structure.ts';
 import { counted } from '#contract/text/counted.ts';
-import { ProseText } from '../prose-text.tsx';
 import { RemarkNote, type Remark } from '../remark-note.tsx';
 import { lineOfAnswer } from '../writing-text.tsx';
 import { withAnswer } from './analysis-draft.ts';
-import { AnswerField, type AnswerFieldHandle } from './answer-field.tsx';
-import { PaintedText } from './painted-text.tsx';
+import { AnswerField } from './answer-field.tsx';
+import { QuestionTerms } from './question-terms.tsx';
 import '../writing.css';
 
 export interface AnalysisSheetHandle {
-  /** Cites a concept in the last answer edited. Returns that question's number, from 1. */
-  cite(number: number): number;
+  /** Goes to the last answer edited. */
   focus(): void;
 }
 
@@ -31,18 +30,10 @@ interface AnalysisSheetProps {
 
 export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, remarks = [], ref }: AnalysisSheetProps) {
   const id = useId();
-  const fields = useRef<(AnswerFieldHandle | null)[]>([]);
+  const fields = useRef<(HTMLTextAreaElement | null)[]>([]);
   const last = useRef(0);
   const words = wordsPerAnswer(analysis);
-  // Guidance starts open for empty answers, and never toggles while the learner types.
-  const [begunEmpty] = useState(() => analysis.answers.map((answer) => answer === ''));
-  useImperativeHandle(ref, () => ({
-    cite: (number) => {
-      fields.current[last.current]?.cite(number);
-      return last.current + 1;
-    },
-    focus: () => fields.current[last.current]?.focus(),
-  }));
+  useImperativeHandle(ref, () => ({ focus: () => fields.current[last.current]?.focus() }));
   return (
     <div className={`sheet ${remarks.length > 0 ? 'sheet-margin' : ''}`}>
       <h2 className="sr-only">Answers</h2>
@@ -53,35 +44,30 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
             {asked}
           </h3>
           <div className="min-w-0">
-            <details className="guidance" open={begunEmpty[index]}>
-              <summary>What makes a good answer</summary>
-              <ProseText text={`${guidance} ${advised.from}–${advised.to} words is usually enough.`} />
-            </details>
+            <QuestionTerms question={questions[index]!} />
+            <p className="mt-1.5 mb-2 text-13 text-ink-2">{guidance}</p>
             <AnswerField
-              ref={(handle) => {
-                fields.current[index] = handle;
+              ref={(field) => {
+                fields.current[index] = field;
               }}
-              labelledBy={`${id}-${question}`}
-              describedBy={`${id}-${question}-words`}
-              value={analysis.answers[index]!}
-              onChange={(text) => onChange((before) => withAnswer(before, index, text))}
+              spellCheck
+              aria-labelledby={`${id}-${question}`}
+              aria-describedby={`${id}-${question}-words`}
+              value={citationsInWords(analysis.answers[index]!)}
+              onChange={({ target }) => onChange((before) => withAnswer(before, index, target.value))}
               onFocus={() => (last.current = index)}
               readOnly={readOnly}
-              placeholder={`At least ${leastWordsPerAnswer} words. To cite a concept, name it or type @.`}
+              placeholder={`At least ${leastWordsPerAnswer} words, usually ${advised.from}–${advised.to}`}
             />
             {index === 0 && (
               <label className="quotation-field">
                 <span className="text-12 text-ink-3">Exact quotation from the report</span>
-                <span className="answer-field">
-                  <PaintedText shown={analysis.quotation} markAt={null} />
-                  <textarea
-                    rows={1}
-                    value={analysis.quotation}
-                    readOnly={readOnly}
-                    spellCheck={false}
-                    onChange={({ target }) => onChange((before) => ({ ...before, quotation: target.value }))}
-                  />
-                </span>
+                <AnswerField
+                  value={analysis.quotation}
+                  readOnly={readOnly}
+                  spellCheck={false}
+                  onChange={({ target }) => onChange((before) => ({ ...before, quotation: target.value }))}
+                />
               </label>
             )}
           </div>

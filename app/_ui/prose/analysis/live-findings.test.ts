@@ -11,10 +11,10 @@ it('a complete analysis can be submitted regardless of its quotation’s status'
     expect(holds(liveFindings(analysis, known)), known).toBe(true);
 });
 
-it('the checks flag a quotation that is not found, and say who reviews it and what helps', () => {
+it('the checks flag a quotation that is not found, and say what helps', () => {
   const [finding, ...others] = flagged(liveFindings(analysis, 'not-found'));
   expect(finding?.message).toMatch(
-    /^Not found in the stored report\. .* one unbroken passage\. You can still submit: the reviewer will check the quotation\.$/,
+    /^Not found in the stored report\. .* one unbroken passage\. You can still submit\.$/,
   );
   expect(others).toEqual([]);
   for (const known of ['held', 'asking', 'later', 'not-checked'] as const)

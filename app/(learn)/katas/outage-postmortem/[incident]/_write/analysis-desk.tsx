@@ -11,12 +11,12 @@ import type { PaneTab } from '#ui/controls/pane-switch.tsx';
 import { UnreadBar } from '#ui/conversation/unread-note.tsx';
 import { AttemptBar } from '#ui/desk/attempt-bar.tsx';
 import { Desk } from '#ui/desk/desk.tsx';
+import { ChecksPane } from '#ui/prose/analysis/checks-pane.tsx';
 import { holds } from '#ui/prose/analysis/live-findings.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape } from '#ui/prose/drafting/prose-shape.ts';
 import { ActionBar, BarButtons } from './analysis-buttons.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
-import { ChecksPane } from './checks-pane.tsx';
 import { EndAnalysis } from './end-analysis.tsx';
 import { IncidentPane } from './incident-pane.tsx';
 import { StartPage } from './start-page.tsx';
@@ -124,13 +124,7 @@ function AnalysisPanes({ page, state, commands }: AnalysisPanesProps) {
         quotation={state.quotation}
         over={controls.phase === 'open' ? null : { expired: controls.phase === 'overtime', submitted, drafts }}
       />
-      <ChecksPane
-        bodyRef={commands.bodies.checks}
-        findings={state.findings}
-        answers={work.analysis.answers}
-        onCite={isWriting ? commands.cite : null}
-        said={commands.announcement}
-      />
+      <ChecksPane bodyRef={commands.bodies.checks} findings={state.findings} answers={work.analysis.answers} />
     </>
   );
 }

@@ -26,7 +26,7 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
-import { ConceptList } from '#ui/prose/concept-list.tsx';
+import { ConceptsFold } from '#ui/prose/concept-list.tsx';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
@@ -62,9 +62,7 @@ export function StartPage({ page, controls }: StartPageProps) {
               {page.sources}
             </Fold>
           )}
-          <Fold title="Concepts" inside="the fifteen that you can cite">
-            <ConceptList answers={[]} onCite={null} />
-          </Fold>
+          <ConceptsFold />
           <Fold title="Hints" inside="from vague to specific, one at a time" className="print:not-has-[li]:hidden">
             <Hints hints={hints} note={null} />
           </Fold>

@@ -1,6 +1,6 @@
 'use client';
-/** Submit, cite and focus a pane. Each command also brings the right pane to the front. */
-import { useRef, useState } from 'react';
+/** Submit, and focus a pane. Each command also brings the right pane to the front. */
+import { useRef } from 'react';
 import { useFront } from '#ui/desk/desk.tsx';
 import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import type { AnalysisSheetHandle } from '#ui/prose/analysis/analysis-sheet.tsx';
@@ -13,7 +13,6 @@ export type PaneName = (typeof paneNames)[number];
 /** Calls `onConfirm` when the learner submits an analysis that passes its checks. */
 export function useAnalysisCommands({ isWriting, findings }: AnalysisState, onConfirm: () => void) {
   const front = useFront<PaneName>('write');
-  const [announcement, announce] = useState('');
   const sheet = useRef<AnalysisSheetHandle>(null);
   const bodies = {
     incident: useRef<HTMLDivElement>(null),
@@ -29,13 +28,8 @@ export function useAnalysisCommands({ isWriting, findings }: AnalysisState, onCo
     if (holds(findings)) onConfirm();
     else focus('checks');
   };
-  const cite = (number: number) => {
-    front.showNow('write');
-    const question = sheet.current?.cite(number);
-    announce(question === undefined ? '' : `Cited in answer ${question}.`);
-  };
   useShortcuts({ submit, focusPane: (index) => focus(paneNames[index]!) });
-  return { front, sheet, bodies, submit, cite, announcement };
+  return { front, sheet, bodies, submit };
 }
 
 export type AnalysisCommands = ReturnType<typeof useAnalysisCommands>;

@@ -5,14 +5,13 @@ import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';
 import { Desk, Pane } from '#ui/desk/desk.tsx';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';
-import { CheckList } from '#ui/prose/check-list.tsx';
-import { ConceptList } from '#ui/prose/concept-list.tsx';
+import { ChecksPane } from '#ui/prose/analysis/checks-pane.tsx';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape, textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
 import { HowItStands } from '../../_writing/how-it-stands.tsx';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
-import { useRevision, type PaneName, type RevisionState } from './use-revision.ts';
+import { useRevision, type PaneName } from './use-revision.ts';
 import { ResubmitButton, VersionPane } from './version-pane.tsx';
 
 const tabs: readonly PaneTab<PaneName>[] = [
@@ -41,7 +40,9 @@ export function ReviseDesk(props: ReviseDeskProps) {
       >
         <FeedbackPane writing={writing} />
         <VersionPane name={name} writing={writing} revision={revision} />
-        {isAnalysis && <ChecksPane revision={revision} />}
+        {isAnalysis && (
+          <ChecksPane bodyRef={revision.checks} findings={revision.findings} answers={revision.analysis.answers} />
+        )}
       </Desk>
       <ProseDiverged draft={work.draft} what={writing.kind} shape={shape} />
     </>
@@ -68,21 +69,6 @@ function FeedbackPane({ writing }: { writing: WritingDetail }) {
             <RubricMarks rubric={writing.rubric} marks={writing.reviews.at(-1)?.marks ?? {}} />
           </div>
         )}
-      </div>
-    </Pane>
-  );
-}
-
-function ChecksPane({ revision: { checks, findings, analysis, cite } }: { revision: RevisionState }) {
-  return (
-    <Pane name="checks" label="Checks">
-      <div className="pane-head">
-        <h2>Before you submit</h2>
-      </div>
-      <div className="pane-body" ref={checks} tabIndex={0} role="region" aria-label="Checklist and concepts">
-        <CheckList findings={findings} />
-        <h3 className="quiet-h">Concepts</h3>
-        <ConceptList answers={analysis.answers} onCite={cite} />
       </div>
     </Pane>
   );

@@ -42,12 +42,8 @@ export function useRevision({ account, writing, draft: server, stored }: ReviseD
     front.showNow('checks');
     checks.current?.focus();
   };
-  const cite = (number: number) => {
-    front.showNow('write');
-    sheet.current?.cite(number);
-  };
   useShortcuts({ submit });
-  return { work, incident, isAnalysis, analysis, quotation, findings, ready, front, sheet, checks, submit, cite };
+  return { work, incident, isAnalysis, analysis, quotation, findings, ready, front, sheet, checks, submit };
 }
 
 export type RevisionState = ReturnType<typeof useRevision>;

@@ -1,0 +1,27 @@
+'use client';
+/** The checklist for submitting, and the fifteen concepts with the answers that name them. */
+import type { Ref } from 'react';
+import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
+import { Pane } from '#ui/desk/desk.tsx';
+import { CheckList } from '../check-list.tsx';
+import { ConceptsFold } from '../concept-list.tsx';
+
+interface ChecksPaneProps {
+  bodyRef: Ref<HTMLDivElement>;
+  findings: readonly Finding[];
+  answers: readonly string[];
+}
+
+export function ChecksPane({ bodyRef, findings, answers }: ChecksPaneProps) {
+  return (
+    <Pane name="checks" label="Checks">
+      <div className="pane-head">
+        <h2 className="grow">Before you submit</h2>
+      </div>
+      <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="Checklist and concepts">
+        <CheckList findings={findings} />
+        <ConceptsFold answers={answers} />
+      </div>
+    </Pane>
+  );
+}
