@@ -22,7 +22,7 @@ export function Cohorts({ places }: { places: readonly Place[] }) {
     <>
       {places.length === 0 && (
         <p className="mb-3 text-ink-2">
-          You aren’t in a cohort. Only you can see your work, except for any records of completion you share by link.
+          Only you can see your work, except for any records of completion you share by link.
         </p>
       )}
       {places.map((place) => (
@@ -36,7 +36,7 @@ export function Cohorts({ places }: { places: readonly Place[] }) {
       ))}
       {left ? <Told outcome={left} /> : state.kind !== 'idle' && <Told outcome={state} />}
       <p className="mt-1 text-13 text-ink-2">
-        <Link href="/join">Join a cohort</Link> with the code from your instructor.
+        <Link href="/join">Join a class</Link> if you have a code for one.
       </p>
     </>
   );

@@ -53,7 +53,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
           </Status>
         ) : submission.outcome === 'passed' && counting.kind !== 'counts' ? (
           <Status tone="none" glyph={Check} small wordHidden>
-            Passed, not counted
+            Solved
           </Status>
         ) : (
           <OutcomeStatus
@@ -73,7 +73,7 @@ function AttemptRow({ evidence }: { evidence: AttemptEvidence }) {
         {argument && (
           <>
             , <Link href={`/writings/${argument.id}`}>{argument.words}-word argument</Link>
-            {awaitsWriter(argument) && ' to assess'}
+            {awaitsWriter(argument) && ' to check'}
           </>
         )}
         {failed && (
@@ -189,7 +189,7 @@ function CountingStatus({ counting }: { counting: Counting }) {
       const returned = counting.why === 'returned';
       return (
         <Status tone={returned ? 'caution' : 'none'} glyph={returned ? RotateCcw : Circle} small wordHidden>
-          {returned ? 'Returned' : counting.why === 'not-written' ? 'Missing' : 'Not counted'}
+          {returned ? 'Needs another try' : counting.why === 'not-written' ? 'Missing' : 'Submitted'}
         </Status>
       );
     }

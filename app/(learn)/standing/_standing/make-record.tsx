@@ -25,7 +25,7 @@ export function MakeRecord() {
   return (
     <>
       <p className="mt-2 mb-3 text-13 text-ink-2">
-        Create a page with your name and evidence to print or share. Anyone with the link can view it until you withdraw
+        Create a page with your name and passes to print or share. Anyone with the link can view it until you withdraw
         it.
       </p>
       <Button look="primary" aria-disabled={pending} onClick={make}>

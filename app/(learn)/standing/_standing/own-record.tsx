@@ -6,7 +6,14 @@ import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { WithdrawRecord } from './withdraw-record.tsx';
 
-export function OwnRecord({ token, issuedAtMs }: { token: string; issuedAtMs: number }) {
+interface OwnRecordProps {
+  token: string;
+  issuedAtMs: number;
+  /** Whether other machines can reach the site. */
+  reachable: boolean;
+}
+
+export function OwnRecord({ token, issuedAtMs, reachable }: OwnRecordProps) {
   const [said, setSaid] = useState('');
   const [withdrawing, setWithdrawing] = useState(false);
   const path = `/records/${token}`;
@@ -24,7 +31,10 @@ export function OwnRecord({ token, issuedAtMs }: { token: string; issuedAtMs: nu
         <Link href={path}>Your record</Link>
         <span className="text-ink-2">
           {' '}
-          created <Moment ms={issuedAtMs} />. Anyone with the link can view it.
+          created <Moment ms={issuedAtMs} />.{' '}
+          {reachable
+            ? 'Anyone with the link can view it.'
+            : 'Its link works only on this machine. To share it, print it to a PDF.'}
         </span>
       </p>
       <p className="mt-3 flex flex-wrap items-center gap-2">

@@ -3,6 +3,7 @@ import { countInWords } from '#content/standing/count-in-words.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import { selectOwnRecord } from '#server/record/queries.ts';
 import { requireActor } from '#server/session/session.ts';
+import { isOpenToNetwork } from '#server/settings.ts';
 import { MakeRecord } from './make-record.tsx';
 import { OwnRecord } from './own-record.tsx';
 
@@ -15,12 +16,12 @@ export async function RecordActions({ standing }: { standing: Standing }) {
         Record of completion
       </h2>
       {own ? (
-        <OwnRecord token={own.token} issuedAtMs={own.issuedAt.getTime()} />
+        <OwnRecord token={own.token} issuedAtMs={own.issuedAt.getTime()} reachable={isOpenToNetwork()} />
       ) : complete ? (
         <MakeRecord />
       ) : (
         <p className="mt-2 text-13 text-ink-2">
-          Once you meet all {countInWords(standing.requirements)} requirements, you can create a page of evidence to
+          Once you meet all {countInWords(standing.requirements)} requirements, you can create a page of your passes to
           print or share.
         </p>
       )}

@@ -29,7 +29,7 @@ export function RequirementSection({ standing, titles }: { standing: Requirement
         {missing && <p className="mt-0.5 pl-9 text-13 text-ink-2 max-wide:mt-1 max-wide:pl-0">{missing}</p>}
         {shown.length > 0 && (
           <table className="ledger ledger-dense evidence">
-            <caption className="sr-only">Evidence for requirement {requirement.number}</caption>
+            <caption className="sr-only">Your work on requirement {requirement.number}</caption>
             <colgroup>
               <col className="w-7" />
               <col className="w-[13.5rem]" />
@@ -37,10 +37,7 @@ export function RequirementSection({ standing, titles }: { standing: Requirement
               <col className="w-[5.5rem]" />
               <col className="w-[15rem]" />
             </colgroup>
-            <LedgerHead
-              className="sr-only"
-              columns={['Outcome', 'Evidence', 'When and how', 'Time used', 'Verdict or review']}
-            />
+            <LedgerHead className="sr-only" columns={['Outcome', 'Work', 'When and how', 'Time used', 'Result']} />
             <tbody>
               {shown.map((one) => (
                 <EvidenceRow key={keyOf(one)} evidence={one} titles={titles} />

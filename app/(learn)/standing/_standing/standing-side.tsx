@@ -1,8 +1,7 @@
-/** The overview: the ring, the next step and the distinctions. */
+/** The overview: the ring, the record and the bonuses. */
 import { Circle, CircleCheck } from 'lucide-react';
 import { distinctionForWins, type KataScores } from '#content/standing/level-scores.ts';
 import type { Distinction, Standing } from '#content/standing/standing.ts';
-import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { StandingRing } from '#ui/standing/ring.tsx';
@@ -10,34 +9,24 @@ import { Moment } from '#ui/time/moment.tsx';
 import { RecordActions } from './record-actions.tsx';
 
 export function StandingSide({ standing, scores }: { standing: Standing; scores: readonly KataScores[] }) {
-  const { met, requirements, next } = standing;
-  const distinctions = [...standing.distinctions, ...scores.map(distinctionForWins)];
+  const { met, requirements } = standing;
+  const distinctions = [
+    ...standing.distinctions.filter(({ id }) => id !== 'fluent'),
+    ...scores.map(distinctionForWins),
+  ];
   return (
     <div className="grid gap-6">
-      <div className="relative -ml-2 mt-4 w-[236px] max-wide:mx-auto max-wide:mt-3">
+      <div className="relative -ml-2 w-[236px] max-wide:mx-auto">
         <StandingRing standing={standing} size="large" />
         <p aria-hidden="true" className="absolute inset-0 grid place-content-center text-center">
           <b className="text-36 leading-[1.1] font-medium">{met}</b>
           <span className="text-ink-3">of {requirements.length} met</span>
         </p>
       </div>
-      {next.kind === 'complete' ? (
-        <RecordActions standing={standing} />
-      ) : (
-        <section aria-labelledby="next-step" className="print:hidden">
-          <h2 id="next-step" className="text-14">
-            Suggested next step
-          </h2>
-          <p className="mt-1">{next.title}</p>
-          <p className="mb-3 text-ink-2">{next.text}</p>
-          <Link href={next.href} className={buttonClass({ look: 'primary' })}>
-            {next.act}
-          </Link>
-        </section>
-      )}
+      <RecordActions standing={standing} />
       <section aria-labelledby="distinctions">
         <h2 id="distinctions" className="border-b border-line-strong pb-1.5 text-14">
-          Distinctions
+          Bonuses
         </h2>
         <ul className="lines">
           {distinctions.map((distinction) => (
@@ -45,7 +34,6 @@ export function StandingSide({ standing, scores }: { standing: Standing; scores:
           ))}
         </ul>
       </section>
-      {next.kind !== 'complete' && <RecordActions standing={standing} />}
     </div>
   );
 }
