@@ -90,7 +90,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
     await expect(page).toHaveURL(`/attempts/${attemptId}/compare?left=${old.id}.d1&right=${second.id}`);
     await expect(page.locator('.original')).toContainText('// written the day before');
-    await expect(page.locator('.compare-heads')).toContainText('Draft 1, 0:00 (Timed, second attempt)');
+    await expect(page.locator('.compare-heads')).toContainText('Version 1, 0:00 (Timed, second attempt)');
     await takeScreenshots(page, 'compare-attempts', expectAccessible);
     await page.goBack();
   });
@@ -100,7 +100,7 @@ test('a learner finds an attempt again, with its drafts and submissions, and com
     // Avoids matching the comparison, which may still be showing.
     await page
       .getByRole('list', { name: 'Timeline' })
-      .getByRole('link', { name: /^Draft / })
+      .getByRole('link', { name: /^Version / })
       .first()
       .click();
     await page.locator('[data-source=ready]').waitFor();

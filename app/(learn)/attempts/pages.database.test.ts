@@ -47,15 +47,30 @@ it('the history gives each attempt’s outcome, mode, hints, submissions and tim
   const writing = await writtenBy(learner);
 
   const page = await readPage(HistoryPage, learner);
-  expect(page.each('tr').filter((row) => /attempt|explanation/.test(row))).toEqual([
+  expect(page.each('tr').filter((row) => /attempt|sentence/.test(row))).toEqual([
     'Not passed Lamport and vector clocks, attempt 4 Practice, Python 0 1 15:00',
     'Part passed Lamport and vector clocks, attempt 3 From memory, TypeScript, the clock rules only 0 1 20:00 of 20:00',
     expect.stringMatching(/^Passed in overtime .* attempt 2 Timed, TypeScript 0 1 25:00 of 20:00 ?overtime$/),
     'Passed Lamport and vector clocks, attempt 1 Timed, TypeScript 1 2 12:00 of 20:00',
-    'To assess Raft leader election, explanation Prose, 16 words',
+    'Ready to check Raft leader election, sentence 16 words',
   ]);
   expect(page.targetsOf('Lamport and vector clocks, attempt 1')).toEqual([`/attempts/${first.id}`]);
-  expect(page.targetsOf('Raft leader election, explanation')).toEqual([`/writings/${writing}`]);
+  expect(page.targetsOf('Raft leader election, sentence')).toEqual([`/writings/${writing}`]);
+});
+
+it('an analysis and its revision share their attempt’s row', async () => {
+  const learner = await someActor();
+  const outage = { kata: 'outage-postmortem', incident: 'github-2018-10-21' };
+  const attempt = await pastAttempt(learner, outage);
+  const analysis = { ...outage, kind: 'analysis', attemptId: attempt.id } as const;
+  await writtenBy(learner, { ...analysis, words: 300 });
+  const revision = await writtenBy(learner, { ...analysis, words: 420 });
+
+  const page = await readPage(HistoryPage, learner);
+  expect(page.each('tr').filter((row) => row.includes('Outage postmortem'))).toEqual([
+    expect.stringMatching(/^Ready to check Outage postmortem, attempt 1.* Timed, 420-word analysis/),
+  ]);
+  expect(page.targetsOf('420-word analysis')).toEqual([`/writings/${revision}`]);
 });
 
 it('an empty history leads to the chosen kata', async () => {
@@ -78,7 +93,7 @@ it('an attempt’s page gives the time to its pass, and lists what happened in o
     Submissions: '2',
     'Hints used': '0',
   });
-  expect(page.text).not.toMatch(/Continue attempt|Earlier drafts|Latest drafts/);
+  expect(page.text).not.toMatch(/Continue attempt|Earlier versions|Latest versions/);
 });
 
 it('only the learner can continue an open attempt from its page', async () => {
@@ -120,9 +135,9 @@ it('a learner steps from a draft to its neighbours, and compares it with the one
 
   const compared = await readPage(ComparePage, learner, {
     params: { id },
-    href: draft.targetsOf('Compare with draft 2')[0]!,
+    href: draft.targetsOf('Compare with version 2')[0]!,
   });
-  expect(compared.each('h1')).toEqual(['Draft 2, 2:00 compared with Draft 4, 4:00']);
+  expect(compared.each('h1')).toEqual(['Version 2, 2:00 compared with Version 4, 4:00']);
   expect(compared.text).toContain('2 lines added, 0 removed');
 });
 

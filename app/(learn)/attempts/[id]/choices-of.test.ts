@@ -29,9 +29,9 @@ const choose = (named: Parameters<typeof choicesOf>[1], others: Parameters<typeo
 
 test('a comparison offers the attempt’s drafts, oldest first, including one that the address names', () => {
   expect(choose([{ id: 'd1', at: at(1), own: true }], [])).toEqual([
-    'd1 | Draft 1 | ',
-    'd3 | Draft 3 | ',
-    'd4 | Draft 4 | ',
+    'd1 | Version 1 | ',
+    'd3 | Version 3 | ',
+    'd4 | Version 4 | ',
   ]);
 });
 
@@ -42,10 +42,10 @@ test('a comparison groups its choices by attempt, in order of time', () => {
       [{ ...earlier, drafts: [...earlier.drafts], submissions: [...earlier.submissions] }],
     ),
   ).toEqual([
-    'd3 | Draft 3 | Timed, second attempt',
-    'd4 | Draft 4 | Timed, second attempt',
+    'd3 | Version 3 | Timed, second attempt',
+    'd4 | Version 4 | Timed, second attempt',
     's | Submission | Practice, first attempt',
-    'one.d7 | Draft 7 | Practice, first attempt',
+    'one.d7 | Version 7 | Practice, first attempt',
   ]);
 });
 
@@ -55,7 +55,7 @@ test('a comparison offers unlisted work from the address under “Another attemp
     { id: 'x', at: at(1), own: false },
   ];
   expect(choose(named, []).slice(2)).toEqual([
-    'old.d2 | Draft 2 | Another attempt',
+    'old.d2 | Version 2 | Another attempt',
     'x | Submission | Another attempt',
   ]);
 });
