@@ -3,7 +3,7 @@ import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import { argumentLeastWords } from '../prose/argument.ts';
 import { analysesOf, attemptsOf, attemptsWithArgument, explanationsOf, isWhole } from './evidence.ts';
-import { awaited, type Evidence, type RequirementStanding } from './standing.ts';
+import { awaitsWriter, type Evidence, type RequirementStanding } from './standing.ts';
 import type { WorkItem } from './work.ts';
 
 interface Progress extends Pick<RequirementStanding, 'have' | 'need' | 'evidence'> {
@@ -33,6 +33,12 @@ export function progressTowards(requirement: Requirement, work: Work, katas: rea
 const thatCount = <T extends Evidence>(evidence: readonly T[]): T[] =>
   evidence.filter(({ counting }) => counting.kind === 'counts');
 
+/** Only a text that an instructor will read awaits a review. */
+const awaited = (evidence: readonly Evidence[]): string =>
+  evidence.some((one) => one.kind !== 'attempt' && one.counting.kind === 'waits' && !awaitsWriter(one.writing!))
+    ? 'awaiting review'
+    : 'ready to check';
+
 function onePass(work: Work, kata: string): Progress {
   const evidence = attemptsOf(work, kata);
   const missing = () => 'Pass it once within the time limit.';
@@ -59,7 +65,8 @@ function passWithArgument(work: Work, kata: string): Progress {
   const passed = thatCount(attemptsOf(work, kata));
   const parts = thatCount(evidence).length > 0 ? 2 : passed.length > 0 ? 1 : 0;
   const missing = () => {
-    if (parts === 0) return 'Pass it within the time limit and submit your argument in the same attempt.';
+    if (parts === 0)
+      return 'Pass it within the time limit and submit your argument for why it is safe in the same attempt.';
     return passed.some(({ attempt }) => attempt.end === null)
       ? 'Submit your argument before time runs out.'
       : `Pass it again and submit an argument of at least ${argumentLeastWords} words in the same attempt.`;
@@ -74,7 +81,7 @@ function twoAnalyses(work: Work, kata: string): Progress {
     const waiting = evidence.filter(({ counting }) => counting.kind === 'waits').length;
     if (accepted + waiting === 0) return 'Analyse two different incidents, each in a timed attempt.';
     if (accepted + waiting === 1) return 'Analyse a different incident in a timed attempt.';
-    return `${waiting === 1 ? 'One analysis is' : 'Both analyses are'} awaiting ${awaited(evidence)}.`;
+    return `${waiting === 1 ? 'One analysis is' : 'Both analyses are'} ${awaited(evidence)}.`;
   };
   return { have: Math.min(accepted, 2), need: 2, evidence, missing };
 }
@@ -85,7 +92,7 @@ function explanations(work: Work, slugs: readonly string[], katas: readonly Kata
   const evidence = explanationsOf(work, slugs);
   const missing = () => {
     const left = evidence.filter(({ counting }) => counting.kind === 'does-not-count');
-    if (left.length === 0) return `Your written work is awaiting ${awaited(evidence)}.`;
+    if (left.length === 0) return `Your written work is ${awaited(evidence)}.`;
     const titles = left.map(({ kata }) => katas.find(({ slug }) => slug === kata)?.title ?? kata);
     return `Explain ${withAnd.format(titles)} in one sentence${left.length > 1 ? ' each' : ''}.`;
   };

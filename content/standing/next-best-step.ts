@@ -106,27 +106,29 @@ const resume = ({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
 const assess = ({ evidence }: RequirementStanding): NextBestStep[] =>
   proseOf(evidence)
     .filter(({ counting, writing }) => counting.kind === 'waits' && awaitsWriter(writing))
-    .map(({ writing }) => assessStep(writing, 'It counts once you’ve compared it with the key.'));
+    .map(({ writing }) => assessStep(writing, 'Compare it with the model answer, and see what it covers.'));
 
 /** An argument counts as soon as it is submitted, but outside a cohort only its writer will ever check it. */
 function assessArgument({ evidence }: RequirementStanding): NextBestStep[] {
   const [best] = evidence;
   if (best?.kind !== 'attempt' || best.counting.kind !== 'counts' || best.argument === null) return [];
   if (!awaitsWriter(best.argument)) return [];
-  return [assessStep(best.argument, 'Optional: it already counts. Compare it with the key to see what it misses.')];
+  return [assessStep(best.argument, 'Optional: compare it with the model answer to see what it misses.')];
 }
+
+const nounOf = (kind: WritingItem['kind']): string => (kind === 'explanation' ? 'sentence' : kind);
 
 /** Names the kata too, because a step also shows on other katas' pages. */
 const textName = ({ kind, kata }: Pick<WritingItem, 'kind' | 'kata'>): string =>
-  `${kind} for ${findKata(kata)?.title ?? kata}`;
+  `${nounOf(kind)} for ${findKata(kata)?.title ?? kata}`;
 
 const assessStep = ({ id, kind, kata }: WritingItem, text: string): NextBestStep => ({
   kind: 'assess',
   kata,
-  title: `Assess your ${textName({ kind, kata })}`,
+  title: `Check your ${textName({ kind, kata })}`,
   text,
-  act: 'Compare with the key',
-  href: `/writings/${id}`,
+  act: `Check your ${nounOf(kind)}`,
+  href: hrefOf({ kind, id, kata }),
 });
 
 /** Skips a revision that would add nothing, because other texts already cover the requirement or its incident. */
@@ -143,10 +145,17 @@ function revise(standing: RequirementStanding): NextBestStep[] {
       kind: 'revise',
       kata: writing.kata,
       title: `Revise your ${textName(writing)}`,
-      text: 'It was returned. Read the feedback, then submit a revision.',
-      act: 'Read feedback',
+      ...revisionWords(writing),
       href: hrefOf(writing),
     }));
+}
+
+/** A writer who checked their own text has no feedback to read. */
+function revisionWords({ kind, review }: WritingItem): Pick<NextBestStep, 'text' | 'act'> {
+  const lead = `Your ${nounOf(kind)} needs another try.`;
+  return review.kind === 'returned' && review.by.kind === 'writer'
+    ? { text: `${lead} Add what your check found missing.`, act: `Revise your ${nounOf(kind)}` }
+    : { text: `${lead} Read the feedback, then submit a revision.`, act: 'Read feedback' };
 }
 
 const proseOf = (evidence: RequirementStanding['evidence']) =>
@@ -171,7 +180,7 @@ const explain = (
       kata,
       title: `Explain ${titleOf(kata, katas)}`,
       text: findExplanationTask(kata)?.question ?? 'Explain its core technique in one sentence.',
-      act: 'Write the explanation',
+      act: 'Write your sentence',
       href: `/explanations/${kata}`,
     };
   });
@@ -186,8 +195,10 @@ function begin(standing: RequirementStanding, katas: readonly Kata[]): NextBestS
   const about = { kind: 'begin', kata: kata.slug, title: kata.title, text: missing } as const;
   if (kata.languages.length === 0) return [{ ...about, ...wayInto(kata, 'timed') }];
   const mode = modeOf(standing);
-  const practice = `You can practise first, ${standing.clock ? 'but practice earns no points' : 'without a clock'}.`;
-  const text = mode === 'practice' ? `${missing} ${practice}` : missing;
+  const practice = standing.clock
+    ? `${missing} You can practise first, but practice earns no points.`
+    : 'Read the idea, then write the code at your own pace. There is no time limit in practice.';
+  const text = mode === 'practice' ? practice : missing;
   return [{ ...about, text, ...wayInto(kata, mode) }];
 }
 
@@ -220,7 +231,7 @@ function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestS
       kind: 'complete',
       kata: null,
       title: `All ${countInWords(requirements)} requirements are met`,
-      text: 'Your record of completion tells an employer what you did, and lets them verify it.',
+      text: 'Your record of completion lists what you did.',
       act: 'Get your record',
       href: '/standing#record',
     };
@@ -230,7 +241,7 @@ function nothingToBegin(requirements: readonly RequirementStanding[]): NextBestS
     kata: null,
     title: unmet.some(isOwed) ? 'The remaining katas aren’t open yet' : 'Your part is done',
     text: `${inReview ? 'Your remaining work is awaiting review. ' : ''}In the meantime, spot concepts in short stories.`,
-    act: 'Try spotting',
+    act: 'Try the quiz',
     href: '/spotting',
   };
 }

@@ -15,7 +15,7 @@ const everyExplanation: Requirement = {
   demand: 'explanations',
   katas: requiredKatas,
   title: 'Each technique in one sentence',
-  sentence: 'An accepted one-sentence explanation of each required kata’s core technique.',
+  sentence: 'Each required kata’s core technique, explained in one accepted sentence.',
   plainWords: {
     title: 'Explaining it simply',
     task: 'Explain each of these techniques in one sentence, to a reader who does not know it.',

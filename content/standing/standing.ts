@@ -116,9 +116,3 @@ export function countingOf(review: ReviewState): Counting {
 
 /** No instructor will review it, so its writer has to assess it. */
 export const awaitsWriter = ({ review }: WritingItem): boolean => review.kind === 'waiting' && review.for === 'writer';
-
-/** Whether the waiting prose in `evidence` needs an instructor or only its writer. */
-export const awaited = (evidence: readonly Evidence[]): 'review' | 'self-assessment' =>
-  evidence.some((one) => one.kind !== 'attempt' && one.counting.kind === 'waits' && !awaitsWriter(one.writing!))
-    ? 'review'
-    : 'self-assessment';

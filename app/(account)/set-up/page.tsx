@@ -22,7 +22,7 @@ export default async function SetUpPage({ searchParams }: Props) {
       <div>
         <h1>Set up this dojo</h1>
         <p className="mt-1 text-ink-2">
-          There are no accounts yet. The first account is the operator, who manages the site and can teach.
+          There are no accounts yet. With the first one you can learn, teach and manage the site.
         </p>
       </div>
       <NewAccountForm action={setUp} act="Create first account" to="/" token={token} />

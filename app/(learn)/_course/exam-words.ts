@@ -7,7 +7,7 @@ import { inCohort, scoreWords } from './stake-words.ts';
 import type { DateWords } from './use-date-words.ts';
 
 export const earningRule = (byStages: boolean): string =>
-  byStages ? 'Each stage earns a share, up to the first that doesn’t hold.' : 'Only a pass earns points.';
+  byStages ? 'Each stage earns a share, up to the first that doesn’t pass.' : 'Only a pass earns points.';
 
 export const resitRule = 'The resit’s grade replaces your earlier one, even if it is lower.';
 

@@ -48,6 +48,6 @@ export function outlookWords(stake: Stake): string {
 function sharesWords(shares: Stake['shares']): string {
   if (shares === null) return '';
   if (shares.held === shares.stages) return 'You have every stage’s share.';
-  if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that doesn’t hold.';
+  if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that doesn’t pass.';
   return `You have the ${shares.held === 1 ? 'share' : 'shares'} for ${shares.held} of ${shares.stages} stages.`;
 }

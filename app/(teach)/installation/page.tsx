@@ -1,11 +1,14 @@
 /** How the installation is doing and what needs its operator. */
 import type { Metadata } from 'next';
 import { readFigures } from '#server/installation/figures.ts';
+import { selectInstallationSteps } from '#server/installation/first-steps.ts';
 import { warningsOf } from '#server/installation/warnings.ts';
 import { requireOperator } from '#server/session/session.ts';
 import { signOnStatus } from '#server/sign-on/status.ts';
+import { Checklist } from '#ui/controls/checklist.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { spanWords } from './_installation/figure-words.ts';
+import { listInstallationSteps } from './_installation/installation-steps.ts';
 import { JudgeNow } from './_installation/judge-now.tsx';
 import { Languages } from './_installation/languages.tsx';
 import { Live } from './_installation/live.tsx';
@@ -24,6 +27,7 @@ export default async function InstallationPage() {
   const actor = await requireOperator();
   const [figures, signOn] = await Promise.all([readFigures(), signOnStatus()]);
   const warnings = figures ? warningsOf(figures, signOn) : [];
+  const steps = figures && (await selectInstallationSteps(actor));
   return (
     <>
       <TopBar person={actor} />
@@ -44,6 +48,7 @@ export default async function InstallationPage() {
           <>
             <div className="installation-column">
               <Needs warnings={warnings} />
+              {steps && <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />}
               <QueueSection figures={figures} />
               <SignOn status={signOn} />
               <MailSection mail={figures.mail} />

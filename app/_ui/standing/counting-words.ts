@@ -3,18 +3,18 @@ import type { Evidence, WhyNot } from '#content/standing/standing.ts';
 import type { ReviewState, SubmissionItem } from '#content/standing/work.ts';
 
 const reasons: Record<WhyNot, string> = {
-  practice: 'practice, not counted',
-  overtime: 'in overtime, not counted',
-  'given-up': 'given up, not counted',
+  practice: 'in practice',
+  overtime: 'in overtime',
+  'given-up': 'ended early',
   'not-passed': 'not passed',
   'being-judged': 'being judged',
   'our-fault': 'judge error, no verdict yet',
-  'no-argument': 'no argument, not counted',
-  'argument-in-overtime': 'argument in overtime, not counted',
-  'argument-too-short': 'argument under 50 words, not counted',
-  incomplete: 'not finished in time, not counted',
-  returned: 'returned',
-  'same-incident': 'another analysis of this incident counts',
+  'no-argument': 'no argument',
+  'argument-in-overtime': 'argument in overtime',
+  'argument-too-short': 'argument under 50 words',
+  incomplete: 'not finished in time',
+  returned: 'needs another try',
+  'same-incident': 'same incident as another analysis',
   'not-written': 'Not written yet',
 };
 
@@ -47,14 +47,18 @@ export function reviewWords(review: ReviewState, submittedAt: Date): ReviewWords
     case 'waiting':
       return review.for === 'instructor'
         ? { before: 'Awaiting review since', at: submittedAt, after: '' }
-        : { before: 'Awaiting self-assessment since', at: submittedAt, after: '' };
+        : { before: 'Ready to check since', at: submittedAt, after: '' };
     case 'accepted':
       return review.by.kind === 'writer'
-        ? { before: 'Self-assessed as accepted', at: review.at, after: review.alsoReturned ? ', then returned' : '' }
+        ? {
+            before: 'Self-checked and accepted',
+            at: review.at,
+            after: review.alsoReturned ? ', but an instructor asks for another try' : '',
+          }
         : { before: 'Accepted', at: review.at, after: ` by ${review.by.name}` };
     case 'returned':
       return review.by.kind === 'writer'
-        ? { before: 'Self-assessed as needing work', at: review.at, after: '' }
-        : { before: 'Returned', at: review.at, after: ` by ${review.by.name}` };
+        ? { before: 'Self-checked', at: review.at, after: ', needs another try' }
+        : { before: 'Reviewed', at: review.at, after: ` by ${review.by.name}, needs another try` };
   }
 }

@@ -2,7 +2,8 @@
  * A requirement's state as a word and a glyph: full, half, a node within a node, or empty. The ring uses the same
  * glyphs.
  */
-import type { RequirementStanding, RequirementState } from '#content/standing/standing.ts';
+import { isSolved } from '#content/standing/family-steps.ts';
+import type { Evidence, RequirementStanding, RequirementState } from '#content/standing/standing.ts';
 import './standing.css';
 
 /** Draws the node at `x`, `y`, in the enclosing SVG's units. */
@@ -54,7 +55,7 @@ export function RequirementStatus({ standing, className = '' }: { standing: Requ
   );
 }
 
-/** "Met", "3 of 4", "In review", "Not met", or "To assess" if the writer must assess it. */
+/** "Met", "3 of 4", "In review", "To do", or "To check" if the writer must check it. */
 export function requirementWord({ state, have, need, evidence }: RequirementStanding): string {
   switch (state) {
     case 'met':
@@ -65,10 +66,13 @@ export function requirementWord({ state, have, need, evidence }: RequirementStan
           one.kind !== 'attempt' && one.writing?.review.kind === 'waiting' && one.writing.review.for === 'instructor',
       )
         ? 'In review'
-        : 'To assess';
+        : 'To check';
     case 'partly':
       return `${have} of ${need}`;
     case 'open':
-      return 'Not met';
+      return evidence.some(showsSolved) ? 'Solved, not yet in time' : 'To do';
   }
 }
+
+const showsSolved = (one: Evidence): boolean =>
+  one.kind !== 'explanation' && isSolved([one.kind === 'attempt' ? one.submission : one.writing], one.attempt.kata);

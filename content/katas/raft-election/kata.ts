@@ -30,7 +30,7 @@ export const kata: Kata = {
     number: 2,
     demand: 'pass',
     title: 'Raft election without two leaders in a term',
-    sentence: 'Raft leader election passed once: no schedule produced two leaders in one term.',
+    sentence: 'Raft leader election passed once: no execution had two leaders in one term.',
     column: { id: 'raft', title: 'Raft' },
     plainWords: {
       title: 'Electing one leader despite failures',

@@ -1,4 +1,4 @@
-/** The home page: the next step, a row per kata, and the learner's standing. */
+/** The home page: the next step, and a row per family of katas. */
 import { noticeOf } from '#server/announcement/heard-cohorts.ts';
 import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
 import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
@@ -6,23 +6,20 @@ import { listUnread } from '#server/conversation/lists.ts';
 import { requireActor } from '#server/session/session.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
-import { Checklist } from '#ui/controls/checklist.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
+import { MilestoneNote } from '#ui/standing/milestone-note.tsx';
+import { listedNames } from '#ui/text/listed-names.ts';
 import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
 import { ExamNotes } from './exam-notes.tsx';
-import { HideSteps } from './hide-steps.tsx';
-import { HomeFrame } from './home-frame.tsx';
-import { listInstallationSteps } from './installation-steps.ts';
 import { Invitations } from './invitations.tsx';
 import { KataLists } from './kata-lists.tsx';
 import { loadHome } from './load-home.ts';
 import { NextPanel } from './next/next-panel.tsx';
-import { Recent } from './recent.tsx';
-import { RepetitionLine } from './repetition-line.tsx';
 import { selectChores } from './select-chores.ts';
 import { ShareQuestion } from './share-question.tsx';
-import { StandingPanel } from './standing-panel.tsx';
+import { StandardLine } from './standard-line.tsx';
 
 export async function Home() {
   const actor = await requireActor();
@@ -31,37 +28,40 @@ export async function Home() {
     selectOptionalQuestion(actor),
     selectChores(actor),
   ]);
-  const { standing, next, violation, recent, repetition, now } = home;
+  const { cohorts } = home;
   return (
     <>
       <TopBar person={actor} />
-      <HomeFrame
-        cohorts={home.cohorts}
-        aside={
-          <>
-            <ShareQuestion cohort={unanswered} />
-            <StandingPanel standing={standing} stricter={home.stricter} record={home.record} />
-            <Recent work={recent} />
-          </>
-        }
-      >
+      <main id="main" tabIndex={-1} className="page max-w-[68rem] outline-none">
+        <div className="flex flex-wrap items-baseline justify-between gap-x-6">
+          <h1>Katas</h1>
+          {cohorts.length > 0 && (
+            <p className="min-w-0 wrap-anywhere text-ink-2">
+              Your {cohorts.length === 1 ? 'cohort' : 'cohorts'}: {listedNames(cohorts)}
+            </p>
+          )}
+          {steps && (
+            <p className="text-13 text-ink-3">
+              Teaching a class? <Link href="/installation">Set up this installation</Link>
+            </p>
+          )}
+        </div>
+        <p className="mt-1 text-ink-2">A kata is a short exercise that you repeat until you know it by heart.</p>
         <DiskNotice disk={disk} />
         <Invitations actor={actor} />
         <Notices account={actor.id} />
         <Unread account={actor.id} />
         <ExamNotes home={home} />
-        {steps && (
-          <div className="mt-6 mb-8">
-            <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />
-            <HideSteps />
-          </div>
-        )}
-        {(steps === null || recent.length > 0 || next.kind === 'exam') && (
-          <NextPanel next={next} violation={violation} />
-        )}
+        <MilestoneNote reached={home.milestones} record={home.record} className="mt-5" />
+        <NextPanel next={home.next} violation={home.violation} />
+        <ShareQuestion cohort={unanswered} />
         <KataLists home={home} />
-        {repetition && <RepetitionLine {...repetition} now={now} />}
-      </HomeFrame>
+        <p className="mt-3 text-13 text-ink-3">
+          Solve a kata at your own pace, then within its time limit, then without the instructions. Another way means a
+          second language, service or outage.
+        </p>
+        <StandardLine standing={home.standing} stricter={home.stricter} />
+      </main>
     </>
   );
 }

@@ -1,7 +1,10 @@
 /** The katas' rows: in one list, or the course's first if it leaves out a required kata. */
 import { StakeChanges } from '#app/(learn)/_course/stake-changes.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { isVariant, numberOf, variantsOf } from '#content/kata-definition/variants.ts';
+import { isVariant, kataFamily, numberOf, variantsOf } from '#content/kata-definition/variants.ts';
+import { familySteps, type FamilyStep } from '#content/standing/family-steps.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
+import { languageTraits } from '#contract/language/languages.ts';
 import { isWorthShowing } from '#server/assignment/stake.ts';
 import { KataDate } from './kata/kata-date.tsx';
 import { Points, Total } from './kata/kata-points.tsx';
@@ -40,7 +43,7 @@ export function KataLists({ home }: { home: Home }) {
   );
 }
 
-/** A variant stands under its kata if the list holds both. */
+/** A variant stands in its kata's row if the list holds both. */
 function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
   return (
     <ol>
@@ -51,6 +54,7 @@ function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
             key={kata.slug}
             {...rowOf(home, kata)}
             number={isVariant(kata) ? null : numberOf(kata, home.katas)}
+            steps={stepsOf(home, kata)}
             variants={variantsOf(kata, katas).map((variant) => rowOf(home, variant))}
           />
         ))}
@@ -58,15 +62,32 @@ function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
   );
 }
 
-function rowOf({ summaries, steps, course }: Home, kata: Kata): Row {
+/** A course may set a variant without its kata. The rest of the family then says nothing about that row. */
+function stepsOf({ work, katas }: Home, kata: Kata): FamilyStep[] {
+  return familySteps(work, kata, isVariant(kata) ? [kata] : katas);
+}
+
+/** An untouched family needs no advice, because its title leads in. */
+function neededFor({ summaries, needed, katas }: Home, kata: Kata): NextBestStep | null {
+  const step = needed[kata.slug] ?? null;
+  const isBegun = kataFamily(kata, katas).some(({ slug }) => summaries[slug]!.solved);
+  return step?.kind === 'begin' && !isBegun ? null : step;
+}
+
+const withOr = new Intl.ListFormat('en-GB', { type: 'disjunction' });
+
+function rowOf(home: Home, kata: Kata): Row {
+  const { summaries, course } = home;
   const { slug } = kata;
   const date = course.dates[slug];
   const stakes = course.stakes[slug]!;
+  const languages = course.languages[slug]!.map((one) => languageTraits[one].name);
   const terms = stakes.length > 0 && (
     <>
       {stakes.filter(isWorthShowing).map((stake) => (
         <Points key={stake.cohortId} stake={stake} />
       ))}
+      {languages.length < kata.languages.length && <p className="text-13">In {withOr.format(languages)}</p>}
       {date && <KataDate date={date} mixed={course.mixed} />}
       {stakes.map((stake) => (
         <StakeChanges key={stake.cohortId} stake={stake} />
@@ -75,12 +96,10 @@ function rowOf({ summaries, steps, course }: Home, kata: Kata): Row {
   );
   const optional = !kata.required && stakes.length === 0 && !course.narrowed;
   const isDue = stakes.some(({ exam }) => exam?.state === 'due');
-  const ahead = stakes.find(({ exam }) => exam?.state === (isDue ? 'due' : 'upcoming'))?.exam;
   return {
-    kata: ahead ? { ...kata, limitMinutes: ahead.minutes } : kata,
+    kata,
     summary: summaries[slug]!,
-    needed: steps[slug] ?? null,
-    languages: course.languages[slug]!,
+    needed: neededFor(home, kata),
     optional,
     access: isDue ? 'exam' : course.closed.includes(slug) ? 'closed' : 'usual',
     terms,

@@ -1,11 +1,9 @@
 /** What the home page asks an operator to see to. Server only. */
-import { cookies } from 'next/headers';
 import { cache } from 'react';
 import { readDisk } from '#server/installation/disk.ts';
 import { type InstallationSteps, selectInstallationSteps } from '#server/installation/first-steps.ts';
 import type { Actor } from '#server/session/actor.ts';
 import type { Disk } from '#ui/text/disk-words.ts';
-import { stepsCookie } from './installation-steps.ts';
 
 interface Chores {
   steps: InstallationSteps | null;
@@ -14,11 +12,7 @@ interface Chores {
 
 /** Read once per page. */
 export const selectChores = cache(async (actor: Actor): Promise<Chores> => {
-  const hidden = (await cookies()).get(stepsCookie)?.value === 'hidden';
-  const [steps, disk] = await Promise.all([
-    hidden ? null : selectInstallationSteps(actor),
-    actor.operator ? readDisk() : null,
-  ]);
+  const [steps, disk] = await Promise.all([selectInstallationSteps(actor), actor.operator ? readDisk() : null]);
   return { steps, disk };
 });
 

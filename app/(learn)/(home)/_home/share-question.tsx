@@ -1,5 +1,5 @@
 'use client';
-/** Asks a learner who joined a cohort on earlier terms whether they accept today's. It asks once, beside their work. */
+/** Asks a learner who joined a cohort on earlier terms whether they accept today's. It asks once, below their next step. */
 import { useRouter } from 'next/navigation';
 import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -23,7 +23,7 @@ export function ShareQuestion({ cohort }: { cohort: Question | null }) {
   }, idle);
   if (cohort === null && state.kind === 'idle') return null;
   return (
-    <section aria-labelledby="sharing">
+    <section aria-labelledby="sharing" className="mt-6">
       <h2 id="sharing" className="side-head">
         Your cohort
       </h2>
@@ -33,7 +33,7 @@ export function ShareQuestion({ cohort }: { cohort: Question | null }) {
         </div>
       )}
       {cohort !== null && (
-        <form action={send} className="grid gap-3 pt-3 text-13">
+        <form action={send} className="grid max-w-[80ch] gap-3 pt-3 text-13">
           <p className="wrap-anywhere">
             {cohort.shares ? 'Let' : 'Share your work, and let'} your grades stay with{' '}
             <bdi>{visibleText(cohort.name)}</bdi>?

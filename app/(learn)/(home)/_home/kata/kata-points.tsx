@@ -7,7 +7,7 @@ import type { Stake } from '#server/assignment/stake.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 
-/** The row's button already says how to begin, so a kata without a score gives only its worth. */
+/** A kata without a score gives only its worth. */
 export function Points({ stake }: { stake: Stake }) {
   if (stake.exam)
     return (

@@ -1,25 +1,22 @@
 /** The next step, with the page's only filled button. */
-import { standard } from '#content/standing/standard.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { exchange } from '#ui/execution/diagram/exchange.ts';
 import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
-import { Seal } from '#ui/standing/ring.tsx';
 import type { NextStep } from './next-step.ts';
 import { nextWords } from './next-words.tsx';
 
 export function NextPanel({ next, violation }: { next: NextStep; violation: Violation | null }) {
-  const { title, text, acts } = nextWords(next, violation);
+  const { title, text, act, href } = nextWords(next, violation);
+  const mend = next.kind === 'advance' ? next.mend : null;
   return (
     <section
       aria-labelledby="next"
       className="mt-5 mb-2 flex items-center gap-6 rounded-2 border border-line bg-panel px-5 py-4 max-wide:-mx-4 max-wide:mt-4 max-wide:flex-col max-wide:items-stretch max-wide:gap-3 max-wide:rounded-none max-wide:border-x-0 max-wide:px-4"
     >
-      <div className="flex-none max-wide:order-2 max-wide:self-center">
-        {next.kind === 'complete' ? (
-          <Seal requirements={standard} />
-        ) : violation ? (
+      <div className={`flex-none max-wide:order-2 max-wide:self-center ${violation ? '' : 'max-wide:hidden'}`}>
+        {violation ? (
           <SpaceTimeThumbnail title="Space-time diagram of the counterexample" {...violation.counterexample} />
         ) : (
           <SpaceTimeThumbnail title="Space-time diagram of three processes" trace={exchange} />
@@ -29,11 +26,14 @@ export function NextPanel({ next, violation }: { next: NextStep; violation: Viol
         <h2 id="next">{title}</h2>
         <p className="mt-0.5 max-w-[60ch] text-ink-2">{text}</p>
         <p className="mt-3 flex flex-wrap gap-2">
-          {acts.map(({ href, word, look }) => (
-            <Link key={href} href={href} className={buttonClass({ look }, 'max-wide:flex-1')}>
-              {word}
+          <Link href={href} className={buttonClass({ look: 'primary' }, 'max-wide:flex-1')}>
+            {act}
+          </Link>
+          {mend && (
+            <Link href={`/submissions/${mend.id}`} className={buttonClass({ look: 'ghost' }, 'max-wide:flex-1')}>
+              {violation ? 'Step through the counterexample' : 'View verdict'}
             </Link>
-          ))}
+          )}
         </p>
       </div>
     </section>

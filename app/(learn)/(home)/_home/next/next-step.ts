@@ -1,5 +1,6 @@
-/** Picks a learner's next step: an open exam first, then a running attempt or job, then progress towards the standard. Pure. */
+/** Picks a learner's next step: an open exam first, then a running clock or job, then the suggested step. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { wayInto } from '#content/standing/next-best-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import type { ExamStake } from '#server/assignment/exam-stake.ts';
@@ -19,24 +20,20 @@ export type NextStep =
   | { kind: 'running'; kata: Kata; attempt: AttemptItem }
   /** The newest submission is being judged. */
   | { kind: 'await'; kata: Kata; submission: SubmissionItem }
-  /** The standard's next step. `mend` is the kata's newest submission, if neither it nor an earlier one passed. */
-  | { kind: 'advance'; step: NextBestStep; kata: Kata | null; first: boolean; mend: SubmissionItem | null }
-  /** Every requirement is met. `record` is the token of the learner's record of completion, once they have one. */
-  | { kind: 'complete'; step: NextBestStep; record: string | null };
+  /** The suggested step. `mend` is the kata's newest submission, if neither it nor an earlier one passed. */
+  | { kind: 'advance'; step: NextBestStep; first: boolean; mend: SubmissionItem | null };
 
-export interface Situation {
+interface Situation {
   katas: readonly Kata[];
   summaries: Readonly<Record<string, KataSummary>>;
   /** Oldest first. */
   work: readonly WorkItem[];
   step: NextBestStep;
-  /** The token of the learner's record of completion. */
-  record: string | null;
   /** The one that closes first comes first. */
   exams?: readonly Examined[];
 }
 
-export function nextStep({ katas, summaries, work, step, record, exams = [] }: Situation): NextStep {
+export function nextStep({ katas, summaries, work, step, exams = [] }: Situation): NextStep {
   const due = exams.find(({ exam }) => exam.state === 'due');
   if (due) return { kind: 'exam', ...due };
   const open = katas.filter((kata) => kata.status === 'open');
@@ -47,27 +44,21 @@ export function nextStep({ katas, summaries, work, step, record, exams = [] }: S
   const newest = work.findLast((item) => item.kind === 'submission');
   const newestKata = open.find(({ slug }) => slug === newest?.kata);
   if (newest && newestKata && isBeingJudged(newest)) return { kind: 'await', kata: newestKata, submission: newest };
-  if (step.kind === 'complete') return { kind: 'complete', step, record };
-  const kata = open.find(({ slug }) => slug === step.kata) ?? null;
-  const mend = kata && step.kind === 'begin' ? toMend(kata, summaries, work) : null;
-  return { kind: 'advance', step, kata, first: work.length === 0, mend };
+  const kata = open.find(({ slug }) => slug === step.kata);
+  const first = work.length === 0;
+  if (!kata || step.kind !== 'begin') return { kind: 'advance', step, first, mend: null };
+  const summary = summaries[kata.slug]!;
+  const mend = summary.solved ? null : newestSubmission(work, kata);
+  return { kind: 'advance', step: summary.practising ? backIntoPractice(step, kata) : step, first, mend };
 }
 
 const isBeingJudged = ({ outcome }: SubmissionItem): boolean => outcome === 'queued' || outcome === 'running';
 
-function toMend(kata: Kata, summaries: Situation['summaries'], work: Situation['work']): SubmissionItem | null {
-  if ((summaries[kata.slug]?.passed ?? 0) > 0) return null;
-  return work.findLast((item): item is SubmissionItem => item.kind === 'submission' && item.kata === kata.slug) ?? null;
-}
+const newestSubmission = (work: Situation['work'], { slug }: Kata): SubmissionItem | null =>
+  work.findLast((item): item is SubmissionItem => item.kind === 'submission' && item.kata === slug) ?? null;
 
-/** The passed kata whose repetition is due first, and when, in ms since 1970. */
-export function nextRepetition({
-  katas,
-  summaries,
-}: Pick<Situation, 'katas' | 'summaries'>): { kata: Kata; dueAt: number } | null {
-  const scheduled = katas.flatMap((kata) => {
-    const { again, passed } = summaries[kata.slug]!;
-    return kata.status === 'open' && again.kind === 'scheduled' && passed > 0 ? [{ kata, dueAt: again.dueAt }] : [];
-  });
-  return scheduled.toSorted((a, b) => a.dueAt - b.dueAt)[0] ?? null;
-}
+/** Skips the start form if the step is practice anyway. Open practice never displaces another step. */
+const backIntoPractice = (step: NextBestStep, kata: Kata): NextBestStep =>
+  kata.languages.length > 0 && step.href === wayInto(kata, 'practice').href
+    ? { ...step, act: 'Continue practice', href: `/katas/${kata.slug}` }
+    : step;

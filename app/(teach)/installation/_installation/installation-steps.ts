@@ -3,9 +3,6 @@ import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.
 import type { InstallationSteps } from '#server/installation/first-steps.ts';
 import type { Step } from '#ui/controls/checklist.tsx';
 
-/** Set to `hidden` once the operator dismisses the steps. */
-export const stepsCookie = 'first-steps';
-
 export const listInstallationSteps = ({ cohort, hasInstructors, reports, isOpen, url }: InstallationSteps): Step[] => [
   {
     done: cohort !== null,
