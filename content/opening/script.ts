@@ -2,9 +2,9 @@
  * What a kata's author writes for its opening. A kata exports `script` from opening.ts in its folder, and
  * `npm run generate -- --openings` has the judge play it and writes opening.json beside it.
  */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
+import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
-import { isObject } from '../words/reading.ts';
+import { isObject, textIn } from '../words/reading.ts';
 import type { Opening } from './opening.ts';
 
 /** Some of an event's fields, at any depth. An array must have the event's length. */
@@ -20,19 +20,39 @@ export interface Script extends Pick<Opening, 'paragraphs' | 'concepts' | 'capti
   rule: string;
   /** In a counterexample's format. */
   schedule: ScheduleEntry[];
+  /** Message types, or the names of an election's calls, that would only crowd the picture. */
+  omits?: string[];
   /** Each step is about the next event that matches `event`, which should state every fact that the sentence does. */
   steps: { event: Pattern; sentence: string }[];
 }
 
-/** Ties each sentence to its event. Throws if the trace no longer has that event. */
-export function openingOf({ paragraphs, concepts, caption, ...script }: Script, trace: Trace): Opening {
-  let last = -1;
-  const steps = script.steps.map(({ event: pattern, sentence }) => {
-    last = trace.events.findIndex((event, index) => index > last && matches(event, pattern));
-    if (last < 0) throw new Error(`The execution has no event for the step “${sentence}”`);
-    return { event: last, sentence };
-  });
-  return { paragraphs, concepts, caption, steps, trace: { ...trace, events: trace.events.slice(0, last + 1) } };
+/**
+ * Ties each sentence to its event, and chooses the events to draw, which end with the last step's. Throws if the
+ * execution lacks a step's event.
+ */
+export function narrate(
+  { steps, omits = [] }: Pick<Script, 'steps' | 'omits'>,
+  played: readonly TraceEvent[],
+): { steps: Opening['steps']; events: TraceEvent[] } {
+  const isDrawn = ({ type, body }: TraceMessage) => !omits.includes(textIn(body, 'name') ?? type ?? '');
+  const told: Opening['steps'] = [];
+  const events: TraceEvent[] = [];
+  for (const event of played) {
+    const step = steps[told.length];
+    if (!step) break;
+    const messages = [event.message ?? [], event.sent ?? []].flat();
+    const isStep = matches(event, step.event);
+    if (isStep) told.push({ event: events.length, sentence: step.sentence });
+    if (isStep || messages.length === 0 || messages.some(isDrawn)) events.push(withOnly(isDrawn, event));
+  }
+  const missed = steps[told.length];
+  if (missed) throw new Error(`The execution has no event for the step “${missed.sentence}”`);
+  return { steps: told, events };
+}
+
+function withOnly(isDrawn: (message: TraceMessage) => boolean, { message, sent, ...event }: TraceEvent): TraceEvent {
+  const received = message && (isDrawn(message) ? { message } : { kind: 'local' as const });
+  return { ...event, ...received, ...(sent?.some(isDrawn) && { sent: sent.filter(isDrawn) }) };
 }
 
 function matches(value: unknown, pattern: unknown): boolean {

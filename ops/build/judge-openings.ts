@@ -3,7 +3,9 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
 import { type Opening, openingSchema } from '#content/opening/opening.ts';
-import { openingOf, type Script } from '#content/opening/script.ts';
+import { narrate, type Script } from '#content/opening/script.ts';
+import { withEvents } from '#grader/kit/world/with-events.ts';
+import { randomOf } from '#grader/sim/random.ts';
 import { type Grader, replayCorrect } from './replay-correct.ts';
 import { root } from './root.ts';
 
@@ -13,6 +15,10 @@ export const scriptedKatas = judgedKatas
   .map(({ slug }) => slug)
   .filter((kata) => existsSync(fileOf(kata, 'opening.ts')));
 
+const seed = 1;
+/** If several of a suite's scenarios can read a schedule, the replay's seed must point to one of them. */
+const firstScheduleSeed = randomOf(seed).split(0).uint32();
+
 /** Throws if the execution breaks a rule, or lacks a step's event. */
 export async function judgeOpening(judge: Grader, kata: string): Promise<Opening> {
   const { script } = (await import(fileOf(kata, 'opening.ts'))) as { script: Script };
@@ -20,10 +26,12 @@ export async function judgeOpening(judge: Grader, kata: string): Promise<Opening
     kata,
     language: script.solution.endsWith('.js') ? 'javascript' : 'typescript',
     source: readFileSync(fileOf(kata, 'solutions', script.solution), 'utf8'),
-    seed: 1,
-    replay: { seed: 1, schedule: script.schedule, invariant: script.rule },
+    seed,
+    replay: { seed: firstScheduleSeed, schedule: script.schedule, invariant: script.rule },
   });
-  return openingSchema.parse(openingOf(script, trace));
+  const { steps, events } = narrate(script, trace.events);
+  const { paragraphs, concepts, caption } = script;
+  return openingSchema.parse({ paragraphs, concepts, caption, steps, trace: withEvents(trace, events) });
 }
 
 /** JSON with one line per paragraph, step and event, so that a diff shows which of them changed. */

@@ -1,0 +1,56 @@
+import type { Script } from '#content/opening/script.ts';
+
+const store = 2;
+const processor = 3;
+const request = { kind: 'request', arrives: 'after', key: 'order-81', body: 0, reordered: false };
+
+export const script: Script = {
+  paragraphs: [
+    'A customer pays, and no answer comes. Did the money move? Their app, the **client**, cannot know, so it **retries**. Your handler must be **idempotent**: a repeated request has no further effect.',
+    'The client gives each payment a unique **key**. Your handler first **claims** that key in the **store**, a database that your servers share. The claim is **atomic**: one insert that fails if the key exists. With a read and then a write, two requests could both find it free. The winner asks the card **processor** to charge, and stores the answer for retries, even if the card is declined.',
+    'The processor’s answer can be lost too, after the money moved. So every charge passes the same key on, **downstream**, and the processor recognises a repeat.',
+  ],
+  concepts: ['idempotency', 'failure-models'],
+  caption: 'A lost answer, a retry, one charge',
+  solution: 'refuses-and-releases.ts',
+  rule: 'money-moves-once-per-key',
+  schedule: [
+    { ...request, ms: 0, lost: true },
+    { ...request, ms: 100, lost: false },
+  ],
+  steps: [
+    {
+      event: { node: 0, message: { type: 'insert → true' }, state: { key: 'order-81' } },
+      sentence: 'Request A brings the key “order-81”, and claims it with an insert before any money moves.',
+    },
+    {
+      event: {
+        node: processor,
+        message: { body: { idempotencyKey: 'order-81' } },
+        ledger: { moved: { charge: 'ch_1' } },
+      },
+      sentence: 'It passes the key on to the processor, which moves the money and names this charge ch_1.',
+    },
+    {
+      event: { node: store, ledger: { record: { status: 'completed', response: '201, ch_1' } } },
+      sentence: 'Before it responds, request A stores its answer under the key: status 201, paid with ch_1.',
+    },
+    {
+      event: { node: 0, state: { answer: 201, lost: true } },
+      sentence: 'The network loses the response, so the client cannot tell whether it has paid.',
+    },
+    {
+      event: { node: 1, message: { type: 'insert → false' }, state: { key: 'order-81' } },
+      sentence: 'The client retries with the same key, as request B, whose insert fails because the key is taken.',
+    },
+    {
+      event: { node: 1, message: { type: 'get → completed' } },
+      sentence: 'So request B does not charge, but reads the answer that request A stored.',
+    },
+    {
+      event: { node: 1, state: { answer: 201, body: { id: 'ch_1' } } },
+      sentence:
+        'The client gets that answer, with the same charge: the request arrived twice, and the money moved once.',
+    },
+  ],
+};

@@ -1,0 +1,54 @@
+import type { Script } from '#content/opening/script.ts';
+
+const table = 2;
+const processor = 3;
+const request = { kind: 'request', arrives: 'after', key: 'order-81', body: 0, reordered: false };
+
+export const script: Script = {
+  paragraphs: [
+    'A client that gets no answer to a payment **retries**, and must not pay twice. So it gives each payment a unique **key**. Your handler **claims** the key, with a write that fails if it exists. Then it asks the card **processor** to charge, and stores the answer for retries.',
+    'Here each key is an **item**, a row in a table of **DynamoDB**, Amazon’s key-value database. A write can have a **condition**, such as “this key is free”. A read can be **stale**: it may come from a copy that lacks the latest writes.',
+    'DynamoDB’s own library retries too, so your claim can arrive twice and find the key taken, by itself. Put a random id in the claim, and you can recognise your own.',
+  ],
+  concepts: ['idempotency', 'replication'],
+  caption: 'A claim arrives twice',
+  solution: 'plain.js',
+  rule: 'own-write-recognised',
+  schedule: [
+    { ...request, ms: 0, lost: true },
+    { ...request, ms: 100, lost: false },
+    { kind: 'sent-twice', request: 0, nth: 0, ms: 40 },
+  ],
+  steps: [
+    {
+      event: { node: table, sent: [{ arrives: [] }], ledger: { record: { key: 'order-81', by: 'A' } } },
+      sentence:
+        'Request A claims the key “order-81” with an item that holds a random id, but DynamoDB’s reply is lost.',
+    },
+    {
+      event: { node: table, message: { from: 0 }, ledger: { refused: true, found: 'A’s claim' } },
+      sentence: 'The library sends the write again, and this time its condition fails, because the key is taken.',
+    },
+    {
+      event: { node: 0, message: { type: 'ConditionalCheckFailedException' }, sent: [{ to: processor }] },
+      sentence: 'The error includes the item, where request A finds its own id, so it knows that it may charge.',
+    },
+    {
+      event: { node: processor, ledger: { moved: { charge: 'ch_1' } } },
+      sentence: 'The processor moves the money, and names this charge ch_1.',
+    },
+    {
+      event: { node: 0, state: { answer: 201, lost: true } },
+      sentence: 'Request A stores its answer and responds, but the network loses the response.',
+    },
+    {
+      event: { node: table, message: { from: 1 }, ledger: { refused: true, found: 'A’s answer' } },
+      sentence:
+        'The client’s retry, request B, fails the same condition, but finds another request’s id and a stored answer.',
+    },
+    {
+      event: { node: 1, state: { answer: 201, body: { id: 'ch_1' } } },
+      sentence: 'It repeats that answer: three claims arrived, and the money moved once.',
+    },
+  ],
+};

@@ -1,0 +1,62 @@
+import type { Script } from '#content/opening/script.ts';
+
+const redis = 2;
+const processor = 3;
+const request = { kind: 'request', arrives: 'after', key: 'order-81', body: 0, reordered: false };
+
+export const script: Script = {
+  paragraphs: [
+    'A client that gets no answer to a payment **retries**, and must not pay twice. So it gives each payment a unique **key**. Your handler **claims** the key, with a write that fails if it exists. Then it asks the card **processor** to charge, and stores the answer for retries.',
+    'Here the keys are in **Redis**, a fast key-value store that deletes each after its **time to live**. Redis confirms a write first, and copies it to a spare server later. In a **failover** the spare takes over, and the latest writes can vanish.',
+    'A retry may then find its key free, although the money has moved. So every charge also passes the key on, **downstream**, and the processor recognises a repeat.',
+  ],
+  concepts: ['idempotency', 'replication'],
+  caption: 'Redis forgets a payment',
+  solution: 'plain.js',
+  rule: 'failover-charged-once',
+  schedule: [
+    { ...request, ms: 0, lost: true },
+    { ...request, ms: 100, lost: false },
+    { kind: 'failover', request: 0, on: 'store', nth: 1, writes: 2 },
+  ],
+  steps: [
+    {
+      event: {
+        node: redis,
+        message: { body: { options: { NX: true } } },
+        ledger: { record: { key: 'order-81', by: 'A' } },
+      },
+      sentence:
+        'Request A claims the key “order-81” with set and its option NX, which writes only if the key does not exist.',
+    },
+    {
+      event: {
+        node: processor,
+        message: { body: { idempotencyKey: 'order-81' } },
+        ledger: { moved: { charge: 'ch_1' } },
+      },
+      sentence: 'It passes the key on to the processor, which moves the money and names this charge ch_1.',
+    },
+    {
+      event: { node: redis, kind: 'restart', ledger: { undone: ['A’s claim', 'A’s answer'] } },
+      sentence:
+        'Request A stores its answer, but Redis fails over to a server that has neither the claim nor the answer.',
+    },
+    {
+      event: { node: 0, state: { answer: 201, lost: true } },
+      sentence: 'The network loses the response too, so the client will retry.',
+    },
+    {
+      event: { node: redis, ledger: { record: { status: 'in_progress', by: 'B' } } },
+      sentence: 'The retry, request B, finds the key free and claims it, as if the payment were new.',
+    },
+    {
+      event: { node: processor, sent: [{ to: 1, type: 'create → ch_1' }], state: { 'money moved': 1 } },
+      sentence: 'It asks for a charge, but the processor knows the key, and returns ch_1 without moving any money.',
+    },
+    {
+      event: { node: 1, state: { answer: 201, body: { id: 'ch_1' } } },
+      sentence: 'Request B stores that answer and responds: Redis forgot the payment, yet the money moved once.',
+    },
+  ],
+};
