@@ -27,3 +27,10 @@ export function arrivedInTime(deadlineAt: Date | null, at: Date): boolean {
  * written. Nothing depends on it: a slower save submits itself.
  */
 export const settleMs = 1000;
+
+/**
+ * What a warned learner lets an attempt end in spite of. `argument`: one that is missing or can't be accepted.
+ * `anything`: also code that is too large or unsaved, for which the last saved version that fits stands in.
+ */
+export const obstacles = ['argument', 'anything'] as const;
+export type Obstacle = (typeof obstacles)[number];

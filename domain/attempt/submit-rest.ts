@@ -6,7 +6,7 @@ import { leftToSubmit, type LeftToSubmit } from '#content/attempt/left-to-submit
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { closesAt } from '#contract/attempt/attempt.ts';
+import { closesAt, type Obstacle } from '#contract/attempt/attempt.ts';
 import { unsavedMsMax } from '#contract/attempt/draft.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
@@ -23,6 +23,8 @@ type Transaction = Prisma.TransactionClient;
 
 export interface Ending {
   by: 'learner' | 'deadline';
+  /** Nothing stops a deadline, so only a learner needs this. */
+  despite?: Obstacle | undefined;
   /** The submission time to record. */
   at: Date;
   /** The last moment that is in time. Later drafts and submissions are ignored. */
@@ -48,14 +50,15 @@ export async function submitRest(transaction: Transaction, attempt: Attempt, end
   const left = kata ? await whatIsLeft(transaction, attempt, kata, ending.upTo) : { code: null, prose: null };
   // A draft may hold more code than a submission, and the judge would only reject it.
   if (kata && left.code && byteLength(left.code.source) > sourceLimitBytes) {
-    if (ending.by === 'learner') return { kind: 'incomplete', message: oversizedWords };
+    if (ending.by === 'learner' && ending.despite !== 'anything')
+      return { kind: 'incomplete', message: oversizedWords };
     const revision = await lastFittingRevision(transaction, attempt.id, ending.upTo);
     left.code = (await whatIsLeft(transaction, attempt, kata, ending.upTo, revision)).code;
   }
   // Prose goes first: if it is refused, nothing has been written yet.
   const written = left.prose === null ? null : await submitProse(transaction, attempt, left.prose, ending);
   // An exam's points need no argument, so an unfinished one just stays in its draft.
-  if (ending.by === 'learner' && attempt.examCohortId === null) {
+  if (ending.by === 'learner' && !ending.despite && attempt.examCohortId === null) {
     if (written?.kind === 'incomplete') return { kind: 'incomplete', message: written.lacks.join(' ') };
     if (written?.kind === 'refused') return { kind: 'incomplete', message: written.message };
   }
@@ -136,9 +139,9 @@ function submitProse(
   transaction: Transaction,
   { id, accountId, kata, incident }: Attempt,
   { kind, prose }: NonNullable<LeftToSubmit['prose']>,
-  { by, at }: Ending,
+  { by, despite, at }: Ending,
 ) {
-  const fitted = by === 'deadline' ? withinLimits(prose) : prose;
+  const fitted = by === 'deadline' || despite ? withinLimits(prose) : prose;
   // An analysis is about the incident chosen at the start, even if the draft names another.
   const text = kind === 'analysis' ? { ...fitted, incident } : fitted;
   return submitWriting(transaction, { accountId, kind, kata, incident, attemptId: id, by, prose: text, at });

@@ -1,6 +1,7 @@
 /** Ends an attempt, either by submitting its remaining work or by giving up. */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
+import { obstacles } from '#contract/attempt/attempt.ts';
 import { attemptState } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
@@ -20,7 +21,11 @@ import { mayEndWithoutArgument, mayGiveUp, type Stake } from './policy.ts';
 
 type Transaction = Prisma.TransactionClient;
 
-const endSchema = z.object({ attempt: z.uuid(), as: z.enum(['handed-in', 'abandoned']) });
+const endSchema = z.object({
+  attempt: z.uuid(),
+  as: z.enum(['handed-in', 'abandoned']),
+  despite: z.enum(obstacles).optional(),
+});
 export type EndRequest = z.infer<typeof endSchema>;
 
 export type Ended =
@@ -31,7 +36,8 @@ export type Ended =
 export const end = (actor: Caller, given: unknown): Promise<Ended> =>
   answerJson({ schema: endSchema, invalid: 'Invalid request to end an attempt.', act: endNow }, actor, given);
 
-async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<Ended> {
+async function endNow(actor: Actor, request: EndRequest): Promise<Ended> {
+  const { attempt: id, as } = request;
   const at = now();
   const outcome = await database().$transaction(async (transaction) => {
     const attempt = await lockAttempt(transaction, actor.id, id);
@@ -42,21 +48,23 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
     const nothing = { kind: 'ended' as const, submission: null, writing: null };
     if (attempt.endedAt !== null) return nothing;
     if (attemptState(attempt, at).kind === 'expiring')
-      return refused('Time is up. Your last draft is being submitted.');
-    const decision = await mayEnd(transaction, attempt, as, at);
+      return refused('Time is up. Your saved work is being submitted.');
+    const decision = await mayEnd(transaction, attempt, request, at);
     if (decision.kind === 'denied') return refused(decision.message);
     if (as === 'abandoned') {
       await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'abandoned' } });
       await tell(transaction, { kind: 'attempt', id });
       return nothing;
     }
-    const rest = await submitRest(transaction, attempt, { by: 'learner', at, upTo: at, enqueue });
+    // An exam can't be repeated, so its learner must shorten code that is too large.
+    const despite = attempt.examCohortId === null ? request.despite : undefined;
+    const rest = await submitRest(transaction, attempt, { by: 'learner', despite, at, upTo: at, enqueue });
     if (rest.kind === 'incomplete') return refused(rest.message);
     if (
       findKata(attempt.kata)?.prose === 'analysis' &&
       (await transaction.writing.count({ where: { attemptId: id } })) === 0
     )
-      return refused('There’s nothing to submit yet. Write something first, or give up the attempt.');
+      return refused('There’s nothing to submit yet. Write something first.');
     await transaction.attempt.update({ where: { id }, data: { endedAt: at, end: 'handed_in' } });
     await tell(transaction, { kind: 'attempt', id });
     return { kind: 'ended' as const, submission: rest.submission, writing: rest.writing };
@@ -67,7 +75,12 @@ async function endNow(actor: Actor, { attempt: id, as }: EndRequest): Promise<En
 }
 
 /** Call it under the attempt's lock, which a new submission and a regrade's pass also take. */
-async function mayEnd(transaction: Transaction, attempt: Attempt, as: EndRequest['as'], at: Date): Promise<Decision> {
+async function mayEnd(
+  transaction: Transaction,
+  attempt: Attempt,
+  { as, despite }: EndRequest,
+  at: Date,
+): Promise<Decision> {
   // A pass in practice is kept however the attempt ends.
   if (attempt.mode === 'practice') return allowed;
   // An exam's points need no argument.
@@ -75,7 +88,7 @@ async function mayEnd(transaction: Transaction, attempt: Attempt, as: EndRequest
     return as === 'handed-in' ? allowed : denied('You can’t give up an exam. Choose Finish to end it.');
   if (as === 'abandoned') return mayGiveUp(await stakeOf(transaction, attempt));
   const kata = findKata(attempt.kata);
-  if (kata?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at))) return allowed;
+  if (despite || kata?.prose !== 'argument' || (await hasBegunArgument(transaction, attempt, at))) return allowed;
   return mayEndWithoutArgument(await stakeOf(transaction, attempt), await leavesCode(transaction, attempt, kata, at));
 }
 

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { decodeText } from '#contract/text/codec.ts';
 import { withClock } from '#domain/clock.ts';
 import { applyVerdicts } from '#ops/commands/regrade/apply.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
@@ -17,7 +19,8 @@ const verdictOf = (kind: string) => ({ kind, suite: 'a', seed: 1, schedules: 1, 
 
 const judge = (id: string, kind: string) =>
   database().submission.update({ where: { id }, data: { state: 'done', verdict: verdictOf(kind) } });
-const ended = (actor: Actor, attempt: string, as: string) => withClock(second(60), () => end(actor, { attempt, as }));
+const ended = (actor: Actor, attempt: string, as: string, despite?: string) =>
+  withClock(second(60), () => end(actor, { attempt, as, despite }));
 const endOf = async (id: string) => (await database().attempt.findUniqueOrThrow({ where: { id } })).end;
 const met = async (actor: Actor) => (await selectStanding(actor)).met;
 const refusal = (words: string) => ({ kind: 'refused', message: expect.stringContaining(words) as string });
@@ -120,7 +123,7 @@ describe('a payments attempt without an argument', () => {
     expect(await ended(actor, attempt, 'handed-in')).toMatchObject(refusal('still being judged'));
     await judge(submission, 'passed');
     await saved(actor, attempt, second(2), { prose: { argument: ' \n' } });
-    expect(await ended(actor, attempt, 'handed-in')).toMatchObject(refusal('counts only with an argument'));
+    expect(await ended(actor, attempt, 'handed-in')).toMatchObject(refusal('needs an argument'));
     expect(await database().submission.count({ where: { attemptId: attempt } })).toBe(1);
     await saved(actor, attempt, second(3), { prose: { argument: 'word '.repeat(50) } });
     await ended(actor, attempt, 'handed-in');
@@ -142,5 +145,37 @@ describe('a payments attempt without an argument', () => {
     const { actor, attempt, submission } = await waiting(payments, mode);
     await judge(submission, kind);
     expect(await ended(actor, attempt, 'handed-in')).toMatchObject({ kind: 'ended' });
+  });
+});
+
+describe('ending after a warning', () => {
+  const sourcesIn = async (attemptId: string) =>
+    (await database().submission.findMany({ where: { attemptId }, orderBy: { createdAt: 'asc' } })).map(({ source }) =>
+      decodeText(source),
+    );
+
+  it.each(['', 'Too short.'])('a learner submits their code without the argument “%s”', async (argument) => {
+    const { actor, attempt } = await waiting(payments);
+    await saved(actor, attempt, second(2), { source: 'newer', prose: { argument } });
+    expect(await ended(actor, attempt, 'handed-in', 'argument')).toMatchObject({ kind: 'ended', writing: null });
+    expect(await endOf(attempt)).toBe('handed_in');
+    expect((await sourcesIn(attempt)).at(-1)).toBe('newer');
+  });
+
+  it('an argument that is too long is cut, as at the deadline, and a later verdict meets the requirement', async () => {
+    const { actor, attempt, submission } = await waiting(payments);
+    await saved(actor, attempt, second(2), { prose: { argument: 'word '.repeat(4100) } });
+    await ended(actor, attempt, 'handed-in', 'argument');
+    await judge(submission, 'passed');
+    expect(await met(actor)).toBe(1);
+  });
+
+  it('the last version that fits replaces code that is too large, but only if the learner says so', async () => {
+    const { actor, attempt } = await waiting();
+    await saved(actor, attempt, second(2), { source: 'fits' });
+    await saved(actor, attempt, second(3), { source: 'x'.repeat(sourceLimitBytes + 1) });
+    expect(await ended(actor, attempt, 'handed-in', 'argument')).toMatchObject(refusal('KiB limit'));
+    expect(await ended(actor, attempt, 'handed-in', 'anything')).toMatchObject({ kind: 'ended' });
+    expect((await sourcesIn(attempt)).at(-1)).toBe('fits');
   });
 });

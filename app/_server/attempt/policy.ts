@@ -56,11 +56,13 @@ export function mayEndWithoutArgument(stake: Stake, leavesCode: boolean): Decisi
   const advice = `Write an argument of at least ${argumentLeastWords} words first.`;
   switch (stake) {
     case 'pass':
-      return denied(`Your pass counts only with an argument. ${advice}`);
+      return denied(`The standard needs an argument with your pass. ${advice}`);
     case 'awaited-verdict':
-      return denied(`A submission is still being judged, and a pass counts only with an argument. ${advice}`);
+      return denied(`A submission is still being judged, and the standard needs an argument with a pass. ${advice}`);
     case null:
-      return leavesCode ? denied(`Your code may pass, and a pass counts only with an argument. ${advice}`) : allowed;
+      return leavesCode
+        ? denied(`Your code may pass, and the standard needs an argument with a pass. ${advice}`)
+        : allowed;
   }
 }
 

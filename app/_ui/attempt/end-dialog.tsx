@@ -1,8 +1,5 @@
 'use client';
-/**
- * Asks before an attempt ends. Each way to end has a dialog of its own, so that giving up never stands beside
- * submitting.
- */
+/** Asks before an attempt ends, and says what that will submit. */
 import { useId, type ReactNode } from 'react';
 import { Button } from '../controls/button.tsx';
 import { Modal } from '../controls/modal.tsx';
@@ -14,6 +11,7 @@ export type EndAs = 'handed-in' | 'abandoned';
 export const endings = {
   submit: { act: 'Submit and end', underWay: 'Submitting' },
   giveUp: { act: 'Give up', underWay: 'Giving up' },
+  anyway: { act: 'End anyway', underWay: 'Ending' },
   finish: { act: 'Finish', underWay: 'Finishing' },
   finishExam: { act: 'Finish the exam', underWay: 'Finishing' },
 } as const;
@@ -27,11 +25,16 @@ interface EndDialogProps {
   expected: boolean;
   busy: boolean;
   refusal: string | null;
+  /** Follows a refusal, with a way to end in spite of it. */
+  wayOut?: ReactNode;
+  /** Replaces Cancel. */
+  back?: { label: string; onClick(): void };
   onConfirm(): void;
   onClose(): void;
 }
 
-export function EndDialog({ question, children, labels, expected, busy, refusal, onConfirm, onClose }: EndDialogProps) {
+export function EndDialog(props: EndDialogProps) {
+  const { question, children, labels, expected, busy, refusal, wayOut, back, onConfirm, onClose } = props;
   const id = useId();
   return (
     <Modal label={{ id }} onClose={onClose} className="w-[32rem]">
@@ -43,10 +46,11 @@ export function EndDialog({ question, children, labels, expected, busy, refusal,
           <Button look={expected ? 'primary' : 'plain'} aria-disabled={busy} onClick={busy ? undefined : onConfirm}>
             {busy ? labels.underWay : labels.act}
           </Button>
-          <Button look={expected ? 'plain' : 'primary'} data-first-focus onClick={onClose}>
-            Cancel
+          <Button look={expected ? 'plain' : 'primary'} data-first-focus onClick={back?.onClick ?? onClose}>
+            {back?.label ?? 'Cancel'}
           </Button>
         </p>
+        {wayOut}
       </div>
     </Modal>
   );

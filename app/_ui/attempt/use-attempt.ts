@@ -2,7 +2,7 @@
 /** Starts and ends a desk's attempt, and keeps it up to date with the server's news. */
 import { useEffect, useRef, useState } from 'react';
 import { attemptNewsSchema, type AttemptNews } from '#contract/attempt/attempt-events.ts';
-import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Mode, Obstacle } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { useNotices } from '../announcement/use-notices.ts';
 import { useEventStream } from '../browser/use-event-stream.ts';
@@ -19,7 +19,7 @@ export type Begun = { id: string; mode: Mode };
 
 export interface AttemptActions {
   start(input: { kata: string; mode: Mode; language?: Language }): Promise<Answer & { attempt?: Begun }>;
-  end(input: { attempt: string; as: EndAs }): Promise<Answer>;
+  end(input: { attempt: string; as: EndAs; despite?: Obstacle }): Promise<Answer>;
 }
 
 const unreachable = 'Couldn’t reach the server. Nothing has changed.';
@@ -79,12 +79,12 @@ export function useAttempt(kata: string, given: PageAttempt | null, draft: Edito
   };
 
   /** Resolves to whether it ended. The caller must save pending changes first. */
-  const end = async (as: EndAs): Promise<boolean> => {
+  const end = async (as: EndAs, despite?: Obstacle): Promise<boolean> => {
     if (attempt === null || ending !== null) return false;
     setEnding(as);
     setRefusal(null);
     const answer = await actions
-      .end({ attempt: attempt.id, as })
+      .end({ attempt: attempt.id, as, ...(despite && { despite }) })
       .catch(() => ({ kind: 'refused', message: unreachable }));
     setEnding(null);
     if (answer.kind === 'refused') {

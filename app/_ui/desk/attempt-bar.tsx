@@ -1,6 +1,6 @@
 'use client';
 /** The top bar of a desk for attempts: breadcrumbs, save status, time left and the desk's own buttons. */
-import { ChevronRight } from 'lucide-react';
+import { ChevronLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { attemptName } from '../attempt/mode-words.ts';
 import type { PageAttempt } from '../attempt/page-attempt.ts';
@@ -23,7 +23,7 @@ export interface ActiveAttempt {
 
 interface AttemptBarProps {
   title: string;
-  /** The title's link, if the desk is below the kata's own page. */
+  /** Makes the title a link back to the kata's page, where another attempt can start. */
   href?: string;
   active: ActiveAttempt;
   /** Shown in wide windows only. The desk's footer replaces them in small ones. */
@@ -32,27 +32,18 @@ interface AttemptBarProps {
 
 export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
   const name = attemptName(active.attempt);
-  // An exam closes the pages that the bar would lead to.
-  const leadsOut = active.attempt.exam?.isTrial ?? true;
   return (
     <>
       <header className="topbar attempt-bar">
         <h1 className="sr-only">{`${title}, ${name}`}</h1>
         <Brand compact />
         <nav className="crumbs grow" aria-label="Breadcrumb">
-          {leadsOut && (
-            <>
-              <Link href="/katas" className="max-wide:hidden">
-                Katas
-              </Link>
-              <ChevronRight {...smallIcon} className="flex-none max-wide:hidden" />
-            </>
-          )}
           {href === undefined ? (
             <span aria-current="page">{title}</span>
           ) : (
-            <Link href={href} className="truncate">
-              {title}
+            <Link href={href} className="flex min-w-0 items-center gap-1 py-1.5 font-[550] text-ink">
+              <ChevronLeft {...smallIcon} className="flex-none" />
+              <span className="truncate">{title}</span>
             </Link>
           )}
           <span className="tag max-wide:hidden">{name}</span>

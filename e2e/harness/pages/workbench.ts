@@ -18,7 +18,7 @@ export class Workbench {
 
   constructor(page: Page) {
     this.page = page;
-    this.prompt = page.getByRole('region', { name: 'Prompt', exact: true });
+    this.prompt = page.getByRole('region', { name: 'Task', exact: true });
     this.editor = page.getByRole('region', { name: 'Editor', exact: true });
     this.verdict = page.getByRole('region', { name: 'Verdict', exact: true });
   }
@@ -44,7 +44,9 @@ export class Workbench {
   async ask(mode: Mode, form: Locator = this.start): Promise<void> {
     const names = { practice: /^Practice/, timed: /^Timed/, 'from-memory': /^From memory/ };
     await form.getByRole('radio', { name: names[mode] }).check();
-    await form.getByRole('button', { name: /^Start (practice( \(no points\))?|the \d+-minute clock)$/ }).click();
+    await form
+      .getByRole('button', { name: /^(Start|Continue) (practice( \(no points\))?|the \d+-minute clock)$/ })
+      .click();
   }
 
   private async press(mode: Mode): Promise<void> {
@@ -104,10 +106,19 @@ export class Workbench {
     await this.expectCaret(lines.length, lines.at(-1)!.length + 1);
   }
 
-  /** Ends an attempt that has no pass. */
+  /** Leaves practice open, and goes to the kata's page, where `begin` continues it or starts a clock. */
+  async toAbout(): Promise<void> {
+    await this.page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').click();
+    await this.start.waitFor();
+  }
+
+  /** Ends a timed attempt that has no pass. */
   async end(): Promise<void> {
-    await this.page.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
-    await this.page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
+    await this.page.getByRole('banner').getByRole('button', { name: 'End', exact: true }).click();
+    await this.page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^(Submit and end|End anyway)$/ })
+      .click();
     await expect(this.start).toContainText('You ended the attempt');
   }
 

@@ -1,12 +1,10 @@
 'use client';
-/** The workbench's dialogs: ending an attempt, starting the next, and choosing between two drafts. */
-import { isInPart, openPointsOf } from '#app/(learn)/_course/at-stake.ts';
-import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
+/** The workbench's dialogs: ending an attempt, and choosing between two drafts. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
-import type { Stake } from '#server/assignment/stake.ts';
 import { EndDialog, endings } from '#ui/attempt/end-dialog.tsx';
-import { StartDialog } from '#ui/attempt/start/start-dialog.tsx';
+import { Button } from '#ui/controls/button.tsx';
+import { isSaved } from '#ui/draft/draft-sync.ts';
 import { DivergedDialog } from './editor/diverged-dialog.tsx';
 import { argumentOf } from './editor/use-solution.ts';
 import { needlessArgument } from './exam/exam-pass.tsx';
@@ -15,45 +13,26 @@ import type { WorkbenchState } from './use-workbench.ts';
 
 interface DialogProps {
   kata: Kata;
-  stakes: readonly Stake[];
   workbench: WorkbenchState;
   ending: Ending;
   /** Shows the argument's editor. */
   onArgue(): void;
 }
 
-export function AttemptDialogs({ extraMinutes, ...props }: DialogProps & { extraMinutes: number }) {
-  const { kata, stakes, workbench, ending } = props;
-  const limitMinutes = kata.limitMinutes + extraMinutes;
+export function AttemptDialogs(props: DialogProps) {
+  const { workbench, ending } = props;
   const { controls, solution, passed } = workbench;
   const { draft } = solution;
   if (draft.sync.kind === 'diverged')
     return <DivergedDialog theirs={draft.sync.theirs} draft={draft} pasteOff={solution.pasteOff} />;
   if (controls.phase === null) return null;
   if (controls.attempt?.exam) return ending.asking !== null && !workbench.examIsOver && <FinishExamDialog {...props} />;
-  // A pass that arrives while one of the first two is open closes it.
-  const mayLeave = controls.phase === 'open' && !passed;
   switch (ending.asking) {
     case 'end':
-      return mayLeave && <SubmitDialog {...props} />;
-    case 'give-up':
-      return mayLeave && <GiveUpDialog {...props} />;
+      // A pass that arrives meanwhile closes it.
+      return controls.phase === 'open' && !passed && <EndAttemptDialog {...props} />;
     case 'finish':
       return controls.phase !== 'over' && <FinishDialog {...props} />;
-    case 'start':
-      return (
-        <StartDialog
-          kata={kata}
-          phase={controls.phase}
-          limitMinutes={limitMinutes}
-          points={openPointsOf(stakes)}
-          clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} serverMs={controls.clock?.now()} />}
-          starting={ending.starting}
-          refusal={controls.refusal}
-          onStart={(mode) => void ending.start(mode)}
-          onClose={ending.close}
-        />
-      );
     case null:
       return null;
   }
@@ -65,83 +44,90 @@ const stateOf = ({ workbench, ending }: DialogProps) => ({
   onClose: ending.close,
 });
 
-const isPractice = ({ controls }: WorkbenchState): boolean => controls.attempt?.mode === 'practice';
-
-function SubmitDialog(props: DialogProps) {
-  const { kata, workbench, ending } = props;
+function EndAttemptDialog(props: DialogProps) {
+  const { kata, workbench, ending, onArgue } = props;
+  const { solution, jobs } = workbench;
+  const { sync } = solution.draft;
+  const isUntouched = sync.known.revision === 0 && isSaved(sync) && !jobs.submission.followed;
+  const argues = kata.prose === 'argument' && !isUntouched;
+  const warning = argues && argumentWarning(workbench);
   return (
     <EndDialog
       question="End this attempt?"
-      labels={endings.submit}
+      labels={warning || isUntouched ? endings.anyway : endings.submit}
       expected={false}
-      onConfirm={() => void ending.end('handed-in')}
+      back={warning ? { label: 'Write the argument', onClick: onArgue } : undefined}
+      wayOut={<WayOut {...props} />}
+      onConfirm={() => void ending.end(warning ? 'argument' : undefined)}
       {...stateOf(props)}
     >
-      <p>This attempt has no passing submission yet. {kata.prose === 'argument' && argumentWords(workbench)}</p>
+      <p>
+        {isUntouched
+          ? 'You haven’t written anything yet, so there’s nothing to submit.'
+          : `This submits your latest code${argues && !warning ? ' and your argument' : ''}.`}{' '}
+        {jobs.isSubmitting && 'You needn’t wait for the judge: a pass keeps the time at which you submitted it.'}
+      </p>
+      {warning && <p className="note note-ochre">{warning}</p>}
       <p className="text-ink-2">
-        Ending it {!isPractice(workbench) && 'stops the clock and '}sends your current code to the judge, unless it’s
-        already been judged. This can’t be undone.
+        The clock stops for good. You can then carry on in practice, or start over with a new clock.
       </p>
     </EndDialog>
   );
 }
 
-function GiveUpDialog(props: DialogProps) {
-  const { ending } = props;
+/** Says why Finish did not finish: the argument isn't ready, or the request failed. */
+function FinishDialog(props: DialogProps) {
+  const { workbench, ending, onArgue } = props;
+  const shared = { ...stateOf(props), wayOut: <WayOut {...props} /> };
+  if (workbench.finished)
+    return (
+      <EndDialog
+        question="Couldn’t finish"
+        labels={endings.finish}
+        expected
+        onConfirm={() => void ending.finish()}
+        {...shared}
+      >
+        <p>Your pass is safe.</p>
+      </EndDialog>
+    );
   return (
     <EndDialog
-      question="Give up this attempt?"
-      labels={endings.giveUp}
+      question="Your argument isn’t ready"
+      labels={{ ...endings.finish, act: 'Finish anyway' }}
       expected={false}
-      onConfirm={() => void ending.end('abandoned')}
-      {...stateOf(props)}
+      back={{ label: 'Write the argument', onClick: onArgue }}
+      onConfirm={() => void ending.end('argument')}
+      {...shared}
     >
-      <p>{giveUpWords(props)} </p>
-      <p className="text-ink-2">Your drafts and submissions stay in your history. This can’t be undone.</p>
+      <p>{argumentWarning(workbench)}</p>
+      <p className="text-ink-2">You keep your pass and your text either way.</p>
     </EndDialog>
   );
 }
 
-function giveUpWords({ kata, stakes, workbench }: DialogProps): string {
-  const { mode } = workbench.controls.attempt!;
-  if (mode === 'practice') return 'The attempt ends, and nothing more is submitted.';
-  const outcome =
-    openPointsOf(stakes) === 'shares' && !isInPart(kata, mode)
-      ? 'The attempt ends, and nothing more is submitted. You keep any points that its stages have earned.'
-      : 'The attempt ends and doesn’t count, and nothing more is submitted.';
-  return `${outcome} Another timed attempt starts from scratch.`;
-}
-
-/** Says why Finish did not finish: the argument isn't ready, or the request failed. */
-function FinishDialog(props: DialogProps) {
-  const { workbench, ending, onArgue } = props;
-  const shared = { ...stateOf(props), expected: true };
-  if (workbench.finished)
-    return (
-      <EndDialog question="Couldn’t finish" labels={endings.finish} onConfirm={() => void ending.finish()} {...shared}>
-        <p>Your pass is safe.</p>
-      </EndDialog>
-    );
-  if (isPractice(workbench))
-    return (
-      <EndDialog
-        question="Finish without an argument?"
-        labels={endings.finish}
-        onConfirm={() => void ending.end('abandoned')}
-        {...shared}
-      >
-        <p>{argumentWords(workbench)} It won’t be submitted, but your pass and your drafts are kept.</p>
-      </EndDialog>
-    );
+/** Work that can't be saved or submitted must not trap its author in the attempt. */
+function WayOut({ workbench, ending }: DialogProps) {
+  if (!ending.failed) return null;
+  const { sync, inBrowser } = workbench.solution.draft;
   return (
-    <EndDialog
-      question="Your pass needs its argument"
-      labels={{ ...endings.finish, act: 'Write the argument' }}
-      onConfirm={onArgue}
-      {...shared}
-    >
-      <p>{argumentWords(workbench)}</p>
-    </EndDialog>
+    <div className="mt-4 border-t border-line pt-3">
+      <p className="text-13 text-ink-2">
+        Or end with the last saved version that can be submitted, if there is one.{' '}
+        {isSaved(sync)
+          ? 'The rest stays in your history.'
+          : inBrowser
+            ? 'Your later changes stay in this browser.'
+            : 'Copy your code first, because this browser can’t keep your later changes.'}
+      </p>
+      <Button
+        className="mt-2"
+        aria-disabled={ending.busy}
+        onClick={ending.busy ? undefined : () => void ending.end('anything')}
+      >
+        End with the saved version
+      </Button>
+    </div>
   );
 }
 
@@ -153,7 +139,7 @@ function FinishExamDialog(props: DialogProps) {
       question="Finish the exam?"
       labels={endings.finishExam}
       expected={passed}
-      onConfirm={() => void ending.end('handed-in')}
+      onConfirm={() => void ending.end()}
       {...stateOf(props)}
     >
       <p>
@@ -169,10 +155,12 @@ function FinishExamDialog(props: DialogProps) {
   );
 }
 
-function argumentWords(workbench: WorkbenchState): string {
-  const { kind, message } = checkArgument({ argument: argumentOf(workbench.solution.prose) });
-  if (kind === 'ready') return 'Your argument will be submitted too.';
-  if (kind === 'too-long') return message;
-  const cost = isPractice(workbench) ? '' : ' Without it, a pass doesn’t count and you’ll have to repeat the kata.';
-  return `Your argument has ${message}.${cost}`;
+/** Null if the argument is ready. */
+function argumentWarning({ solution, controls }: WorkbenchState): string | null {
+  const { kind, message } = checkArgument({ argument: argumentOf(solution.prose) });
+  if (kind === 'ready') return null;
+  if (kind === 'too-long') return `${message} The rest won’t be submitted.`;
+  const short = `Your argument has ${message}, so it won’t be submitted.`;
+  if (controls.attempt?.mode === 'practice') return short;
+  return `${short} The standard needs a pass and an argument from the same attempt, and you can’t add one later.`;
 }

@@ -1,8 +1,9 @@
 'use client';
-/** Run, Submit and the ways to end: in the top bar of a wide window, and in the footer of a small one. */
+/** Run, Submit and the way to end: in the top bar of a wide window, and in the footer of a small one. */
 import { Play } from 'lucide-react';
 import { endings } from '#ui/attempt/end-dialog.tsx';
-import { Button } from '#ui/controls/button.tsx';
+import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { Commands } from './use-commands.ts';
 import type { Ending } from './use-ending.ts';
@@ -29,12 +30,7 @@ export function BarButtons({ workbench, commands, ending }: ButtonsProps) {
       >
         Submit <kbd translate="no">Ctrl ↵</kbd>
       </Button>
-      {workbench.controls.attempt?.mode === 'practice' && (
-        <Button look="ghost" onClick={() => ending.ask('start')}>
-          Start the clock
-        </Button>
-      )}
-      <EndButtons workbench={workbench} ending={ending} endLabel="End attempt" />
+      <EndButton workbench={workbench} ending={ending} />
     </>
   );
 }
@@ -49,12 +45,12 @@ export function ActionBar({ workbench, commands, ending }: ButtonsProps) {
       <Button look={workbench.passed ? 'plain' : 'primary'} disabled={!commands.canSubmit} onClick={commands.submit}>
         Submit
       </Button>
-      <EndButtons workbench={workbench} ending={ending} endLabel="End" />
+      <EndButton workbench={workbench} ending={ending} />
     </footer>
   );
 }
 
-function EndButtons({ workbench, ending, endLabel }: Omit<ButtonsProps, 'commands'> & { endLabel: string }) {
+function EndButton({ workbench, ending }: Omit<ButtonsProps, 'commands'>) {
   if (workbench.controls.attempt?.exam)
     return (
       <Button
@@ -71,20 +67,16 @@ function EndButtons({ workbench, ending, endLabel }: Omit<ButtonsProps, 'command
         {ending.busy ? endings.finish.underWay : endings.finish.act}
       </Button>
     );
-  if (workbench.controls.phase !== 'open')
+  if (workbench.controls.attempt?.mode === 'practice') return null;
+  if (workbench.aboutHref)
     return (
-      <Button look="ghost" onClick={() => ending.ask('start')}>
+      <Link className={buttonClass({ look: 'ghost' })} href={workbench.aboutHref}>
         Start again
-      </Button>
+      </Link>
     );
   return (
-    <>
-      <Button look="ghost" onClick={() => ending.ask('end')}>
-        {endLabel}
-      </Button>
-      <Button look="ghost" onClick={() => ending.ask('give-up')}>
-        Give up
-      </Button>
-    </>
+    <Button look="ghost" onClick={() => ending.ask('end')}>
+      End
+    </Button>
   );
 }

@@ -1,6 +1,6 @@
 'use client';
 /** The workbench's state: the attempt, the solution in its editor, and the jobs sent to the judge. */
-import { useState, type RefObject } from 'react';
+import { useEffect, useRef, useState, type RefObject } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { checkArgument } from '#content/prose/argument.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
@@ -9,7 +9,7 @@ import { isFromMemory, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { useAttempt } from '#ui/attempt/use-attempt.ts';
 import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
 import { useDraft, type EditorDraft } from '#ui/draft/use-draft.ts';
-import { useSolution, argumentOf } from './editor/use-solution.ts';
+import { useSolution, argumentOf, type Solution } from './editor/use-solution.ts';
 import { useTimeUp } from './exam/use-time-up.ts';
 import { useRemarks } from './jobs/use-followed-submission.ts';
 import { useJobs } from './jobs/use-jobs.ts';
@@ -40,12 +40,14 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
   const cameLate = useCameLate(given, draft);
   const [wantsOvertime, setWantsOvertime] = useState(asked.overtime);
   // An exam's page carries too little for a start page, so its desk stays until the server sends the result.
-  const isWorking = attempt !== null && (inExam || (phase !== 'over' && (!cameLate || wantsOvertime)));
+  const isWorking = attempt !== null && !props.about && (inExam || (phase !== 'over' && (!cameLate || wantsOvertime)));
   const focusWork = () => (isWorking ? solution.editor?.focus() : focusMain());
   useArrivalFocus(arrivals, solution.ready || !isWorking, focusWork);
   useEndFocus(isWorking);
+  useReturnFocus(isWorking, solution);
   const hintNotes = useHintNotes(account, attempt, actions.openHint);
   const row = props.attempts.find(({ id }) => id === attempt?.id) ?? null;
+  const underClock = inExam || (phase === 'open' && attempt?.mode !== 'practice');
   const passed = row?.passed != null;
   return {
     texts,
@@ -58,6 +60,9 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
     /** The attempt's row in the history. */
     row,
     passed,
+    underClock,
+    /** The kata's page, which starts another attempt. A running clock must end first. */
+    aboutHref: underClock ? undefined : `/katas/${kata.slug}?about`,
     timeUp,
     /** The desk still shows the exam, but takes no more work. */
     examIsOver,
@@ -80,6 +85,18 @@ function useCameLate(given: PageAttempt | null, { told }: EditorDraft): boolean 
     if (told?.beforeTyping && told.news.state.kind === 'ended' && !shownEnded) setCameLate(true);
   }
   return cameLate;
+}
+
+/** Focuses the editor when the learner returns to the same attempt from the kata's page. */
+function useReturnFocus(isWorking: boolean, { ready, editor }: Solution): void {
+  const wasAway = useRef(false);
+  useEffect(() => {
+    if (!isWorking) wasAway.current = true;
+    else if (ready && wasAway.current) {
+      wasAway.current = false;
+      if (document.activeElement === document.body) editor?.focus();
+    }
+  }, [isWorking, ready, editor]);
 }
 
 export type WorkbenchState = ReturnType<typeof useWorkbench>;

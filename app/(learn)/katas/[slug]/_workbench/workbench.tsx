@@ -56,7 +56,7 @@ export function Workbench(props: WorkbenchProps) {
 }
 
 function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefObject<number> }) {
-  const { kata, extraMinutes } = page;
+  const { kata } = page;
   const front = useFront<PaneName>('code');
   const side = useSidePane(front.pane);
   const workbench = useWorkbench(page, arrivals);
@@ -101,7 +101,12 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
           <Desk
             head={
               <>
-                <AttemptBar title={kata.title} active={active} buttons={<BarButtons {...buttons} />} />
+                <AttemptBar
+                  title={kata.title}
+                  href={workbench.aboutHref}
+                  active={active}
+                  buttons={<BarButtons {...buttons} />}
+                />
                 {active.attempt.exam ? (
                   <ExamBar stake={page.stakes[0]} trial={page.trial} timeUp={workbench.timeUp} />
                 ) : (
@@ -133,14 +138,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       {page.terms.turn && <TurnPage {...page.terms.turn} save={active?.draft.flush} />}
       <WatchDue mark={page.dueMark} save={active?.draft.flush} />
       {help.dialog}
-      <AttemptDialogs
-        kata={kata}
-        stakes={page.stakes}
-        extraMinutes={extraMinutes}
-        workbench={workbench}
-        ending={ending}
-        onArgue={argue}
-      />
+      <AttemptDialogs kata={kata} workbench={workbench} ending={ending} onArgue={argue} />
     </InAttempt>
   );
 }
@@ -150,7 +148,7 @@ function tabsOf({ jobs }: WorkbenchState): PaneTab<PaneName>[] {
   const outcome = state?.kind === 'done' ? shownOutcome(state.verdict) : state?.kind;
   const headway = state?.kind === 'done' ? headwayOf(state.verdict) : null;
   return [
-    { name: 'prompt', label: 'Prompt' },
+    { name: 'prompt', label: 'Task' },
     { name: 'code', label: 'Code' },
     {
       name: 'verdict',

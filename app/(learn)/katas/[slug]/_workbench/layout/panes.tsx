@@ -69,7 +69,7 @@ export function Panes({ layout, dock, front, side, ...panes }: PanesProps) {
       <Cell id="pane-prompt" className={name('prompt')} column={0} row={0} rowSpan={beside ? 1 : 2}>
         {panes.prompt}
       </Cell>
-      <Gridline className="pane-handle" type="column" column={1} aria-label="Prompt width" />
+      <Gridline className="pane-handle" type="column" column={1} aria-label="Task width" />
       <Cell id="pane-code" className={name('code')} column={1} row={0}>
         {panes.code}
       </Cell>
