@@ -82,15 +82,15 @@ interface Listing {
   /** The last submission of the previous page. */
   before?: Pick<SubmissionRow, 'createdAt' | 'id'>;
   limit: number;
-  /** An instructor's trial of an exam hides their earlier work there, but on no other page. */
+  /** A running clock keeps the kata's earlier work off the workbench, although History may show it. */
   forWorkbench?: boolean;
 }
 
 type ListedRow = Omit<SubmissionRow, 'shown' | 'summary'> & Gist;
 
-const isBeforeTrial = Prisma.sql`exists (
-  select from "Attempt" as trial where trial."accountId" = "Submission"."accountId" and trial.kata = "Submission".kata
-    and trial."endedAt" is null and trial."examCohortId" is not null and trial.id <> "attemptId")`;
+const isBeforeClock = Prisma.sql`exists (
+  select from "Attempt" as running where running."accountId" = "Submission"."accountId" and running.kata = "Submission".kata
+    and running."endedAt" is null and running.mode <> 'practice' and running.id <> "attemptId")`;
 
 /**
  * Up to `limit` submissions by this actor, or those of an `owner` that they may see. Newest first, optionally of one
@@ -118,7 +118,7 @@ export async function listSubmissions(
         and (${kata ?? null}::text is null or kata = ${kata ?? null}::text)
         and (${attempt ?? null}::uuid is null or "attemptId" = ${attempt ?? null}::uuid)
         ${before ? Prisma.sql`and ("createdAt", id) < (${before.createdAt}::timestamptz, ${before.id}::uuid)` : Prisma.empty}
-        and ${unhidden} ${forWorkbench ? Prisma.sql`and not ${isBeforeTrial}` : Prisma.empty}
+        and ${unhidden} ${forWorkbench ? Prisma.sql`and not ${isBeforeClock}` : Prisma.empty}
       order by "createdAt" desc, id desc
       limit ${limit}) as listed
     left join lateral jsonb_to_record(verdict) as v(

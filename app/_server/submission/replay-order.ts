@@ -7,16 +7,22 @@ import { listHidings } from '../visibility/hiding.ts';
 import { maySeeOldWork } from '../visibility/policy.ts';
 
 /**
- * Null unless the submission is the actor's own, belongs to `kata`, is not hidden by an attempt from memory, and has
- * that counterexample.
+ * Null unless the submission is the actor's own, belongs to `kata`, is neither hidden nor older than a running
+ * clock, and has that counterexample.
  */
 export async function selectOptionalReplayOrder(
   actor: Actor,
   kata: string,
   { submission, rule }: ReplayChoice,
 ): Promise<ReplayOrder | null> {
+  const laterClock = {
+    kata,
+    endedAt: null,
+    mode: { not: 'practice' },
+    submissions: { none: { id: submission } },
+  } as const;
   const row = await database().submission.findUnique({
-    where: { id: submission, accountId: actor.id, kata },
+    where: { id: submission, accountId: actor.id, kata, account: { attempts: { none: laterClock } } },
     select: { attemptId: true, verdict: true },
   });
   if (row === null) return null;

@@ -63,7 +63,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
 
   const { texts, answer, ...context } = attempt?.exam
     ? await selectExamContext(actor, kata, attempt, query.submission)
-    : await selectContext(actor, kata, query.submission);
+    : await selectContext(actor, kata, attempt, query.submission);
   const { terms, attempts } = context;
   if (answer.kind === 'unknown') notFound();
   const asked = readAsked(query, terms.offered);

@@ -17,7 +17,7 @@ interface Wanted {
 
 export function useHelp(
   { kata, canAsk }: WorkbenchProps,
-  { jobs, controls }: WorkbenchState,
+  { jobs, controls, underClock }: WorkbenchState,
   { executions }: Commands,
 ): Record<'button' | 'unread' | 'dialog', ReactNode> {
   const [wanted, want] = useState<Wanted | null>(null);
@@ -28,8 +28,12 @@ export function useHelp(
     executions?.view(name, step);
   };
 
+  // A comment on earlier code leads to that code, so it waits until the clock stops.
+  const unread = controls.unread.filter(
+    (one) => !underClock || one.kata !== kata.slug || jobs.submissions.some(({ id }) => id === one.submission),
+  );
   // A comment on this kata opens over the workbench. Its link first shows the submission, if that is an earlier one.
-  const newest = controls.unread[0];
+  const newest = unread[0];
   const link = newest?.kata === kata.slug && {
     href: `/katas/${kata.slug}?submission=${newest.submission}`,
     scroll: false,
@@ -43,7 +47,7 @@ export function useHelp(
     button: canAsk && followed && (
       <AskButton side="learner" onClick={() => want({ submission: followed.subject.id, place: null })} />
     ),
-    unread: <UnreadBar unread={controls.unread} link={link || undefined} />,
+    unread: <UnreadBar unread={unread} link={link || undefined} />,
     dialog: wanted && followed?.subject.id === wanted.submission && (
       <HelpDialog followed={followed} place={wanted.place} onView={executions ? view : undefined} onClose={close} />
     ),

@@ -24,10 +24,15 @@ interface Context extends Pick<
 }
 
 /** `named` is the submission in the URL. */
-export async function selectContext(actor: Actor, kata: Kata, named: string | string[] | undefined): Promise<Context> {
+export async function selectContext(
+  actor: Actor,
+  kata: Kata,
+  attempt: AttemptDetail | null,
+  named: string | string[] | undefined,
+): Promise<Context> {
   const [texts, answer, attempts, extraMinutes, terms] = await Promise.all([
     selectKataTexts(actor, kata.slug),
-    selectShown(actor, kata.slug, named),
+    selectShown(actor, kata.slug, attempt, named),
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
     selectExtraMinutes(actor, kata),
     selectStartTerms(actor, kata),

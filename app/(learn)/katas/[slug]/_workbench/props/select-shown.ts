@@ -1,6 +1,7 @@
 /** Selects the submission that the workbench shows: the one in the URL, or else the newest. Server only. */
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { listedMax } from '#contract/job/submit.ts';
+import type { AttemptDetail } from '#server/attempt/queries.ts';
 import type { Actor } from '#server/session/session.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/submission/queries.ts';
 import type { Followed } from '#ui/job/job.ts';
@@ -14,13 +15,21 @@ export type Shown =
    */
   | { kind: 'unknown' };
 
-export async function selectShown(actor: Actor, kata: string, named: string | string[] | undefined): Promise<Shown> {
+/** `attempt` is the one that accepts work. While its clock runs, the workbench offers no earlier code. */
+export async function selectShown(
+  actor: Actor,
+  kata: string,
+  attempt: AttemptDetail | null,
+  named: string | string[] | undefined,
+): Promise<Shown> {
+  if (attempt && attempt.mode !== 'practice' && attempt.state.kind !== 'ended')
+    return selectShownIn(actor, attempt, named);
   if (Array.isArray(named)) return { kind: 'unknown' };
   const submissions = await listSubmissions(actor, { kata, limit: listedMax });
   return showAmong(actor, kata, submissions, named);
 }
 
-/** Keeps to one attempt. It ignores any other name, so that an old address never keeps a learner from their exam. */
+/** Keeps to one attempt. It ignores any other name, so that an old address never keeps a learner from their work. */
 export async function selectShownIn(
   actor: Actor,
   attempt: { id: string; kata: string },
