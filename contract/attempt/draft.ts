@@ -12,7 +12,7 @@ import { ends } from './attempt.ts';
  */
 export const draftLimitBytes = 256 * 1024;
 
-export const draftTooLarge = `This draft is over the ${draftLimitBytes / 1024} KiB limit. It’s kept only in this browser until you shorten it.`;
+export const draftTooLarge = `Your work is over the ${draftLimitBytes / 1024} KiB limit. It’s kept only in this browser until you shorten it.`;
 
 /**
  * The prose that a kata wants beside its code or instead of it: a flat object in the kata's own shape. Fields are

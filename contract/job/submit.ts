@@ -32,7 +32,7 @@ const submissionRowSchema = z.object({
   headline: z.string().nullable(),
   /** What pages call the outcome. */
   shown: z.custom<ShownOutcome>((kind) => typeof kind === 'string').nullable(),
-  /** "2 of 5 stages hold", which pages show in place of "Failed". */
+  /** "2 of 5 stages passed", which pages show in place of "Failed". */
   headway: z.string().nullish(),
   /**
    * What the verdict opens with, if those are our words: a headline, the stages that are not started, or the part

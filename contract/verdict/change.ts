@@ -32,9 +32,9 @@ export type Change = z.infer<typeof changeSchema>;
 export const changeWords: Record<Change['kind'], { label: string; isGood: boolean }> = {
   fixed: { label: 'Fixed', isGood: true },
   unseen: { label: 'No longer seen', isGood: true },
-  gained: { label: 'Now holds', isGood: true },
-  lost: { label: 'No longer holds', isGood: false },
-  uncovered: { label: 'Held last time, in fewer schedules', isGood: false },
+  gained: { label: 'Now passes', isGood: true },
+  lost: { label: 'No longer passes', isGood: false },
+  uncovered: { label: 'Passed last time, in fewer executions', isGood: false },
 };
 
 /** Empty if another suite judged the earlier code, because the difference may then be ours. */

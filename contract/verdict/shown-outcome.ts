@@ -23,12 +23,12 @@ interface Staged {
 
 export const stagesOf = ({ stages }: Staged): readonly StageResult[] => stages ?? [];
 
-/** "2 of 5 stages hold", which people read in place of "Failed". Null for any other result, or if none holds. */
+/** "2 of 5 stages passed", which people read in place of "Failed". Null for any other result, or if none holds. */
 export function headwayOf(result: Staged): string | null {
   const stages = stagesOf(result);
   const held = stages.filter(({ outcome }) => outcome === 'held').length;
   if (result.kind !== 'failed' || result.unfinished || held === 0 || held === stages.length) return null;
-  return `${held} of ${stages.length} stages ${held === 1 ? 'holds' : 'hold'}`;
+  return `${held} of ${stages.length} stages passed`;
 }
 
 /** Only the first broken stage shows as broken. The later ones are simply still to come. */
@@ -40,7 +40,7 @@ export function shownStages(stages: readonly StageResult[]): StageResult[] {
 }
 
 export const stageWords: Record<StageResult['outcome'], string> = {
-  held: 'held',
+  held: 'passed',
   broken: 'broken',
   started: 'started',
   'not-reached': 'to come',

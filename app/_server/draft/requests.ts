@@ -57,9 +57,9 @@ export async function answerDraftSave(
   address: DraftAddress,
   request: Request,
 ): Promise<Response> {
-  if (!isSameOrigin(request)) return refuse(403, 'Drafts can only be saved from this site.');
+  if (!isSameOrigin(request)) return refuse(403, 'Work can only be saved from this site.');
   if (!request.headers.get('content-type')?.startsWith('application/json'))
-    return refuse(415, 'Drafts must be sent as JSON.');
+    return refuse(415, 'Work must be sent as JSON.');
   try {
     const outcome = session && (await save(session, address, parseJson(await request.text())));
     if (session === null || outcome === null)
@@ -68,7 +68,7 @@ export async function answerDraftSave(
   } catch (error) {
     // Any error here is our fault, and a repeated save counts once. The page keeps the draft and retries.
     console.error(`drafts: ${error instanceof Error ? error.message : String(error)}`);
-    return refuse(503, 'Couldn’t save the draft. Retrying automatically.', {
+    return refuse(503, 'Couldn’t save your work. Retrying automatically.', {
       'Retry-After': '2',
     });
   }

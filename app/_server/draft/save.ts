@@ -78,7 +78,7 @@ export async function saveDraft(
 async function unlessHidden(actor: Actor, outcome: SaveOutcome): Promise<SaveOutcome> {
   if (outcome.kind !== 'diverged' || outcome.attempt === null) return outcome;
   return (await sightOfAttempt(actor, outcome.attempt)).kind === 'hidden'
-    ? refused('hidden', 'This draft was changed elsewhere, and is hidden for now. Your text is kept in this browser.')
+    ? refused('hidden', 'Your work was changed elsewhere, and is hidden for now. Your text is kept in this browser.')
     : outcome;
 }
 

@@ -86,7 +86,7 @@ async function lockExam(transaction: Transaction, actor: Actor, kata: Kata, job:
   const refusal = seatRefusal(actor, attempt);
   if (refusal !== null) return refusal;
   if (!inTime(attempt, job.createdAt) || !arrivedDuring(attempt, job.createdAt))
-    return refused('Your exam has ended, so it takes no more code. The work that you saved in time counts.');
+    return refused('Your exam has ended, so it takes no more code. The work that you saved in time stands.');
   const decision = mayUseLanguage(await readLanguages(transaction, attempt, kata), job.language);
   return decision.kind === 'denied' ? refused(decision.message) : { kind: 'open', attempt };
 }

@@ -6,7 +6,7 @@ import type { Actor } from '../session/actor.ts';
 
 /** Taking over runs the code in the actor's browser, so only its author may do it. */
 export const mayTakeOver = (actor: Actor, { owner }: { owner: string }): Decision =>
-  owner === actor.id ? allowed : denied('Only the code’s author can take over.');
+  owner === actor.id ? allowed : denied('Only the code’s author can play from here.');
 
 /** Denies a kata that is not released yet, and a language that the kata does not offer. */
 export function maySubmit(kata: Kata, language: Language): Decision {

@@ -100,7 +100,7 @@ const announcedMs = [10, 5, 1].map((minutes) => minutes * 60_000);
  */
 export function announcement(before: Countdown | null, now: Countdown, drafted: boolean): string | null {
   if (before?.kind !== 'left') return null;
-  if (now.kind === 'over') return `Time is up.${drafted ? ' Your last draft is being submitted.' : ''}`;
+  if (now.kind === 'over') return `Time is up.${drafted ? ' Your saved work is being submitted.' : ''}`;
   const passed = announcedMs.filter((ms) => now.leftMs <= ms && ms < before.leftMs).at(-1);
   return passed === undefined ? null : `${spokenText(passed)} left.`;
 }

@@ -55,7 +55,7 @@ const leftWords = (leftMs: number, { wholeMs }: Timing): string =>
 function overWords({ exam, state }: PageAttempt, drafted: boolean): string {
   if (exam) return 'time is up';
   if (!drafted) return 'overtime';
-  return state.kind === 'ended' ? 'overtime, last draft submitted' : 'submitting last draft';
+  return state.kind === 'ended' ? 'overtime, saved work submitted' : 'submitting saved work';
 }
 
 /** Spans the whole bar and empties towards the left. */

@@ -224,11 +224,11 @@ export function createDraftStore(owner: CopyOwner, rendered: SavedWork, ports: D
       const answer = await ports.sendDraft(address, { ...sent, base: base.revision });
       if (answer.kind === 'diverged') {
         dispatch(answer);
-        return 'This draft was changed again elsewhere. Compare with the latest version.';
+        return 'Your work was changed again elsewhere. Compare with the latest version.';
       }
       if (answer.kind === 'too-large') return answer.message;
       if (answer.kind === 'failed' && answer.trouble.kind === 'refused') return answer.trouble.message;
-      if (answer.kind !== 'saved') return 'Couldn’t reach the server. Both drafts are safe. Try again.';
+      if (answer.kind !== 'saved') return 'Couldn’t reach the server. Both versions are safe. Try again.';
       base = answer;
     }
     update({ work: { ...state.work, beside: [] } });

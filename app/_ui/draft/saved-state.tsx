@@ -61,7 +61,7 @@ function lookOf({ sync, inBrowser }: DraftState, standalone: StandaloneEnd | und
     case 'offline':
       return notSaved(sync.trouble, standalone);
     case 'diverged':
-      return trouble(GitCompareArrows, 'Changed elsewhere', 'choose a version', 'This draft was changed elsewhere.');
+      return trouble(GitCompareArrows, 'Changed elsewhere', 'choose a version', 'Your work was changed elsewhere.');
     case 'too-large':
       return trouble(TriangleAlert, 'Too large', 'kept in this browser', sync.message);
     case 'ended':

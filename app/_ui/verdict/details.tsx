@@ -37,7 +37,7 @@ export function Details({ verdict, notes, table, further, children }: DetailsPro
         <dl className="verdict-figures">
           {schedules > 0 && (
             <>
-              <Figure name="Schedules">{count(schedules)}</Figure>
+              <Figure name="Executions">{count(schedules)}</Figure>
               <Figure name="Events">{count(events)}</Figure>
               <Rules verdict={verdict} notes={notes} />
             </>
@@ -64,7 +64,7 @@ function Rules({ verdict, notes }: Pick<DetailsProps, 'verdict' | 'notes'>) {
       ? (countRules(verdict, notes, 'broken') ?? brokenAtLeast(verdict))
       : (countRules(verdict, notes, 'held') ?? verdict.invariants);
   return (
-    <Figure name={verdict.kind === 'failed' ? 'Rules broken' : 'Rules held'}>
+    <Figure name={verdict.kind === 'failed' ? 'Rules broken' : 'Rules passed'}>
       {rules} <span className="unit">of {verdict.invariants}</span>
     </Figure>
   );
@@ -90,7 +90,7 @@ function Coverage({ kata, coverage }: Pick<Verdict, 'kata' | 'coverage'>) {
   if (rows.length === 0) return null;
   return (
     <>
-      <h3 className="quiet-h">What these schedules covered</h3>
+      <h3 className="quiet-h">What these executions covered</h3>
       <dl className="reached">
         {rows.map(([name, times]) => (
           <div key={name}>

@@ -45,7 +45,7 @@ function describe(progress: Progress): { word: string; sentence: string; part: n
         ? { word: 'Judging', sentence: 'Preparing your code.', part: 0 }
         : {
             word: 'Judging',
-            sentence: `Explored ${grouped(progress.schedules)} of ${grouped(progress.of)} schedules.`,
+            sentence: `Explored ${grouped(progress.schedules)} of ${grouped(progress.of)} executions.`,
             part: Math.min(1, progress.schedules / progress.of),
           };
   }
@@ -53,7 +53,7 @@ function describe(progress: Progress): { word: string; sentence: string; part: n
 
 function placeInLine({ ahead, overBudget, lacks }: Extract<Waiting, { kind: 'queued' }>): string {
   if (lacks)
-    return `No judge for ${languageTraits[lacks].name} is running right now. Your code waits until one is back, and the wait doesn’t count against you.`;
+    return `No judge for ${languageTraits[lacks].name} is running right now. Your code waits until one is back, and the wait costs you nothing.`;
   if (ahead === 0) return 'Next in line.';
   const place = `${grouped(ahead)} ahead in the queue.`;
   if (!overBudget) return place;

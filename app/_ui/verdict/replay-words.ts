@@ -12,7 +12,7 @@ export interface ReplayAnswer {
 
 type Replayed = Extract<RunOutcome, { kind: 'replayed' }>;
 
-const noPass = 'One schedule isn’t a pass: submit to try them all.';
+const noPass = 'One execution isn’t a pass: submit to try them all.';
 
 export function answerOf(report: RunOutcome): ReplayAnswer {
   if (report.kind === 'unplayable')
@@ -53,8 +53,8 @@ export function answerOf(report: RunOutcome): ReplayAnswer {
 }
 
 function whatChanged(rule: Replayed['rule']): string {
-  if (rule === undefined) return 'Your code got through this schedule without an error.';
+  if (rule === undefined) return 'Your code got through this execution without an error.';
   return rule.outcome === 'held'
-    ? `“${rule.title}” held this time.`
+    ? `“${rule.title}” wasn’t broken this time.`
     : `The execution took another course, so “${rule.title}” never came up.`;
 }

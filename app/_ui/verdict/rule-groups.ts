@@ -37,8 +37,8 @@ export function ruleGroups(verdict: Verdict, notes: RuleNotes | undefined): Rule
   };
   const groups = [
     group('broken', 'Broken'),
-    group('not-reached', 'Not reached'),
-    group('held', verdict.kind === 'passed' ? 'Held' : 'Held so far'),
+    group('not-reached', verdict.kind === 'passed' ? 'Not checked' : 'Not checked yet'),
+    group('held', verdict.kind === 'passed' ? 'Passed' : 'Not broken so far'),
   ];
   return groups.filter(({ count }) => count > 0);
 }

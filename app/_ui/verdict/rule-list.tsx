@@ -76,14 +76,14 @@ function remarksOn(verdict: Verdict, groups: readonly RuleGroup[], notes: RuleNo
   const stopped =
     verdict.kind === 'crashed' ? 'The judge stopped at the error' : 'The judge stops early after a failure';
   return [
-    has('not-reached') && 'A rule is not reached if no schedule put it to the test.',
-    has('held') && verdict.kind !== 'passed' && `${stopped}, so a rule that held so far may still break.`,
+    has('not-reached') && 'The judge checks a rule only if an execution puts it to the test.',
+    has('held') && verdict.kind !== 'passed' && `${stopped}, so other rules may still break.`,
     notes?.kind === 'withheld' &&
-      'The full list would give the prompt away, so it’s hidden until your from-memory attempt ends.',
+      'The full list would give the task away, so it’s hidden until your from-memory attempt ends.',
   ].filter((remark) => remark !== false);
 }
 
-const bonusWords: Record<Outcome, string> = { held: 'held', broken: 'missed', 'not-reached': 'not reached' };
+const bonusWords: Record<Outcome, string> = { held: 'passed', broken: 'missed', 'not-reached': 'not checked' };
 
 /** A missed bonus fails nothing, so it isn't vermilion. */
 export function Bonuses({ verdict }: { verdict: Verdict }) {
@@ -92,8 +92,7 @@ export function Bonuses({ verdict }: { verdict: Verdict }) {
       <Sign outcome={outcome} tone={outcome === 'broken' ? 'caution' : undefined} />
       <div className="min-w-0 grow">
         <b className="font-medium">
-          Bonus {bonusWords[outcome]}
-          {outcome === 'held' && verdict.kind !== 'passed' && ' so far'}:
+          Bonus {outcome === 'held' && verdict.kind !== 'passed' ? 'not broken so far' : bonusWords[outcome]}:
         </b>{' '}
         {title === undefined ? <code translate="no">{id}</code> : <WithCode>{title}</WithCode>}
       </div>

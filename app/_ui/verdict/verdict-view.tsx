@@ -154,7 +154,7 @@ function Passed({ verdict, ruleNotes, submission }: BodyProps<'passed'>) {
 
 function Sample({ verdict: { kata, sample, rules }, submission }: Pick<BodyProps<'passed'>, 'verdict' | 'submission'>) {
   // Older verdicts kept whichever schedule came first.
-  const name = rules ? 'A typical schedule' : 'The first schedule';
+  const name = rules ? 'A typical execution' : 'The first execution';
   const trace = useMemo(() => {
     const whole: KataTrace = { ...sample, kata };
     return rules ? wordsOf(whole).outline(whole) : whole;

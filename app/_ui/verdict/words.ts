@@ -62,7 +62,7 @@ function explainEndless(
   limit: number,
 ): string {
   const who = name ? `${visibleText(name)}()` : 'One of your functions';
-  return `${who} never returned in schedule ${count(schedule)} and used all ${count(limit)} ms of CPU time.`;
+  return `${who} never returned in execution ${count(schedule)} and used all ${count(limit)} ms of CPU time.`;
 }
 
 /** The limit on one execution. A longer one is the limit on all of them together, each of which returned. */
@@ -112,7 +112,7 @@ export function summarisePassed(verdict: Extract<Verdict, { kind: 'passed' }>, h
   const { schedules, events, bonus, bonusViolations, part } = verdict;
   const rule = bonus.length + bonusViolations.length > 0 ? 'required rule' : 'rule';
   const covers = part === undefined ? '' : `This pass covers ${partOnly(part)}. `;
-  return `${covers}${counted(held, rule)} held in ${counted(schedules, 'schedule')}, ${counted(events, 'event')}.`;
+  return `${covers}${counted(held, rule)} passed in ${counted(schedules, 'execution')}, ${counted(events, 'event')}.`;
 }
 
 /** The sentences under the heading of an unfinished verdict or run. Code is in backticks. */

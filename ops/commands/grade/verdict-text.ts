@@ -58,9 +58,17 @@ function printedViolations(verdict: Verdict, { replay, all }: TextOptions): read
   return all ? [lead, ...listed.filter((violation) => violation !== lead)] : [lead];
 }
 
+/** Scripts may match this output, so it says that a stage "holds" where pages say that it passed. */
+const changeLabels: Partial<Record<Change['kind'], string>> = {
+  gained: 'Now holds',
+  lost: 'No longer holds',
+  uncovered: 'Held last time, in fewer schedules',
+};
+const stageLabels = { ...stageWords, held: 'held' };
+
 function changeLine({ kind, what }: Change, paint: Paint): string {
   const { label, isGood } = changeWords[kind];
-  return `${paint(isGood ? 'green' : 'red', label)}: ${shown(what)}`;
+  return `${paint(isGood ? 'green' : 'red', changeLabels[kind] ?? label)}: ${shown(what)}`;
 }
 
 const stageSigns = { held: '●', broken: '○', 'not-reached': '◌', started: '◌', 'not-started': '◌' };
@@ -69,15 +77,17 @@ function stageLines(stages: readonly StageResult[], paint: Paint): string[] {
   const width = Math.max(...stages.map(({ title }) => title.length));
   return shownStages(stages).map(({ title, outcome }) => {
     const style = outcome === 'held' ? 'green' : outcome === 'broken' ? 'red' : 'dim';
-    return `  ${paint(style, stageSigns[outcome])} ${title.padEnd(width)}  ${stageWords[outcome]}`;
+    return `  ${paint(style, stageSigns[outcome])} ${title.padEnd(width)}  ${stageLabels[outcome]}`;
   });
 }
 
 function failedHeading(verdict: Verdict, { replay }: TextOptions, paint: Paint): string {
   if (replay) return `${paint('red', '○ Failed')}: this schedule breaks a rule.`;
-  const headway = headwayOf(verdict);
-  if (headway) return `${paint('yellow', '◐ Not passed yet')}: ${headway}.`;
-  return `${paint('red', '○ Failed')}${stagesOf(verdict).length > 1 ? ': no stage holds yet' : ''}.`;
+  const stages = stagesOf(verdict);
+  const held = stages.filter(({ outcome }) => outcome === 'held').length;
+  if (headwayOf(verdict))
+    return `${paint('yellow', '◐ Not passed yet')}: ${held} of ${stages.length} stages ${held === 1 ? 'holds' : 'hold'}.`;
+  return `${paint('red', '○ Failed')}${stages.length > 1 ? ': no stage holds yet' : ''}.`;
 }
 
 /** The heading, then what explains it, apart from violations. */

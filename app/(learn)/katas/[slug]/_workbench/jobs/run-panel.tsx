@@ -51,7 +51,7 @@ export function RunPanel({ run, replay, openers, ...shared }: RunPanelProps) {
         {...shared}
         job={run}
         first="playing"
-        empty="Run plays one small scenario and says what happened. After a failure, it also replays the counterexample. A run isn’t judged or recorded."
+        empty="Run plays one small execution and says what happened. After a failure, it also replays the counterexample. A run isn’t judged or kept."
         render={({ state, subject }, links) =>
           state.kind === 'done' &&
           state.report.kind !== 'replayed' &&

@@ -47,7 +47,7 @@ export function VerdictPane(props: VerdictPaneProps) {
       first="sending"
       linksOf={linksOf}
       onAgain={rest.onSubmitAgain}
-      empty={`Submit your code to test it against ${schedules.toLocaleString('en')} schedules. If it breaks a rule, the shortest counterexample found appears here.`}
+      empty={`Submit sends your code to the judge, a program that tests it in ${schedules.toLocaleString('en')} executions, each with its own order of events. Its verdict appears here. If your code breaks a rule, you get a counterexample: a short execution that shows how.`}
       render={({ state, subject }, links) =>
         state.kind === 'done' && (
           <VerdictView
