@@ -10,7 +10,7 @@ export const modeNames: Record<Mode, string> = { practice: 'Practice', timed: 'T
 export const memoryTask = ({ fromMemory }: Pick<Kata, 'fromMemory'>): string =>
   fromMemory ? `You write ${fromMemory.asks}.` : '';
 
-/** A mode that a start form offers. `line` says what it gives and whether it counts, and backticks mark code. */
+/** A mode that a start form offers. `line` says what it gives and what a pass earns, and backticks mark code. */
 export interface Offer {
   mode: Mode;
   line: string;
@@ -22,30 +22,31 @@ export type OpenPoints = 'none' | 'whole' | 'shares' | 'from-memory' | 'exam';
 type OfferedKata = Pick<Kata, 'fromMemory' | 'required' | 'variantOf'>;
 
 export function codingOffers(kata: OfferedKata, points: OpenPoints): Offer[] {
-  const bare = 'Signatures, but no prompt, hints, earlier work or pasting.';
+  const bare = 'The types and completion, but no task or hints.';
   return [
-    {
-      mode: 'practice',
-      line: `Your latest work or the starter, with prompt and hints. Judged in full, but ${practiceWorth(points)}.`,
-    },
-    { mode: 'timed', line: `Starter code, prompt and hints. ${clockWorth(kata, 'timed', points)}` },
+    { mode: 'practice', line: `With the task and hints. Leave and come back at any time. ${practiceLine(points)}` },
+    { mode: 'timed', line: `A fresh file, with the task and hints. ${clockWorth(kata, 'timed', points)}` },
     { mode: 'from-memory', line: `${memoryTask(kata)} ${bare} ${clockWorth(kata, 'from-memory', points)}`.trim() },
   ];
 }
 
-export const practiceWorth = (points: OpenPoints): string => (points === 'none' ? 'doesn’t count' : 'earns no points');
+const practiceLine = (points: OpenPoints): string =>
+  `A pass earns the step “solved”${points === 'none' ? '' : ', but no points'}.`;
+
+export const practiceWorth = (points: OpenPoints): string => (points === 'none' ? 'has no clock' : 'earns no points');
 
 function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
-  const forPoints = 'A pass within the limit counts towards your points.';
+  const forPoints = 'A pass within the limit goes towards your points.';
   const inPart = mode === 'from-memory' && kata.fromMemory;
   switch (points) {
     case 'none':
-      if (kata.required) return 'A pass within the limit counts.';
-      return kata.variantOf ? 'A pass within the limit counts towards Fluent.' : 'This kata is optional.';
+      return `A pass within the limit earns “${mode === 'timed' ? 'in time' : 'from memory'}”.`;
     case 'whole':
       return inPart ? 'Your points also need a whole timed pass.' : forPoints;
     case 'shares':
-      return inPart ? 'A pass counts, but its stage earns no share.' : 'Stages that hold within the limit earn points.';
+      return inPart
+        ? 'A pass earns “from memory”, but no share of the points.'
+        : 'Stages that pass within the limit earn points.';
     case 'from-memory':
       return mode === 'from-memory' ? forPoints : 'Another timed pass adds no points.';
     case 'exam':
@@ -53,8 +54,7 @@ function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
   }
 }
 
-export const clockTerms =
-  'The clock runs on the server. Your work is saved as you type and submitted when time is up, even if you close the browser.';
+export const clockTerms = 'When time is up, your work is submitted, even if you have closed the browser.';
 
 const ordinals = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth', 'tenth'];
 

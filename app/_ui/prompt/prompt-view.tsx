@@ -1,4 +1,4 @@
-/** Lays out a prompt: the short part, then the fine print in folds that open without scripts. */
+/** Lays out a prompt: the short part, then the rules in detail, in a fold that opens without scripts. */
 import { ChevronRight } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { smallIcon } from '../signs/icon.ts';
@@ -18,13 +18,11 @@ interface PromptViewProps {
   wide?: boolean;
   /** A section that precedes the prompt's own. */
   lead?: { title: string; body: ReactNode };
-  /** A line above the folds. */
-  finePrintNote?: string;
   /** More folds, after the prompt's own. */
   children?: ReactNode;
 }
 
-export function PromptView({ parts, wide = false, lead, finePrintNote, children }: PromptViewProps) {
+export function PromptView({ parts, wide = false, lead, children }: PromptViewProps) {
   const { title, short, folds } = parts;
   const Heading = wide ? 'h2' : 'h3';
   const prose = wide ? 'prose' : 'prose prose-close';
@@ -49,18 +47,24 @@ export function PromptView({ parts, wide = false, lead, finePrintNote, children 
           <div className={prose}>{section.body}</div>
         </section>
       ))}
-      <section className="prompt-part">
-        <Heading>Fine print</Heading>
-        <div>
-          {finePrintNote && <p className="mb-3 text-ink-2 print:hidden">{finePrintNote}</p>}
-          {folds.map((fold) => (
-            <Fold key={fold.title} title={fold.title} inside={fold.inside}>
-              <div className="prose prose-close">{fold.body}</div>
-            </Fold>
-          ))}
-          {children}
-        </div>
-      </section>
+      <div className="mt-5">
+        {folds.length > 0 && (
+          <Fold title="Rules in detail" inside="you can start without them">
+            {folds.map((fold) => (
+              <section key={fold.title} className="prompt-part">
+                <h3>
+                  <WithCode>{fold.title}</WithCode>{' '}
+                  <span className="ml-1 text-13 font-normal text-ink-3">
+                    <WithCode>{fold.inside}</WithCode>
+                  </span>
+                </h3>
+                <div className="prose prose-close">{fold.body}</div>
+              </section>
+            ))}
+          </Fold>
+        )}
+        {children}
+      </div>
     </div>
   );
 }

@@ -1,10 +1,8 @@
 /** Steps through the example, and switches between the wrong line and its fix. It never plays by itself. */
-import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { useAwake } from '#ui/browser/use-awake.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
 import { Figure, Legend } from './figure.tsx';
 import type { Step } from './steps.ts';
 
@@ -20,14 +18,18 @@ export interface Version {
 const switchLook =
   'flex h-6 w-11 cursor-pointer appearance-none rounded-1 border border-ai bg-ai-soft p-0.5 before:border-9 before:border-ai checked:justify-end checked:bg-ai-fill checked:before:border-on-fill';
 
+const timedSentence = ({ at, sentence }: Step) => (
+  <>
+    <span className="text-ink-3">at {at} ms.</span> {sentence}
+  </>
+);
+
 export default function Player({ wrong, fixed }: Record<'wrong' | 'fixed', Version>) {
-  const last = wrong.steps.length - 1;
-  const [index, setIndex] = useState(last);
+  const stepping = useSteps(wrong.steps.length, wrong.steps.length - 1);
+  const { index, back, forward } = stepping;
   const [isFixed, setFixed] = useState(false);
   const awake = useAwake();
 
-  const back = () => setIndex(Math.max(0, index - 1));
-  const forward = () => setIndex(index === last ? 0 : index + 1);
   const toggle = () => setFixed(!isFixed);
   useKeys({ ArrowLeft: back, ArrowRight: forward, f: toggle });
 
@@ -66,22 +68,12 @@ export default function Player({ wrong, fixed }: Record<'wrong' | 'fixed', Versi
         <Figure steps={steps} index={index} />
         <Legend broken={step.broken} />
       </figure>
-      <div className="flex items-center gap-2 border-t border-line px-4 py-2 max-wide:flex-wrap wide:col-start-2 wide:min-h-15 noscript:hidden">
-        <Button onClick={back} disabled={!awake} aria-disabled={index === 0}>
-          <ChevronLeft {...smallIcon} />
-          Back
-        </Button>
-        <Button onClick={forward} disabled={!awake} className="min-w-37 border-ai text-ai max-wide:flex-1">
-          {index === last ? 'Step through it' : 'Next event'}
-          <ChevronRight {...smallIcon} />
-        </Button>
-        <p role="status" className="text-13 max-wide:min-h-[3lh] max-wide:w-full wide:ml-2 wide:flex-1">
-          <b>
-            {index + 1} of {steps.length}
-          </b>{' '}
-          <span className="text-ink-3">at {step.at} ms.</span> {step.sentence}
-        </p>
-      </div>
+      <StepBar
+        stepping={stepping}
+        sentences={steps.map(timedSentence)}
+        again="Step through it"
+        className="text-13 wide:col-start-2"
+      />
       <div
         aria-live="polite"
         className="border-line p-4 max-wide:border-t wide:col-start-1 wide:row-span-2 wide:row-start-2 wide:border-r wide:px-6"

@@ -44,9 +44,9 @@ export const fixedVersion = (): Version => ({
   outcome: <Held>One leader</Held>,
   verdict: (
     <>
-      <p className="text-13 text-ink-2">Rule held: “{rule}”.</p>
+      <p className="text-13 text-ink-2">Rule passed: “{rule}”.</p>
       <p className="prose mt-2 *:mt-0">
-        The same schedule. Node 1 wins as before&nbsp;
+        The same messages arrive. Node 1 wins as before&nbsp;
         <CauseNumber number={1} broken={false} />. But <code translate="no">voters</code> is a Set, so the copy of node
         3’s vote adds nothing&nbsp;
         <CauseNumber number={2} broken={false} />, and node 4 stays a candidate.

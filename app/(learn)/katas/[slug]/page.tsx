@@ -14,6 +14,7 @@ import { requestRun, submitSolution } from '#server/submission/actions.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { chooseOffers } from './_exam/choose-offers.ts';
 import { ExamPage } from './_exam/exam-page.tsx';
+import { renderOpening } from './_opening/render-opening.tsx';
 import { layoutCookie, readLayout } from './_workbench/layout/pane-layout.ts';
 import { asksAbout, readAsked } from './_workbench/props/asked.ts';
 import { pageAttemptOf, workOf } from './_workbench/props/page-attempt-of.ts';
@@ -74,10 +75,13 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
     ? null
     : (asked.language ?? usualLanguage((await selectLastLanguage(actor, kata)) ?? work.language, terms.best));
   const shown = texts.kind === 'shown' ? texts : null;
-  const opening = workOf(kata, { ...work, language: language ?? work.language });
-  const languages = [opening.language, cookieStore.get(textsCookie)?.value];
+  const first = workOf(kata, { ...work, language: language ?? work.language });
+  const languages = [first.language, cookieStore.get(textsCookie)?.value];
   const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory' });
-  const starters = opening.language && carried[opening.language]?.starters;
+  const starters = first.language && carried[first.language]?.starters;
+  // An expired attempt also opens on the start page, until the learner asks for overtime.
+  const mayStart = pageAttempt === null || about || (pageAttempt.state.kind === 'ended' && !asked.overtime);
+  const opening = shown && mayStart && !attempt?.exam ? await renderOpening(actor, kata) : null;
   return (
     <RuleGuideProvider guide={shown && { kata: kata.slug, rules: guidedRules(shown) }}>
       <Workbench
@@ -85,8 +89,9 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         person={{ name: actor.name, email: actor.email, operator: actor.operator }}
         kata={kata}
         attempt={pageAttempt}
-        work={{ ...opening, sources: { ...starters, ...opening.sources } }}
+        work={{ ...first, sources: { ...starters, ...first.sources } }}
         texts={carried}
+        opening={opening}
         {...context}
         dueMark={dueMark}
         asked={asked}
@@ -94,7 +99,7 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
         layout={readLayout(cookieStore.get(layoutCookie)?.value)}
         shown={answer.shown}
         named={answer.named}
-        verdictFirst={answer.named || hasFreshVerdict(attempts[0], now())}
+        verdictFirst={answer.named || (attempt?.mode !== 'practice' && hasFreshVerdict(attempts[0], now()))}
         submissions={answer.submissions}
         actions={actions}
       />

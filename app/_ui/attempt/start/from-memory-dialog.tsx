@@ -22,8 +22,8 @@ export function FromMemoryDialog({ kata, limitMinutes, warning, onStart, onClose
       <div className="p-5">
         <h2 id={id}>From memory, {limitMinutes} minutes</h2>
         <p className="mt-2 text-ink-2">
-          <WithCode>{memoryTask(kata)}</WithCode> You start with just the signatures. The prompt, contract, hints and
-          your earlier attempts are hidden, and you can’t paste or drop text. The clock starts when you select Start.
+          <WithCode>{memoryTask(kata)}</WithCode> You get the types, with completion. The task, hints and your earlier
+          work are hidden, and you can paste only your own text from this attempt.
         </p>
         <p className="mt-2 empty:hidden">{warning}</p>
         <p className="mt-4 flex gap-2">

@@ -39,8 +39,8 @@ export function LeftDialog({ left, name, onClose }: { left: Left; name: string; 
           <span className="grow">
             Written <Moment ms={left.copy.changedAt} />.{' '}
             {last === null
-              ? 'The server has no draft to compare it with.'
-              : 'The attempt’s final draft is on the left, or marked −.'}
+              ? 'The server has no saved version to compare it with.'
+              : 'The attempt’s last saved version is on the left, or marked −.'}
           </span>
           {parts.length > 1 && (
             <span className="segmented" role="group" aria-label="Content to show">

@@ -59,7 +59,7 @@ export function LeftList({ behind, attempts }: LeftListProps) {
         ))}
       </ul>
       <p role="status">
-        {chosen && 'Your next attempt will open with this text, unless it’s from memory. Choose how to start:'}
+        {chosen && 'A new practice attempt will open with this text. An attempt with a clock starts afresh.'}
       </p>
       {asking?.to === 'view' && <LeftDialog left={asking.left} name={nameOf(asking.left)} onClose={close} />}
       {asking?.to === 'discard' && (

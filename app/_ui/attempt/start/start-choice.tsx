@@ -47,6 +47,8 @@ interface StartChoiceProps extends StartProps {
   onLanguage?(language: Language): void;
   /** Needed if the form can appear before the page's scripts have loaded. */
   post?: StartPost;
+  /** Set if practice is open already. */
+  continues?: boolean;
   /** Recommends practice. */
   firstTime?: boolean;
   /** Set if the screen has another filled button. */
@@ -103,7 +105,9 @@ export function StartChoice(props: StartChoiceProps) {
           >
             {starting === null ? (
               <>
-                <span data-if="practice">Start practice{props.points !== 'none' && ' (no points)'}</span>
+                <span data-if="practice">
+                  {props.continues ? 'Continue' : 'Start'} practice{props.points !== 'none' && ' (no points)'}
+                </span>
                 <span data-if="timed from-memory">
                   Start the {limitMinutes}-minute clock{props.points === 'exam' && ' (no points)'}
                 </span>

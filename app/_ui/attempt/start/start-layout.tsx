@@ -1,6 +1,5 @@
 'use client';
 /** The frame of every kata's start page: a wide text to read, and beside it the form that starts an attempt. */
-import { Check } from 'lucide-react';
 import { Fragment, useRef, type ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -9,7 +8,6 @@ import { Link } from '#ui/controls/link.tsx';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { icon } from '#ui/signs/icon.ts';
 import './start.css';
 
 interface StartLayoutProps {
@@ -37,26 +35,22 @@ export function StartLayout({ person, kata, href, title, notes, opening, attempt
   return (
     <>
       <TopBar person={person} />
-      <main id="main" tabIndex={-1} className="page start-page outline-none">
-        <div className="min-w-0">
+      <main id="main" tabIndex={-1} className="page start-page outline-none" data-opening={opening ? true : undefined}>
+        <div className="start-head">
           <p className="text-13 text-ink-3">
             Kata {numberOf(kata, catalogue)} · {href === undefined ? kata.title : <Link href={href}>{kata.title}</Link>}
             <Relatives kata={kata} />
           </p>
           <h1 className="mt-1">{title}</h1>
           <div className="print:hidden">
-            <p className="mt-2 flex gap-2 text-ink-2">
-              <Check {...icon} className="mt-0.5 flex-none text-held" />
-              <span>
-                <b className="text-held">Reading is free.</b> No clock runs and no attempt begins until you press Start.
-              </span>
-            </p>
             <a href="#start" className="sr-only focus:not-sr-only">
               Skip to the start
             </a>
             {notes}
           </div>
           {opening}
+        </div>
+        <div id="task" tabIndex={-1} className="start-task outline-none">
           {children}
         </div>
         <section ref={panel} id="start" tabIndex={-1} className="start-panel outline-none" aria-label="Start">
@@ -75,10 +69,10 @@ function Relatives({ kata }: { kata: Kata }) {
   if (shown.length === 0) return null;
   return (
     <span className="print:hidden">
-      {isVariant(kata) ? ' · A variant of ' : ' · Variants: '}
+      {isVariant(kata) ? ' · The same problem as ' : ' · The same problem '}
       {shown.map((other, index) => (
         <Fragment key={other.slug}>
-          {index > 0 && ', '}
+          {index > 0 && ' or '}
           <Link href={`/katas/${other.slug}`}>{isVariant(other) ? onService(other) : other.title}</Link>
         </Fragment>
       ))}

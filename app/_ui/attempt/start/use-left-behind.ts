@@ -77,9 +77,9 @@ export function useLeftBehind(account: string, attempts: readonly OverAttempt[],
       dropLeft({ storage: copyStorage(), account }, left);
       void read();
     },
-    /** Moves the chosen copy to an attempt that has just begun, unless that attempt is from memory. */
+    /** Moves the chosen copy to an attempt that has just begun, unless that attempt has a clock. */
     carry({ id, mode }: { id: string; mode: string }) {
-      if (chosen === null || mode === 'from-memory') return;
+      if (chosen === null || mode !== 'practice') return;
       const place = { attempt: id, tab: newTabName(), wallNow: Date.now() };
       handOver({ storage: copyStorage(), account }, chosen, place);
     },

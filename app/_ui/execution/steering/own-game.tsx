@@ -26,7 +26,7 @@ interface OwnGameProps {
 const noWorker: Steered = {
   kind: 'unplayable',
   message:
-    'This browser couldn’t start the simulator, which Take over needs. Your code is not at fault. Reload the page, or try another browser.',
+    'This browser couldn’t start the simulator. Your code is not at fault. Reload the page, or try another browser.',
 };
 
 const role =

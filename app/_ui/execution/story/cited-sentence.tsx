@@ -18,21 +18,26 @@ export function CitedSentence({ message, told, onActive, onPick }: CitedSentence
     ) : (
       <span key={index} className="whitespace-nowrap">
         {visibleText(part.word)}
-        <button
-          type="button"
-          className={`ref ${part.broken ? 'ref-broken' : ''}`}
-          aria-label={`Cause ${part.number}, event ${part.event}`}
-          onPointerEnter={() => onActive?.(part.event)}
-          onPointerLeave={() => onActive?.(null)}
-          onFocus={() => onActive?.(part.event)}
-          onClick={() => onPick?.(part.event)}
-          onBlur={() => onActive?.(null)}
-        >
-          <span>{part.number}</span>
-        </button>
+        <Citation cause={part} onActive={onActive} onPick={onPick} />
       </span>
     ),
   );
+}
+
+interface CitationProps extends Pick<CitedSentenceProps, 'onActive' | 'onPick'> {
+  cause: { number: number; event: number; broken: boolean };
+}
+
+/** A button only if a click leads somewhere. */
+function Citation({ cause: { number, event, broken }, onActive, onPick }: CitationProps) {
+  const mark = {
+    className: `ref ${broken ? 'ref-broken' : ''}`,
+    'aria-label': `Cause ${number}, event ${event}`,
+    onPointerEnter: () => onActive?.(event),
+    onPointerLeave: () => onActive?.(null),
+    children: <span>{number}</span>,
+  };
+  return onPick ? <button type="button" {...mark} onClick={() => onPick(event)} /> : <span role="img" {...mark} />;
 }
 
 /** Text between two backticks is code. A single backtick is one of the learner's characters. */

@@ -55,9 +55,9 @@ function idleTimers(trace: Trace): ReadonlySet<number> {
 
 const standing = ({ state, ledger }: TraceEvent): string => JSON.stringify([state, ledger]);
 
-/** "3 idle timers and 2 events after the violation" */
+/** "3 idle timers and 2 events after the rule broke" */
 export function leftOut(idle: number, after: number): string {
   const timers = idle > 0 ? [counted(idle, 'idle timer')] : [];
-  const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : grouped(after)} after the violation`] : [];
+  const later = after > 0 ? [`${idle > 0 ? counted(after, 'event') : grouped(after)} after the rule broke`] : [];
   return [...timers, ...later].join(' and ');
 }

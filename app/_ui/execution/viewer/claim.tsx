@@ -57,7 +57,7 @@ function headOf(execution: Execution, rule: RuleShown | null) {
         </Status>
       );
     case 'sample':
-      return 'A typical schedule';
+      return 'A typical execution';
     case 'run':
       return <Status {...runSigns[execution.summary.outcome]}>{execution.summary.headline}</Status>;
   }
@@ -87,7 +87,7 @@ function sentenceOf(execution: Execution, onPick: (event: number) => void) {
         </span>
       );
     case 'sample':
-      return 'One of the schedules that this submission passed.';
+      return 'One of the executions that this submission passed.';
     case 'run':
       return <CitedSentence message={execution.summary.message} told={shownOf(execution)} onPick={onPick} />;
   }

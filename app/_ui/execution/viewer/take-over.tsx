@@ -75,7 +75,7 @@ export const TakeOverButton = ({ takeOver, step }: { takeOver: TakeOver; step: n
     onClick={() => takeOver.from(step)}
   >
     <Hand {...smallIcon} className="max-wide:hidden" />
-    {takeOver.state === 'loading' ? 'Opening' : 'Take over'}{' '}
+    {takeOver.state === 'loading' ? 'Opening' : 'Play from here'}{' '}
     <kbd className="max-wide:hidden" translate="no">
       O
     </kbd>
@@ -84,6 +84,6 @@ export const TakeOverButton = ({ takeOver, step }: { takeOver: TakeOver; step: n
 
 export const TakeOverTrouble = () => (
   <p className="note note-ochre m-2 flex-none" role="alert">
-    Couldn’t load Take over. Check your connection, then reload the page.
+    Couldn’t load the game. Check your connection, then reload the page.
   </p>
 );

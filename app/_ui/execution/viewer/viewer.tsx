@@ -186,7 +186,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
 const titles: Record<Execution['kind'], string> = {
   violation: 'Counterexample',
   crash: 'Execution up to the error',
-  sample: 'Typical schedule',
+  sample: 'Typical execution',
   run: 'Your run',
 };
 

@@ -3,12 +3,11 @@
 import { useMemo, useState } from 'react';
 import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
-import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { clockTerms, codingOffers, extraText, modeNames } from '#ui/attempt/mode-words.ts';
 import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
-import type { useStart } from '#ui/attempt/start/use-start.ts';
+import type { useSavedStart } from './use-saved-start.ts';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { personalBestMs } from './props/result.ts';
 import { firstMode, isUrgent } from './props/start-defaults.ts';
@@ -17,9 +16,7 @@ import { useEditorFirst } from './use-editor-first.ts';
 
 interface StartPanelProps {
   page: WorkbenchProps;
-  start: ReturnType<typeof useStart>;
-  /** The mode that the server is starting, if any. */
-  starting: Mode | null;
+  start: ReturnType<typeof useSavedStart>;
   /** Set if the page has another filled button. */
   plain: boolean;
   onLanguage(language: Language): void;
@@ -35,18 +32,13 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
   const language = firstLanguage(page);
   const [ahead, setAhead] = useState(language);
   const { waiting, begin } = useEditorFirst(kata, ahead, start.begin);
-  const starting = props.starting ?? waiting;
-  const first = firstMode(asked.mode, attempts, stakes);
+  const starting = start.starting ?? waiting;
+  const first = start.continues ? (asked.mode ?? 'practice') : firstMode(asked.mode, attempts, stakes);
   const points = openPointsOf(stakes);
   const limitMinutes = kata.limitMinutes + extraMinutes;
   const onLanguage = (chosen: Language) => {
     setAhead(chosen);
     props.onLanguage(chosen);
-  };
-  const onStart = (mode: Mode, chosen: Language | null) => {
-    // The editor takes its language from the address until the attempt has a draft.
-    if (chosen !== null && chosen !== language) history.replaceState(null, '', `?language=${chosen}`);
-    void begin(mode, chosen);
   };
   const beside = (
     <>
@@ -61,9 +53,17 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
   return (
     <StartChoice
       // A link to this same page can ask for another mode.
-      key={`${first} ${asked.mode === 'from-memory'}`}
+      key={`${first} ${asked.mode === 'from-memory'} ${asked.language}`}
       asked={asked.mode}
-      {...{ kata, first, language, starting, plain, onStart, onLanguage, beside }}
+      kata={kata}
+      first={first}
+      language={language}
+      starting={starting}
+      plain={plain}
+      continues={start.continues}
+      onStart={(mode, chosen) => void begin(mode, chosen)}
+      onLanguage={onLanguage}
+      beside={beside}
       offers={codingOffers(kata, points)}
       points={points}
       clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} />}
@@ -74,20 +74,19 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
       // This form replaces an exam's editor, where the same keys submit.
       keyed={points !== 'exam' && attempts[0]?.examKind === undefined}
     >
-      <Terms page={page} />
+      <Terms page={page} start={start} />
     </StartChoice>
   );
 }
 
-function Terms({ page: { kata, attempts, extraMinutes } }: Pick<StartPanelProps, 'page'>) {
+function Terms({ page: { kata, attempts, extraMinutes }, start }: Pick<StartPanelProps, 'page' | 'start'>) {
   const bestMs = personalBestMs(attempts);
   return (
     <p className="mt-3 text-13 text-ink-3">
-      <span data-if="practice">
-        Stop and come back whenever you like. The prompt stays beside the editor, and you can take a timed attempt
-        later.
+      <span data-if="timed from-memory">
+        {start.continues && 'The clock ends your practice, and your code stays in your history. '}
+        {clockTerms}
       </span>
-      <span data-if="timed from-memory">{clockTerms}</span>
       {extraMinutes > 0 && ` The time limit is ${kata.limitMinutes} minutes${extraText(extraMinutes)}.`}
       {bestMs !== null && ` Your best time is ${clockText(bestMs)}.`}
     </p>

@@ -37,7 +37,15 @@ export const Stepper = memo(function Stepper(props: StepperProps) {
     { label: 'Forward one step', title: 'Forward, →', Glyph: ChevronRight, off: place >= last, go: () => moves.by(1) },
     ...(violatedAt === undefined
       ? []
-      : [{ label: 'Go to violation', title: 'Go to violation, V', Glyph: DiamondX, off: broken, go: moves.violation }]),
+      : [
+          {
+            label: 'Go to broken rule',
+            title: 'Go to broken rule, V',
+            Glyph: DiamondX,
+            off: broken,
+            go: moves.violation,
+          },
+        ]),
   ];
   return (
     <footer className="stepper">
@@ -57,7 +65,7 @@ export const Stepper = memo(function Stepper(props: StepperProps) {
           max={Math.max(0, last)}
           value={Math.max(0, place)}
           aria-label="Step"
-          aria-valuetext={`${step}, ${narration.when(cursor)}${broken ? ', violation' : ''}`}
+          aria-valuetext={`${step}, ${narration.when(cursor)}${broken ? ', broken rule' : ''}`}
           className={broken ? 'broken' : undefined}
           onChange={({ target }) => moves.toLine(target.valueAsNumber)}
         />
@@ -81,7 +89,7 @@ const KeyHints = ({ violation }: { violation: boolean }) => (
     </span>
     {violation && (
       <>
-        <kbd translate="no">V</kbd> violation{' '}
+        <kbd translate="no">V</kbd> broken rule{' '}
         <span className="more">
           <kbd translate="no">C</kbd> causes{' '}
         </span>

@@ -51,7 +51,9 @@ export function LevelGame({ account, level, playable, inClass, toggleClass }: Le
         <Goal title={title} role={role} moves={moves} par={par} best={inClass ? null : (confirmed ?? level).best} />
       }
       onward={
-        hasResult && <Onward level={level} path={path} moves={moves} onAgain={() => act({ kind: 'start-over' })} />
+        hasResult && (
+          <Onward level={level} inClass={inClass} moves={moves} onAgain={() => act({ kind: 'start-over' })} />
+        )
       }
       onHint={won ? undefined : () => setHint((shown) => (shown + 1) % (hints.length + 1))}
       keys={{
@@ -77,12 +79,20 @@ export function LevelGame({ account, level, playable, inClass, toggleClass }: Le
       ) : (
         <>
           {unrecorded}
+          {!inClass && level.best === null && (level.number === 1 || level.task) && <HowToPlay />}
           <Hint hints={hints} number={hint} />
         </>
       )}
     </Board>
   );
 }
+
+const HowToPlay = () => (
+  <p className="pt-3 text-13 text-ink-2">
+    <b className="text-ink">Make the bug show.</b> Each move chooses what happens next. Reach the goal above in any
+    number of moves; par is the fewest that we know.
+  </p>
+);
 
 /** `number` counts from 1, and 0 shows none. */
 function Hint({ hints, number }: { hints: readonly string[]; number: number }) {

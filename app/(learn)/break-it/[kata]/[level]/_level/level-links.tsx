@@ -6,11 +6,16 @@ import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';
 import { icon, smallIcon } from '#ui/signs/icon.ts';
 
-export type ShownLevel = Omit<FoundLevel, 'access'>;
+export interface ShownLevel extends Omit<FoundLevel, 'access'> {
+  /** The kata that the player has yet to pass, if any. */
+  task: string | null;
+}
 
 /** The list shows the player's own wins, so in class the last level leads nowhere. */
-export const onwardPath = ({ kata, next }: ShownLevel, inClass: boolean): string | null =>
-  next ? `/break-it/${kata}/${next.number}` : inClass ? null : '/break-it';
+export function onwardPath({ kata, next, task }: ShownLevel, inClass: boolean): string | null {
+  if (next === null) return inClass ? null : '/learn';
+  return `/break-it/${kata}/${next.number}${task === null || task === kata ? '' : `?from=${task}`}`;
+}
 
 export function Trail({ level: { name, number, count } }: { level: ShownLevel }) {
   return (
@@ -19,13 +24,13 @@ export function Trail({ level: { name, number, count } }: { level: ShownLevel })
         <Brand compact />
       </div>
       <nav className="crumbs grow" aria-label="Breadcrumb">
-        <Link href="/break-it" className="flex h-control items-center gap-1">
+        <Link href="/learn" className="flex h-control items-center gap-1">
           <ChevronLeft {...icon} className="wide:hidden" />
-          Break it
+          Learn
         </Link>
         <ChevronRight {...smallIcon} className="max-wide:hidden" />
         <span aria-current="page">
-          <span className="max-wide:sr-only">{name}, </span>level {number} of {count}
+          <span className="max-wide:sr-only">Break it: {name}, </span>level {number} of {count}
         </span>
       </nav>
     </>
@@ -34,28 +39,40 @@ export function Trail({ level: { name, number, count } }: { level: ShownLevel })
 
 interface OnwardProps {
   level: ShownLevel;
-  path: string | null;
+  inClass: boolean;
   moves: number;
   onAgain(): void;
 }
 
-export function Onward({ level, path, moves, onAgain }: OnwardProps) {
+export function Onward({ level, inClass, moves, onAgain }: OnwardProps) {
   const { next, par } = level;
+  const path = onwardPath(level, inClass);
+  const task = inClass ? null : level.task;
   return (
     <>
-      {next && (
+      {task && (
+        <>
+          <p className="basis-full max-wide:hidden">You have seen how it breaks. Now write one that doesn’t.</p>
+          <Link href={`/katas/${task}#task`} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
+            Go to the task
+          </Link>
+        </>
+      )}
+      {next && !task && (
         <p className="basis-full max-wide:hidden">
           <span className="text-ink-3">Level {next.number}</span> <b>{next.title}</b>
         </p>
       )}
       {path && (
-        <Link href={path} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
+        <Link href={path} className={buttonClass({ look: task ? 'plain' : 'primary', size: 'big' }, 'grow')}>
           {next ? 'Next level' : 'All levels'} <kbd translate="no">→</kbd>
         </Link>
       )}
-      <Button size="big" onClick={onAgain}>
-        {moves > par ? 'Try for par' : 'Play again'} <kbd translate="no">R</kbd>
-      </Button>
+      {!task && (
+        <Button size="big" onClick={onAgain}>
+          {moves > par ? 'Try for par' : 'Play again'} <kbd translate="no">R</kbd>
+        </Button>
+      )}
     </>
   );
 }

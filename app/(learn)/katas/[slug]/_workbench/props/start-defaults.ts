@@ -4,6 +4,7 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Stake } from '#server/assignment/stake.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
+import type { Asked } from './asked.ts';
 
 /** Practice until a first pass or until points are nearly due, then the clock that earns them. */
 export function firstMode(
@@ -31,4 +32,16 @@ export function hasFreshVerdict(last: Pick<AttemptRow, 'state' | 'submissions'> 
   if (last === undefined) return false;
   if (last.state.kind !== 'ended') return true;
   return last.submissions > 0 && at.getTime() - last.state.endedAt.getTime() < freshMs;
+}
+
+interface Arrival {
+  attempts: readonly Pick<AttemptRow, 'passed'>[];
+  asked: Pick<Asked, 'mode'>;
+  verdictFirst: boolean;
+}
+
+/** Whether the opening is folded: the learner has passed, or has come back for a verdict or a clock. */
+export function landsOnTask({ attempts, asked: { mode }, verdictFirst }: Arrival): boolean {
+  const wantsClock = mode !== null && mode !== 'practice' && attempts.length > 0;
+  return verdictFirst || wantsClock || attempts.some(({ passed }) => passed !== null);
 }

@@ -45,6 +45,8 @@ export interface WorkbenchProps {
   work: Work;
   /** Only for the languages in use: see `useTexts`. */
   texts: TextsByLanguage;
+  /** The opening and the first level's card. Null on a workbench, and while the task is hidden. */
+  opening: ReactNode;
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
   onward: Onward | null;

@@ -1,0 +1,27 @@
+/** The top of a kata's page: why the kata exists, beside an example to step through. */
+import type { ReactNode } from 'react';
+import { Fold } from '../prompt/prompt-view.tsx';
+import './opening.css';
+
+const title = 'The idea';
+
+export function OpeningFrame({ example, children }: { example: ReactNode; children: ReactNode }) {
+  return (
+    <section className="opening" aria-label={title}>
+      <div className="opening-parts">
+        <div className="opening-text">
+          <h2>{title}</h2>
+          {children}
+        </div>
+        <div className="opening-example">{example}</div>
+      </div>
+    </section>
+  );
+}
+
+/** Holds the opening for a reader who has come for the task. */
+export const OpeningFold = ({ children }: { children: ReactNode }) => (
+  <Fold title={title} inside="why this kata exists, with an example" className="opening-fold">
+    {children}
+  </Fold>
+);
