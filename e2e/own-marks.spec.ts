@@ -46,21 +46,21 @@ test('a self-assessment continues in another browser, and conflicts merge mark b
   await other.goto(path);
   await expect(other.getByText('2 of 3 marked')).toBeVisible();
   await expectMarkable(other);
-  await other.getByRole('radiogroup', { name: 'Mark for line 2' }).getByText('Missing').click();
+  await other.getByRole('radiogroup', { name: 'Line 2' }).getByText('Missing').click();
   await expect(savedOf(other)).toBeVisible();
 
-  await page.getByRole('radiogroup', { name: 'Mark for line 2' }).getByText('Met').click();
+  await page.getByRole('radiogroup', { name: 'Line 2' }).getByText('Met').click();
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('This assessment was changed elsewhere');
   await takeScreenshots(page, 'writing-assess-diverged', expectAccessible);
   await dialog.getByRole('button', { name: 'Keep selected' }).click();
   await expect(savedOf(page)).toBeVisible();
-  await page.getByRole('radiogroup', { name: 'Mark for line 3' }).getByText('Met').click();
+  await page.getByRole('radiogroup', { name: 'Line 3' }).getByText('Met').click();
   await page.getByRole('button', { name: 'Submit marks' }).click();
   await expect(page.getByText('Accepted, self-assessed')).toBeVisible();
   expect(await database.standaloneDraft.count({ where: { accountId: account.id } })).toBe(0);
 
-  await other.getByRole('radiogroup', { name: 'Mark for line 3' }).getByText('Partly').click();
+  await other.getByRole('radiogroup', { name: 'Line 3' }).getByText('Partly').click();
   await expect(other.locator('[data-over]')).toContainText('This self-assessment is closed');
   await takeScreenshots(other, 'writing-assess-over', expectAccessible);
   await other.getByRole('link', { name: 'View status' }).click();

@@ -57,7 +57,7 @@ test('an instructor writes a review in two browsers, and it stays private until 
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('This review was changed elsewhere');
     await expect(dialog.getByRole('heading', { name: 'Remark on line 2' })).toBeVisible();
-    const mark = dialog.getByRole('group', { name: 'Version to keep: Mark for line 2' });
+    const mark = dialog.getByRole('group', { name: 'Version to keep: Line 2' });
     await expect(mark.getByRole('button')).toHaveText(['Other version', 'This version']);
     await takeScreenshots(page, 'review-diverged', expectAccessible);
     await dialog.getByRole('group', { name: 'Version to keep: Remark on line 2' }).getByText('Both').click();

@@ -91,7 +91,7 @@ const selfAssess = (actor: Actor, given: SelfAssessmentGiven): Promise<Reviewed>
 function concludeSelfAssessment(rubric: Rubric, { marks }: SelfAssessmentGiven): Conclusion {
   const assessment = assess(rubric, marks);
   if (assessment.kind === 'unfinished')
-    return refused(`Mark every line: ${counted(assessment.unmarked.length, 'line')} left.`);
+    return refused(`Check every line: ${counted(assessment.unmarked.length, 'line')} left.`);
   const { outcome } = assessment;
   const reasons = outcome === 'accepted' ? '' : 'Your marks show that this doesn’t cover the required points yet.';
   return { kind: 'concluded', outcome, remarks: [], reasons };

@@ -54,12 +54,12 @@ export function maySelfAssess(
   if (writerInCohort) return denied('Your instructor reviews this work.');
   switch (writing.state.kind) {
     case 'incomplete':
-      return denied('This work wasn’t finished in time, so it can’t be assessed.');
+      return denied('This work wasn’t finished in time, so it can’t be checked.');
     case 'waiting':
       return allowed;
     case 'accepted':
     case 'returned':
-      return denied('This work has already been assessed.');
+      return denied('This work has already been checked.');
   }
 }
 
@@ -73,17 +73,17 @@ export function maySeeKey(
   { writerInCohort, attemptOpen, ...reading }: Standpoint & { shared: boolean },
 ): Decision {
   if (writing.accountId !== actor.id) return maySeeWriting(actor, writing, reading);
-  if (attemptOpen) return denied('The key is hidden while your attempt is open.');
+  if (attemptOpen) return denied('The model answer is hidden while your attempt is open.');
   if (writing.state.kind === 'accepted') return allowed;
   if (writing.state.kind !== 'incomplete' && !writerInCohort) return allowed;
-  return denied('You’ll see the key once your work is accepted.');
+  return denied('You’ll see the model answer once your work is accepted.');
 }
 
 /** Submitting again requires a return. The attempt itself handles the first submission. */
 export function mayResubmit(state: WritingState | null): Decision {
   switch (state?.kind) {
     case 'waiting':
-      return denied('Your previous version is still awaiting review.');
+      return denied('Your previous version has yet to be checked.');
     case 'accepted':
       return denied('This work has already been accepted.');
     case undefined:

@@ -9,7 +9,7 @@ import { saveDraft } from '../draft/save.ts';
 import { recordSelfAssessment } from '../review/record-review.ts';
 import type { Actor } from '../session/actor.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
-import { selectExplanationPage } from './explanation-page.ts';
+import { selectOptionalSentence } from './own-sentence.ts';
 import { selectOptionalStandaloneDraft } from './standalone-drafts.ts';
 import { receiveExplanation, receiveRevision } from './submit.ts';
 
@@ -146,9 +146,9 @@ it('during a from-memory attempt of its kata, a draft is hidden and saves are re
   await save(actor, first, 'what I knew before');
   const { id } = await someAttempt(database(), actor.id, { kata, mode: 'from_memory', startedAt: new Date() });
   expect(await kept(actor, first)).toBeNull();
-  expect(await selectExplanationPage(actor, kata)).toEqual({
+  expect(await selectOptionalSentence(actor, kata)).toMatchObject({
     writings: [],
-    now: { kind: 'closed', message: 'Hidden while your from-memory attempt is open.' },
+    now: { kind: 'hidden', message: 'Hidden while your from-memory attempt is open.' },
   });
   const late = await save(actor, first, 'typed in a tab that was open');
   expect(late).toMatchObject({
@@ -163,23 +163,23 @@ it('during a from-memory attempt of its kata, a draft is hidden and saves are re
   expect(await kept(actor, first)).toEqual({ sentence: 'what I knew before' });
 });
 
-it('an explanation’s page opens with the next text’s draft, or none while a text awaits review', async () => {
+it('a sentence opens with the next text’s draft, and then with its check', async () => {
   const actor = await someActor();
   await save(actor, first, 'A leader');
-  expect((await selectExplanationPage(actor, kata)).now).toMatchObject({
-    kind: 'open',
+  expect((await selectOptionalSentence(actor, kata))?.now).toMatchObject({
+    kind: 'write',
     text: first,
     draft: { prose: { sentence: 'A leader' } },
   });
   await database().standaloneDraft.deleteMany({ where: { accountId: actor.id } });
   const text = await returned(actor);
-  expect((await selectExplanationPage(actor, kata)).now).toEqual({ kind: 'open', text, draft: null });
+  expect((await selectOptionalSentence(actor, kata))?.now).toEqual({ kind: 'write', text, draft: null });
   await save(actor, text, again);
-  expect((await selectExplanationPage(actor, kata)).now).toMatchObject({ draft: { prose: { sentence: again } } });
+  expect((await selectOptionalSentence(actor, kata))?.now).toMatchObject({ draft: { prose: { sentence: again } } });
   await receiveExplanation(actor, { kata, sentence: again, revision: 1 });
-  expect((await selectExplanationPage(actor, kata)).now).toMatchObject({
-    kind: 'closed',
-    message: expect.stringContaining('waiting'),
+  expect((await selectOptionalSentence(actor, kata))?.now).toMatchObject({
+    kind: 'check',
+    draft: null,
   });
 });
 

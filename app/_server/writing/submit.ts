@@ -21,7 +21,7 @@ export const receiveExplanation = (caller: Caller, given: unknown): Promise<Writ
   answerJson(
     {
       schema: explanationSchema,
-      invalid: 'Invalid explanation.',
+      invalid: 'Invalid sentence.',
       find: { subject: (_actor, { kata }) => findExplanationTask(kata), orSay: missing.kata },
       limit: 'writings',
       act: (actor, { kata, sentence, revision }) =>
@@ -72,7 +72,7 @@ async function submitStandalone(
       latest?.state.kind !== 'waiting' &&
       latest?.state.kind !== 'accepted'
     )
-      return refused('You can only resubmit work that was returned.');
+      return refused('You can only resubmit work that needs another try.');
     const decision = mayResubmit(latest?.state ?? null);
     if (decision.kind === 'denied') return refused(decision.message);
     const text = nextText(about, latest);

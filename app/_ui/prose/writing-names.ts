@@ -27,3 +27,9 @@ export function writingName(
       return `Explanation, ${title}`;
   }
 }
+
+/** The same for its writer, who knows an explanation as a sentence. */
+export const ownWritingName: typeof writingName = (writing, titles) =>
+  writing.kind === 'explanation'
+    ? `Sentence, ${findKata(writing.kata)?.title ?? writing.kata}`
+    : writingName(writing, titles);

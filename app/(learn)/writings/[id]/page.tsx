@@ -3,19 +3,22 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { quotedIn } from '#server/publication/queries.ts';
-import { submitSelfAssessment } from '#server/review/actions.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { selectOptionalSentence } from '#server/writing/own-sentence.ts';
 import { requireActor } from '#server/session/session.ts';
-import { selectNextStep } from '#server/standing/progress.ts';
+import { selectProgress } from '#server/standing/progress.ts';
 import { isWithheld } from '#server/visibility/own-incident.ts';
 import { selectExamHiding } from '#server/writing/hidden.ts';
 import { selectOptionalWriting, type WritingDetail } from '#server/writing/queries.ts';
 import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { Withheld, withheldTitle } from '#ui/prose/withheld.tsx';
-import { writingName } from '#ui/prose/writing-names.ts';
+import { ownWritingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { NextStepNote } from '#ui/standing/next-step-note.tsx';
+import { SentenceAndStep } from '../../_sentence/sentence-and-step.tsx';
+import { sentencePage } from '../../_sentence/sentence-page.tsx';
+import { milestonesSince } from '../../_sentence/what-next.ts';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { WritingDesk } from './_writing/writing-desk.tsx';
 
@@ -28,7 +31,7 @@ export async function generateMetadata({ params }: WritingPageProps): Promise<Me
   const writing = await selectOptionalWriting(actor, id);
   if (writing === null && (await selectExamHiding(actor, id))) return titled('Hidden work');
   if (writing === null) return (await isWithheld(actor, { writing: id })) ? withheldTitle : notFoundTitle;
-  return titled(writingName(writing, await selectIncidentTitles(actor)));
+  return titled(ownWritingName(writing, await selectIncidentTitles(actor)));
 }
 
 export default async function WritingPage({ params }: WritingPageProps) {
@@ -44,9 +47,9 @@ export default async function WritingPage({ params }: WritingPageProps) {
     );
   if (writing === null) notFound();
   if (!writing.own) redirect(`/reviews/${writing.id}`);
+  if (writing.kind === 'explanation' && writing.followedBy === null) return sentencePage(actor, writing.kata);
   const quoted = await quotedIn(actor, writing);
   const draft = await selectOptionalStandaloneDraft(actor, { kind: 'assessment', writing: writing.id });
-  const step = isSettled(writing) ? await selectNextStep(actor) : null;
   return (
     <div className="app">
       <TopBar person={actor} />
@@ -55,13 +58,23 @@ export default async function WritingPage({ params }: WritingPageProps) {
         account={actor.id}
         writing={writing}
         draft={proseDraft(draft)}
-        name={writingName(writing, await selectIncidentTitles(actor))}
+        name={ownWritingName(writing, await selectIncidentTitles(actor))}
         quoted={quoted}
-        onAssess={submitSelfAssessment}
+        after={isSettled(writing) && <After actor={actor} writing={writing} />}
       />
-      {step && <NextStepNote step={step} primary className="flex-none border-t border-line bg-page px-4 py-3" />}
     </div>
   );
+}
+
+/** An analysis has no page after a pass, so its kata's sentence is written here. */
+async function After({ actor, writing }: { actor: Actor; writing: WritingDetail }) {
+  const { kind, kata, attemptId, createdAt } = writing;
+  const [progress, sentence] = await Promise.all([
+    selectProgress(actor),
+    kind === 'analysis' ? selectOptionalSentence(actor, kata) : null,
+  ]);
+  const reached = milestonesSince(progress, { kata, attemptId, at: createdAt });
+  return <SentenceAndStep account={actor.id} kata={kata} sentence={sentence} progress={progress} reached={reached} />;
 }
 
 /** The writer has nothing left to do about this text. */

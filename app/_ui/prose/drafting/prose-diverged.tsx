@@ -50,9 +50,8 @@ function MergeDialog({ draft, what, shape, hasHistory, theirs }: ProseDivergedPr
       <div className="flex max-h-[88dvh] flex-col p-5">
         <h2 id={id}>This {what} was changed elsewhere</h2>
         <p className="mt-2 text-ink-2">
-          Another {hasHistory ? 'tab' : 'tab or browser'} saved revision {theirs.revision} at{' '}
-          <LocalTime ms={theirs.savedAt} />. {counted(fields.length, 'field')}{' '}
-          {fields.length === 1 ? 'differs' : 'differ'}. Choose which version to keep.{' '}
+          Another {hasHistory ? 'tab' : 'tab or browser'} saved a version at <LocalTime ms={theirs.savedAt} />.{' '}
+          {counted(fields.length, 'field')} {fields.length === 1 ? 'differs' : 'differ'}. Choose which version to keep.{' '}
           {hasHistory ? 'The other stays in the attempt’s history.' : 'The other will be discarded.'}
         </p>
         <RefusalNote message={refusal} className="mt-3" />

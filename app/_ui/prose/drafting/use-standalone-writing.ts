@@ -12,9 +12,11 @@ type WritingAnswer =
 export interface StandaloneWritingSettings extends StandaloneDraftSettings {
   /** `revision` is that of the submitted draft; 0 if nothing was ever saved. */
   submit(prose: Prose, revision: number): Promise<WritingAnswer>;
+  /** Without it, the browser goes to the writing's own page. */
+  onSubmitted?(): void;
 }
 
-export function useStandaloneWriting({ submit, ...settings }: StandaloneWritingSettings) {
+export function useStandaloneWriting({ submit, onSubmitted, ...settings }: StandaloneWritingSettings) {
   const router = useRouter();
   const { deliver, ...work } = useStandaloneDraft(settings);
 
@@ -26,7 +28,9 @@ export function useStandaloneWriting({ submit, ...settings }: StandaloneWritingS
       else return answer.kind === 'incomplete' ? answer.lacks.join(' ') : answer.message;
       return null;
     });
-    if (taken) router.push(`/writings/${id}`);
+    if (!taken) return;
+    if (onSubmitted) onSubmitted();
+    else router.push(`/writings/${id}`);
   };
   return { ...work, submit: send };
 }

@@ -48,9 +48,9 @@ test('a conflict in a review is resolved per mark and per remark', () => {
   expect(right).toEqual(['The figures.', 'Met', '', '', 'How much?', 'Well put.']);
   expect(shape.names).toEqual([
     'Reasons',
-    'Mark for line 1',
+    'Line 1',
     'Remark on line 1',
-    'Mark for line 2',
+    'Line 2',
     'Remark on line 2',
     'Overall remark',
   ]);
@@ -64,12 +64,12 @@ test('a conflict in a review is resolved per mark and per remark', () => {
 
 test('two conflicting marks cannot both be kept', () => {
   const { names, isMark } = reviewShape(rubric);
-  expect(names.filter((_name, field) => isMark?.(field))).toEqual(['Mark for line 1', 'Mark for line 2']);
+  expect(names.filter((_name, field) => isMark?.(field))).toEqual(['Line 1', 'Line 2']);
 });
 
 test('a self-assessment’s draft holds only its marks', () => {
   const shape = assessmentShape(rubric);
-  expect(shape.names).toEqual(['Mark for line 1', 'Mark for line 2']);
+  expect(shape.names).toEqual(['Line 1', 'Line 2']);
   expect(shape.read({ 'mark q2': 'partly', reasons: 'x' })).toEqual(['', 'Partly']);
   expect(shape.write(['Met', ''])).toEqual({ 'mark q1': 'met' });
   expect([0, 1].every((field) => shape.isMark?.(field))).toBe(true);

@@ -71,7 +71,7 @@ interface Field {
 
 const markField = (id: string, index: number): Field => ({
   field: mark + id,
-  name: `Mark for line ${index + 1}`,
+  name: `Line ${index + 1}`,
   isMark: true,
 });
 

@@ -20,6 +20,8 @@ export interface RubricMarksProps {
   onCurrent?(line: string): void;
   /** Extra content below a line. */
   below?(line: string): ReactNode;
+  /** For a page that shows the model answer elsewhere. */
+  linesOnly?: boolean;
 }
 
 export function RubricMarks(props: RubricMarksProps) {
@@ -28,7 +30,7 @@ export function RubricMarks(props: RubricMarksProps) {
     <>
       {rubric.instructorsKey !== undefined && (
         <details open className="mb-4 border-b border-line pb-3">
-          <summary className="text-13 font-medium">The instructor’s key</summary>
+          <summary className="text-13 font-medium">The instructor’s model answer</summary>
           <p className="rubric-line as-typed mt-2">{visibleText(rubric.instructorsKey)}</p>
         </details>
       )}
@@ -67,9 +69,18 @@ export function RubricMarks(props: RubricMarksProps) {
           </li>
         ))}
       </ol>
+      {!props.linesOnly && <ModelAnswer rubric={rubric} />}
+    </>
+  );
+}
+
+/** The model answer and the common mistakes, if the rubric has any. */
+export function ModelAnswer({ rubric }: { rubric: Rubric }) {
+  return (
+    <>
       {rubric.model !== '' && (
         <>
-          <h3 className="quiet-h">Example answer</h3>
+          <h3 className="quiet-h">Model answer</h3>
           <div className="rubric-line">
             <ProseText text={rubric.model} />
           </div>
@@ -99,7 +110,7 @@ interface MarkChoiceProps {
 function MarkChoice({ line, mark, disabled, onMark }: MarkChoiceProps) {
   const name = useId();
   return (
-    <span className="segmented segmented-small" role="radiogroup" aria-label={`Mark for line ${line}`}>
+    <span className="segmented segmented-small" role="radiogroup" aria-label={`Line ${line}`}>
       {markOrder.map((each) => (
         <label key={each}>
           <input

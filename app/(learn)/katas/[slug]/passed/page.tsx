@@ -1,21 +1,24 @@
-/** After a pass: what it achieved, what the standard asks next, and other ways to write it. Instructors need no pass. */
+/** After a pass: the step reached, the sentence, the next step and other solutions. Without one, only the solutions. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { SentenceAndStep } from '#app/(learn)/_sentence/sentence-and-step.tsx';
+import { milestonesSince } from '#app/(learn)/_sentence/what-next.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/session/session.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { InTheWild } from './_passed/in-the-wild.tsx';
-import { loadPassed } from './_passed/load-passed.ts';
-import { BreakItOffer, NextSteps, MoreVariants } from './_passed/next-steps.tsx';
-import { OtherSolutions } from './_passed/other-solutions.tsx';
+import { loadPassed, type Passed } from './_passed/load-passed.ts';
+import { GoFurther } from './_passed/go-further.tsx';
+import { OtherSolutions, type SolutionChoice } from './_passed/other-solutions.tsx';
 import { PassedHead, SolutionsHead } from './_passed/passed-head.tsx';
-import { Refused } from './_passed/refused.tsx';
+import { Refused, ShowSolutions } from './_passed/refused.tsx';
 import './_passed/passed.css';
 
 interface PassedPageProps {
   params: Promise<{ slug: string }>;
-  searchParams: Promise<Partial<Record<'solution' | 'whole', string | string[]>>>;
+  searchParams: Promise<Partial<Record<'solutions' | 'solution' | 'whole', string | string[]>>>;
 }
 
 export async function generateMetadata({ params }: PassedPageProps): Promise<Metadata> {
@@ -27,36 +30,52 @@ export default async function PassedPage({ params, searchParams }: PassedPagePro
   const kata = findKata((await params).slug);
   if (kata?.status !== 'open' || kata.languages.length === 0) notFound();
   const actor = await requireActor();
-  const [passed, { solution, whole }] = await Promise.all([loadPassed(actor, kata), searchParams]);
-  const asked = { chosen: typeof solution === 'string' ? solution : null, whole: whole !== undefined };
+  const { solutions, solution, whole } = await searchParams;
+  const passed = await loadPassed(actor, kata, solutions === 'show');
+  const choice = { chosen: typeof solution === 'string' ? solution : null, whole: whole !== undefined };
   return (
     <>
       <TopBar person={actor} />
       <KeepFresh />
       <main id="main" tabIndex={-1} className="page outline-none">
         {passed.kind === 'shown' ? (
+          <AfterPass account={actor.id} kata={kata} passed={passed} choice={choice} />
+        ) : passed.kind === 'unpassed' ? (
           <>
-            <PassedHead kata={kata} passed={passed} />
-            <NextSteps progress={passed.progress} kata={kata.slug} />
-            <MoreVariants kata={kata} progress={passed.progress} />
-            {passed.compared && <BreakItOffer kata={kata.slug} />}
-            <InTheWild wild={passed.wild} pass={passed.pass} />
-            {passed.compared ? (
-              <OtherSolutions {...passed.compared} {...asked} />
-            ) : (
-              <p className="mt-8 text-ink-2">Other solutions open once you pass the whole kata.</p>
-            )}
-          </>
-        ) : passed.kind === 'taught' ? (
-          <>
-            <SolutionsHead kata={kata} />
-            <BreakItOffer kata={kata.slug} />
-            <OtherSolutions {...passed.compared} {...asked} />
+            <SolutionsHead kata={kata} teaches={passed.teaches} />
+            <OtherSolutions {...passed.compared} {...choice} />
           </>
         ) : (
           <Refused kata={kata} why={passed} />
         )}
       </main>
+    </>
+  );
+}
+
+interface AfterPassProps {
+  account: string;
+  kata: Kata;
+  passed: Passed;
+  choice: SolutionChoice;
+}
+
+function AfterPass({ account, kata, passed, choice }: AfterPassProps) {
+  const { pass, progress, sentence, compared } = passed;
+  const reached = milestonesSince(progress, { kata: kata.slug, attemptId: pass.attempt.id, at: pass.at });
+  return (
+    <>
+      <PassedHead kata={kata} passed={passed} />
+      <SentenceAndStep account={account} kata={kata.slug} sentence={sentence} progress={progress} reached={reached} />
+      {typeof compared === 'string' ? (
+        <p className="mt-8 text-ink-2">
+          {compared === 'on-request' ? <ShowSolutions /> : 'Other solutions open once you pass the whole kata.'}
+        </p>
+      ) : (
+        <OtherSolutions {...compared} {...choice} />
+      )}
+      <InTheWild wild={passed.wild} pass={pass} />
+      {compared !== 'not-passed' && <GoFurther kata={kata} passed={passed} />}
     </>
   );
 }

@@ -1,76 +1,41 @@
 'use client';
 /** The writing's status and, once the learner may see it, the key with its marks. */
-import { assess, type Rubric } from '#content/prose/rubric.ts';
+import type { ReactNode } from 'react';
+import { FinishCheck } from '#app/(learn)/_written/finish-check.tsx';
+import { HowItStands } from '#app/(learn)/_written/how-it-stands.tsx';
+import type { AssessmentState } from '#app/(learn)/_written/use-assessment.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
-import { Button } from '#ui/controls/button.tsx';
-import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { Fold } from '#ui/controls/fold.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
-import { SavedState } from '#ui/draft/saved-state.tsx';
-import { markedCount } from '#ui/prose/review/marks.ts';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
-import { HowItStands } from './how-it-stands.tsx';
-import type { AssessmentState } from './use-assessment.ts';
 
 interface MarksPaneProps {
-  title: string;
   writing: WritingDetail;
   assessment: AssessmentState;
+  after: ReactNode;
 }
 
-export function MarksPane({ title, writing, assessment }: MarksPaneProps) {
+/** Only a learner who has a reviewer reads of a review. */
+export const paneTitle = ({ cohorts, reviews }: WritingDetail): string =>
+  cohorts.length > 0 || reviews.some(({ selfAssessed }) => !selfAssessed) ? 'Review' : 'Check';
+
+export function MarksPane({ writing, assessment, after }: MarksPaneProps) {
   const { rubric } = writing;
-  const { work, assessing, marks } = assessment;
+  const title = paneTitle(writing);
+  const lines = rubric && <RubricMarks rubric={rubric} {...assessment.marking} />;
   return (
-    <Pane name="key" label="Key and marks">
+    <Pane name="key" label={title}>
       <div className="pane-head">
-        <h2 className="grow">{title}</h2>
-        {rubric && assessing && (
-          <span className="text-12 text-ink-3" role="status">
-            {markedCount(rubric, marks)} of {rubric.lines.length} marked
-          </span>
-        )}
+        <h2>{title}</h2>
       </div>
-      <div className="pane-body" tabIndex={0} role="region" aria-label="Status and key">
+      <div className="pane-body" tabIndex={0} role="region" aria-label="Status">
         <HowItStands writing={writing} />
-        {rubric && (
-          <div className="mt-5">
-            <RubricMarks
-              rubric={rubric}
-              marks={marks}
-              onMark={assessing ? assessment.onMark : undefined}
-              disabled={!work.open && !work.sending}
-              current={assessment.current}
-              onCurrent={assessing ? assessment.setCurrent : undefined}
-            />
-          </div>
-        )}
+        {lines && <div className="mt-4">{after ? <Fold title="Line by line">{lines}</Fold> : lines}</div>}
+        {after}
       </div>
-      {rubric && assessing && <SubmitMarks rubric={rubric} assessment={assessment} />}
+      {rubric && assessment.assessing && (
+        <FinishCheck rubric={rubric} assessment={assessment} primary className="decide" />
+      )}
     </Pane>
   );
-}
-
-function SubmitMarks({ rubric, assessment: { work, marks, send } }: { rubric: Rubric; assessment: AssessmentState }) {
-  return (
-    <div className="decide">
-      <RefusalNote message={work.refusal} className="w-full" />
-      <SavedState draft={work.draft} standalone="closed" />
-      <span className="grow text-12 text-ink-2">{outcomeText(assess(rubric, marks))}</span>
-      <Button
-        look="primary"
-        disabled={!work.open || markedCount(rubric, marks) < rubric.lines.length}
-        onClick={() => void send()}
-      >
-        {work.sending ? 'Submitting' : 'Submit marks'}
-      </Button>
-    </div>
-  );
-}
-
-function outcomeText(assessment: ReturnType<typeof assess>): string {
-  if (assessment.kind === 'unfinished')
-    return 'Mark every line. To be accepted, you need at least two-thirds met and none missing.';
-  return assessment.outcome === 'accepted'
-    ? 'With these marks, your work will be accepted and recorded as self-assessed.'
-    : 'With these marks, your work won’t be accepted. You can then revise and resubmit it.';
 }

@@ -1,46 +1,50 @@
 'use client';
 /** The desk for a submitted text: the text on the left, its status and key on the right. */
+import type { ReactNode } from 'react';
+import { checkClosed, useAssessment, type AssessmentSettings } from '#app/(learn)/_written/use-assessment.ts';
 import { counted } from '#contract/text/counted.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { Desk, Pane, useFront } from '#ui/desk/desk.tsx';
 import { MarkingHead } from '#ui/desk/marking-head.tsx';
 import { usedText } from '#ui/history/time-words.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
+import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import { assessmentShape } from '#ui/prose/review/review-prose.ts';
 import { ShortcomingsNote } from '#ui/prose/shortcomings-note.tsx';
 import { WritingText } from '#ui/prose/writing-text.tsx';
 import { Moment } from '#ui/time/moment.tsx';
-import { MarksPane } from './marks-pane.tsx';
-import { useAssessment } from './use-assessment.ts';
-import type { WritingDeskProps } from './writing-desk-props.ts';
+import { MarksPane, paneTitle } from './marks-pane.tsx';
 
-const closed =
-  'This self-assessment is closed. Either you submitted it elsewhere, or your instructor now reviews this work.';
+interface WritingDeskProps extends AssessmentSettings {
+  name: string;
+  quoted: Quoted | undefined;
+  /** What follows a text that needs nothing more from its writer. */
+  after: ReactNode;
+}
 
 export function WritingDesk(props: WritingDeskProps) {
-  const { writing } = props;
+  const { writing, after } = props;
   const { rubric, reviews, may } = writing;
   useFreshPage();
-  // A phone opens on the key if there is something to mark or an outcome to read.
-  const front = useFront<'text' | 'key'>(may.selfAssess || reviews.length > 0 ? 'key' : 'text');
+  // A phone opens on the key if there is something to do or an outcome to read.
+  const front = useFront<'text' | 'key'>(may.selfAssess || reviews.length > 0 || after ? 'key' : 'text');
   const assessment = useAssessment(props);
   const { work } = assessment;
-  const keyTitle = rubric ? 'Key and marks' : 'Status';
   return (
     <>
       <Desk
-        head={<MarkingHead work={work} to={`/writings/${writing.id}`} why={closed} />}
+        head={<MarkingHead work={work} to={`/writings/${writing.id}`} why={checkClosed} />}
         tabs={[
           { name: 'text', label: 'Text' },
-          { name: 'key', label: keyTitle },
+          { name: 'key', label: paneTitle(writing) },
         ]}
         front={front}
         className="desk desk-two"
       >
-        <TextPane page={props} current={assessment.assessing ? assessment.current : null} />
-        <MarksPane title={keyTitle} writing={writing} assessment={assessment} />
+        <TextPane page={props} current={assessment.marking.current ?? null} />
+        <MarksPane after={after} writing={writing} assessment={assessment} />
       </Desk>
-      {rubric && <ProseDiverged draft={work.draft} what="assessment" shape={assessmentShape(rubric)} />}
+      {rubric && <ProseDiverged draft={work.draft} what="check" shape={assessmentShape(rubric)} />}
     </>
   );
 }

@@ -9,7 +9,6 @@ import type { AttemptRow } from '#server/history/attempts.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import type { Followed } from '#ui/job/job.ts';
-import { RequirementRing } from '#ui/standing/ring.tsx';
 import { argumentOf } from '../editor/use-solution.ts';
 import { passedSentence } from '../props/result.ts';
 import type { Onward } from '../props/select-onward.ts';
@@ -30,24 +29,10 @@ export function ResultLine({ row, kata, attempts, prose, onward, below }: Result
   if (!row?.passed || !sentence) return null;
   const check = kata.prose === 'argument' ? checkArgument({ argument: argumentOf(prose) }) : null;
   const open = row.state.kind === 'open';
-  const met = onward?.states.filter((state) => state === 'met').length;
   const verdict = below?.state.kind === 'done' ? below.state.verdict : null;
   const failed = verdict !== null && verdict.kind !== 'passed' && verdict.kind !== 'internal-error';
   return (
-    <div
-      className={`note mb-4 items-center ${failed ? '' : row.passed.inTime ? 'note-held' : 'note-ochre'}`}
-      role="status"
-      data-result="passed"
-    >
-      {onward?.achieved && !failed && (
-        <span className="flex-none *:size-14">
-          <RequirementRing
-            states={onward.states}
-            label={`${met} of ${onward.states.length} requirements met`}
-            size="small"
-          />
-        </span>
-      )}
+    <div className={`note mb-4 items-center ${failed ? '' : 'note-held'}`} role="status" data-result="passed">
       <p>
         {failed ? (
           <b className="block">

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { requirementsOf } from '#content/standing/standard.ts';
-import { argument, attempt, submission } from '#content/testing/work-items.ts';
+import { findKata } from '#content/catalogue.ts';
+import { stepsReachedBy } from '#content/standing/family-steps.ts';
+import { allOpen, argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
-import { argumentSentence, endSentence, passedSentence, personalBestMs, requirementSentence } from './result.ts';
+import { argumentSentence, endSentence, passedSentence, personalBestMs, reachedSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');
 const minute = 60_000;
@@ -54,7 +56,9 @@ test('a pass in overtime or in practice says so', () => {
 
 test('a given-up attempt claims no pass, but practice that was merely ended keeps its own', () => {
   const state = { kind: 'ended', end: 'abandoned', endedAt: at(15) } as const;
-  expect(passedSentence(row('a', { state }), [])).toBe('Its pass doesn’t count.');
+  expect(passedSentence(row('a', { state }), [])).toBe(
+    'Your code passed before that. Submit it again to solve the kata.',
+  );
   expect(personalBestMs([row('a', { state })])).toBeNull();
   const practice = row('a', { state, mode: 'practice', deadlineAt: null });
   expect(`${endSentence(practice)} ${passedSentence(practice, [])}`).toMatch(
@@ -62,21 +66,23 @@ test('a given-up attempt claims no pass, but practice that was merely ended keep
   );
 });
 
-test('a pass says how it counts towards the standard, if it does', () => {
+test('a pass names the steps that it reached, and a requirement that it met', () => {
   const said = (kata: string, mode: 'timed' | 'practice') => {
     const pass = submission(attempt(kata, mode));
-    return requirementSentence(requirementsOf([pass]), pass.attempt.id);
+    const steps = stepsReachedBy(pass.attempt.id, [pass], findKata(kata)!, allOpen);
+    return reachedSentence(steps, requirementsOf([pass]), pass.attempt.id);
   };
-  expect(said('raft-election', 'timed')).toBe('The second requirement is met.');
-  expect(said('logical-clocks', 'timed')).toBe('This counts towards the first requirement.');
-  expect(said('raft-election', 'practice')).toBeNull();
+  expect(said('raft-election', 'timed')).toBe('New steps: solved, in time. The standard’s second requirement is met.');
+  expect(said('logical-clocks', 'timed')).toBe('New steps: solved, in time.');
+  expect(said('raft-election', 'practice')).toBe('New step: solved.');
+  expect(reachedSentence([], [], 'a')).toBeNull();
 });
 
 test('a payments pass without a finished argument tells the learner to repeat the kata', () => {
   const timed = attempt('idempotent-payments', 'timed');
   const said = (...more: ReturnType<typeof argument>[]) =>
     argumentSentence(requirementsOf([submission(timed), ...more]), timed.id);
-  expect(said()).toMatch(/^This pass doesn’t count.*Pass it again/);
+  expect(said()).toMatch(/^Your code passed, but .*Pass it again/);
   expect(said(argument(timed, { words: 10 }))).toBe(said());
   expect(said(argument(timed))).toBeNull();
 });
@@ -94,13 +100,13 @@ test('neither practice nor overtime makes a personal best', () => {
 test('an ended attempt says what happened to its work', () => {
   const ended = (end: End, submissions: number, draftSubmitted = false) =>
     endSentence(row('a', { state: { kind: 'ended', end, endedAt: at(20) }, submissions, draftSubmitted }));
-  expect(ended('expired', 1, true)).toBe('Time ran out, and your last draft was submitted; 1 submission judged.');
+  expect(ended('expired', 1, true)).toBe('Time ran out, and your code was submitted; 1 submission judged.');
   // Submitted manually and unchanged since, or submitted in overtime.
   expect(ended('expired', 1)).toBe('Time ran out; 1 submission judged.');
   expect(ended('expired', 0)).toBe('Time ran out, and nothing was submitted.');
   expect(ended('handed-in', 0)).toBe('Ended without a submission.');
   expect(ended('handed-in', 2)).toBe('You ended the attempt; 2 submissions judged.');
-  expect(ended('abandoned', 0)).toContain('You gave up');
+  expect(ended('abandoned', 0)).toContain('Your code is in your history.');
 });
 
 test('an attempt is described as ended even if the page’s data is stale', () => {
@@ -114,7 +120,7 @@ test('an argument submitted without code still counts as submitted work', () => 
     'Time ran out, and your argument was submitted without code.',
   );
   expect(ended({ end: 'expired', argument: 'unfinished' })).toBe(
-    'Time ran out, and your argument was submitted without code. The argument was unfinished, so it’s saved but won’t be reviewed.',
+    'Time ran out, and your argument was submitted without code. The argument was unfinished, and is saved as it stood.',
   );
   expect(ended({ end: 'handed-in', argument: 'complete' })).toBe('Your argument was submitted without code.');
   // Judged before, or in overtime.
@@ -122,6 +128,6 @@ test('an argument submitted without code still counts as submitted work', () => 
     'Time ran out, and your argument was submitted; 1 submission judged.',
   );
   expect(ended({ end: 'expired', argument: 'unfinished', submissions: 1, draftSubmitted: true })).toBe(
-    'Time ran out, and your last draft was submitted; 1 submission judged. The argument was unfinished, so it’s saved but won’t be reviewed.',
+    'Time ran out, and your code was submitted; 1 submission judged. The argument was unfinished, and is saved as it stood.',
   );
 });

@@ -1,5 +1,6 @@
 /** Sentences that sum up an attempt. Pure. */
 import { isGivenUp } from '#content/standing/evidence.ts';
+import { stepNames, type FamilyStep } from '#content/standing/family-steps.ts';
 import type { RequirementStanding, WhyNot } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { AttemptRow } from '#server/history/attempts.ts';
@@ -29,14 +30,11 @@ export function personalBestMs(attempts: readonly AttemptRow[]): number | null {
 export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRow[]): string | null {
   const { passed, mode, startedAt, deadlineAt } = attempt;
   if (passed === null) return null;
-  if (wasGivenUp(attempt)) return 'Its pass doesn’t count.';
+  if (wasGivenUp(attempt)) return 'Your code passed before that. Submit it again to solve the kata.';
   const sentences: string[] = [];
-  if (mode === 'practice' || deadlineAt === null)
-    sentences.push('Passed in practice mode. The result is saved but doesn’t count.');
+  if (mode === 'practice' || deadlineAt === null) sentences.push('Passed in practice.');
   else if (!passed.inTime)
-    sentences.push(
-      `Passed in overtime, ${clockText(passed.at.getTime() - deadlineAt.getTime())} after the deadline. The result is saved but doesn’t count.`,
-    );
+    sentences.push(`Passed in overtime, ${clockText(passed.at.getTime() - deadlineAt.getTime())} after the deadline.`);
   else {
     sentences.push(
       `Passed in ${clockText(passed.usedMs)} of ${clockText(deadlineAt.getTime() - startedAt.getTime())}.`,
@@ -53,14 +51,20 @@ export function passedSentence(attempt: AttemptRow, attempts: readonly AttemptRo
   return sentences.join(' ');
 }
 
-/** "The second requirement is met." Null if the attempt counts towards none. */
-export function requirementSentence(requirements: readonly RequirementStanding[], attempt: string): string | null {
+/** "New steps: solved, in time. The standard’s second requirement is met." Null if the attempt adds neither. */
+export function reachedSentence(
+  steps: readonly FamilyStep['id'][],
+  requirements: readonly RequirementStanding[],
+  attempt: string,
+): string | null {
+  const names = steps.map((id) => stepNames[id].toLowerCase());
+  const sentences = names.length === 0 ? [] : [`New ${names.length === 1 ? 'step' : 'steps'}: ${names.join(', ')}.`];
   const served = requirements.find(({ evidence }) =>
     evidence.some((one) => one.kind === 'attempt' && one.attempt.id === attempt && one.counting.kind === 'counts'),
   );
-  if (served === undefined) return null;
-  const name = `${ordinalWord(served.requirement.number)} requirement`;
-  return served.state === 'met' ? `The ${name} is met.` : `This counts towards the ${name}.`;
+  if (served?.state === 'met')
+    sentences.push(`The standard’s ${ordinalWord(served.requirement.number)} requirement is met.`);
+  return sentences.join(' ') || null;
 }
 
 /** For an attempt that has ended: why its pass does not count, if its argument is the reason. */
@@ -76,7 +80,7 @@ export function argumentSentence(requirements: readonly RequirementStanding[], a
     ),
   );
   if (lacking === undefined) return null;
-  return `This pass doesn’t count, because no finished argument was submitted in time. ${lacking.missing ?? ''}`.trim();
+  return `Your code passed, but the standard also needs a finished argument in time. ${lacking.missing ?? ''}`.trim();
 }
 
 const argumentFaults: readonly WhyNot[] = ['no-argument', 'argument-too-short', 'argument-in-overtime'];
@@ -96,15 +100,14 @@ export function endSentence(attempt: AttemptRow): string {
     case 'expired':
       return `Time ran out${expiredWords(attempt, tries)}.${argument === 'unfinished' ? unfinishedWords : ''}`;
     case 'abandoned':
-      if (attempt.mode === 'practice' && attempt.passed) return `You ended the attempt; ${tries}.`;
-      return `You gave up; ${tries}. Your drafts are in your history.`;
+      return `You ended the attempt; ${tries}. Your code is in your history.`;
   }
 }
 
-const unfinishedWords = ' The argument was unfinished, so it’s saved but won’t be reviewed.';
+const unfinishedWords = ' The argument was unfinished, and is saved as it stood.';
 
 function expiredWords({ submissions, draftSubmitted, argument }: AttemptRow, tries: string): string {
-  if (draftSubmitted) return `, and your last draft was submitted; ${tries}`;
+  if (draftSubmitted) return `, and your code was submitted; ${tries}`;
   if (argument === null) return submissions === 0 ? `, and ${tries}` : `; ${tries}`;
   return `, and your argument was submitted${submissions === 0 ? ' without code' : `; ${tries}`}`;
 }

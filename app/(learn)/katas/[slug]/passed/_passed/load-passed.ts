@@ -3,28 +3,38 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { selectPracticeWork } from '#server/attempt/queries.ts';
+import { selectLastLanguage } from '#server/attempt/work.ts';
+import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
+import { selectOptionalSentence, type OwnSentence } from '#server/writing/own-sentence.ts';
 import { listAttempts, type AttemptRow } from '#server/history/attempts.ts';
 import type { Actor } from '#server/session/actor.ts';
-import { passesOf } from '#server/solution/policy.ts';
+import { needsNoPass, passesOf } from '#server/solution/policy.ts';
 import {
   selectSolutions,
   type KataSolution,
   type RefusedSolutions,
   type RuleInTheWild,
+  type SeenSolutions,
 } from '#server/solution/queries.ts';
 import { selectProgress, type Progress } from '#server/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/submission/queries.ts';
 import { attemptsMax } from '../../_workbench/props/result.ts';
 
-/** The kata's solutions, and the reader's latest whole pass. An instructor may have none. */
+/** The kata's solutions, and the reader's own code: their latest whole pass, or else their practice. */
 export interface Compared {
   solutions: readonly KataSolution[];
-  own: { source: string; language: Language } | null;
+  own: string | null;
+  /** The reader's. */
+  language: Language;
+  /** Without a whole pass, the reader needs whole files, and every link repeats their request. */
+  unpassed: boolean;
 }
 
-/** What an instructor gets before any pass of their own. */
-interface Taught {
-  kind: 'taught';
+/** What a reader gets before any pass: an instructor, or a learner who has asked. */
+export interface Unpassed {
+  kind: 'unpassed';
+  teaches: boolean;
   compared: Compared;
 }
 
@@ -35,34 +45,57 @@ export interface Passed {
   verdict: Verdict & { kind: 'passed' };
   /** This kata's attempts, newest first. */
   attempts: readonly AttemptRow[];
-  /** Null while the solutions are closed. */
-  compared: Compared | null;
-  /** Empty before a whole pass. */
+  /** A pass of a part opens no solutions by itself. */
+  compared: Compared | 'on-request' | 'not-passed';
+  sentence: OwnSentence | null;
+  /** Empty while the solutions are closed. */
   wild: readonly RuleInTheWild[];
   progress: Progress;
 }
 
-export async function loadPassed(actor: Actor, kata: Kata): Promise<Passed | Taught | RefusedSolutions> {
-  const [seen, progress] = await Promise.all([selectSolutions(actor, kata), selectProgress(actor)]);
+/** `asked`: the address asks for the solutions. */
+export async function loadPassed(
+  actor: Actor,
+  kata: Kata,
+  asked: boolean,
+): Promise<Passed | Unpassed | RefusedSolutions> {
+  const [seen, progress] = await Promise.all([selectSolutions(actor, kata, { asked }), selectProgress(actor)]);
   if (seen.kind === 'attempt-open' || seen.kind === 'exam') return seen;
   const pass = passesOf(kata.slug, progress.read.work).at(-1);
-  if (pass === undefined)
-    return seen.kind === 'shown' ? { kind: 'taught', compared: { solutions: seen.solutions, own: null } } : seen;
-  const [latest, attempts] = await Promise.all([
+  if (pass === undefined) {
+    if (seen.kind !== 'shown') return seen;
+    const teaches = needsNoPass(await listOwnMemberships(actor.id));
+    return { kind: 'unpassed', teaches, compared: await compare(actor, kata, seen, progress) };
+  }
+  const [latest, attempts, sentence, compared] = await Promise.all([
     selectOptionalSubmission(actor, pass.id),
     listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
+    selectOptionalSentence(actor, kata.slug),
+    seen.kind === 'shown' ? compare(actor, kata, seen, progress) : seen.kind,
   ]);
-  const wholePass = seen.kind === 'shown' ? seen.pass : null;
-  const whole = wholePass && wholePass.id !== pass.id ? await selectOptionalSubmission(actor, wholePass.id) : latest;
-  if (whole && latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
-    const own = wholePass && { source: whole.source, language: whole.language };
-    const compared = seen.kind === 'shown' ? { solutions: seen.solutions, own } : null;
+  if (latest?.state.kind === 'done' && latest.state.verdict.kind === 'passed') {
     const wild = seen.kind === 'shown' ? seen.wild : [];
-    return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, wild, progress };
+    return { kind: 'shown', pass, verdict: latest.state.verdict, attempts, compared, sentence, wild, progress };
   }
   // An attempt from memory that has just begun in another tab hides the pass.
   const again = await selectSolutions(actor, kata);
   if (again.kind !== 'attempt-open' && again.kind !== 'exam')
     throw new Error(`cannot read the passing submission ${pass.id}`);
   return again;
+}
+
+async function compare(
+  actor: Actor,
+  kata: Kata,
+  { solutions, pass }: SeenSolutions & { kind: 'shown' },
+  { read }: Progress,
+): Promise<Compared> {
+  if (pass) {
+    const submission = await selectOptionalSubmission(actor, pass.id);
+    return { solutions, own: submission?.source ?? null, language: pass.language, unpassed: false };
+  }
+  const language = (await selectLastLanguage(actor, kata)) ?? kata.languages[0]!;
+  const hasBegun = read.attempts.some((attempt) => attempt.kata === kata.slug);
+  const work = hasBegun ? await selectPracticeWork(actor, kata.slug) : null;
+  return { solutions, own: work?.sources[language] ?? null, language, unpassed: true };
 }

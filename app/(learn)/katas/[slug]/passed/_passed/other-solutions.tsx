@@ -8,9 +8,10 @@ import { Listing } from '#ui/listing/listing.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { excerptOf, linesOf, linesWith } from './excerpt.ts';
 import type { Compared } from './load-passed.ts';
+import { nearestFirst } from './nearest-first.ts';
 import { SolutionList } from './solution-list.tsx';
 
-interface OtherSolutionsProps extends Compared {
+export interface SolutionChoice {
   /** An id from the address. If it names no solution, the first one in the learner's language is shown. */
   chosen: string | null;
   /** Whole files rather than excerpts. */
@@ -19,45 +20,44 @@ interface OtherSolutionsProps extends Compared {
 
 const excerptLines = 16;
 
-export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherSolutionsProps) {
-  const nearest = own?.language ?? 'typescript';
-  const { family } = languageTraits[nearest];
-  const nearness = ({ language }: KataSolution) =>
-    Number(language === nearest) + Number(languageTraits[language].family === family);
-  const solutions = listed.toSorted((a, b) => nearness(b) - nearness(a));
+export function OtherSolutions(props: Compared & SolutionChoice) {
+  const { own, chosen, whole, unpassed } = props;
+  const { solutions, near } = nearestFirst(props.solutions, props.language);
   const other = solutions.find(({ id }) => id === chosen) ?? solutions[0];
   if (other === undefined) return null;
-  const hrefOf = ({ id }: KataSolution, all: boolean) => `?solution=${id}${all ? '&whole=1' : ''}`;
+  const hrefOf = ({ id }: KataSolution, all: boolean) =>
+    `?${unpassed ? 'solutions=show&' : ''}solution=${id}${all ? '&whole=1' : ''}`;
   const items = solutions.map((one) => ({
     href: hrefOf(one, whole),
     title: one.title,
     about: `${one.style}, ${languageTraits[one.language].name}`,
   }));
-  const ownLines = linesOf(visibleText(own?.source ?? ''));
+  const hasExcerpts = own !== null && !unpassed;
+  const ownLines = linesOf(visibleText(own ?? ''));
   const sides = [
-    ...(own
-      ? [{ name: 'Yours', language: own.language, lines: ownLines, marked: linesWith(ownLines, other.yours) }]
+    ...(own !== null
+      ? [{ name: 'Yours', language: props.language, lines: ownLines, marked: linesWith(ownLines, other.yours) }]
       : []),
     { name: other.title, language: other.language, lines: linesOf(other.source), marked: other.marked },
   ];
   return (
     <section aria-labelledby="solutions" className="mt-8">
       <div className="side-head">
-        <h2 id="solutions">{own ? 'Other ways to write it' : 'Solutions'}</h2>
+        <h2 id="solutions">{hasExcerpts ? 'Other ways to write it' : 'Solutions'}</h2>
         <span className="text-12 text-ink-3">All pass the same rules</span>
       </div>
       <div className="beside">
-        <SolutionList items={items} current={solutions.indexOf(other)} />
+        <SolutionList items={items} near={near} current={solutions.indexOf(other)} />
         <p className="differs" aria-live="polite">
           <WithCode>{other.differs}</WithCode>
         </p>
         <p className="beside-tools">
-          {own ? (
+          {hasExcerpts ? (
             <Link href={hrefOf(other, !whole)} scroll={false} replace>
               {whole ? 'Show excerpts' : 'Compare the whole files'}
             </Link>
           ) : (
-            <span>The lines in question are marked.</span>
+            <span>The lines in question are highlighted.</span>
           )}
           <span className="max-wide:hidden">
             <kbd translate="no">[</kbd> <kbd translate="no">]</kbd> another solution
@@ -72,7 +72,7 @@ export function OtherSolutions({ solutions: listed, own, chosen, whole }: OtherS
               lines={lines}
               language={language}
               marked={marked}
-              excerpt={excerptOf(lines.length, marked, whole || !own ? lines.length : excerptLines)}
+              excerpt={excerptOf(lines.length, marked, whole || !hasExcerpts ? lines.length : excerptLines)}
             />
           </figure>
         ))}

@@ -1,42 +1,42 @@
-/** The pass in two lines, with its points. The learner's standing joins them once no points are open. */
-import { canRise } from '#app/(learn)/_course/at-stake.ts';
+/** The pass in two lines, with its points and the steps that its family has reached. */
 import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { isWorthShowing } from '#server/assignment/stake.ts';
-import { attemptName } from '#ui/attempt/mode-words.ts';
+import { familySteps, stepsReachedBy } from '#content/standing/family-steps.ts';
+import { awaitsWriter } from '#content/standing/standing.ts';
+import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
-import { StandingRing } from '#ui/standing/ring.tsx';
+import { Steps } from '#ui/standing/steps.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
-import { summarisePassed } from '#ui/verdict/words.ts';
-import { argumentSentence, passedSentence } from '../../_workbench/props/result.ts';
-import { achievement } from './after-pass.ts';
-import type { Passed } from './load-passed.ts';
+import { argumentSentence, passedSentence, reachedSentence } from '../../_workbench/props/result.ts';
+import type { Passed, Unpassed } from './load-passed.ts';
 
 export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   const { pass, verdict, attempts, progress, compared } = passed;
-  const { standing, read } = progress;
+  const { standing, read, katas } = progress;
   const row = attempts.find(({ id }) => id === pass.attempt.id);
   // An exam's pass earns its points without an argument.
   const shortfall = row?.examKind ? null : argumentSentence(standing.requirements, pass.attempt.id);
   const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
-  const { figure, caption } = achievement(standing.requirements, kata.slug, progress.course.set.includes(kata.slug));
+  const fresh = stepsReachedBy(pass.attempt.id, read.work, kata, katas);
+  const isWhole = typeof compared !== 'string' && !compared.unpassed;
   const stakes = progress.course.stakes[kata.slug]!.filter(isWorthShowing);
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
         <h1>
-          {kata.title}, {compared?.own ? 'passed' : 'part passed'}
+          {kata.title}, {isWhole ? 'passed' : 'part passed'}
         </h1>
         <p className="mt-1 text-ink-2">
-          {row?.examKind ? modeName(row.mode, row.examKind) : attemptName(pass.attempt)}.{' '}
+          <b className="text-ink">{reachedSentence(fresh, standing.requirements, pass.attempt.id)}</b>{' '}
+          {row?.examKind && `${modeName(row.mode, row.examKind)}. `}
           {row && passedSentence(row, attempts)}
         </p>
         <p className="text-ink-2">
-          {summarisePassed(verdict)}{' '}
           {verdict.bonus.map((rule) => (
-            <Bonus key={rule} pass={pass} rule={rule} word="held" />
+            <Bonus key={rule} pass={pass} rule={rule} word="passed" />
           ))}
           {verdict.bonusViolations.map(({ invariant }) => (
             <Bonus key={invariant} pass={pass} rule={invariant} word="missed" />
@@ -44,26 +44,22 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
         </p>
         <p className="mt-1 flex flex-wrap gap-x-4 max-wide:leading-8">
           <Link href={`/submissions/${pass.id}`}>See the verdict</Link>
-          {argument && <Link href={`/writings/${argument.id}`}>Your argument</Link>}
+          {argument && (
+            <Link href={`/writings/${argument.id}`}>
+              {argument.kind === 'argument' && awaitsWriter(argument) ? 'Check your argument' : 'Your argument'}
+            </Link>
+          )}
           <Link href={`/katas/${kata.slug}`}>Back to the kata</Link>
         </p>
         <Stakes stakes={stakes} afterPass />
       </div>
-      {!stakes.some(canRise) && (
-        <div className="flex items-center gap-4">
-          <StandingRing standing={standing} size="small" />
-          <p className="text-ink-2">
-            <b className="block text-20 text-ink">{figure}</b>
-            {caption}
-          </p>
-        </div>
-      )}
+      <Steps steps={familySteps(read.work, kata, katas)} fresh={fresh} />
       {shortfall && <p className="note note-ochre w-full">{shortfall}</p>}
     </header>
   );
 }
 
-async function Bonus({ pass, rule, word }: { pass: Passed['pass']; rule: string; word: 'held' | 'missed' }) {
+async function Bonus({ pass, rule, word }: { pass: Passed['pass']; rule: string; word: 'passed' | 'missed' }) {
   const title = (await findRule(pass.kata, rule, pass.language))?.title ?? rule;
   return (
     <>
@@ -72,15 +68,21 @@ async function Bonus({ pass, rule, word }: { pass: Passed['pass']; rule: string;
   );
 }
 
-/** Heads the solutions for an instructor who has no pass to set beside them. */
-export function SolutionsHead({ kata }: { kata: Kata }) {
+/** Heads the solutions for a reader without a pass. */
+export function SolutionsHead({ kata, teaches }: { kata: Kata } & Pick<Unpassed, 'teaches'>) {
   return (
-    <header>
-      <h1>{kata.title}</h1>
-      <p className="mt-1 text-ink-2">
-        You see the solutions because you’re an instructor. Learners see them after a pass.{' '}
-        <Link href={`/katas/${kata.slug}`}>Open the kata</Link>
-      </p>
+    <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
+      <div className="min-w-0 grow basis-[30rem]">
+        <h1>{kata.title}</h1>
+        <p className="mt-1 text-ink-2">
+          {teaches
+            ? 'You see the solutions because you’re an instructor. Each cohort decides whether its learners need a pass.'
+            : 'Read one until you see the idea, then write it in your own way.'}
+        </p>
+      </div>
+      <Link href={`/katas/${kata.slug}`} className={buttonClass({ look: 'primary' })}>
+        {teaches ? 'Open the kata' : 'Back to practice'}
+      </Link>
     </header>
   );
 }

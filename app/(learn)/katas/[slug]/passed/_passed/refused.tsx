@@ -1,4 +1,4 @@
-/** Replaces the solutions while the learner may not see them. */
+/** Replaces the solutions while the learner may not see them, or has yet to ask. */
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { RefusedSolutions } from '#server/solution/queries.ts';
@@ -8,41 +8,58 @@ import { Link } from '#ui/controls/link.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 
 export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
-  const { title, text, act } = wordsOf(kata, why);
+  const { title, text, act, to } = wordsOf(kata, why);
   return (
     <div className="mx-auto mt-12 flex max-w-[44ch] flex-col items-center text-center" data-refused={why.kind}>
       <EmptyRing />
       <h1 className="mt-4 text-20 tracking-normal">{title}</h1>
       <p className="mt-1 text-ink-2">{text}</p>
-      <Link
-        href={`/katas/${why.kind === 'exam' ? why.exam : kata.slug}`}
-        className={buttonClass({ look: 'primary' }, 'mt-4')}
-      >
-        {act}
-      </Link>
+      <p className="mt-4 flex flex-wrap justify-center gap-2">
+        {why.kind === 'on-request' && <ShowSolutions primary />}
+        <Link href={`/katas/${to}`} className={buttonClass({ look: why.kind === 'on-request' ? 'plain' : 'primary' })}>
+          {act}
+        </Link>
+      </p>
     </div>
   );
 }
 
-function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | 'act', string> {
+export const ShowSolutions = ({ primary = false }) => (
+  <Link href="?solutions=show" replace scroll={false} className={buttonClass({ look: primary ? 'primary' : 'plain' })}>
+    Show solutions
+  </Link>
+);
+
+/** `to` is the kata that the button leads to. */
+function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | 'act' | 'to', string> {
   switch (why.kind) {
+    case 'on-request':
+      return {
+        title: 'See the solutions?',
+        text: `They give away all of ${kata.title}. Looking costs you no progress, and your code stays as it is.`,
+        act: 'Back to practice',
+        to: kata.slug,
+      };
     case 'not-passed':
       return {
         title: 'Solutions open after a pass',
-        text: `Pass ${kata.title}, in practice or against the clock, to compare your code with other solutions.`,
+        text: `Your cohort keeps them closed until you pass ${kata.title}, in practice or against the clock.`,
         act: 'Open kata',
+        to: kata.slug,
       };
     case 'exam':
       return {
         title: 'Solutions are closed for your exam',
         text: `They stay closed until you have sat your exam on ${findKata(why.exam)!.title}, or its window has closed.`,
         act: 'Go to the exam',
+        to: why.exam,
       };
     case 'attempt-open':
       return {
         title: 'Solutions are hidden during an attempt',
-        text: `Your ${modeNames[why.attempt.mode].toLowerCase().replace(' ', '-')} attempt at ${kata.title} is still open. End it to see them.`,
+        text: `Your ${modeNames[why.attempt.mode].toLowerCase().replace(' ', '-')} attempt at ${findKata(why.attempt.kata)!.title} is still open. End it to see them.`,
         act: 'Continue attempt',
+        to: why.attempt.kata,
       };
   }
 }

@@ -1,18 +1,20 @@
 'use client';
 /** The solutions to choose from. Each choice makes a request, so the server checks the policy every time. */
 import { useRouter } from 'next/navigation';
-import { startTransition, useEffect, useOptimistic, useRef } from 'react';
+import { startTransition, useOptimistic } from 'react';
+import { Fold } from '#ui/controls/fold.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { useKeys } from '#ui/keyboard/use-keys.ts';
 
 interface SolutionListProps {
   items: readonly { href: string; title: string; about: string }[];
   current: number;
+  /** How many stand outside the fold. */
+  near: number;
 }
 
-export function SolutionList({ items, current: shown }: SolutionListProps) {
+export function SolutionList({ items, current: shown, near }: SolutionListProps) {
   const router = useRouter();
-  const list = useRef<HTMLUListElement>(null);
   // The list updates at once, even on a slow network.
   const [current, setCurrent] = useOptimistic(shown);
   const go = (to: number) =>
@@ -22,27 +24,28 @@ export function SolutionList({ items, current: shown }: SolutionListProps) {
       router.replace(items[index]!.href, { scroll: false });
     });
   useKeys({ '[': () => go(current - 1), ']': () => go(current + 1) });
-  // On a phone the list scrolls sideways. scrollIntoView would move the page too.
-  useEffect(() => {
-    const item = list.current?.children[current];
-    if (item instanceof HTMLElement) list.current?.scrollTo({ left: item.offsetLeft - 32 });
-  }, [current]);
+  const rows = items.map(({ href, title, about }, index) => (
+    <li key={href}>
+      <Link
+        href={href}
+        aria-current={index === current || undefined}
+        onNavigate={(event) => {
+          event.preventDefault();
+          go(index);
+        }}
+      >
+        <b>{title}</b> <span>{about}</span>
+      </Link>
+    </li>
+  ));
   return (
-    <ul className="solution-list" aria-label="Solutions" aria-busy={current !== shown} ref={list}>
-      {items.map(({ href, title, about }, index) => (
-        <li key={href}>
-          <Link
-            href={href}
-            aria-current={index === current || undefined}
-            onNavigate={(event) => {
-              event.preventDefault();
-              go(index);
-            }}
-          >
-            <b>{title}</b> <span>{about}</span>
-          </Link>
-        </li>
-      ))}
-    </ul>
+    <nav className="solution-list" aria-label="Choose a solution" aria-busy={current !== shown}>
+      <ul>{rows.slice(0, near)}</ul>
+      {items.length > near && (
+        <Fold title={`${items.length - near} more`} open={current >= near}>
+          <ul>{rows.slice(near)}</ul>
+        </Fold>
+      )}
+    </nav>
   );
 }

@@ -9,13 +9,13 @@ import { ChecksPane } from '#ui/prose/analysis/checks-pane.tsx';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape, textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
-import { HowItStands } from '../../_writing/how-it-stands.tsx';
+import { HowItStands } from '#app/(learn)/_written/how-it-stands.tsx';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 import { useRevision, type PaneName } from './use-revision.ts';
 import { ResubmitButton, VersionPane } from './version-pane.tsx';
 
 const tabs: readonly PaneTab<PaneName>[] = [
-  { name: 'feedback', label: 'Feedback' },
+  { name: 'feedback', label: 'To improve' },
   { name: 'write', label: 'Text' },
 ];
 
@@ -51,11 +51,11 @@ export function ReviseDesk(props: ReviseDeskProps) {
 
 function FeedbackPane({ writing }: { writing: WritingDetail }) {
   return (
-    <Pane name="feedback" label="Feedback">
+    <Pane name="feedback" label="To improve">
       <div className="pane-head">
-        <h2>Feedback</h2>
+        <h2>To improve</h2>
       </div>
-      <div className="pane-body" tabIndex={0} role="region" aria-label="Reviewer’s comments">
+      <div className="pane-body" tabIndex={0} role="region" aria-label="Status">
         <HowItStands writing={writing} bare />
         {writing.incident !== null && (
           <p className="mt-3 text-13">

@@ -17,8 +17,8 @@ export function HowItStands({ writing, bare = false }: { writing: WritingDetail;
   return (
     <div className="stands" data-state={writing.state.kind}>
       <Standing writing={writing} bare={bare} />
-      {writing.used?.mode === 'practice' && (
-        <p className="mt-2 text-12 text-ink-3">Practice work is saved and reviewed, but doesn’t count.</p>
+      {writing.used?.mode === 'practice' && writing.state.kind === 'accepted' && (
+        <p className="mt-2 text-13 text-ink-2">You wrote this in practice. The standard asks for timed work.</p>
       )}
       {writing.followedBy && !bare && (
         <p className="mt-2">
@@ -39,7 +39,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             Not finished in time
           </Status>
           <p className="mt-1 text-13 text-ink-2">
-            This was auto-submitted at the deadline. It’s saved, but won’t be reviewed and doesn’t count.
+            Time ran out, and your text is saved as it stood. The standard needs a finished one.
           </p>
           {incident && (
             <p className="mt-3">
@@ -54,28 +54,15 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
       return (
         <>
           <Status tone="caution" glyph={Hourglass}>
-            {may.selfAssess ? 'Awaiting self-assessment' : 'Awaiting review'}
+            {may.selfAssess ? 'Ready to check' : 'Awaiting review'}
           </Status>
           <p className="mt-1 text-13 text-ink-2">
-            {may.selfAssess && rubric === null ? (
-              'The key is hidden while you have an open attempt at the same task. Assess your work after that attempt ends.'
-            ) : may.selfAssess && isOwnIncident(incident) && rubric?.instructorsKey === undefined ? (
-              'You’re no longer in the cohort that set this incident, so you assess your own work against these lines, without the instructor’s key. You can only assess this version once.'
-            ) : may.selfAssess && bare ? (
-              'You aren’t in a cohort, so you assess your own work.'
-            ) : may.selfAssess ? (
-              <>
-                You aren’t in a cohort, so you assess your own work. Compare your text with the key, line by line.{' '}
-                <span className="pointer-coarse:hidden">
-                  Press <kbd translate="no">1</kbd> <kbd translate="no">2</kbd> <kbd translate="no">3</kbd> to mark a
-                  line as met, partly met or missing.
-                </span>{' '}
-                You can only assess this version once.
-              </>
+            {may.selfAssess ? (
+              howToCheck(writing)
             ) : (
               <>
                 Submitted <Moment ms={createdAt.getTime()} />.{' '}
-                {rubric === null && 'You’ll see the key once your work is accepted.'}
+                {rubric === null && 'You’ll see the model answer once your work is accepted.'}
               </>
             )}
           </p>
@@ -85,18 +72,18 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
       return (
         <>
           <Status tone="held" glyph={Check}>
-            {state.review.selfAssessed ? 'Accepted, self-assessed' : 'Accepted'}
+            Accepted
           </Status>
           <p className="mt-1 text-13 text-ink-2">
             <By review={state.review} />
           </p>
           <Reasons text={state.review.reasons} />
           {rubric !== null && !bare && Object.keys(writing.reviews.at(-1)?.marks ?? {}).length === 0 && (
-            <p className="mt-2 text-13 text-ink-2">Your reviewer accepted it as a whole, without marking each line.</p>
+            <p className="mt-2 text-13 text-ink-2">Your reviewer accepted it as a whole.</p>
           )}
           {writing.acceptedByWriterOnly && (
             <p className="mt-2 text-13 text-ink-2">
-              It’s awaiting review in your cohort, which counts it once an instructor accepts it.
+              It’s awaiting review in your cohort, where an instructor must accept it too.
             </p>
           )}
         </>
@@ -105,33 +92,36 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
       return (
         <>
           <Status tone="caution" glyph={RotateCcw}>
-            {state.review.selfAssessed ? 'Needs work, self-assessed' : 'Returned'}
+            Needs another try
           </Status>
           {returnsOf(writing, state.review).map((review, index) => (
             <div key={review.id} className={index === 0 ? 'mt-1' : 'mt-3'}>
               <p className="text-13 text-ink-2">
                 <By review={review} />
               </p>
-              <Reasons text={review.reasons} />
+              {!review.selfAssessed && <Reasons text={review.reasons} />}
             </div>
           ))}
           <InCohorts writing={writing} />
           {writing.acceptedByWriterOnly && followedBy === null && (
-            <p className="mt-2 text-13 text-ink-2">Your self-assessment still counts towards your own standing.</p>
+            <p className="mt-2 text-13 text-ink-2">For your own progress, your check still stands.</p>
           )}
           {followedBy === null && !bare && (
             <p className="mt-3">
-              <Link
-                className={buttonClass({ look: 'primary' })}
-                href={writing.kind === 'explanation' ? `/explanations/${writing.kata}` : `/writings/${id}/again`}
-              >
-                Resubmit
+              <Link className={buttonClass({ look: 'primary' })} href={`/writings/${id}/again`}>
+                Revise
               </Link>
             </p>
           )}
         </>
       );
   }
+}
+
+function howToCheck({ rubric, incident }: WritingDetail): string {
+  if (rubric === null) return 'You have an open attempt at the same task. Check this text after that attempt ends.';
+  const general = isOwnIncident(incident) && rubric.instructorsKey === undefined;
+  return `${general ? 'You have no model answer for this incident, so the lines are general. ' : ''}For each numbered line, decide whether your text makes that point.`;
 }
 
 /** One new version must answer every cohort that has returned the text. */
@@ -142,7 +132,7 @@ function By({ review: { by, selfAssessed, at } }: { review: ReviewSummary }) {
   return (
     <>
       {selfAssessed ? (
-        'Self-assessed, '
+        'Checked by you, '
       ) : (
         <>
           By <bdi>{visibleText(by)}</bdi>,{' '}

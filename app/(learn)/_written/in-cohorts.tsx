@@ -8,17 +8,17 @@ export function InCohorts({ writing }: { writing: WritingDetail }) {
   return writing.cohorts.map((cohort) => (
     <p key={cohort.id} className="mt-2 text-13 wrap-anywhere text-ink-2">
       In “<bdi>{visibleText(cohort.name)}</bdi>”, {meaningIn(cohort, writing)}.
-      {cohort.left && ' You’re no longer in that cohort, so a new version counts there only if you rejoin.'}
+      {cohort.left && ' You’re no longer in that cohort, so it sees a new version only if you rejoin.'}
     </p>
   ));
 }
 
 function meaningIn({ id, review }: CohortView, { kind, reviews }: WritingDetail): string {
-  if (review?.outcome === 'accepted') return 'it still counts as accepted';
+  if (review?.outcome === 'accepted') return 'it’s still accepted';
   if (kind === 'argument')
     return review?.cohortIds.includes(id)
       ? 'this argument earns no points until you submit a new one, which has no time limit'
       : 'this costs you no points';
   if (review === null && reviews.some(({ selfAssessed }) => !selfAssessed)) return 'it’s still awaiting review';
-  return `this version earns no points, because only an accepted ${kind} does`;
+  return `this version earns no points, because only an accepted one does`;
 }

@@ -3,12 +3,25 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mark } from '#content/prose/rubric.ts';
+import { submitSelfAssessment } from '#server/review/actions.ts';
+import type { WritingDetail } from '#server/writing/queries.ts';
+import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
 import { proseOfReview, reviewOf } from '#ui/prose/review/review-prose.ts';
 import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';
-import type { WritingDeskProps } from './writing-desk-props.ts';
 
-export function useAssessment({ account, writing, draft: server, onAssess }: WritingDeskProps) {
+export interface AssessmentSettings {
+  /** The writer's id. */
+  account: string;
+  writing: WritingDetail;
+  /** The server's draft of an unfinished self-assessment. */
+  draft: ServerDraft | null;
+}
+
+/** The learner has finished it in another tab, or has joined a cohort. */
+export const checkClosed = 'This check was closed elsewhere.';
+
+export function useAssessment({ account, writing, draft: server }: AssessmentSettings) {
   const router = useRouter();
   const { rubric, reviews, may } = writing;
   const assessing = may.selfAssess && rubric !== null;
@@ -30,12 +43,15 @@ export function useAssessment({ account, writing, draft: server, onAssess }: Wri
 
   const send = async () => {
     const taken = await work.deliver(async (prose, revision) => {
-      const answer = await onAssess({ writing: writing.id, marks: reviewOf(prose).marks, revision });
+      const answer = await submitSelfAssessment({ writing: writing.id, marks: reviewOf(prose).marks, revision });
       return answer.kind === 'refused' ? answer.message : null;
     });
     if (taken) router.refresh();
   };
-  return { work, assessing, marks, onMark, current, setCurrent, send };
+  const disabled = !work.open && !work.sending;
+  /** The props of `RubricMarks`. */
+  const marking = assessing ? { marks, onMark, disabled, current, onCurrent: setCurrent } : { marks };
+  return { work, assessing, marks, marking, send };
 }
 
 export type AssessmentState = ReturnType<typeof useAssessment>;

@@ -1,0 +1,39 @@
+/** How a page that holds a sentence leads on, with only one filled button. Pure. */
+import { milestonesReachedBy, type Milestone } from '#content/standing/milestones.ts';
+import { nextSteps, stepForKata } from '#content/standing/next-best-step.ts';
+import { nextStepOf } from '#content/standing/next-step.ts';
+import type { NextBestStep } from '#content/standing/standing.ts';
+import type { WorkItem } from '#content/standing/work.ts';
+import type { Progress } from '#server/standing/progress.ts';
+import type { OwnSentence } from '#server/writing/own-sentence.ts';
+import { canRise } from '../_course/at-stake.ts';
+
+export interface WhatNext {
+  /** Null if the sentence is all that is left. */
+  step: NextBestStep | null;
+  /** Which of the two has the filled button. */
+  leads: 'sentence' | 'step';
+}
+
+/** The kata's open points come first, then its sentence, which is best written while the kata is fresh. */
+export function whatNext(progress: Progress, kata: string, sentence: OwnSentence | null): WhatNext {
+  const { requirements, katas } = progress.agenda;
+  const isOwed = sentence?.now.kind === 'write' || sentence?.now.kind === 'check';
+  const isElsewhere = ({ href }: NextBestStep) => !isOwed || href !== `/explanations/${kata}`;
+  const toPoints = progress.course.stakes[kata]?.some(canRise) ? stepForKata(requirements, katas, kata)?.step : null;
+  if (toPoints && isElsewhere(toPoints)) return { step: toPoints, leads: 'step' };
+  const steps = [nextStepOf(progress), ...nextSteps(requirements, katas).map(({ step }) => step)];
+  return { step: steps.find(isElsewhere) ?? null, leads: isOwed ? 'sentence' : 'step' };
+}
+
+/** The milestones that an attempt has reached, or its kata's sentence since `at`. Later attempts do not repeat them. */
+export function milestonesSince(
+  { read, katas }: Progress,
+  { kata, attemptId, at }: { kata: string; attemptId: string | null; at: Date },
+): Milestone[] {
+  const isMeant = (item: WorkItem) =>
+    item.kind === 'explanation'
+      ? item.kata === kata && item.review.kind === 'accepted' && item.review.at >= at
+      : item.attempt?.id === attemptId;
+  return milestonesReachedBy(isMeant, read.work, katas);
+}
