@@ -1,7 +1,7 @@
 /** A writing's status (who it waits for, who accepted it, or why it was returned) and the actions available. */
 import { Check, Circle, Hourglass, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isAddedIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isStandingReturn } from '#content/standing/cohort-count.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { WritingDetail } from '#server/writing/queries.ts';
@@ -62,7 +62,9 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
             ) : (
               <>
                 Submitted <Moment ms={createdAt.getTime()} />.{' '}
-                {rubric === null && 'You’ll see the model answer once your work is accepted.'}
+                {rubric === null &&
+                  !isPersonalIncident(incident) &&
+                  'You’ll see the model answer once your work is accepted.'}
               </>
             )}
           </p>
@@ -120,7 +122,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
 
 function howToCheck({ rubric, incident }: WritingDetail): string {
   if (rubric === null) return 'You have an open attempt at the same task. Check this text after that attempt ends.';
-  const general = isOwnIncident(incident) && rubric.instructorsKey === undefined;
+  const general = isAddedIncident(incident) && rubric.instructorsKey === undefined;
   return `${general ? 'You have no model answer for this incident, so the lines are general. ' : ''}For each numbered line, decide whether your text makes that point.`;
 }
 

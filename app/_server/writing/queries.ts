@@ -1,16 +1,16 @@
 /** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
-import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Rubric } from '#content/prose/rubric.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
 import type { Attempt, Writing } from '#prisma/generated/client.ts';
 import { seesWorkOf } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { managesIncident, selectOptionalOwnKey } from '../incident/select-own.ts';
+import { selectOptionalOwnKey } from '../incident/select-own.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
-import { readsWriting } from '../visibility/own-incident.ts';
+import { knowsIncident, readsWriting } from '../visibility/own-incident.ts';
 import { isHidden } from './hidden.ts';
 import { listLaterVersions } from './next-version.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
@@ -51,7 +51,7 @@ export type WritingDetail = WritingRow & {
   may: { review: boolean; selfAssess: boolean };
   /** Its writer accepted it, but it belongs to a cohort, which counts it only if an instructor accepts it too. */
   acceptedByWriterOnly: boolean;
-  /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an own incident. */
+  /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an added incident. */
   writerSawKey: boolean;
   /** The cohorts in which it is the newest version: all for its writer, and otherwise those that the actor instructs. */
   cohorts: CohortView[];
@@ -110,7 +110,7 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       attempt?.mode !== 'practice' &&
       selfAcceptance(reviews) !== undefined &&
       !(state.kind === 'accepted' && !state.review.selfAssessed),
-    writerSawKey: !isOwnIncident(incident) && (await hasSelfAssessed(actor, row)),
+    writerSawKey: !isAddedIncident(incident) && (await hasSelfAssessed(actor, row)),
     cohorts: cohorts.map((cohort) => cohortViewOf(cohort, kind, reviews)),
     followedBy: await newestVisible(actor, later),
   };
@@ -183,11 +183,7 @@ export async function listWritings(
   });
   const hidings = await listHidings(actor);
   // A row holds its reviewer's reasons, which may retell an own incident.
-  const readable = await Promise.all(
-    rows.map(
-      async ({ incident }) => owner === actor.id || !isOwnIncident(incident) || managesIncident(actor, incident),
-    ),
-  );
+  const readable = await Promise.all(rows.map(async (row) => owner === actor.id || knowsIncident(actor, row)));
   const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
   // Only a second review can hide a return.
   const cohorts = seen.some(({ reviews }) => reviews.length > 1)
