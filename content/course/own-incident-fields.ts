@@ -1,4 +1,4 @@
-/** What an instructor types about an incident of their own. The form and the server check it alike. Pure. */
+/** What an instructor or a learner types about an incident of their own. The form and the server check it alike. Pure. */
 import { z } from 'zod';
 import { wellFormed } from '#contract/text/sanitise.ts';
 import { tooLong } from '../katas/outage-postmortem/findings.ts';
@@ -7,7 +7,7 @@ import { visibleText } from '../words/visible-text.ts';
 /** In UTF-16 code units. The text's limit holds about 16,000 words, which nobody reads within an attempt. */
 export const ownFieldLimits = { title: 120, url: 2_000, text: 100_000, key: 10_000 } as const;
 
-/** Withdrawn incidents count too, because a cohort keeps them. */
+/** Per cohort, and per learner. Withdrawn incidents count too, because a cohort keeps them. */
 export const ownIncidentsMax = 50;
 
 /** An empty `url` or `text` means that there is none. */
@@ -28,15 +28,25 @@ function isWebAddress(typed: string): boolean {
   return username === '' && password === '';
 }
 
+const titleSchema = bounded('The title', ownFieldLimits.title)
+  .transform((title) => title.replaceAll(/\s+/g, ' '))
+  .refine(showsSomething, 'Enter a title.');
+
+const linkSchema = bounded('The link', ownFieldLimits.url).refine(
+  (url) => url === '' || isWebAddress(url),
+  'Enter a link that starts with https:// or http://, without spaces, a user name or a password.',
+);
+
+export const personalFieldsSchema = z.object({
+  title: titleSchema,
+  url: linkSchema.refine((url) => url !== '', 'Enter a link to the report.'),
+});
+export type PersonalFields = z.infer<typeof personalFieldsSchema>;
+
 export const ownIncidentFieldsSchema = z
   .object({
-    title: bounded('The title', ownFieldLimits.title)
-      .transform((title) => title.replaceAll(/\s+/g, ' '))
-      .refine(showsSomething, 'Enter a title.'),
-    url: bounded('The link', ownFieldLimits.url).refine(
-      (url) => url === '' || isWebAddress(url),
-      'Enter a link that starts with https:// or http://, without spaces, a user name or a password.',
-    ),
+    title: titleSchema,
+    url: linkSchema,
     text: bounded('The text', ownFieldLimits.text),
     key: bounded('The key', ownFieldLimits.key).refine(showsSomething, 'Enter a key for the reviewers.'),
   })

@@ -55,6 +55,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches.
   '/': rowOf<Answer>('opens', all(instructors, 'elsewhere')),
   '/attempts': accountsPage,
+  '/learn': accountsPage,
   '/break-it': accountsPage,
   '/concepts': accountsPage,
   '/concepts/[id]': accountsPage,

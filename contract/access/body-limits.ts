@@ -47,7 +47,9 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/publications/[incident]': reportLimit,
 
   '/katas/[slug]': workLimit,
+  '/katas/[slug]/passed': workLimit,
   '/katas/outage-postmortem/[incident]': workLimit,
+  '/writings/[id]': workLimit,
   '/explanations/[kata]': workLimit,
   '/writings/[id]/again': workLimit,
   '/reviews/[id]': workLimit,

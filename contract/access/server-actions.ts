@@ -46,6 +46,7 @@ export const serverActions = {
   'submission/submitSolution': partOfExam(doneBy(signedIn)),
   'submission/requestRun': partOfExam(doneBy(signedIn)),
   'writing/submitExplanation': doneBy(signedIn),
+  'incident/savePersonalIncidentByForm': formOf(signedIn),
   'spotting/submitSpotting': doneBy(signedIn),
   'publication/checkQuotation': doneBy(signedIn),
 

@@ -1,5 +1,5 @@
 /** What a form shows after it was sent. */
-export type FormField = 'name' | 'email' | 'password' | 'current' | 'token';
+export type FormField = 'name' | 'email' | 'password' | 'current' | 'token' | 'title' | 'url';
 
 export type FormState =
   | { kind: 'idle' }

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { offersEnough, tooFewTicked } from '#content/course/incident-choice.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { changeCourse, type Unconfirmed } from '../assignment/change-course.ts';
 import { confirmationSchema } from '../assignment/preview.ts';
 import { selectManagedCohort } from '../cohort/managed.ts';
@@ -15,7 +16,14 @@ import { readChoices } from './select-choice.ts';
 const slugs = z.array(z.string().max(fieldLimits.incident)).max(200);
 
 /** The page sends only what its user changed, so it cannot untick an incident that a colleague has just added. */
-const choiceSchema = z.object({ cohort: z.uuid(), tick: slugs, untick: slugs, confirmation: confirmationSchema });
+const choiceSchema = z.object({
+  cohort: z.uuid(),
+  tick: slugs,
+  untick: slugs,
+  /** Whether outages of learners' own choice earn points. */
+  personal: z.boolean().optional(),
+  confirmation: confirmationSchema,
+});
 
 export type Chosen = { kind: 'done' } | Refused | Unconfirmed;
 
@@ -33,7 +41,7 @@ export const choose = (actor: Caller, given: unknown): Promise<Chosen> =>
 
 const saveChoice = (
   actor: Actor,
-  { cohort, tick, untick, confirmation }: z.infer<typeof choiceSchema>,
+  { cohort, tick, untick, personal, confirmation }: z.infer<typeof choiceSchema>,
 ): Promise<Chosen> =>
   changeCourse({ cohort, confirmation }, async (transaction): Promise<Chosen> => {
     const choices = await readChoices(transaction, cohort);
@@ -41,6 +49,7 @@ const saveChoice = (
       return refused(missing.incident);
     const ticked = choices.filter(({ slug, ticked }) => (ticked || tick.includes(slug)) && !untick.includes(slug));
     if (!offersEnough(ticked)) return refused(tooFewTicked);
+    if (personal !== undefined) await allowPersonal(transaction, actor, cohort, personal);
     if (choices.every((choice) => choice.ticked === ticked.includes(choice))) return { kind: 'done' };
 
     // Storing "all" as an empty list includes the incidents that later versions bring.
@@ -51,3 +60,12 @@ const saveChoice = (
     await keepChange(transaction, { kind: 'incidents-chosen', detail: { incidents, titles }, by: actor.id, cohort });
     return { kind: 'done' };
   });
+
+async function allowPersonal(transaction: Prisma.TransactionClient, actor: Actor, cohort: string, allowed: boolean) {
+  const { count } = await transaction.cohort.updateMany({
+    where: { id: cohort, personalIncidents: !allowed },
+    data: { personalIncidents: allowed },
+  });
+  if (count > 0)
+    await keepChange(transaction, { kind: 'personal-incidents-set', detail: { allowed }, by: actor.id, cohort });
+}

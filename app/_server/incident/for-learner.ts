@@ -1,8 +1,8 @@
 /** The incidents that a learner is offered, may open and may start. */
-import { isTicked, type Choosable } from '#content/course/incident-choice.ts';
+import { earnsPoints, type Choosable } from '#content/course/incident-choice.ts';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { isOwnIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isOwnIncident, isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { listOwnCohorts, listOwnMemberships } from '../cohort/own-memberships.ts';
@@ -10,6 +10,7 @@ import { database } from '../database.ts';
 import { missing } from '../refusal.ts';
 import type { Actor } from '../session/actor.ts';
 import { managesIncident, selectOptionalOwnReport, type OwnReport } from './select-own.ts';
+import { selectOptionalPersonal, type PersonalIncident } from './select-personal.ts';
 
 export interface CohortOffer {
   /** Safe to show as it is. */
@@ -39,11 +40,12 @@ export async function listOffers(actor: Actor): Promise<CohortOffer[]> {
 
 /** The ids of the learner's cohorts in which an analysis of this incident earns nothing. */
 export const listWithoutPoints = async (actor: Actor, slug: string): Promise<string[]> =>
-  (await listOwnCohorts(actor.id)).filter(({ incidents }) => !isTicked(incidents, slug)).map(({ id }) => id);
+  (await listOwnCohorts(actor.id)).filter((cohort) => !earnsPoints(cohort, slug)).map(({ id }) => id);
 
 export type ShownIncident =
   | { kind: 'published'; incident: Incident }
   | { kind: 'own'; report: OwnReport }
+  | { kind: 'personal'; incident: PersonalIncident }
   /** The learner has left its cohort, or that is archived. The page remains, because it holds their open attempt. */
   | { kind: 'out-of-reach' };
 
@@ -51,6 +53,10 @@ export type ShownIncident =
  * `slug` may be any string. A withdrawn incident is shown only to its managers, and to learners who have started it.
  */
 export async function selectOptionalShown(actor: Actor, slug: string): Promise<ShownIncident | null> {
+  if (isPersonalIncident(slug)) {
+    const incident = await selectOptionalPersonal(actor, slug);
+    return incident && { kind: 'personal', incident };
+  }
   if (!isOwnIncident(slug)) {
     const incident = findIncident(slug);
     return incident ? { kind: 'published', incident } : null;
@@ -67,6 +73,7 @@ export function mayAnalyse(shown: ShownIncident | null): Decision {
   if (shown === null) return denied(missing.incident);
   switch (shown.kind) {
     case 'published':
+    case 'personal':
       return allowed;
     case 'own':
       return shown.report.withdrawnAt === null

@@ -10,6 +10,7 @@ import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.
 import { ownIdOf, ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { hasLink, linkedOf, type Linked } from '#content/katas/outage-postmortem/report-link.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { holdPersonal } from './save-personal.ts';
 
 /** Call it in the transaction that has opened the attempt, which also renews the learner's remembered grades. */
 export async function pairIncident(
@@ -17,6 +18,8 @@ export async function pairIncident(
   { accountId, incident }: { accountId: string; incident: string | null },
 ): Promise<void> {
   if (incident === null) return;
+  // Waits for a correction of the link. A later one then finds this attempt, and is refused.
+  await holdPersonal(transaction, accountId);
   const personal = await transaction.ownIncident.findMany({ where: { accountId }, orderBy: { id: 'asc' } });
   if (personal.length === 0 || (await transaction.writing.count({ where: { accountId, incident } })) > 0) return;
 
@@ -25,7 +28,7 @@ export async function pairIncident(
   const unpaired = attempts.flatMap((attempt) => attempt.incident ?? []).filter((slug) => !paired.has(slug));
   const others = await readLinked(transaction, unpaired);
   for (const { id, url } of personal.filter((one) => unpaired.includes(personalSlug(one.id)))) {
-    const twin = others.find((other) => [personalSlug(id), other.slug].includes(incident) && hasLink(other, url!));
+    const twin = others.filter(({ slug }) => [personalSlug(id), slug].includes(incident)).find(hasLink(url!));
     if (twin === undefined) continue;
     await transaction.ownIncident.update({ where: { id }, data: { sameAs: twin.slug } });
     return;

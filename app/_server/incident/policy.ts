@@ -10,16 +10,13 @@ export const managedBy = ({ id: accountId, operator }: Actor): Where =>
     ? { cohortId: { not: null } }
     : { cohort: { memberships: { some: { accountId, role: 'instructor', leftAt: null } } } };
 
+/** The members of an open cohort. */
+export const offeredTo = ({ id: accountId }: Actor): Where => ({
+  cohort: { archivedAt: null, memberships: { some: { accountId, leftAt: null } } },
+});
+
 /** The managers, and the cohort's learners until they leave or it is archived. They see the title, link and text. */
-export const knownTo = (actor: Actor): Where =>
-  actor.operator
-    ? managedBy(actor)
-    : {
-        OR: [
-          managedBy(actor),
-          { cohort: { archivedAt: null, memberships: { some: { accountId: actor.id, leftAt: null } } } },
-        ],
-      };
+export const knownTo = (actor: Actor): Where => ({ OR: [managedBy(actor), offeredTo(actor)] });
 
 /**
  * SQL for whether a cohort may review a text on `incident`. Both arguments name columns. An analysis retells its

@@ -1,7 +1,7 @@
 /** What a cohort's managers see of its incidents. */
 import { isTicked, type Choosable } from '#content/course/incident-choice.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
 import { database } from '../database.ts';
@@ -35,6 +35,8 @@ export interface CohortIncidents {
   cohort: ManagedCohort;
   /** `analysedBy`: how many of its learners have submitted a timed analysis. Zero while the cohort is archived. */
   choices: (IncidentChoice & { analysedBy: number })[];
+  /** Whether outages of learners' own choice earn points, and how many have a timed analysis. */
+  personal: { ticked: boolean; analyses: number };
   /** Timed analyses of incidents that other cohorts set. They earn points here only while everything is ticked. */
   analysesFromElsewhere: number;
 }
@@ -43,17 +45,21 @@ export interface CohortIncidents {
 export async function selectOptionalCohortIncidents(actor: Actor, cohortId: string): Promise<CohortIncidents | null> {
   const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null) return null;
-  const [choices, counts] = await Promise.all([
+  const [choices, counts, { personalIncidents }] = await Promise.all([
     readChoices(database(), cohortId),
     cohort.archived ? [] : countAnalysers(cohortId),
+    database().cohort.findUniqueOrThrow({ where: { id: cohortId }, select: { personalIncidents: true } }),
   ]);
-  const foreign = counts.filter(({ slug }) => !choices.some((choice) => choice.slug === slug));
+  const foreign = counts.filter(
+    ({ slug }) => !isPersonalIncident(slug) && !choices.some((choice) => choice.slug === slug),
+  );
   return {
     cohort,
     choices: choices.map((choice) => ({
       ...choice,
       analysedBy: counts.find(({ slug }) => slug === choice.slug)?.learners ?? 0,
     })),
+    personal: { ticked: personalIncidents, analyses: counts.filter(({ slug }) => isPersonalIncident(slug)).length },
     analysesFromElsewhere: foreign.reduce((sum, { learners }) => sum + learners, 0),
   };
 }

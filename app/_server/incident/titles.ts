@@ -1,23 +1,31 @@
-/** The one way in which a page learns the titles of instructors' own incidents. */
+/** The one way in which a page learns the titles of incidents outside the catalogue. */
 import { cache } from 'react';
-import { ownSlug, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { ownSlug, personalSlug, type IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { listOwnMemberships } from '../cohort/own-memberships.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { knownTo, managedBy } from './policy.ts';
+import { listReviewedTitles } from './select-personal.ts';
 
-/** For `incidentName` and `writingName`. `cohortId` keeps only that cohort's. Read once per page. */
+/** For `incidentName` and `writingName`. `cohortId` leaves out other cohorts' own. Read once per page. */
 export const selectIncidentTitles = cache(async (actor: Actor, cohortId?: string): Promise<IncidentTitles> => {
   const rows = await database().ownIncident.findMany({
-    where: { cohortId, ...knownTo(actor) },
-    select: { id: true, title: true, withdrawnAt: true },
+    where: { OR: [{ cohortId, ...knownTo(actor) }, { accountId: actor.id }] },
+    select: { id: true, accountId: true, title: true, withdrawnAt: true },
   });
   const hidden = await listHidden(
     actor,
     rows.flatMap(({ id, withdrawnAt }) => (withdrawnAt ? id : [])),
   );
-  const known = rows.filter(({ id }) => !hidden.includes(id));
-  return Object.fromEntries(known.map(({ id, title }) => [ownSlug(id), visibleText(title)]));
+  const instructs = (await listOwnMemberships(actor.id)).some(({ role }) => role === 'instructor');
+  const reviewed = instructs ? await listReviewedTitles(actor) : [];
+  const own = rows.filter(({ id, accountId }) => accountId === null && !hidden.includes(id));
+  const personal = [...rows.filter(({ accountId }) => accountId !== null), ...reviewed];
+  return Object.fromEntries([
+    ...own.map(({ id, title }) => [ownSlug(id), visibleText(title)] as const),
+    ...personal.map(({ id, title }) => [personalSlug(id), visibleText(title)] as const),
+  ]);
 });
 
 /** Of these withdrawn incidents, the ids of those that the actor neither manages nor has started. */

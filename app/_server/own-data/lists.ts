@@ -2,6 +2,7 @@
  * An account's data, list by list, as its owner downloads it. Fields are named one by one, so that a new column is
  * never exported by accident.
  */
+import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
@@ -89,6 +90,7 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
   drafts,
   submissions,
   writings,
+  personalIncidents,
   conversations,
   unsentTexts: async (accountId) =>
     (await database().standaloneDraft.findMany({ where: { accountId } })).map(({ text, savedAt, prose }) => ({
@@ -139,6 +141,12 @@ async function attempts(accountId: string): Promise<object[]> {
     },
   });
   return rows.map((row) => ({ ...row, mode: modeOf(row.mode) }));
+}
+
+/** `incident` is the slug by which attempts and writings name it. */
+async function personalIncidents(accountId: string): Promise<object[]> {
+  const rows = await database().ownIncident.findMany({ where: { accountId }, orderBy: { id: 'asc' } });
+  return rows.map(({ id, title, url, createdAt }) => ({ incident: personalSlug(id), title, url, createdAt }));
 }
 
 /** Sources and verdicts are large, so only this many are in memory at a time. */

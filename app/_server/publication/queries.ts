@@ -1,12 +1,13 @@
 /** Queries about publishers' texts. Only operators may read the texts themselves. */
 import { compareQuotation, type Verbatim } from '#content/katas/outage-postmortem/findings.ts';
 import { findIncident, incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { isOwnIncident, isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { selectOptionalText, type StoredText } from '#domain/publication/stored-text.ts';
 import { database } from '../database.ts';
 import { selectOptionalOwnReport } from '../incident/select-own.ts';
+import { selectOptionalPersonalLink } from '../incident/select-personal.ts';
 import type { Actor } from '../session/actor.ts';
 import type { WritingDetail } from '../writing/queries.ts';
 import { mayManagePublications } from './policy.ts';
@@ -87,13 +88,16 @@ export async function quotedIn(
   actor: Actor,
   { text, incident }: Pick<WritingDetail, 'text' | 'incident'>,
 ): Promise<{ state: Verbatim; report: string | null } | undefined> {
-  if (text.kind !== 'analysis' || incident === null || text.analysis.quotation.trim() === '') return undefined;
+  if (text.kind !== 'analysis' || incident === null) return undefined;
+  // This is a reviewer's only way to the report of a personal incident.
+  if (text.analysis.quotation.trim() === '' && !isPersonalIncident(incident)) return undefined;
   const report = await selectReport(actor, incident);
   return { state: compareQuotation(text.analysis.quotation, report.text), report: report.address };
 }
 
 /** Outsiders get no text of an own incident to compare with, because each answer would confirm a guess. */
 async function selectReport(actor: Actor, incident: string): Promise<{ text?: string; address: string | null }> {
+  if (isPersonalIncident(incident)) return { address: await selectOptionalPersonalLink(actor, incident) };
   if (!isOwnIncident(incident)) {
     const row = await database().publisherText.findUnique({ where: { incident }, select: { text: true } });
     return { text: row === null ? undefined : decodeText(row.text), address: findIncident(incident)?.url ?? null };

@@ -44,7 +44,8 @@ export const linkedOf = ({ slug, url, sources }: Incident): Linked => ({
   links: [url, ...sources.flatMap((source) => source.url ?? [])],
 });
 
-/** Throws unless all are valid URLs. */
-export function hasLink({ links }: Pick<Linked, 'links'>, link: string): boolean {
-  return links.map(normalised).includes(normalised(link));
+/** Matches the incidents that have this link. Throws unless all links are valid URLs. */
+export function hasLink(link: string): (incident: Pick<Linked, 'links'>) => boolean {
+  const wanted = normalised(link);
+  return ({ links }) => links.some((other) => normalised(other) === wanted);
 }

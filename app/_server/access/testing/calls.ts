@@ -197,6 +197,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     announcement.setRuleNote({ cohort: id, kata: 'logical-clocks', rule: 'merge-takes-maximum', text: 'See slide 4.' }),
   'incident/chooseIncidents': ({ cohort }) => incidents.chooseIncidents({ cohort, tick: [], untick: [incident] }),
   'incident/saveOwnIncident': ({ cohort }) => incidents.saveOwnIncident({ cohort, edited: null, fields: ownIncident }),
+  'incident/savePersonalIncidentByForm': () =>
+    post(incidents.savePersonalIncidentByForm, { title: 'My outage', url: 'https://wiki.example.test/42' }),
   async 'incident/withdrawIncidentByForm'({ cohort: cohortId }) {
     const { id } = await database().ownIncident.create({ data: { cohortId, ...ownIncident, createdAt: new Date() } });
     return post(incidents.withdrawIncidentByForm, { incident: id, withdrawn: 'yes' });

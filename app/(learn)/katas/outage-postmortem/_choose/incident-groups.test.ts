@@ -1,29 +1,44 @@
 import { expect, test } from 'vitest';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { incidentGroups, type Offered } from './incident-groups.ts';
-import { incidentRow, ownRow } from './incident-rows.ts';
+import { incidentGroups, type Arranged } from './incident-groups.ts';
+import { incidentRow, ownRow, personalRow } from './incident-rows.ts';
 
 const none = { kind: 'none' } as const;
 const published = incidents.map((incident) => incidentRow(incident, '', none, null));
 const own = ['ours', 'spare'].map((slug) => ownRow({ slug, withdrawn: false }, slug, none));
-const outline = (...cohorts: Offered[]) =>
-  incidentGroups(published, cohorts).map(({ title, note, rows }) => [title, rows.length, note !== undefined]);
+const titled = ({ groups }: Arranged) =>
+  groups.map(({ title, note, rows }) => [title, rows.length, note !== undefined]);
 
-test('a cohort that has changed nothing leaves the list as it is', () => {
-  expect(outline({ name: 'Autumn', ticked: [], own: [] })).toEqual(outline());
-  expect(outline().map(([title]) => title)).toEqual(['Start here', 'Well known', 'Lesser known']);
+test('a beginner gets one suggestion, also in a cohort that has changed nothing', () => {
+  const alone = incidentGroups(published, [], []);
+  expect(alone).toMatchObject({ suggested: { slug: 'aws-s3-2017-02-28' }, groups: [], others: published });
+  expect(incidentGroups(published, [{ name: 'Autumn', ticked: [], own: [] }], [])).toEqual(alone);
+});
+
+test('started and personal incidents stay in view, and the suggestion moves on', () => {
+  const rows = published.map((row) =>
+    row.slug === 'aws-s3-2017-02-28' ? { ...row, far: { kind: 'accepted', id: '1' } as const } : row,
+  );
+  const arranged = incidentGroups(rows, [], [personalRow('mine', 'Mine', none)]);
+  expect(arranged.suggested?.slug).toBe('github-2018-10-21');
+  expect(titled(arranged)).toEqual([['Your incidents', 2, false]]);
+  expect(arranged.others).toHaveLength(incidents.length - 1);
 });
 
 test('a cohort’s own incidents come first, with no note on points if all incidents earn them', () => {
-  expect(outline({ name: 'Autumn', ticked: [], own })).toEqual([['Set for Autumn', 2, false], ...outline()]);
+  const arranged = incidentGroups(published, [{ name: 'Autumn', ticked: [], own }], []);
+  expect(arranged.suggested?.slug).toBe('ours');
+  expect(titled(arranged)).toEqual([['Set for Autumn', 2, false]]);
 });
 
-test('each cohort’s chosen incidents come first, and the others follow once', () => {
-  const autumn = { name: 'Autumn', ticked: ['ours', 'github-2018-10-21'], own };
+test('each cohort’s choice comes first, and the suggestion earns points in both', () => {
+  const autumn = { name: 'Autumn', ticked: ['ours', 'etcd-2022-04'], own };
   const spring = { name: 'Spring', ticked: ['github-2018-10-21', 'etcd-2022-04'], own: [] };
-  expect(outline(autumn, spring)).toEqual([
+  const arranged = incidentGroups(published, [autumn, spring], []);
+  expect(arranged.suggested?.slug).toBe('etcd-2022-04');
+  expect(titled(arranged)).toEqual([
     ['Set for Autumn', 2, true],
     ['Set for Spring', 2, true],
-    ['Other incidents', incidents.length - 2 + 1, false],
   ]);
+  expect(arranged.others).toHaveLength(incidents.length - 2 + 1);
 });

@@ -1,35 +1,53 @@
-/** Orders the list of incidents: what the learner's cohorts have set, then the rest. Pure. */
+/** Orders the list of incidents: one to begin with, what the learner's cohorts have set, their own, and the rest. Pure. */
+import { isTicked } from '#content/course/incident-choice.ts';
 import type { CohortOffer } from '#server/incident/for-learner.ts';
 import type { IncidentRow } from './incident-rows.ts';
 
-export interface IncidentGroup {
+interface IncidentGroup {
   title: string;
   note?: string;
   rows: readonly IncidentRow[];
 }
 
 /** A cohort, with rows for the own incidents that this learner sees. */
-export type Offered = Pick<CohortOffer, 'name' | 'ticked'> & { own: readonly IncidentRow[] };
+type Offered = Pick<CohortOffer, 'name' | 'ticked'> & { own: readonly IncidentRow[] };
 
-/** The catalogue lists this many well-known incidents first. */
-const wellKnown = 8;
+export interface Arranged {
+  /** Null once the learner has started them all. */
+  suggested: IncidentRow | null;
+  /** Always in view. An incident appears twice only if two cohorts have ticked it. */
+  groups: IncidentGroup[];
+  /** In a fold. */
+  others: IncidentRow[];
+}
+
 /** Each report tells one story from start to end, and the two are enough for the requirement. */
 const forBeginners = ['aws-s3-2017-02-28', 'github-2018-10-21'];
 
-/** `published`: in the catalogue's order. An incident appears twice only if two cohorts have ticked it. */
-export function incidentGroups(published: readonly IncidentRow[], cohorts: readonly Offered[]): IncidentGroup[] {
+const isNew = ({ far }: IncidentRow): boolean => far.kind === 'none';
+
+/** `published`: in the catalogue's order. */
+export function incidentGroups(
+  published: readonly IncidentRow[],
+  cohorts: readonly Offered[],
+  personal: readonly IncidentRow[],
+): Arranged {
   const set = cohorts.map((cohort) => setBy(cohort, published));
-  // "Start here" would contradict a cohort's choice.
-  const others = cohorts.some(({ ticked }) => ticked.length > 0)
-    ? [{ title: 'Other incidents', rows: [...cohorts.flatMap(({ own }) => own), ...published] }]
-    : [
-        { title: 'Start here', rows: published.filter(({ slug }) => forBeginners.includes(slug)) },
-        { title: 'Well known', rows: published.slice(0, wellKnown).filter(({ slug }) => !forBeginners.includes(slug)) },
-        { title: 'Lesser known', rows: published.slice(wellKnown) },
-      ];
-  const shown = new Set(set.flatMap(({ rows }) => rows));
-  const rest = others.map(({ title, rows }) => ({ title, rows: rows.filter((row) => !shown.has(row)) }));
-  return [...set, ...rest].filter(({ rows }) => rows.length > 0);
+  const own = cohorts.flatMap((cohort) => cohort.own);
+  const rest = [...own, ...published].filter((row) => !set.some(({ rows }) => rows.includes(row)));
+  const yours = { title: 'Your incidents', rows: [...rest.filter((row) => !isNew(row)), ...personal] };
+  const easy = forBeginners.flatMap((slug) => published.filter((row) => row.slug === slug));
+  return {
+    suggested: mostRewarded([...own, ...easy, ...published].filter(isNew), cohorts),
+    groups: [...set, yours].filter(({ rows }) => rows.length > 0),
+    others: rest.filter(isNew),
+  };
+}
+
+/** The first of those that earn points in the most cohorts. */
+function mostRewarded(rows: readonly IncidentRow[], cohorts: readonly Offered[]): IncidentRow | null {
+  const ticks = ({ slug }: IncidentRow) => cohorts.filter(({ ticked }) => isTicked(ticked, slug)).length;
+  return rows.toSorted((one, other) => ticks(other) - ticks(one))[0] ?? null;
 }
 
 function setBy({ name, ticked, own }: Offered, published: readonly IncidentRow[]): IncidentGroup {
@@ -37,7 +55,7 @@ function setBy({ name, ticked, own }: Offered, published: readonly IncidentRow[]
   if (ticked.length === 0) return { title, rows: own };
   return {
     title,
-    note: 'Only these earn points in this course. The others count towards the completion standard, but earn no points.',
+    note: 'Of the listed incidents, only these earn points in this course. Any incident will do for the standard.',
     rows: [...own, ...published].filter(({ slug }) => ticked.includes(slug)),
   };
 }

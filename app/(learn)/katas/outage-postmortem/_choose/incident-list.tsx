@@ -1,50 +1,49 @@
-'use client';
-/** The incidents in their groups, under a filter. */
-import { useState } from 'react';
-import type { IncidentGroup } from './incident-groups.ts';
-import { matches, shownKinds, type Filter } from './incident-rows.ts';
-import { IncidentTable } from './incident-table.tsx';
+/** The incidents to choose from, with publisher, date and the learner's progress. */
+import { Check, Circle, CircleDashed, Hourglass, RotateCcw } from 'lucide-react';
+import { Link } from '#ui/controls/link.tsx';
+import { Status } from '#ui/signs/status.tsx';
+import type { HowFar } from './how-far.ts';
+import { aboutRow, type IncidentRow } from './incident-rows.ts';
 
-const shownNames: Record<Filter['shown'], string> = { all: 'All', new: 'Not started', begun: 'Started' };
-
-export function IncidentList({ groups }: { groups: readonly IncidentGroup[] }) {
-  const [filter, setFilter] = useState<Filter>({ typed: '', shown: 'all' });
-  const found = groups.map((group) => ({ ...group, rows: group.rows.filter((row) => matches(row, filter)) }));
-  const [count, all] = [found, groups].map(
-    (some) => new Set(some.flatMap(({ rows }) => rows.map(({ slug }) => slug))).size,
-  );
+export function IncidentList({ rows }: { rows: readonly IncidentRow[] }) {
   return (
-    <>
-      <search className="mt-5 flex flex-wrap items-center gap-x-3 gap-y-2 noscript:hidden">
-        <input
-          type="search"
-          className="input max-w-72 max-wide:max-w-none"
-          aria-label="Find an incident"
-          placeholder="Publisher, year or title"
-          autoComplete="off"
-          value={filter.typed}
-          onChange={({ target }) => setFilter({ ...filter, typed: target.value })}
-        />
-        <div className="segmented" role="radiogroup" aria-label="Show">
-          {shownKinds.map((shown) => (
-            <label key={shown}>
-              <input
-                type="radio"
-                name="shown"
-                className="sr-only"
-                checked={filter.shown === shown}
-                onChange={() => setFilter({ ...filter, shown })}
-              />
-              {shownNames[shown]}
-            </label>
-          ))}
-        </div>
-        <span role="status" className="text-13 text-ink-3">
-          {count} of {all}
-        </span>
-      </search>
-      {found.map((group, index) => group.rows.length > 0 && <IncidentTable key={index} {...group} />)}
-      {count === 0 && <p className="mt-6 text-ink-2">No incidents match. Try fewer words, or choose All.</p>}
-    </>
+    <ul>
+      {rows.map((row) => (
+        <li
+          key={row.slug}
+          data-far={row.far.kind}
+          className="flex items-baseline justify-between gap-4 border-t border-line py-2 text-13"
+        >
+          <span className="min-w-0">
+            <Link href={`/katas/outage-postmortem/${row.slug}`} className="font-medium wrap-anywhere">
+              <bdi>{row.title}</bdi>
+            </Link>
+            <span className="block text-12 text-ink-3">{aboutRow(row)}</span>
+          </span>
+          <span className="flex-none">
+            <HowFarStatus far={row.far} />
+          </span>
+        </li>
+      ))}
+    </ul>
   );
+}
+
+const looks = {
+  open: { tone: 'caution', glyph: CircleDashed, word: 'In progress' },
+  waiting: { tone: 'caution', glyph: Hourglass, word: 'Not checked yet' },
+  accepted: { tone: 'held', glyph: Check, word: 'Accepted' },
+  returned: { tone: 'caution', glyph: RotateCcw, word: 'Needs another try' },
+  incomplete: { tone: 'none', glyph: Circle, word: 'Not finished' },
+} as const;
+
+function HowFarStatus({ far }: { far: HowFar }) {
+  if (far.kind === 'none') return null;
+  const { tone, glyph, word } = looks[far.kind];
+  const status = (
+    <Status tone={tone} glyph={glyph} small>
+      {word}
+    </Status>
+  );
+  return 'id' in far ? <Link href={`/writings/${far.id}`}>{status}</Link> : status;
 }

@@ -22,7 +22,7 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
   const actor = await requireTeacher();
   const found = await selectOptionalCohortIncidents(actor, (await params).id);
   if (found === null) notFound();
-  const { cohort, choices, analysesFromElsewhere } = found;
+  const { cohort, choices, personal, analysesFromElsewhere } = found;
   const titles = await selectIncidentTitles(actor);
   const rows = choices.map(({ own, ...choice }) => ({
     ...choice,
@@ -43,6 +43,7 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
         <ChoiceForm
           cohort={cohort.id}
           rows={rows}
+          personal={personal}
           analysesFromElsewhere={analysesFromElsewhere}
           archived={cohort.archived}
         />

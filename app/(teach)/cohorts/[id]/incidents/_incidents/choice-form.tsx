@@ -1,11 +1,8 @@
 'use client';
 /** Saves all ticks together. */
-import type { Preview } from '#contract/teaching/point-changes.ts';
 import { Plus } from 'lucide-react';
-import { useRouter } from 'next/navigation';
-import { startTransition, useState } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import { chooseIncidents } from '#server/incident/actions.ts';
+import type { CohortIncidents } from '#server/incident/select-choice.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
@@ -13,7 +10,8 @@ import { ConfirmChanges } from '#ui/grade/confirm-changes.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { ChoiceTable, type ChoiceRow } from './choice-table.tsx';
-import { useSending } from './use-sending.ts';
+import { PersonalTick } from './personal-tick.tsx';
+import { useTicks } from './use-ticks.ts';
 import './choice-form.css';
 
 type Row = Pick<ChoiceRow, 'ticked' | 'analysedBy'>;
@@ -37,12 +35,14 @@ export function lossWords(saved: readonly Row[], shown: readonly Row[], analyses
 interface ChoiceFormProps {
   cohort: string;
   rows: readonly ChoiceRow[];
+  personal: CohortIncidents['personal'];
   analysesFromElsewhere: number;
   archived: boolean;
 }
 
-export function ChoiceForm({ cohort, rows, analysesFromElsewhere, archived }: ChoiceFormProps) {
-  const { shown, dirty, saved, pending, refusal, preview, tick, save, decline } = useTicks(cohort, rows);
+export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, archived }: ChoiceFormProps) {
+  const { shown, personalTicked, dirty, saved, pending, refusal, preview, tick, tickPersonal, save, decline } =
+    useTicks(cohort, rows, personal.ticked);
   const [own, published] = [shown.filter(({ edit }) => edit), shown.filter(({ edit }) => !edit)];
   const allPublished = published.every(({ ticked }) => ticked);
   const onTick = (slug: string, ticked: boolean) => tick([slug], ticked);
@@ -71,6 +71,7 @@ export function ChoiceForm({ cohort, rows, analysesFromElsewhere, archived }: Ch
             Set an outage that your learners know. Only this cohort sees it.
           </p>
         )}
+        <PersonalTick ticked={personalTicked} analyses={personal.analyses} onTick={tickPersonal} />
         <div className="mt-8 flex items-center justify-between gap-4">
           <h2>Published</h2>
           <Button
@@ -107,50 +108,4 @@ export function ChoiceForm({ cohort, rows, analysesFromElsewhere, archived }: Ch
       {preview && <ConfirmChanges preview={preview} pending={pending} onConfirm={save} onClose={decline} />}
     </form>
   );
-}
-
-function useTicks(cohort: string, rows: readonly ChoiceRow[]) {
-  const router = useRouter();
-  const { pending, refusal, send, clear } = useSending();
-  const [edits, setEdits] = useState<Readonly<Record<string, boolean>>>({});
-  const [wasSaved, setWasSaved] = useState(false);
-  const [preview, setPreview] = useState<Preview | null>(null);
-  const shown = rows.map((row) => ({ ...row, ticked: edits[row.slug] ?? row.ticked }));
-  const changed = shown.filter(({ ticked }, index) => ticked !== rows[index]!.ticked);
-  const nowTicked = (state: boolean) => changed.filter(({ ticked }) => ticked === state).map(({ slug }) => slug);
-  const tick = (slugs: readonly string[], ticked: boolean) => {
-    setEdits({ ...edits, ...Object.fromEntries(slugs.map((slug) => [slug, ticked])) });
-    setWasSaved(false);
-    clear();
-  };
-  const save = (confirmation?: string) =>
-    send(async () => {
-      const choice = { cohort, tick: nowTicked(true), untick: nowTicked(false), confirmation };
-      const answer = await chooseIncidents(choice).catch((error: unknown) => {
-        // The dialog would cover the error.
-        setPreview(null);
-        throw error;
-      });
-      setPreview('preview' in answer ? answer.preview : null);
-      if (answer.kind === 'refused') return 'preview' in answer ? null : answer.message;
-      // In one transition, so that the old ticks never show again.
-      startTransition(() => {
-        router.refresh();
-        setEdits((latest) => (latest === edits ? {} : latest));
-        setWasSaved(true);
-      });
-      return null;
-    });
-  const dirty = changed.length > 0;
-  return {
-    shown,
-    dirty,
-    saved: wasSaved && !dirty,
-    pending,
-    refusal,
-    preview,
-    tick,
-    save,
-    decline: () => setPreview(null),
-  };
 }

@@ -10,7 +10,7 @@ import { useUnsaved } from '#ui/browser/use-unsaved.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { OwnField } from './own-field.tsx';
+import { OwnField } from '#ui/incident/own-field.tsx';
 import { useSending } from './use-sending.ts';
 
 const empty: OwnIncidentFields = { title: '', url: '', text: '', key: '' };

@@ -1,4 +1,4 @@
-/** One field of an own incident, with its advice, its limit and its error. */
+/** One field of a cohort's or a learner's own incident, with its advice, its limit and its error. */
 import { useId, type ChangeEvent } from 'react';
 import { ownFieldLimits, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
 import { figure } from '#content/katas/outage-postmortem/findings.ts';
@@ -19,7 +19,11 @@ export function OwnField({ name, label, hint, rows, value, error, onChange }: Ow
   const id = useId();
   const limit = ownFieldLimits[name];
   const control = {
-    ...{ id, name, value, dir: 'auto', autoComplete: 'off' },
+    id,
+    name,
+    value,
+    dir: 'auto',
+    autoComplete: 'off',
     'aria-invalid': error !== null || undefined,
     'aria-describedby': `${id}-note ${id}-length`,
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => onChange(target.value),

@@ -1,0 +1,81 @@
+'use client';
+/** Adds an outage of the learner's own choice, or corrects one. */
+import { useRouter } from 'next/navigation';
+import { useActionState, useEffect, useRef, useState, type SyntheticEvent } from 'react';
+import { personalFieldsSchema, type PersonalFields } from '#content/course/own-incident-fields.ts';
+import { idle } from '#contract/site/form-state.ts';
+import { savePersonalIncidentByForm } from '#server/incident/actions.ts';
+import type { PersonalIncident } from '#server/incident/select-personal.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { OwnField } from '#ui/incident/own-field.tsx';
+import { Held } from '#ui/signs/status.tsx';
+
+export function PersonalForm({ edited }: { edited?: PersonalIncident }) {
+  const { form, field, refusal, saved, pending } = usePersonalForm(edited);
+  return (
+    <form {...form} className="grid max-w-[36rem] gap-3 pt-1 pb-4">
+      {edited && <input type="hidden" name="edited" value={edited.id} />}
+      <OwnField {...field('title')} label="Title" />
+      {edited?.started ? (
+        <input type="hidden" name="url" value={edited.url} />
+      ) : (
+        <OwnField
+          {...field('url')}
+          label="Link to the report"
+          hint={edited ? undefined : 'If an incident in the list has this link, that incident opens.'}
+        />
+      )}
+      <RefusalNote message={refusal} />
+      <p className="flex items-center gap-3">
+        <Button type="submit" aria-disabled={pending}>
+          {edited ? 'Save' : 'Add outage'}
+        </Button>
+        <span role="status">{saved && <Held small>Saved.</Held>}</span>
+      </p>
+    </form>
+  );
+}
+
+function usePersonalForm({ title, url }: PersonalFields = { title: '', url: '' }) {
+  const router = useRouter();
+  const ref = useRef<HTMLFormElement>(null);
+  const [state, action, pending] = useActionState(savePersonalIncidentByForm, idle);
+  const [fields, setFields] = useState({ title, url, ...(state.kind === 'refused' && state.values) });
+  // A message goes once the learner types again. Without scripts, the page arrives with its answer.
+  const [sent, setSent] = useState(state.kind !== 'idle');
+  const answer = sent && !pending ? state : idle;
+  const issue = personalFieldsSchema.safeParse(fields).error?.issues[0];
+  const refusal = answer.kind === 'refused' ? answer : null;
+  const problem = sent && issue ? { field: String(issue.path[0]), message: issue.message } : refusal;
+  const wrongField = problem?.field;
+
+  useEffect(() => {
+    if (state.kind === 'done') router.refresh();
+  }, [state, router]);
+  useEffect(() => {
+    if (wrongField) ref.current?.querySelector<HTMLElement>('[aria-invalid]')?.focus();
+  }, [wrongField]);
+
+  const onSubmit = (event: SyntheticEvent) => {
+    // A whole report, pasted by mistake, would be too large to send.
+    if (issue || pending) event.preventDefault();
+    setSent(true);
+  };
+  const field = (name: keyof PersonalFields) => ({
+    name,
+    value: fields[name],
+    error: problem?.field === name ? problem.message : null,
+    onChange(value: string) {
+      setFields((typed) => ({ ...typed, [name]: value }));
+      setSent(false);
+    },
+  });
+  return {
+    form: { ref, action, onSubmit },
+    field,
+    refusal: problem && !wrongField ? problem.message : null,
+    saved: answer.kind === 'done' && !issue,
+    pending,
+  };
+}

@@ -1,0 +1,23 @@
+/** What an incident's page shows of an outage that the learner chose. */
+import type { PersonalIncident } from '#server/incident/select-personal.ts';
+import { Fold } from '#ui/controls/fold.tsx';
+import { PersonalForm } from './personal-form.tsx';
+import { ReportButton } from './report-button.tsx';
+
+export function PersonalReport({ incident, editable }: { incident: PersonalIncident; editable: boolean }) {
+  return (
+    <>
+      <p className="mt-1 text-13 text-ink-2">
+        An outage of your own choice.{!incident.started && ' Try the link now: you can’t change it once you start.'}
+      </p>
+      <ReportButton url={incident.url} />
+      {editable && (
+        <div className="verdict-folds print:hidden">
+          <Fold title={incident.started ? 'Edit the title' : 'Edit the title or link'}>
+            <PersonalForm edited={incident} />
+          </Fold>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+/** Reads what one learner can choose from. */
+import { courseOf } from '#content/course/course.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { selectOpenAttempt } from '#server/attempt/queries.ts';
+import { listOwnCohorts, type OwnMembership } from '#server/cohort/own-memberships.ts';
+import { listOffers } from '#server/incident/for-learner.ts';
+import { listPersonal } from '#server/incident/select-personal.ts';
+import { selectIncidentTitles } from '#server/incident/titles.ts';
+import { selectReportLengths } from '#server/publication/queries.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { listWritings } from '#server/writing/queries.ts';
+import { dayOf, incidentName } from '#ui/prose/incident-name.ts';
+import { howFar } from './how-far.ts';
+import { incidentGroups } from './incident-groups.ts';
+import { incidentRow, ownRow, personalRow } from './incident-rows.ts';
+import type { IncidentsProps } from './incidents.tsx';
+
+const kata = 'outage-postmortem';
+
+export async function selectIncidents(actor: Actor): Promise<IncidentsProps> {
+  const [attempt, writings, lengths, offers, added, titles, cohorts] = await Promise.all([
+    selectOpenAttempt(actor, kata),
+    listWritings(actor, { kind: 'analysis' }),
+    selectReportLengths(),
+    listOffers(actor),
+    listPersonal(actor),
+    selectIncidentTitles(actor),
+    listOwnCohorts(actor.id),
+  ]);
+  const open = attempt?.state.kind === 'open' && attempt.incident !== null ? attempt : null;
+  const farOf = (incident: string) => howFar(incident, writings, open?.incident ?? null);
+  const published = incidents.map((incident) =>
+    incidentRow(incident, dayOf(incident), farOf(incident.slug), lengths.get(incident.slug) ?? null),
+  );
+  const offered = offers.map(({ own, ...cohort }) => ({
+    ...cohort,
+    own: own
+      .filter((one) => !one.withdrawn || farOf(one.slug).kind !== 'none')
+      .map((one) => ownRow(one, incidentName(one.slug, titles), farOf(one.slug))),
+  }));
+  const personal = added
+    .map(({ id }) => personalSlug(id))
+    .map((slug) => personalRow(slug, incidentName(slug, titles), farOf(slug)));
+  return {
+    ...incidentGroups(published, offered, personal),
+    open,
+    titles,
+    isFirst: writings.length === 0,
+    inCohort: cohorts.length > 0,
+    withoutPoints: cohorts.filter(withholdsPoints).map(({ name }) => visibleText(name)),
+  };
+}
+
+const withholdsPoints = (cohort: OwnMembership): boolean =>
+  !cohort.personalIncidents && courseOf(cohort).katas.some((set) => set.kata === kata);
