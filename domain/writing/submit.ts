@@ -49,7 +49,7 @@ export async function submitWriting(
   if (text.kind === 'argument' && given.by === 'learner' && (await repeatsReturned(transaction, given, text.argument)))
     return {
       kind: 'refused',
-      message: 'An instructor has returned this same argument. Revise it, then submit it again.',
+      message: 'An instructor has asked for another try at this same argument. Revise it, then submit it again.',
     };
   const complete = parsed.complete || (text.kind === 'analysis' && words >= leastWordsForReview);
   const { kind, accountId, kata, incident, attemptId, by, at } = given;

@@ -10,6 +10,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { isOffered, notOfferedWords } from '../account/offered-languages.ts';
 import { database } from '../database.ts';
 import { mayAnalyse, selectOptionalShown } from '../incident/for-learner.ts';
+import { pairIncident } from '../incident/pair.ts';
 import { missing, type Refused } from '../refusal.ts';
 import { answerJson } from '../request/json-action.ts';
 import type { Actor } from '../session/actor.ts';
@@ -73,6 +74,7 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
       return (await examRefusal(transaction, actor, newest, at)) ?? { kind: 'already-open' as const, attempt: newest };
     const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };
     const opened = await openAttempt(transaction, opening, newest);
+    if (opened.kind === 'open') await pairIncident(transaction, opening);
     return opened.kind === 'refused' ? opened : { kind: 'started' as const, attempt: opened.attempt };
   };
   const outcome = await database().$transaction(open, { timeout: 10_000 });

@@ -15,8 +15,9 @@ export function WhatJoiningMeans() {
         </p>
         <p>{neverSeen}</p>
         <p>
-          Instructors review your written work, so you no longer assess it yourself. You’ll see the key once they accept
-          it. Analyses and explanations that you’ve already assessed count in the cohort once they accept those too.
+          Instructors review your written work, so you no longer check it yourself. You’ll see the model answer once
+          they accept it. Analyses and sentences that you’ve already checked earn the cohort’s points once they accept
+          those too.
         </p>
         <p>You can leave the cohort in Settings.</p>
       </div>

@@ -13,7 +13,7 @@ const explanation: Rubric = {
     {
       id: 'violation',
       text: 'It names the moment or fact that disproved the assumption.',
-      lookFor: ['what happened versus what was assumed', 'evidence from the report'],
+      lookFor: ['what happened versus what was assumed', 'facts from the report'],
     },
     {
       id: 'concept',
