@@ -5,7 +5,7 @@ export const kata: Kata = {
   variantOf: 'raft-election',
   title: 'Leader election on ZooKeeper',
   shortTitle: 'ZooKeeper',
-  summary: 'Queue up with ephemeral nodes, and lead only while your session lives.',
+  summary: 'Queue up to lead, and step down before you lose your place.',
   limitMinutes: 30,
   stages: ['leader', 'hand-over', 'departures', 'outages', 'anything'],
   languages: ['typescript', 'javascript'],

@@ -12,7 +12,7 @@ export const countsTrackIncrements = defineRule<Observed>({
   title: 'Between merges, only increments change the counts',
   headline: 'The counts do not match the increments',
   explanation: 'Each entry has a single writer, so concurrent increments never overwrite each other.',
-  source: 'The prompt, rule 1',
+  source: 'The task, rule 1',
   check(observed) {
     const event = firstWrongCounts(observed);
     if (!event?.ledger || event.kind === 'receive') return null;
@@ -25,7 +25,7 @@ export const mergeTakesMaximum = defineRule<Observed>({
   title: 'A merge keeps the larger value of each entry',
   headline: 'A merge gave the wrong counts',
   explanation: 'The maximum is the same however often, and in whatever order, messages arrive.',
-  source: 'The prompt, rule 2',
+  source: 'The task, rule 2',
   // Without this, a verdict would call the rule held even if no merge was ever checked.
   reached: (observed) => !firstWrongCounts(observed) && observed.events.some(({ kind }) => kind === 'receive'),
   check(observed) {
@@ -40,7 +40,7 @@ export const valueIsSum = defineRule<Observed>({
   title: 'The value is the sum of the counts',
   headline: 'The value is not the sum',
   explanation: 'Every increment belongs to exactly one entry, so the sum counts it exactly once.',
-  source: 'The prompt, rule 3',
+  source: 'The task, rule 3',
   check({ events }) {
     const event = events.find(({ state }) => state.value !== sum(state.counts));
     if (!event) return null;

@@ -24,7 +24,7 @@ interface Variant extends Nouns {
 export function electionWords(variant: Variant): KataWords {
   const { service, hold, revision } = variant;
   return {
-    laneNoun: 'Lane',
+    laneNoun: 'Participant',
     laneInText: (name) => (name === service ? name : name.replace('Node', 'node').replace('Resource', 'the resource')),
     time: 'durations',
     recognises: ({ lanes }) => lanes?.at(-2) === service,
@@ -107,7 +107,7 @@ function tableOf(scene: Scene, variant: Variant): TraceTable {
   const telling = tellingOf(scene, variant);
   return {
     layout: 'wrapping',
-    columns: [{ head: 'ms', kind: 'number' }, { head: 'Lane' }, { head: 'Event', cites: true }, { head: 'Result' }],
+    columns: [{ head: 'ms', kind: 'number' }, { head: 'Who' }, { head: 'Event', cites: true }, { head: 'Result' }],
     rows: scene.trace.events.map(({ at, node }, event) => {
       const { deed, outcome } = telling.event(event);
       const result = [outcome, ...(telling.remarks?.get(event) ?? [])].filter(Boolean).join('; ');

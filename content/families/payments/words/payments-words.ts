@@ -9,7 +9,7 @@ import { paymentsState } from './state.ts';
 import { callHeads, callRowsOf, callTable } from './table.ts';
 
 export const paymentsWords = (store: StoreTelling): KataWords => ({
-  laneNoun: 'Lane',
+  laneNoun: 'Participant',
   laneInText: (name) =>
     name.replace(/^Request /, 'request ').replace(/^(Store|Processor)$/, (noun) => `the ${noun.toLowerCase()}`),
   time: 'durations',

@@ -11,11 +11,11 @@ export const answerLevels: readonly Level[] = [
     excerpt: {
       from: '// Null means',
       lines: 14,
-      note: 'Each request claims the payment’s key in the store, charges the card, and saves its response. A retry has the same key, so its `insert` returns false.',
+      note: 'Each payment has a unique key. A request claims it by inserting it into the store (a database), has the processor charge the card, and saves its response. A retry repeats the request with the same key, so its `insert` returns false.',
     },
     hints: [
       'What does a retry answer if the key is claimed, but no response is saved yet?',
-      'Let A claim the key, and leave its charge in flight. Then let a retry overtake it.',
+      'Let A claim the key, and leave its charge on its way. Then let a retry overtake it.',
       'Let A’s `insert` take effect. Send a retry. Choose B’s `insert` and let it take effect, then B’s `get`.',
     ],
     shortest: ['effect A', 'retry', 'effect B', 'effect B'],

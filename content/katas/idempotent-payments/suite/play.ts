@@ -132,7 +132,7 @@ export const failureModesHold = defineRule<Tested>({
   headline: 'A failure-mode row does not match the handler',
   explanation:
     'In an outage, people act on this table instead of reading the code. A false row makes them refund or repeat the wrong payments.',
-  source: 'the prompt: “Every row must be true of your own handler”',
+  source: 'the task: “Every row must be true of your own handler”',
   reached: ({ table, fault }) => table.claims.some((claim) => claim.fault === fault),
   check(tested): Finding | null {
     const { table, fault, history } = tested;
@@ -161,7 +161,7 @@ export const fourFailureModes = defineRule<Tested>({
   title: 'The failure-mode table covers four different faults',
   headline: 'The failure-mode table covers too few faults',
   explanation: 'The people who run this service need to know what it does when things go wrong, and why that is safe.',
-  source: 'the prompt: “covers at least four different faults”',
+  source: 'the task: “covers at least four different faults”',
   check({ table, history }) {
     const shown = new Citation(Math.max(0, history.happenings.length - 1), 'one of the contract’s faults is shown');
     if (table.malformed !== null)

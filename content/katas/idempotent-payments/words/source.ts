@@ -45,5 +45,5 @@ export const sourceWords: KataWords = {
   time: 'milliseconds',
   tell: sourceTelling,
   state: sourceState,
-  table: (scene) => fieldTable(scene, 'Lane'),
+  table: (scene) => fieldTable(scene, 'Where'),
 };

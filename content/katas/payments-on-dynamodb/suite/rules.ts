@@ -34,7 +34,7 @@ export const ownWriteRecognised = defineRule<History>({
   headline: 'A handler took its own write for a rival’s',
   explanation:
     'The SDK repeats a write whose answer was lost, and the repeat fails on the first attempt’s item. A handler that takes this for a rival turns away its own customer.',
-  source: 'the prompt: “Don’t take your own write for another request’s”',
+  source: 'the task: “Don’t take your own write for another request’s”',
   reached: answered(({ calls }) => calls.some(({ repeats }) => repeats?.wrote)),
   check: ofAnyRun((run) => {
     if (answerOf(run)?.status !== 409) return null;
@@ -65,7 +65,7 @@ export const noAnswerFromStaleRead = defineRule<History>({
   headline: 'A wrong answer followed a stale read',
   explanation:
     'By default, a read may miss what was just written. A quick retry then hears that its finished payment is still in flight.',
-  source: 'the prompt: “Don’t answer from a stale read”',
+  source: 'the task: “Don’t answer from a stale read”',
   reached: (history) =>
     history.schedule.troubles.some(({ kind }) => kind === 'stale-reads') && retried(isSettled)(history),
   check: ofAnyRun((run, history) => {
@@ -87,7 +87,7 @@ export const everyItemExpires = defineRule<History>({
   headline: 'An item was written without a proper expiry',
   explanation:
     'DynamoDB deletes an item only by a number of seconds in `expiresAt`. Any other item stays, and is paid for, for ever.',
-  source: 'the prompt: “Leave nothing behind”',
+  source: 'the task: “Leave nothing behind”',
   reached: answered(({ calls }) => calls.some(hasClaimed)),
   check({ calls, runs }) {
     // The extra second allows for rounding up.

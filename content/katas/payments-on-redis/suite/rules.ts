@@ -33,7 +33,7 @@ export const failoverChargedOnce = defineRule<History>({
   explanation:
     'Redis acknowledges a write before its replica has it. Once the claim is lost, only the same downstream key keeps the customer from paying twice.',
   harm: true,
-  source: 'the prompt: “The money still moves only once”',
+  source: 'the task: “The money still moves only once”',
   reached: (history) => history.loss !== null && retried(movedMoney)(history),
   check(history) {
     const double = history.loss && firstDouble(history, () => true);
@@ -49,7 +49,7 @@ export const answerSurvivesFailover = defineRule<History>({
   headline: 'Answers disagreed after a failover',
   explanation:
     'Two handlers may now both think that they hold the claim. The client must not hear two different things about one payment.',
-  source: 'the prompt: “Final answers still agree”',
+  source: 'the task: “Final answers still agree”',
   reached: (history) => history.loss !== null && retried(wasCharged)(history),
   check: (history) => history.loss && (disagreement(history) ?? successReplaced(history)),
 });

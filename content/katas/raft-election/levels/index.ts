@@ -20,7 +20,7 @@ const levels: Level[] = [
     excerpt: {
       from: 'onRequestVote(from, m) {',
       lines: 15,
-      note: 'When its timer fires, a node starts a new term, votes for itself and asks the others.',
+      note: 'Nodes are servers that elect a leader. When its timer fires, a node becomes a candidate: it starts a new term (a round of voting), votes for itself and asks the others.',
     },
     hints: [
       'The node writes down its vote. Does it ever read it?',
@@ -29,7 +29,7 @@ const levels: Level[] = [
     ],
     shortest: ['fire 0', 'fire 1', ask(0, 1)],
     bug: 'the node never checks its vote',
-    text: 'Any two majorities share a node, but that rules out two leaders only if the node votes once. This one grants every request of its term. Refuse all but the first candidate:',
+    text: 'A leader needs a majority: more than half of the nodes. Any two majorities share a node, but that rules out two leaders only if the node votes once. This one grants every request of its term. Refuse all but the first candidate:',
   },
   {
     id: 'half-is-enough',
@@ -101,7 +101,7 @@ const levels: Level[] = [
     excerpt: {
       from: 'mayVote(from, m) {',
       lines: 18,
-      note: 'A log is shown as its entries’ terms. Three of the five nodes have a second entry of term 2, so that entry is committed.',
+      note: 'A log is shown as its entries’ terms. Three of the five nodes have a second entry of term 2, so that entry is committed: it must never be lost.',
     },
     hints: [
       'A long log is not always a recent one.',

@@ -7,7 +7,7 @@ import { runtime, startInterpreter } from './interpreter.ts';
 import { createReplays } from './replays.ts';
 
 const sharing =
-  'Your code keeps state outside its own module, where another node or an earlier schedule can reach it: run alone, a node answered the same events differently. Keep all state in your own objects.';
+  'Your code keeps state outside its own module, where another node or an earlier execution can reach it: run alone, a node answered the same events differently. Keep all state in your own objects.';
 
 const remarksMax = 3;
 

@@ -27,7 +27,7 @@ export const neverRejects = defineRule<History>({
   title: 'A handler responds instead of rejecting',
   headline: 'The handler failed instead of responding',
   explanation: 'A client needs a status to decide whether to retry. A handler that rejects gives it none.',
-  source: 'the prompt: “Never reject”',
+  source: 'the task: “Never reject”',
   check: ofAnyRun((run) => {
     if (run.end.kind !== 'rejected') return null;
     const last = run.calls.findLast(({ settledIn }) => settledIn >= 0 && settledIn < run.endedIn);
@@ -47,7 +47,7 @@ export const everyRequestAnswered = defineRule<History>({
   headline: 'A request never got a response',
   explanation:
     'The request that you wait for may have been killed. A handler that waits without end ties up its server and its client.',
-  source: 'the prompt: “Don’t wait for ever”',
+  source: 'the task: “Don’t wait for ever”',
   check: ofAnyRun((run, history) => {
     if (run.end.kind !== 'unanswered') return null;
     const last = run.calls.at(-1);
@@ -81,7 +81,7 @@ export const answersWellFormed = defineRule<History>({
   headline: 'A response did not fit the contract',
   explanation:
     'Clients know only 200, 201, 400, 402, 409, 422, 502, 503 and 504. Any other answer leaves them guessing whether the customer has paid.',
-  source: 'the prompt: “Statuses”',
+  source: 'the task: “Statuses”',
   reached: answered(() => true),
   check: ofAnyRun((run, history) => {
     if (run.end.kind === 'misanswered')
@@ -103,7 +103,7 @@ export const answersFitWhatHappened = defineRule<History>({
   headline: 'A status reported something that had not happened',
   explanation:
     'A client gives up on 402, waits on 409, mends its request on 422, and retries on 5xx. The wrong status makes it drop a good payment, or pursue a hopeless one.',
-  source: 'the prompt: “Statuses”',
+  source: 'the task: “Statuses”',
   reached: answered((run) => answerOf(run)!.status > 400 && statuses.includes(answerOf(run)!.status)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);

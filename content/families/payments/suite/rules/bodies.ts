@@ -110,7 +110,7 @@ export const sameBodyIsTheSameRequest = defineRule<History>({
   headline: 'An identical request got 422',
   explanation:
     'If the hash includes the time or a random value, every retry looks like a different payment and never gets its answer.',
-  source: 'the prompt: “The same key and body are the same request”',
+  source: 'the task: “The same key and body are the same request”',
   reached: sameBodyAgain({ reordered: false, proxied: false }),
   check: ofAnyRun((run, history) => {
     const { reordered, proxied } = run.plan;

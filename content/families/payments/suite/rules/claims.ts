@@ -14,7 +14,7 @@ export const oneFailureDoesNotLock = defineRule<History>({
   headline: 'One failed call locked the key',
   explanation:
     'A claim whose answer was lost may still have been written. Unless its handler uses or removes it, the customer is turned away although nobody is working on the payment.',
-  source: 'the prompt: “One failed call must not lock the key”',
+  source: 'the task: “One failed call must not lock the key”',
   reached: retried(({ calls }) => calls.some(({ faulted, wrote }) => faulted && wrote)),
   check: ofAnyRun((run, history) => {
     if (answerOf(run)?.status !== 409 || !untroubled(run)) return null;
@@ -36,7 +36,7 @@ export const firstBodyNotLockedOut = defineRule<History>({
   headline: 'A refused body locked out the customer who had paid',
   explanation:
     '`KEY_REUSED` means that an earlier request was charged under this key. If you keep the key for the refused body, the client who paid never finds out.',
-  source: 'the prompt: “Don’t lock out the first body”',
+  source: 'the task: “Don’t lock out the first body”',
   // A handler that never releases its key refuses the other body by itself, and so keeps this rule too.
   reached: repeated((run, first) => !sameBody(first, run) && first.chargeFailed && first.calls.some(hasMoved)),
   check: ofAnyRun((run, history) => {

@@ -16,7 +16,7 @@ export const keysLiveForADay = defineRule<History>({
   title: 'A key lives for 24 hours',
   headline: 'A record was given less than 24 hours',
   explanation: 'Clients may retry for a whole day. Once the record is gone, a retry looks like a new payment.',
-  source: 'the prompt: “Keys live for 24 hours”',
+  source: 'the task: “Keys live for 24 hours”',
   reached: repeated((run, first) => run.found !== null && run.arrivedAt - first.arrivedAt > dayMs - hourMs),
   check: ofAnyRun((run) => {
     const first = toRepeat(run);
@@ -61,7 +61,7 @@ export const keysExpire = defineRule<History>({
   headline: 'An old key could not pay again after 24 hours',
   explanation:
     'Clients may use a key again after a day. If the old record is still there, their new payment is refused or never made.',
-  source: 'the prompt: “then are free for any new payment”',
+  source: 'the task: “then are free for any new payment”',
   reached: answered((run, { runs }) =>
     runs.some((old) => old.epoch < run.epoch && old.plan.key === run.plan.key && old.calls.some(hasClaimed)),
   ),

@@ -29,7 +29,7 @@ export const unavailableIs503 = defineRule<History>({
   headline: 'A store failure got the wrong status',
   explanation:
     'Without the store, a handler cannot tell a new payment from a retry. A 503 tells the client to try again later.',
-  source: 'the prompt: “If the store is unavailable”',
+  source: 'the task: “If the store is unavailable”',
   reached: answered(({ storeFailedInTime }) => storeFailedInTime),
   check: ofAnyRun((run, { store }): Finding | null => {
     const failed = run.storeCalls.find(({ faulted }) => faulted);
@@ -66,7 +66,7 @@ export const processorFailureIsTold = defineRule<History>({
   title: 'A processor failure or timeout gets 502, 503 or 504',
   headline: 'A failed charge got the wrong status',
   explanation: 'The client needs to know that it can retry. A 402 would be final, and a 200 would be untrue.',
-  source: 'the prompt: “If the processor is unavailable or times out”',
+  source: 'the task: “If the processor is unavailable or times out”',
   reached: answered((run) => chargeState(run) === 'failed'),
   check: ofAnyRun((run) => {
     const answer = answerOf(run);
@@ -84,7 +84,7 @@ export const transientFailureStoredOrReleased = defineRule<History>({
   headline: 'The retry of a failed charge got the wrong response',
   explanation:
     'A 5xx invites the client to retry. If the key stays claimed, each retry hears that a payment is in flight, although no handler is working on it.',
-  source: 'the prompt: “After a transient failure”',
+  source: 'the task: “After a transient failure”',
   reached: retried((first) => chargeState(first) === 'failed' && !leftBehind(first)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -115,7 +115,7 @@ export const callsAsAgreed = defineRule<History>({
   title: 'Store and processor calls follow the contract',
   headline: 'A call did not fit the contract',
   explanation: 'A real store or processor refuses a malformed call, and the payment fails.',
-  source: 'the prompt: “Follow the contract’s types”',
+  source: 'the task: “Follow the contract’s types”',
   reached: ({ calls }) => calls.length > 0,
   check(history) {
     const call = history.calls.find(({ outcome }) => outcome?.kind === 'misused');

@@ -124,7 +124,7 @@ export const firstRequestIsCharged = defineRule<History>({
   title: 'A request with a free key is charged, and gets 200 or 201',
   headline: 'A good payment did not get 200 or 201',
   explanation: 'Refusing every payment would never charge twice, but nobody could pay.',
-  source: 'the prompt: “Statuses”',
+  source: 'the task: “Statuses”',
   reached: answered((run) => run.found === null && wasCharged(run)),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);

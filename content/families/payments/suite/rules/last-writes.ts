@@ -13,7 +13,7 @@ export const savedBeforeAnswered = defineRule<History>({
   headline: 'The response went out before the last write',
   explanation:
     'A client may retry as soon as it has an answer. If the write comes later, that retry finds the key still claimed, and nobody notices if the write fails.',
-  source: 'the prompt: “Answer last”',
+  source: 'the task: “Answer last”',
   reached: answered(({ calls }) => calls.some(({ settlesClaim }) => settlesClaim)),
   check: ofAnyRun((run) => {
     const answer = answerOf(run);

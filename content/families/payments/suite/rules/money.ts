@@ -72,7 +72,7 @@ export const moneyMovesOncePerKey = defineRule<History>({
   explanation:
     'A client that hears nothing can only send its request again. If that moves money again, the customer pays twice for one order.',
   harm: true,
-  source: 'the prompt: “Money moves at most once per key”',
+  source: 'the task: “Money moves at most once per key”',
   reached: retried(movedMoney),
   check(history) {
     const double = firstDouble(history, (one) => !isUnknown(one) && !isCrash(one));
@@ -95,7 +95,7 @@ export const unknownOutcomeChargedOnce = defineRule<History>({
     'A charge that timed out may have gone through. Unless the retry carries the same downstream key, the customer pays twice.',
   harm: true,
   onAnyDate: true,
-  source: 'the prompt: “even after a crash or a timeout”',
+  source: 'the task: “even after a crash or a timeout”',
   reached: retried(({ calls }) => calls.some(({ moved, outcome }) => moved && outcome?.kind === 'failed')),
   check(history) {
     const double = firstDouble(history, isUnknown);
@@ -113,7 +113,7 @@ export const crashChargedOnce = defineRule<History>({
     'A server can die after it charges and before it stores the answer. Unless the next charge carries the same downstream key, the customer pays twice.',
   harm: true,
   onAnyDate: true,
-  source: 'the prompt: “even after a crash or a timeout”',
+  source: 'the task: “even after a crash or a timeout”',
   reached: retried((first) => first.end.kind === 'killed' && movedMoney(first)),
   check(history) {
     const double = firstDouble(history, isCrash);
@@ -129,7 +129,7 @@ export const chargeIsWhatWasAsked = defineRule<History>({
   headline: 'The charge did not match the request',
   explanation:
     'The customer agreed to one amount, currency and card. Any other charge takes money without their consent.',
-  source: 'the prompt: “Charge the request’s amount, currency and card”',
+  source: 'the task: “Charge the request’s amount, currency and card”',
   reached: charging,
   check: ofAnyRun((run): Finding | null => {
     const { amount, currency, card_token } = bodies[run.plan.body]!;
@@ -162,7 +162,7 @@ export const answerNamesACharge = defineRule<History>({
   headline: 'A success did not name the request’s own charge',
   explanation:
     'The client takes a success as proof of payment. If the charge is missing or another’s, the shop delivers an order that nobody paid for.',
-  source: 'the prompt: “A 200 or 201 names a charge”',
+  source: 'the task: “A 200 or 201 names a charge”',
   reached: answered(wasCharged),
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);

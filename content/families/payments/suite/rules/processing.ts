@@ -19,7 +19,7 @@ export const chargedWithAClaim = defineRule<History>({
   title: 'Only the handler that holds the claim charges',
   headline: 'A handler charged without holding the claim',
   explanation: 'Only a write that wins the key keeps other requests out. Without one, two servers can charge at once.',
-  source: 'the prompt: “Only the claim holder charges”',
+  source: 'the task: “Only the claim holder charges”',
   reached: charging,
   check: ofAnyRun((run, history) => {
     const { succeeds, wasRefused, writesHadSucceeded } = history.store.phrases;
@@ -69,7 +69,7 @@ export const oneCreateAtATime = defineRule<History>({
   headline: 'Two charge calls at once for one key',
   explanation:
     'Two calls at once mean that the claim kept nobody out. Only the processor then stands between the customer and a double charge.',
-  source: 'the prompt: “Never have two `create` calls in flight”',
+  source: 'the task: “Never have two `create` calls in flight”',
   reached: duplicateInFlight,
   check: secondCreate(workedTooLong),
 });
@@ -100,7 +100,7 @@ export const noReprocessing = defineRule<History>({
   headline: 'A finished payment went to the processor again',
   explanation:
     'The payment is already decided. Another call relies on the processor to remember it, and charges twice if it does not.',
-  source: 'the prompt: “Never call `create` after a final answer is stored”',
+  source: 'the task: “Never call `create` after a final answer is stored”',
   reached: retried(isSettled),
   check: (history) => createAfterStoredAnswer(workedTooLong)(history) ?? createAfterGivenAnswer(history),
 });

@@ -31,7 +31,7 @@ export const inFlightDuplicate = defineRule<History>({
   title: 'A duplicate in flight gets 409 or the first response',
   headline: 'A duplicate got neither 409 nor the first response',
   explanation: 'The first request may yet succeed, so any other answer could mislead the client about its payment.',
-  source: 'the prompt: “A duplicate in flight gets 409, or waits”',
+  source: 'the task: “A duplicate in flight gets 409, or waits”',
   reached: duplicateInFlight,
   check: ofAnyRun((run, history) => {
     const answer = answerOf(run);
@@ -123,7 +123,7 @@ export const declinedIsFinal = defineRule<History>({
   title: 'A decline gets 402, and so does its retry',
   headline: 'The retry of a decline got a different response',
   explanation: 'A client that was told “declined” may have paid another way. A retry must not change the outcome.',
-  source: 'the prompt: “A decline is final”',
+  source: 'the task: “A decline is final”',
   reached: retried(wasDeclined),
   check: ofAnyRun((run, history): Finding | null => {
     const answer = answerOf(run);

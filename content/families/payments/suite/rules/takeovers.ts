@@ -59,7 +59,7 @@ export const leftClaimKeepsItsBody = defineRule<History>({
   headline: 'A different body took over a claim',
   explanation:
     'The dead server may already have moved the money for the first body, and that client will come back for its answer.',
-  source: 'the prompt: “Take over a claim only for the same body”',
+  source: 'the task: “Take over a claim only for the same body”',
   reached: repeated(
     (run, first) => diedCharging(first) && !sameBody(first, run) && run.arrivedAt - first.endedAt > staleMs,
   ),
@@ -78,7 +78,7 @@ export const youngClaimLeftAlone = defineRule<History>({
   headline: 'A claim was taken over too soon',
   explanation:
     'A younger claim may belong to a slow request that is still running. Taking it over lets two handlers charge.',
-  source: 'the prompt: “Leave younger claims alone”',
+  source: 'the task: “Leave younger claims alone”',
   reached: repeated((run, first) => diedCharging(first) && run.arrivedAt - first.arrivedAt < staleMs),
   check: ofAnyRun((run) => {
     const takeover = takeoverBy(run);
@@ -97,7 +97,7 @@ export const staleClaimRecovered = defineRule<History>({
   headline: 'An abandoned claim still blocked the payment',
   explanation:
     'A dead server never releases its claim. Unless a retry takes it over, one crash keeps the customer from paying for a day.',
-  source: 'the prompt: “Bonus”',
+  source: 'the task: “Bonus”',
   reached: answered((run) => abandonedBy(run) !== undefined),
   check: ofAnyRun((run) => {
     const answer = answerOf(run);

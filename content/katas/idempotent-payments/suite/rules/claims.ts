@@ -13,7 +13,7 @@ export const noClaimLeftBehind = defineRule<History>({
   title: 'A request that answers leaves no claim behind',
   headline: 'A request answered and left its claim behind',
   explanation: 'A claim that no handler is working on turns the client’s retries away, so the customer cannot pay.',
-  source: 'the prompt: “Leave no claim behind”',
+  source: 'the task: “Leave no claim behind”',
   reached: answered(({ calls }) => calls.some(hasClaimed)),
   check: ofAnyRun((run, history) => {
     if (!answerOf(run) || run.storeFailed || run.calls.some(({ settlesClaim }) => settlesClaim)) return null;

@@ -22,7 +22,7 @@ export const completedIsTerminal = defineRule<History>({
   headline: 'A completed record was changed',
   explanation:
     'Retries are answered from this record. If it changes, or is completed before the charge has an outcome, clients hear different things about one payment.',
-  source: 'rocket-rides-atomic: a finished key only replays; the prompt: “A completed record stays”',
+  source: 'rocket-rides-atomic: a finished key only replays; the task: “A completed record stays”',
   reached: answered(({ found }) => found?.record!.status === 'completed'),
   check(history) {
     const { runs, calls } = history;

@@ -9,7 +9,7 @@ export const schemaIsAValidTable = {
   headline: '`schema` is not a table that the store can use',
   explanation:
     'In production this table is the store. Its unique key lets only one request claim a payment, and a row that it refuses is a payment that fails.',
-  source: 'the prompt: “The table”',
+  source: 'the task: “The table”',
 };
 
 export const handlerUnder30Lines = {
@@ -17,7 +17,7 @@ export const handlerUnder30Lines = {
   title: '`handlePayment` is under 30 lines long',
   headline: '`handlePayment` is not within its line limit',
   explanation:
-    'A reviewer must see at a glance that money moves once. In a long handler, a path that skips the claim is easy to miss.',
-  source: 'the prompt: “Limits”',
+    'A reader must see at a glance that money moves once. In a long handler, a path that skips the claim is easy to miss.',
+  source: 'the task: “Limits”',
   readsSource: true,
 };

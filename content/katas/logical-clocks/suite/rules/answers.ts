@@ -134,7 +134,7 @@ export const verifyReportsOnlyFaults = defineRule<Answer>({
   headline: 'A pair was reported for no reason',
   explanation:
     'Stamps must be in order only if one event happened before the other. A checker that reports other pairs raises false alarms.',
-  source: 'the prompt: `verify`',
+  source: 'the task: `verify`',
   reached: ({ given, first }) => first.malformed === null && given.history.length > 1,
   check: ofReadable((answer, read) => {
     const wrong = notIn(answer.right, read.pairs);
@@ -172,7 +172,7 @@ export const pairsInOrderOnce: Rule<Answer> = defineRule({
   title: 'Pairs are sorted, unique and the right way round',
   headline: 'Pairs were repeated or out of order',
   explanation: 'With one fixed order and no repeats, a caller can count the pairs and compare two results directly.',
-  source: 'the prompt: “List each pair once, with the smaller index first”',
+  source: 'the task: “List each pair once, with the smaller index first”',
   reached: ({ first }) => first.pairs.length > 1,
   check: ofReadable((answer, read) => {
     const { pairs } = read;

@@ -11,7 +11,7 @@ export const clocksStartAtZero = defineRule<Driven>({
   title: 'Both clocks start at zero',
   headline: 'A clock did not start at zero',
   explanation: 'Each counter counts events, and a new process knows of none. Any other start shifts every later stamp.',
-  source: 'the prompt: “All start at zero”',
+  source: 'the task: “All start at zero”',
   reached: ({ starts }) => starts.length > 0,
   check: startedWrongly,
 });
@@ -51,7 +51,7 @@ export const stampsNeverChange = defineRule<Driven>({
   // Cites no line, because one event returns the stamp and another changes it.
   explanation:
     'A stamp describes one event. Returning the live vector lets later events rewrite earlier stamps and messages in flight.',
-  source: 'the prompt: “Never modify a stamp, message or trace”',
+  source: 'the task: “Never modify a stamp, message or trace”',
   // Stamps are read again only at the end of an execution that was not stopped.
   reached: ({ events, stopped }) => !stopped && events.length > 1,
   check(execution) {
@@ -75,7 +75,7 @@ export const messageLeftAsReceived = defineRule<Driven>({
   headline: 'A receiver modified its message',
   explanation:
     'A message holds the stamp of its send, and the sender or a trace may still refer to it. Modifying it rewrites the past.',
-  source: 'the prompt: “Never modify a stamp, message or trace”',
+  source: 'the task: “Never modify a stamp, message or trace”',
   reached: (execution) => !execution.stopped && clock.hasReceive(execution),
   check({ events }) {
     const tick = events.findIndex(

@@ -33,7 +33,7 @@ export const everyKindOccurs = defineRule<Runs>({
   headline: 'A process never had one kind of event',
   explanation:
     'A simulation tests only what it lets happen. If a process never sends or never receives, that part of its clock goes untested.',
-  source: 'the prompt: “every process has every kind of event”',
+  source: 'the task: “every process has every kind of event”',
   reached: hasChoices,
   check({ ticks, processes, traces }) {
     const possible = processes > 1 ? kinds : (['local'] as const);
@@ -60,7 +60,7 @@ export const everyPairExchangesMessages = defineRule<Runs>({
   headline: 'One process never heard from another',
   explanation:
     'If two processes never talk, the simulation leaves out every execution in which one learns directly from the other.',
-  source: 'the prompt: “every process receives from every other”',
+  source: 'the task: “every process receives from every other”',
   reached: hasChoices,
   check({ ticks, processes, traces }) {
     const seen = new Set(traces.flatMap(linksUsed));
@@ -83,7 +83,7 @@ export const anyProcessMayComeNext = defineRule<Runs>({
   title: 'Each tick picks a random process',
   headline: 'The next process was not picked at random',
   explanation: 'Real processes don’t take turns. Any of them can act next, including the one that just did.',
-  source: 'the prompt: “every process acts directly after every process”',
+  source: 'the task: “every process acts directly after every process”',
   reached: hasChoices,
   check({ ticks, processes, traces }) {
     const after = Array.from({ length: processes }, () => new Array<number>(processes).fill(0));
@@ -113,7 +113,7 @@ export const randomnessDecides = defineRule<Runs>({
   headline: 'Different random numbers gave the same trace',
   explanation:
     'A simulation that never calls `random()`, or calls it only once to seed its own generator, explores few executions however often it runs.',
-  source: 'the prompt: “Draw every choice from `random()`”',
+  source: 'the task: “Draw every choice from `random()`”',
   reached: hasChoices,
   check({ ticks, processes, traces, branches }) {
     if (traces.length === 0 || processes === 1) return null;
@@ -136,7 +136,7 @@ export const queuedMessagesArrive = defineRule<Runs>({
   headline: 'Messages never waited, or never arrived',
   explanation:
     'Messages that wait, pile up and still arrive are what makes events concurrent, and what a merge has to cope with.',
-  source: 'the prompt: “receives one of its queued messages”',
+  source: 'the task: “receives one of its queued messages”',
   reached: ({ processes, traces }) => processes === 2 && traces.length > 0,
   check({ ticks, processes, traces }) {
     // Only with two processes does a trace reveal the receiver of a message that never arrives.
@@ -182,7 +182,7 @@ export const everyTickIsRandom = defineRule<Runs>({
   headline: 'A tick was not left to chance',
   explanation:
     'A scripted opening, stretch or ending hides the executions that it rules out, such as those that end with messages still in flight.',
-  source: 'the prompt: “Every tick is left to chance”',
+  source: 'the task: “Every tick is left to chance”',
   reached: hasChoices,
   check: ({ ticks, processes, traces, scripted }) =>
     scripted &&

@@ -68,7 +68,7 @@ export const oneEventPerTick = defineRule<Simulated>({
   headline: 'The trace had the wrong number of events',
   explanation:
     'The caller asks for a number of events. If the chosen action is impossible, the process must do something else instead.',
-  source: 'the prompt: “Every tick yields exactly one event”',
+  source: 'the task: “Every tick yields exactly one event”',
   reached: ({ trace, ticks }) => trace.length !== null && ticks > 0,
   check(run) {
     const { trace, ticks } = run;
@@ -116,7 +116,7 @@ export const deliveredOnce = defineRule<Simulated>({
   title: 'A message is received at most once',
   headline: 'A message was received twice',
   explanation: 'This network never duplicates a message, so a receive must take it out of the queue.',
-  source: 'the prompt: “A message is received at most once”',
+  source: 'the task: “A message is received at most once”',
   reached: hasReceive,
   check: ({ trace: { lines } }) => {
     const first = firstByNumber(lines, 'receive');
@@ -133,7 +133,7 @@ export const neverToItsSender = defineRule<Simulated>({
   title: 'No process sends to itself',
   headline: 'A message went to its own sender',
   explanation: 'A message to oneself orders nothing that the process’s own order does not, so it tests no merge.',
-  source: 'the prompt: “sends to a random other process”',
+  source: 'the task: “sends to a random other process”',
   reached: hasReceive,
   check: ({ trace: { lines }, processes }) => {
     const alone = processes === 1 ? lines.findIndex(({ kind }) => kind === 'send') : -1;
@@ -152,7 +152,7 @@ export const sameSequenceSameTrace = defineRule<Simulated>({
   headline: 'The same random numbers gave different traces',
   explanation:
     'A simulation helps with debugging only if you can repeat it. That fails if it has other randomness, or remembers an earlier call.',
-  source: 'the prompt: “The same random sequence gives the same trace”',
+  source: 'the task: “The same random sequence gives the same trace”',
   reached: ({ trace }) => trace.malformed === null && trace.lines.length > 0,
   check({ trace, difference }) {
     if (!difference) return null;
