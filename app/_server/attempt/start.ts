@@ -35,8 +35,8 @@ export type Start = z.infer<typeof startSchema>;
 export type Started = { kind: 'started' | 'already-open'; attempt: AttemptDetail } | Refused;
 
 /**
- * Starts an attempt. A timed or from-memory start abandons an open practice attempt. In all other cases, an open
- * attempt is returned instead.
+ * Starts an attempt. A start with a clock, or on another incident, abandons an open practice attempt. In all other
+ * cases, an open attempt is returned instead.
  */
 export const start = (actor: Caller, given: unknown): Promise<Started> =>
   answerJson(
@@ -70,7 +70,8 @@ async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata
     const newest = await lockNewest(transaction, actor.id, kata.slug);
     // The clock starts once we hold the lock, so waiting for another start costs the learner no time.
     const at = now();
-    if (newest !== null && newest.endedAt === null && (newest.mode !== 'practice' || mode === 'practice'))
+    const isSamePractice = mode === 'practice' && newest?.incident === (incident ?? null);
+    if (newest !== null && newest.endedAt === null && (newest.mode !== 'practice' || isSamePractice))
       return (await examRefusal(transaction, actor, newest, at)) ?? { kind: 'already-open' as const, attempt: newest };
     const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };
     const opened = await openAttempt(transaction, opening, newest);

@@ -29,7 +29,7 @@ export async function selectWork(
   // Practice continues from all earlier attempts, and never from a later one.
   const [first, last] = [attempt && mode !== 'practice' ? attempt.number : 0, attempt?.number ?? null];
   // One row per language, and one without a language for the prose. Of a draft and a submission from the same moment,
-  // the draft wins. Prose on an own incident stays out of attempts on other incidents, which more instructors can read.
+  // the draft wins. An analysis continues only from its own incident, so a private one never reaches other readers.
   // Code from the API was written elsewhere, and must not replace the editor's. Nor must an exam's, which began from
   // the starter: practice continues from it only if there is nothing else.
   const rows = await database().$queryRaw<{ language: Language | null; text: Uint8Array<ArrayBuffer> }[]>`
@@ -37,8 +37,7 @@ export async function selectWork(
       select id, "examCohortId" is not null as exam from "Attempt"
       where "accountId" = ${accountId}::uuid and kata = ${kata.slug}
         and number between ${first}::int and coalesce(${last}::int, number)
-        and (incident is null or incident not like 'own-%'
-          or incident = (select incident from "Attempt" where id = ${attempt?.id ?? null}::uuid)))
+        and (incident is null or incident = (select incident from "Attempt" where id = ${attempt?.id ?? null}::uuid)))
     select language, text from (
       (select distinct on (language) language, source as text, exam, at from (
           select language, source, exam, "savedAt" as at, revision from "Draft" join among on among.id = "attemptId"

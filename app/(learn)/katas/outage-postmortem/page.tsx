@@ -1,9 +1,10 @@
-/** The fourth kata's front page: the outages to choose from, and the requirements for an analysis. */
+/** The fourth kata's front page: why it exists, the outages to choose from, and the task. */
 import { listStakes } from '#server/standing/stakes.ts';
 import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { findKata } from '#content/catalogue.ts';
+import { catalogue, findKata } from '#content/catalogue.ts';
+import { numberOf } from '#content/kata-definition/variants.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
@@ -12,15 +13,17 @@ import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { selectReportLengths } from '#server/publication/queries.ts';
 import { requireActor } from '#server/session/session.ts';
 import { listWritings } from '#server/writing/queries.ts';
-import { Link } from '#ui/controls/link.tsx';
+import { PromptView } from '#ui/prompt/prompt-view.tsx';
+import { ConceptsFold } from '#ui/prose/concept-list.tsx';
 import { dayOf, incidentName } from '#ui/prose/incident-name.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { Prompt } from '../_prompt/prompt.tsx';
+import { promptParts } from '../_prompt/prompt.tsx';
 import { howFar } from './_choose/how-far.ts';
 import { incidentGroups } from './_choose/incident-groups.ts';
 import { IncidentList } from './_choose/incident-list.tsx';
 import { incidentRow, ownRow } from './_choose/incident-rows.ts';
 import { OpenAnalysis } from './_choose/open-analysis.tsx';
+import { Opening } from './_worked/opening.tsx';
 import './_choose/choose.css';
 
 const slug = 'outage-postmortem';
@@ -51,24 +54,28 @@ export default async function ChoosePage() {
       .filter((one) => !one.withdrawn || farOf(one.slug).kind !== 'none')
       .map((one) => ownRow(one, incidentName(one.slug, titles), farOf(one.slug))),
   }));
+  const task = promptParts(prompt);
   return (
     <>
       <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page choose outline-none">
-        <div className="min-w-0">
-          <h1>{kata.title}</h1>
-          <p className="mt-1 max-w-[68ch] text-ink-2">
-            {kata.summary} Choose an incident. A timed attempt gives you {kata.limitMinutes} minutes to read and write.
-            Two accepted analyses of different incidents count towards requirement 4, and a{' '}
-            <Link href={`/explanations/${slug}`}>one-sentence explanation</Link> counts towards requirement&nbsp;5.
-          </p>
-          <Stakes stakes={stakes} />
-          {open && <OpenAnalysis attempt={open} titles={titles} />}
-          <IncidentList groups={incidentGroups(rows, cohorts)} />
+      <main id="main" tabIndex={-1} className="page outline-none">
+        <p className="text-13 text-ink-3">
+          Kata {numberOf(kata, catalogue)} · {kata.title}
+        </p>
+        <h1 className="mt-1">{task.title}</h1>
+        <Stakes stakes={stakes} />
+        <Opening folded={open !== null || writings.some(({ state }) => state.kind === 'accepted')} />
+        <div className="choose mt-8">
+          <div className="min-w-0">
+            {open && <OpenAnalysis attempt={open} titles={titles} />}
+            <IncidentList groups={incidentGroups(rows, cohorts)} />
+          </div>
+          <aside id="task" className="min-w-0" aria-label="Task">
+            <PromptView parts={task}>
+              <ConceptsFold />
+            </PromptView>
+          </aside>
         </div>
-        <aside className="min-w-0" aria-label="Task">
-          <Prompt text={prompt} />
-        </aside>
       </main>
     </>
   );

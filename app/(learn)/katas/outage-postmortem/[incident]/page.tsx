@@ -6,6 +6,7 @@ import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { selectStartTerms } from '#server/assignment/start-terms.ts';
 import { selectOpenAttempt } from '#server/attempt/queries.ts';
+import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
 import { selectExtraMinutes } from '#server/extra-time/queries.ts';
 import { listAttempts } from '#server/history/attempts.ts';
 import {
@@ -21,10 +22,12 @@ import { selectNextStep } from '#server/standing/progress.ts';
 import { listWritings } from '#server/writing/queries.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
+import { asksAbout, readAsked } from '../../[slug]/_workbench/props/asked.ts';
 import { pageAttemptOf, workOf } from '../../[slug]/_workbench/props/page-attempt-of.ts';
 import { Markdown } from '../../_prompt/markdown.tsx';
 import { promptParts } from '../../_prompt/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
+import { Opening } from '../_worked/opening.tsx';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
 import { IncidentFacts, IncidentSources, OwnIncidentReport } from './_write/incident-facts.tsx';
 
@@ -34,6 +37,7 @@ const attemptsMax = 200;
 
 interface AnalysisPageProps {
   params: Promise<{ incident: string }>;
+  searchParams: Promise<Record<string, string | string[] | undefined>>;
 }
 
 export async function generateMetadata({ params }: AnalysisPageProps): Promise<Metadata> {
@@ -43,9 +47,10 @@ export async function generateMetadata({ params }: AnalysisPageProps): Promise<M
   return titled(incidentName(incident, await selectIncidentTitles(actor)));
 }
 
-export default async function AnalysisPage({ params }: AnalysisPageProps) {
-  const [{ incident }, actor] = await Promise.all([params, requireActor()]);
-  const [kata, shown] = [findKata(slug), await selectOptionalShown(actor, incident)];
+export default async function AnalysisPage({ params, searchParams }: AnalysisPageProps) {
+  const [{ incident }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
+  const kata = findKata(slug);
+  const shown = await selectOptionalShown(actor, incident);
   if (kata?.status !== 'open' || shown === null) notFound();
   const [texts, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, stakes] =
     await Promise.all([
@@ -65,6 +70,8 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
   const attemptsHere = attempts.filter(({ state, incident: of }) => of === incident && state.kind === 'ended');
   const [last] = attemptsHere;
   const step = last && attempt?.state.kind !== 'open' ? await selectNextStep(actor) : null;
+  const pageAttempt = here && pageAttemptOf(kata, here);
+  const cohorts = await listOwnCohorts(actor.id);
   const starting = mayAnalyse(shown);
   return (
     <AnalysisDesk
@@ -76,7 +83,10 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       withoutPoints={withoutPoints}
       stakes={stakes}
       titles={titles}
-      attempt={here && pageAttemptOf(kata, here)}
+      attempt={pageAttempt}
+      about={here?.state.kind === 'open' && asksAbout(query, pageAttempt)}
+      asked={readAsked(query, kata.languages).mode}
+      inCohort={cohorts.length > 0}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}
       elsewhere={elsewhere && { incident: elsewhere.incident, mode: elsewhere.mode, number: elsewhere.number }}
       attempts={attemptsHere}
@@ -86,6 +96,7 @@ export default async function AnalysisPage({ params }: AnalysisPageProps) {
       submitted={writings.find(({ attemptId }) => attemptId === (here ?? last)?.id) ?? null}
       step={step?.kind === 'begin' && step.kata === slug ? null : step}
       countsAlready={countsAlready(howFar(incident, writings, null))}
+      opening={<Opening folded />}
       stored={stored}
       {...reportOf(shown)}
       prompt={promptParts(texts.prompt)}

@@ -26,6 +26,12 @@ export interface AnalysisDeskProps {
   titles: IncidentTitles;
   /** This incident's open attempt, or its newest one if that expired. Otherwise null. */
   attempt: PageAttempt | null;
+  /** Practice is open, but the address asks for the start page. */
+  about: boolean;
+  /** The mode that the address asks the form to offer first. */
+  asked: Mode | null;
+  /** An instructor reviews this learner's work. */
+  inCohort: boolean;
   work: Work;
   /** An open attempt on another incident. */
   elsewhere: { incident: string | null; mode: Mode; number: number } | null;
@@ -45,6 +51,7 @@ export interface AnalysisDeskProps {
   countsAlready: boolean;
   /** The report's text is stored, so quotations can be checked. */
   stored: boolean;
+  opening: ReactNode;
   facts: ReactNode;
   /** Null for an instructor's own incident, which has no summary of ours. */
   sources: ReactNode;

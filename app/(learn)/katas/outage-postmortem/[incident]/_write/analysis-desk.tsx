@@ -5,7 +5,7 @@ import { useRef, useState, type RefObject } from 'react';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { TabTitle } from '#ui/attempt/tab-title.tsx';
-import { focusMain, useArrivalFocus } from '#ui/browser/use-arrival-focus.ts';
+import { focusMain, useArrivalFocus, useEndFocus } from '#ui/browser/use-arrival-focus.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';
 import { UnreadBar } from '#ui/conversation/unread-note.tsx';
@@ -15,7 +15,7 @@ import { ChecksPane } from '#ui/prose/analysis/checks-pane.tsx';
 import { holds } from '#ui/prose/analysis/live-findings.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape } from '#ui/prose/drafting/prose-shape.ts';
-import { ActionBar, BarButtons } from './analysis-buttons.tsx';
+import { ActionBar, SubmitOrEnd } from './analysis-buttons.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { EndAnalysis } from './end-analysis.tsx';
 import { IncidentPane } from './incident-pane.tsx';
@@ -37,20 +37,27 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
   const { work, controls, active, findings } = state;
   const commands = useAnalysisCommands(state, () => setAsking('handed-in'));
   useArrivalFocus(arrivals, work.ready || !active, () => (active ? commands.sheet.current?.focus() : focusMain()));
-  if (!active) return <StartPage page={page} controls={controls} />;
+  useEndFocus(active !== null);
+  useEndFocus(page.about);
+  if (!active) return <StartPage page={page} state={state} />;
   const isOpen = controls.phase === 'open';
-  const buttons = {
-    ready: state.isWriting && holds(findings),
-    onSubmit: commands.submit,
-    onGiveUp: () => setAsking('abandoned'),
-  };
-  const bar = { title: page.kata.title, href: '/katas/outage-postmortem', active };
+  const timed = active.attempt.mode !== 'practice';
+  const button = isOpen && (
+    <SubmitOrEnd
+      ready={holds(findings)}
+      timed={timed}
+      onSubmit={commands.submit}
+      onEnd={() => setAsking('abandoned')}
+    />
+  );
+  const list = `/katas/${page.kata.slug}`;
+  const href = timed ? list : `${list}/${page.incident.slug}?about`;
   return (
     <div className="app">
       <Desk
         head={
           <>
-            <AttemptBar {...bar} buttons={isOpen && <BarButtons {...buttons} />} />
+            <AttemptBar title={page.kata.title} href={href} active={active} buttons={button} />
             <StakesBar page={page} attempt={active.attempt} />
           </>
         }
@@ -61,7 +68,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
           <>
             <UnreadBar unread={controls.unread} />
             <NoticeBar notices={controls.notices} />
-            {isOpen && <ActionBar findings={findings} {...buttons} />}
+            {isOpen && <ActionBar findings={findings}>{button}</ActionBar>}
           </>
         }
       >
@@ -72,7 +79,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
       {asking && isOpen && work.draft.sync.kind !== 'diverged' && (
         <EndAnalysis
           as={asking}
-          timed={controls.attempt?.mode !== 'practice'}
+          timed={timed}
           findings={findings}
           busy={controls.ending !== null}
           refusal={controls.refusal}

@@ -1,5 +1,5 @@
 'use client';
-/** Asks before an analysis is submitted, or before its attempt is given up. */
+/** Asks before an analysis is submitted, or before a timed attempt ends without one. */
 import { leastWordsForReview, type Finding } from '#content/katas/outage-postmortem/findings.ts';
 import { EndDialog, endings, type EndAs } from '#ui/attempt/end-dialog.tsx';
 import { flagged } from '#ui/prose/analysis/live-findings.ts';
@@ -18,26 +18,31 @@ interface EndAnalysisProps {
 export function EndAnalysis({ as, timed, findings, ...dialog }: EndAnalysisProps) {
   if (as === 'abandoned')
     return (
-      <EndDialog question="Give up this attempt?" labels={endings.giveUp} expected={false} {...dialog}>
+      <EndDialog
+        question="End without submitting?"
+        labels={endings.anyway}
+        expected={false}
+        back={{ label: 'Keep writing', onClick: dialog.onClose }}
+        {...dialog}
+      >
+        <p>Your analysis can’t be submitted yet:</p>
+        <CheckList findings={findings.filter(({ blocks }) => blocks)} />
         <p>
-          Your analysis won’t be reviewed
-          {timed && ' and doesn’t count. Another timed attempt starts with empty answers'}.
+          If you end now, your text is kept, and you can finish it in practice. The standard needs one that is submitted
+          in time.
         </p>
-        <p className="text-ink-2">Your drafts stay in your history. This can’t be undone.</p>
-        {timed && (
-          <p className="text-ink-2">
-            If you let the time run out instead, an analysis of {leastWordsForReview} words or more is reviewed as it
-            stands.
-          </p>
-        )}
+        <p className="text-ink-2">
+          If you let the time run out instead, an analysis of {leastWordsForReview} words or more is submitted as it
+          stands.
+        </p>
       </EndDialog>
     );
   const flags = flagged(findings);
   return (
     <EndDialog question="Submit this analysis?" labels={endings.submit} expected {...dialog}>
       <p className="text-ink-2">
-        Submitting {timed && 'stops the clock and '}ends the attempt. You can’t edit the analysis afterwards unless it’s
-        returned to you.
+        Submitting {timed && 'stops the clock and '}ends the attempt. You can’t edit the analysis afterwards, unless it
+        needs another try.
       </p>
       {flags.length > 0 && <CheckList findings={flags} />}
     </EndDialog>

@@ -20,7 +20,7 @@ const review = {
 it('the page links to the drafts if the deadline found nothing to submit', () => {
   const { sentence, see } = howItEnded(ended('expired'), null);
   expect(sentence).toBe(
-    'Time ran out. Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.',
+    'Time ran out. Your text was empty or couldn’t be submitted. Any saved versions are in your history.',
   );
   expect(see).toBe('/attempts/a1');
 });
@@ -30,8 +30,8 @@ it('the page links to the drafts of an abandoned attempt', () => {
 });
 
 it.each<[WritingState, RegExp]>([
-  [{ kind: 'incomplete' }, /fewer than 200 words.*won’t be reviewed/],
-  [{ kind: 'waiting' }, /not assessed yet/],
+  [{ kind: 'incomplete' }, /fewer than 200 words.*can’t be accepted/],
+  [{ kind: 'waiting' }, /not checked yet/],
   [{ kind: 'returned', review }, /resubmit/],
   [{ kind: 'accepted', review: { ...review, outcome: 'accepted' } }, /Accepted/],
 ])('the page links to a submitted analysis whose state is %j', (state, sentence) => {
@@ -43,5 +43,5 @@ it.each<[WritingState, RegExp]>([
 
 it('the page does not call an analysis too short if an older release left it unreviewed', () => {
   const { sentence } = howItEnded(ended('expired'), { id: 'w1', state: { kind: 'incomplete' }, words: 429 });
-  expect(sentence).toBe('Time ran out. Your analysis was unfinished, so it’s saved but won’t be reviewed.');
+  expect(sentence).toBe('Time ran out. Your analysis was unfinished, so it’s saved but can’t be accepted.');
 });

@@ -11,24 +11,24 @@ export function howItEnded(
   if (submitted !== null) return { sentence: submittedSentence(submitted), see: `/writings/${submitted.id}` };
   const sentence =
     state.kind === 'ended' && state.end === 'abandoned'
-      ? 'You gave up. Your drafts are in your history.'
-      : 'Time ran out. Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.';
+      ? 'It ended without a submission. Practice continues from your text.'
+      : 'Time ran out. Your text was empty or couldn’t be submitted. Any saved versions are in your history.';
   return { sentence, see: `/attempts/${id}` };
 }
 
 /** Released versions reviewed no unfinished analysis, however long. */
 export const notReviewedSentence = (words: number): string =>
-  `Your analysis ${words < leastWordsForReview ? `has fewer than ${leastWordsForReview} words` : 'was unfinished'}, so it’s saved but won’t be reviewed.`;
+  `Your analysis ${words < leastWordsForReview ? `has fewer than ${leastWordsForReview} words` : 'was unfinished'}, so it’s saved but can’t be accepted.`;
 
 function submittedSentence({ state, words }: Pick<WritingRow, 'state' | 'words'>): string {
   switch (state.kind) {
     case 'incomplete':
       return `Time ran out. ${notReviewedSentence(words)}`;
     case 'waiting':
-      return 'Submitted, but not assessed yet.';
+      return 'Submitted, but not checked yet.';
     case 'accepted':
       return 'Accepted.';
     case 'returned':
-      return 'Returned. You can revise and resubmit it.';
+      return 'It needs another try. You can revise and resubmit it.';
   }
 }

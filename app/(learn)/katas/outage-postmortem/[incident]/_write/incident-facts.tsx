@@ -5,6 +5,7 @@ import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { OwnReport } from '#server/incident/select-own.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
+import { Fold } from '#ui/prompt/prompt-view.tsx';
 import { dayOf } from '#ui/prose/incident-name.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 
@@ -58,7 +59,7 @@ function ReportLink({ url }: { url: string }) {
 
 export function IncidentSources({ incident: { sources, published } }: { incident: Incident }) {
   return (
-    <>
+    <Fold title="Our summary" inside="the sources that we read for it">
       <ul className="lines">
         {sources.map(({ what, url: source, read, copy }) => (
           <li key={`${what} ${source}`}>
@@ -78,7 +79,7 @@ export function IncidentSources({ incident: { sources, published } }: { incident
         ))}
       </ul>
       <p className="mt-3 text-12 text-ink-3">Report published {published}.</p>
-    </>
+    </Fold>
   );
 }
 

@@ -1,13 +1,12 @@
 'use client';
-/** The incident, the task and the hints. */
+/** The incident, the task, the worked analysis and the hints. */
 import { useState, type Ref } from 'react';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
 import type { HintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
-import { buttonClass } from '#ui/controls/button.tsx';
-import { Link } from '#ui/controls/link.tsx';
 import { Tabs } from '#ui/controls/tabs.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
+import { WorkedAnalysis } from '../../_worked/worked-analysis.tsx';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 
 interface IncidentPaneProps {
@@ -20,21 +19,19 @@ interface IncidentPaneProps {
 
 export function IncidentPane({ bodyRef, page, note, contentChanged }: IncidentPaneProps) {
   const { incident, hints } = page;
-  const [selected, select] = useState<'incident' | 'task' | 'hints'>('incident');
+  const [selected, select] = useState<'incident' | 'task' | 'example' | 'hints'>('incident');
   const facts = (
     <>
       <h2 className="prompt-title wrap-anywhere">{incident.title}</h2>
       {page.facts}
-      {page.sources && <h3 className="quiet-h">Sources we read</h3>}
-      {page.sources}
     </>
   );
   const task = (
     <>
       {contentChanged && (
-        <p className="note note-ochre mb-4">The prompt has changed since you started. Your attempt isn’t affected.</p>
+        <p className="note note-ochre mb-4">The task has changed since you started. Your attempt isn’t affected.</p>
       )}
-      <PromptView parts={page.prompt} />
+      <PromptView parts={page.prompt}>{page.sources}</PromptView>
     </>
   );
   return (
@@ -44,14 +41,10 @@ export function IncidentPane({ bodyRef, page, note, contentChanged }: IncidentPa
         selected={selected}
         onSelect={select}
         bodyRef={bodyRef}
-        tool={
-          <Link className={buttonClass({ look: 'ghost' }, '-mr-3')} href="/katas/outage-postmortem">
-            All incidents
-          </Link>
-        }
         tabs={[
           { name: 'incident', label: 'Incident', panel: facts, kept: true },
           { name: 'task', label: 'Task', panel: task, kept: true },
+          { name: 'example', label: 'Example', panel: <WorkedAnalysis /> },
           { name: 'hints', label: 'Hints', count: hints.length, panel: <Hints hints={hints} note={note} /> },
         ]}
       />

@@ -37,12 +37,13 @@ export function useAnalysisAttempt(props: AnalysisDeskProps) {
     onEnded();
     if (as === 'handed-in' && submitted.current !== null) router.push(`/writings/${submitted.current}`);
   };
+  const active = attempt && wasOpen && !props.about ? { attempt, clock, draft } : null;
   return {
     work,
     controls,
     /** Null while the start page replaces the desk. */
-    active: attempt && wasOpen ? { attempt, clock, draft } : null,
-    isWriting: phase === 'open' && work.ready,
+    active,
+    isWriting: active !== null && phase === 'open' && work.ready,
     hintNotes: phase === 'open' ? hintNotes : null,
     quotation,
     findings: liveFindings(analysis, quotation),

@@ -66,7 +66,7 @@ function Over({ expired, submitted, drafts, unsaved }: NonNullable<WritePaneProp
       )}
       {drafts !== null && (
         <Link className={buttonClass({ look: 'primary' })} href={drafts}>
-          View drafts
+          View saved versions
         </Link>
       )}
     </p>
@@ -74,10 +74,10 @@ function Over({ expired, submitted, drafts, unsaved }: NonNullable<WritePaneProp
 }
 
 function whatBecame(expired: boolean, submitted: Pick<WritingRow, 'state' | 'words'> | null, lost: boolean): string {
-  if (lost) return 'Your last draft was empty or couldn’t be submitted. Any saved drafts are in your history.';
-  if (submitted === null) return expired ? 'Submitting your last saved draft.' : '';
+  if (lost) return 'Your text was empty or couldn’t be submitted. Any saved versions are in your history.';
+  if (submitted === null) return expired ? 'Submitting your last saved version.' : '';
   if (submitted.state.kind === 'incomplete') return notReviewedSentence(submitted.words);
   return expired
-    ? 'Your analysis was submitted in time, as last saved. It goes to review with a note of anything that’s missing.'
+    ? 'Your analysis was submitted in time, as last saved, with a note of anything that’s missing.'
     : 'Your analysis was submitted as last saved.';
 }

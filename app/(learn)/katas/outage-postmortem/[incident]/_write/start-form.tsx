@@ -1,0 +1,81 @@
+'use client';
+/** The form that starts an analysis of one incident, or continues its practice. */
+import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
+import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
+import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
+import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
+import { clockTerms, extraText, type Offer, type OpenPoints } from '#ui/attempt/mode-words.ts';
+import { Chosen, StartChoice } from '#ui/attempt/start/start-choice.tsx';
+import { buttonClass } from '#ui/controls/button.tsx';
+import { Link } from '#ui/controls/link.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import type { AnalysisDeskProps } from './analysis-desk-props.ts';
+import type { AnalysisStart } from './use-analysis-start.ts';
+
+export const mayStart = ({ elsewhere, lock, closed }: AnalysisDeskProps): boolean =>
+  lock === null && closed === null && (elsewhere === null || elsewhere.mode === 'practice');
+
+const offersFor = (points: OpenPoints): Offer[] => [
+  {
+    mode: 'practice',
+    line: `Leave and come back at any time. An accepted analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
+  },
+  {
+    mode: 'timed',
+    line: 'Starts with empty answers. An accepted analysis also earns “in time”, which the standard needs.',
+  },
+];
+
+export function StartForm({ page, start }: { page: AnalysisDeskProps; start: AnalysisStart }) {
+  const { kata, about, extraMinutes, stakes } = page;
+  if (page.closed !== null)
+    return (
+      <>
+        <p className="mt-2 text-ink-2">{page.closed}</p>
+        <Link className={buttonClass({}, 'mt-3')} href={`/katas/${kata.slug}`}>
+          All incidents
+        </Link>
+      </>
+    );
+  if (page.lock) return <LockedStart lock={page.lock} />;
+  if (!mayStart(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
+  const points = openPointsOf(stakes);
+  const offers = offersFor(points);
+  const last = page.attempts[0]?.state;
+  const wasLeft = last?.kind === 'ended' && last.end === 'abandoned';
+  // Unlike code, an analysis is written once: an hour of practice would have to be repeated for the standard.
+  const first = offers.find(({ mode }) => mode === page.asked)?.mode ?? (about || wasLeft ? 'practice' : 'timed');
+  const limitMinutes = kata.limitMinutes + extraMinutes;
+  return (
+    <StartChoice
+      key={first}
+      kata={kata}
+      offers={offers}
+      first={first}
+      continues={about}
+      limitMinutes={limitMinutes}
+      points={points}
+      clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} />}
+      starting={start.starting}
+      onStart={(mode) => void start.begin(mode)}
+      post={{ action: start.post, fields: { kata: kata.slug, incident: page.incident.slug } }}
+      plain={page.step !== null && page.countsAlready}
+      keyed
+      beside={
+        <>
+          <RefusalNote message={start.refusal} className="w-full" />
+          <Chosen kata={kata} />
+        </>
+      }
+    >
+      <p className="mt-3 text-13 text-ink-3">
+        <span data-if="timed">
+          {about && 'The clock ends your practice, and your text stays in your history. '}
+          {clockTerms} It needs at least {leastWordsForReview} words by then.{' '}
+        </span>
+        {extraMinutes > 0 && `The time limit is ${kata.limitMinutes} minutes${extraText(extraMinutes)}. `}
+        {page.inCohort ? 'An instructor reviews your analysis.' : 'After submitting, you check your own answers.'}
+      </p>
+    </StartChoice>
+  );
+}
