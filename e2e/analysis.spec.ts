@@ -32,37 +32,39 @@ const openAttempt = (page: Page): Promise<string> =>
 
 test('a learner chooses an outage, analyses it, and marks the analysis against the key', async ({ signedIn: page }) => {
   test.slow();
-  await test.step('the learner chooses an outage', async () => {
+  await test.step('the learner reads the worked analysis, and chooses an outage', async () => {
     await page.goto('/katas/outage-postmortem');
-    await expect(page.getByRole('region', { name: 'Start here' }).getByRole('rowheader')).toHaveCount(2);
+    const idea = page.getByRole('region', { name: 'The idea' });
+    await expect(idea.getByRole('list', { name: 'The eight fallacies' }).getByRole('listitem')).toHaveCount(8);
+    await idea.getByRole('button', { name: 'Next step' }).click();
+    await idea.getByText('Failure models', { exact: true }).click();
+    await expect(idea.getByText('A statement of the faults a design tolerates.')).toBeVisible();
     await takeScreenshots(page, 'analysis-choose', expectAccessible);
     await page.getByRole('searchbox', { name: 'Find an incident' }).fill('github 2018');
     await expect(page.getByRole('main').getByRole('rowheader')).toHaveCount(1);
     await page.getByRole('link', { name: 'October 21 post-incident analysis' }).click();
     const link = page.getByRole('link', { name: 'Read on github.blog' });
     await expect(link).toHaveAttribute('rel', 'noopener noreferrer');
-    await expect(page.getByRole('region', { name: 'Prompt' })).toContainText('Answer the six questions');
+    await expect(page.getByRole('region', { name: 'Task' })).toContainText('Answer the six questions');
     await expect(page.getByRole('radio', { name: /^Timed/ })).toBeChecked();
     await takeScreenshots(page, 'analysis-start', expectAccessible);
   });
 
-  await test.step('the learner cites by typing, and sees what is missing', async () => {
+  await test.step('the learner looks a concept up, and sees what is missing', async () => {
     await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
     const first = answersOf(page).first();
     await expect(first).toBeEditable();
     await first.click();
     await page.keyboard.insertText('The network is reliable, they thought.');
-    await page.keyboard.type(' @fall');
-    await expect(page.getByRole('option', { name: /Fallacies of distributed computing/ })).toBeVisible();
-    await page.keyboard.press('Enter');
-    await expect(first).toHaveValue('The network is reliable, they thought. ⟦Fallacies of distributed computing⟧ ');
-    await expect(page.locator('[data-concept=fallacies]')).toContainText('Q1');
-    await page.keyboard.press('Backspace');
-    await page.keyboard.press('Backspace');
-    await expect(first).toHaveValue('The network is reliable, they thought. ');
-    await page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-    await expect(page.getByRole('dialog')).toContainText('Your analysis won’t be reviewed and doesn’t count.');
-    await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+    await page.getByText('The 15 concepts', { exact: true }).click();
+    await page.locator('[data-concept=fallacies] summary').press('Enter');
+    await expect(page.getByText('Eight false assumptions')).toBeVisible();
+    await expect(first).toHaveValue('The network is reliable, they thought.');
+    await page.getByRole('tab', { name: 'Example' }).click();
+    await expect(page.getByRole('tabpanel')).toContainText('A worked analysis');
+    await page.getByRole('banner').getByRole('button', { name: 'End' }).click();
+    await expect(page.getByRole('dialog')).toContainText('394 to go.');
+    await page.getByRole('dialog').getByRole('button', { name: 'Keep writing' }).click();
     await page.keyboard.press('Control+Enter');
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(page.locator('[data-check=words]')).toContainText('6 words (400 to 1,200 required): 394 to go.');
@@ -83,7 +85,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
   await test.step('the learner marks each line by keyboard, and the work counts as self-assessed', async () => {
     const key = page.getByRole('region', { name: 'Key and marks', exact: true });
     await expect(key).toContainText('Awaiting self-assessment');
-    await expect(page.locator('[data-concept=failure-models]')).toHaveText('cites Failure models');
+    await expect(page.locator('#answer-1 .answer-meta')).toContainText('Concepts: Fallacies');
     await takeScreenshots(page, 'writing-assess', expectAccessible, { thorough: true });
     await expectMarkable(page);
     for (const mark of ['1', '1', '2', '1', '1']) await page.keyboard.press(mark);
@@ -96,9 +98,10 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
     await takeScreenshots(page, 'writing-accepted', expectAccessible);
     expect(await findViolations(page, ['heading-order'])).toEqual([]);
     await page.goto('/katas/outage-postmortem');
+    await expect(page.getByRole('region', { name: 'The idea' })).toBeHidden();
     await expect(page.getByRole('row', { name: /October 21/ })).toContainText('Accepted');
     await page.goto(desk);
-    await expect(page.getByText('each incident counts only once towards the standard')).toBeVisible();
+    await expect(page.getByText('the standard needs two different incidents')).toBeVisible();
   });
 });
 
@@ -121,7 +124,7 @@ test('the page counts words as the server does, and says that too few at the dea
 
   await passMinutes(database, attempt, 61);
   const over = page.locator('[data-over=expired]');
-  await expect(over).toContainText('fewer than 200 words, so it’s saved but won’t be reviewed.');
+  await expect(over).toContainText('fewer than 200 words, so it’s saved but can’t be accepted.');
   await expect(answersOf(page).first()).not.toBeEditable();
   await takeScreenshots(page, 'analysis-over', expectAccessible);
   await over.getByRole('link', { name: 'View analysis' }).click();
@@ -194,18 +197,27 @@ test('a learner merges two tabs’ analyses answer by answer, and loses nothing 
   await expect(savedOf(behind)).toBeVisible();
 });
 
-test('a learner can leave a practice analysis for a timed one, but must end a timed one first', async ({
+test('a learner leaves practice for another incident or a clock, ends the clock early, and loses no text', async ({
   signedIn: page,
 }) => {
   const form = page.getByRole('region', { name: 'Start' });
-  await page.goto('/katas/outage-postmortem/github-2012-12-22');
-  await form.getByRole('radio', { name: /^Practice/ }).check();
-  await form.getByRole('button', { name: 'Start practice' }).click();
-  await expect(answersOf(page).first()).toBeEditable();
+  const practise = async (slug: string) => {
+    await page.goto(`/katas/outage-postmortem/${slug}?start=practice`);
+    await form.getByRole('button', { name: 'Start practice' }).click();
+    await expect(answersOf(page).first()).toBeEditable();
+  };
+  const leaveDesk = () => page.getByRole('banner').getByRole('link', { name: 'Outage postmortem' }).click();
+  await practise('github-2012-12-22');
+  await expect(page.getByRole('banner').getByRole('button')).toHaveText([/^Submit/]);
+  await answersOf(page).first().fill('In practice. [[quorums]]');
+  await leaveDesk();
+  await form.getByRole('button', { name: 'Continue practice' }).click();
+  await expect(savedOf(page)).toBeVisible();
 
-  await page.goto('/katas/outage-postmortem/github-2018-10-21');
-  await expect(page.getByRole('main')).toContainText('Starting the clock here ends that practice attempt.');
-  await expect(form.getByRole('radio')).toHaveAccessibleName(/^Timed/);
+  await practise(incident);
+  await expect(answersOf(page).first()).toHaveValue('');
+  await leaveDesk();
+  await form.getByRole('radio', { name: /^Timed/ }).check();
   await form.getByRole('button', { name: 'Start the 60-minute clock' }).click();
   await expect(page.getByRole('timer')).toContainText('left of 60:00');
 
@@ -215,4 +227,12 @@ test('a learner can leave a practice analysis for a timed one, but must end a ti
   await takeScreenshots(page, 'analysis-open-elsewhere');
   await page.getByRole('link', { name: 'Continue attempt' }).click();
   await expect(page).toHaveURL(/github-2018-10-21$/);
+
+  await answersOf(page).first().fill('Under the clock.');
+  await page.getByRole('banner').getByRole('button', { name: 'End' }).click();
+  await page.getByRole('button', { name: 'End anyway' }).click();
+  await form.getByRole('button', { name: 'Start practice' }).click();
+  await expect(answersOf(page).first()).toHaveValue('Under the clock.');
+  await practise('github-2012-12-22');
+  await expect(answersOf(page).first()).toHaveValue('In practice. [Quorums and membership]');
 });
