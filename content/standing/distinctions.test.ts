@@ -4,7 +4,8 @@ import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.
 import type { Kata } from '../kata-definition/kata.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
-import { distinctionsOf, secondWayFor } from './distinctions.ts';
+import { distinctionsOf } from './distinctions.ts';
+import { missingForFluent } from './fluent.ts';
 import type { AttemptItem, WorkItem } from './work.ts';
 
 const distinction = (id: string, ...work: WorkItem[]) => distinctionsOf(work, allOpen).find((one) => one.id === id)!;
@@ -26,7 +27,7 @@ describe('Fluent', () => {
   );
   it('Fluent is earned once every coding kata is also passed in Python', () => {
     expect(distinction('fluent', ...everyKataTwice, ...inPython.slice(1))).toMatchObject({
-      text: expect.stringContaining('4 of 4 katas passed twice, 2 of 3 in two languages or with a variant.'),
+      text: expect.stringContaining('Still to do: Lamport and vector clocks.'),
       state: { kind: 'open' },
     });
     expect(distinction('fluent', ...everyKataTwice, ...inPython).state.kind).toBe('earned');
@@ -46,23 +47,16 @@ describe('Fluent', () => {
     }));
     expect(distinctionsOf(everyKataTwice, katas).map(({ id }) => id)).not.toContain('fluent');
   });
-  it('Fluent names the language that a kata still lacks', () => {
-    const raft = allOpen.find(({ slug }) => slug === 'raft-election')!;
-    const practised = submission(attempt(raft.slug, 'practice'), { language: 'python' });
-    expect(secondWayFor([], raft, allOpen)).toBeNull();
-    expect(secondWayFor([...everyKataTwice, practised], raft, allOpen)?.language).toBe('python');
-    expect(secondWayFor(inPython, raft, allOpen)?.language).toBe('typescript');
-    expect(secondWayFor([...everyKataTwice, ...inPython], raft, allOpen)).toBeNull();
-  });
-  it('Fluent names a kata’s open variants, until one of them is passed', () => {
-    const [raft, etcd] = ['raft-election', 'election-on-etcd'].map((slug) => allOpen.find((one) => one.slug === slug)!);
-    const offered = (work: WorkItem[], katas: Kata[] = allOpen) =>
-      secondWayFor(work, raft!, katas)?.variants.map(({ shortTitle }) => shortTitle);
-    const onlyEtcd = allOpen.map((kata) => (kata === etcd ? kata : { ...kata, status: 'coming' as const }));
-    expect(offered(everyKataTwice)).toEqual(['etcd', 'ZooKeeper']);
-    expect(offered(everyKataTwice, onlyEtcd)).toEqual(['etcd']);
-    expect(offered([...everyKataTwice, pass('election-on-etcd')])).toBeUndefined();
-    expect(secondWayFor([pass('election-on-etcd')], etcd!, allOpen)).toBeNull();
+  it('Fluent names each pass that would complete a family', () => {
+    const ways = (work: WorkItem[], katas: Kata[] = allOpen) =>
+      missingForFluent(work, katas)
+        .find(({ kata }) => kata.slug === 'raft-election')
+        ?.ways.map(({ title }) => title.split(' ').at(-1));
+    const noServices = allOpen.map((kata): Kata => (kata.required ? kata : { ...kata, status: 'coming' }));
+    expect(ways([pass('election-on-etcd')])).toEqual(['election']);
+    expect(ways(everyKataTwice)).toEqual(['Python', 'Go', 'etcd', 'ZooKeeper']);
+    expect(ways(inPython, noServices)).toEqual(['TypeScript', 'Go']);
+    expect(ways([...everyKataTwice, pass('election-on-etcd')])).toBeUndefined();
   });
   const etcd = (...how: [Mode, Partial<AttemptItem>?]) => submission(attempt('election-on-etcd', ...how));
   it.each([

@@ -1,8 +1,8 @@
-/** Whichever requirements are open, the card, the katas' rows and the page after a pass lead to the standard. */
+/** Whichever requirements are open, the next step and each kata's own step lead to the standard. */
 import { expect, test } from 'vitest';
-import { stepForKata } from '#content/standing/next-best-step.ts';
-import { standingOf } from '#content/standing/standard.ts';
-import type { ReviewState, WorkItem } from '#content/standing/work.ts';
+import { stepForKata } from './next-best-step.ts';
+import { standingOf } from './standard.ts';
+import type { ReviewState, WorkItem } from './work.ts';
 import {
   accepted,
   allOpen,
@@ -13,11 +13,8 @@ import {
   returned,
   submission,
   waiting,
-} from '#content/testing/work-items.ts';
+} from '../testing/work-items.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { stepsAfterPass } from '../../katas/[slug]/passed/_passed/after-pass.ts';
-import { summariseKata } from './kata/kata-summary.ts';
-import { nextStep } from './next/next-step.ts';
 
 /** A learner's work on one requirement, and the link that each kata then needs. */
 type State = [work: WorkItem[], needs: Record<string, string>];
@@ -82,17 +79,12 @@ const combinations = statesPerRequirement.reduce<State[][]>(
 const learners = combinations.map((states) => {
   const work = states.flatMap(([own]) => own).toSorted((a, b) => a.at.getTime() - b.at.getTime());
   const needs = states.map(([, links]) => links);
-  return { work, needs, needed: needs.flatMap((links) => Object.values(links)), ...standingOf(work, allOpen) };
+  return { needs, needed: needs.flatMap((links) => Object.values(links)), ...standingOf(work, allOpen) };
 });
 
-test('the card offers a step that the standard needs, even when every repetition is due', () => {
+test('the next step is one that the standard needs', () => {
   expect(learners).toHaveLength(5 * 3 * 3 * 6 * 4);
-  const inTenYears = new Date('2037-01-01');
-  for (const { work, needed, met, next: step } of learners) {
-    const read = { work, attempts: [] };
-    const summaries = Object.fromEntries(allOpen.map((kata) => [kata.slug, summariseKata(kata, read, inTenYears)]));
-    const card = nextStep({ katas: allOpen, summaries, work, step, record: null });
-    expect(card).toMatchObject({ kind: met === 5 ? 'complete' : 'advance', step });
+  for (const { needed, met, next: step } of learners) {
     if (needed.length > 0) expect(needed).toContain(step.href);
     else expect(step.kind).toBe(met === 5 ? 'complete' : 'wait');
   }
@@ -103,15 +95,4 @@ test('each row offers the step for its kata’s requirement, then its explanatio
     expect(slugs.map((slug) => stepForKata(requirements, allOpen, slug)?.step.href)).toEqual(
       slugs.map((slug) => needs.find((links) => slug in links)?.[slug]),
     );
-});
-
-test('the page after a pass offers what that kata still needs, and optional work only at the end', () => {
-  for (const { requirements, needs, needed } of learners)
-    for (const [index, slug] of [clocks, raft, payments].entries()) {
-      const offered = stepsAfterPass(requirements, allOpen, slug).map(({ step }) => step.href);
-      const required = offered.filter((href) => needed.includes(href));
-      expect(offered.slice(0, required.length)).toEqual(required);
-      expect(required.length > 0).toBe(needed.length > 0);
-      expect(offered).toEqual(expect.arrayContaining(Object.values(needs[index]!)));
-    }
 });

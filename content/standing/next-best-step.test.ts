@@ -31,7 +31,7 @@ it('a new learner’s next step is to practise the first kata', () => {
     kind: 'begin',
     kata: 'logical-clocks',
     title: 'Lamport and vector clocks',
-    text: 'Pass it in two timed attempts, one of them from memory. You can practise first, without a clock.',
+    text: 'Read the idea, then write the code at your own pace. There is no time limit in practice.',
     act: 'Open kata',
     href: '/katas/logical-clocks?start=practice',
   });
@@ -157,6 +157,6 @@ it('a kata’s own step is its requirement, then its explanation, then nothing',
 it('a step about a text names its kata, because other katas’ pages show it too', () => {
   const back = explanation('logical-clocks', { review: returned });
   const own = explanation('raft-election', { review: { kind: 'waiting', for: 'writer' } });
-  expect(next(back).title).toBe('Revise your explanation for Lamport and vector clocks');
-  expect(next(own).title).toBe('Assess your explanation for Raft leader election');
+  expect(next(back).title).toBe('Revise your sentence for Lamport and vector clocks');
+  expect(next(own).title).toBe('Check your sentence for Raft leader election');
 });

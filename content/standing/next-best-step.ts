@@ -5,7 +5,7 @@ import type { Kata } from '../kata-definition/kata.ts';
 import { countInWords } from './count-in-words.ts';
 import { isGivenUp } from './evidence.ts';
 import { awaitsWriter, type NextBestStep, type RequirementStanding } from './standing.ts';
-import type { WritingItem } from './work.ts';
+import { countedIncident, type WritingItem } from './work.ts';
 
 /** A step, and the requirement that it belongs to. */
 export interface RequirementStep {
@@ -136,11 +136,11 @@ function revise(standing: RequirementStanding): NextBestStep[] {
   if (!isOwed(standing)) return [];
   const texts = proseOf(standing.evidence);
   const covered = texts.flatMap(
-    ({ counting, writing }) => (counting.kind !== 'does-not-count' && writing.incident) || [],
+    ({ counting, writing }) => (counting.kind !== 'does-not-count' && countedIncident(writing)) || [],
   );
   return texts
     .filter(({ counting }) => counting.kind === 'does-not-count' && counting.why === 'returned')
-    .filter(({ writing }) => !covered.some((incident) => incident === writing.incident))
+    .filter(({ writing }) => !covered.some((incident) => incident === countedIncident(writing)))
     .map(({ writing }) => ({
       kind: 'revise',
       kata: writing.kata,

@@ -247,7 +247,7 @@ describe('requirement 4: two analyses', () => {
     expect(state(4, unread)).toBe('in-review, 0 of 2');
     expect(requirement(4, one, unread).missing).toBe('One analysis is awaiting review.');
     const own = { ...unread, review: { kind: 'waiting', for: 'writer' } } as const;
-    expect(requirement(4, one, own).missing).toBe('One analysis is awaiting self-assessment.');
+    expect(requirement(4, one, own).missing).toBe('One analysis is ready to check.');
     expect(requirement(4, unread).missing).toBe('Analyse a different incident in a timed attempt.');
   });
   it('a returned analysis counts once its revision, in the same attempt, is accepted', () => {

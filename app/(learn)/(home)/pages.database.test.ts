@@ -24,10 +24,10 @@ it('the home page invites a new learner to practise the first kata', async () =>
   const home = await readHome(await someActor());
   expect(home.each('h2')).toContain('Start with logical clocks');
   expect(home.targetsOf('Open kata')).toEqual(['/katas/logical-clocks?start=practice']);
-  expect(home.rowOf(clocks)).toContain('Limit 20min Best — Attempts 0 Not started');
-  expect(home.text.match(/Optional/g)).toHaveLength(4);
-  expect(home.text).toContain('No submissions yet.');
-  expect(home.text).not.toMatch(/Your cohort|Other solutions|Record of completion|Set up this installation|awaiting/);
+  expect(home.rowOf(clocks)).toContain('Solved: not yet In time: not yet From memory: not yet Another way: not yet');
+  expect(home.targetsOf('Raft leader election')).toEqual(['/katas/raft-election']);
+  expect(home.rowOf('Raft')).toContain('Optional: the same problem on etcd or on ZooKeeper');
+  expect(home.text).not.toMatch(/cohort|review|requirement|Set up this installation/);
 });
 
 it('the home page leads from a failure to its counterexample', async () => {
@@ -37,27 +37,39 @@ it('the home page leads from a failure to its counterexample', async () => {
   const home = await readHome(learner);
   expect(home.text).toContain('Your last verdict: Broke “Title of order”.');
   expect(home.targetsOf('Step through the counterexample')).toEqual([`/submissions/${id}`]);
-  expect(home.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
-  expect(home.rowOf(clocks)).toContain('Attempts 1 Not passed yet');
-  expect(home.targetsOf('Attempt 1, 1 submission')).toEqual([`/attempts/${attempt.id}`]);
 });
 
-it('the home page shows the best time and offers other solutions, until a clock runs again', async () => {
+it('a first pass in practice shows as progress, and leads to a timed attempt', async () => {
+  const learner = await someActor();
+  await judged(await pastAttempt(learner, { mode: 'practice' }), 7, pass);
+  const home = await readHome(learner);
+  expect(home.rowOf(clocks)).toContain('Solved: done In time: not yet');
+  expect(home.targetsOf('Timed, 20 min')).toEqual(['/katas/logical-clocks?start=timed']);
+  expect(home.text).not.toMatch(/Not met|0 of 5|count/);
+});
+
+it('an attempt on a service shows in its family’s row', async () => {
+  const learner = await someActor();
+  await startClock(learner, 'election-on-etcd', 'timed');
+  const home = await readHome(learner);
+  expect(home.rowOf('Raft')).toMatch(/Leader election on etcd In progress until .* the same problem on ZooKeeper/);
+  expect(home.targetsOf('Continue')).toEqual(['/katas/election-on-etcd']);
+});
+
+it('a row offers the pass that its kata still needs, until a clock runs again', async () => {
   const learner = await someActor();
   await judged(await pastAttempt(learner), 12, pass);
   await judged(await pastAttempt(learner), 14, pass);
   const home = await readHome(learner);
-  expect(home.rowOf(clocks)).toContain('Best 12:00 Attempts 2 Passed');
-  expect(home.targetsOf(`Other solutions of ${clocks}`)).toEqual(['/katas/logical-clocks/passed#solutions']);
+  expect(home.rowOf(clocks)).toContain('In time: done From memory: not yet');
   expect(home.targetsOf(`From memory, 20 min: ${clocks}`)).toEqual(['/katas/logical-clocks?start=from-memory']);
-  expect(home.text.match(/Attempt \d/g)).toEqual(['Attempt 2', 'Attempt 1']);
 
   await startClock(learner, 'logical-clocks', 'timed');
   const running = await readHome(learner);
   expect(running.text).toContain(`Now: ${clocks} Attempt 3 is open`);
   expect(running.targetsOf('Continue')).toEqual(['/katas/logical-clocks']);
   expect(running.rowOf(clocks)).toContain('In progress');
-  expect(running.text).not.toContain('Other solutions');
+  expect(running.text).not.toContain('From memory, 20 min');
 });
 
 it('the home page lists a course’s katas first, with their points and dates', async () => {
@@ -78,18 +90,16 @@ it('the home page lists a course’s katas first, with their points and dates', 
     /Your cohort: \u2068Autumn\u2069 .*Your course 3 of 43 points .*Not part of your course .*Outage postmortem/,
   );
   expect(home.rowOf(clocks)).toMatch(/10 points to earn Late ?was due/);
-  expect(home.rowOf('Raft')).toMatch(
-    /0 of 25 points Still missing: the one-sentence explanation.*etcd .*3 of 3 points/,
-  );
+  expect(home.rowOf('Raft')).toMatch(/0 of 25 points Still missing: the idea in one sentence.*etcd .*3 of 3 points/);
   expect(home.rowOf('Idempotent payments API')).toContain('5 points to earn Locked until');
-  expect(home.text).not.toMatch(/Share your work|Optional|A cohort counts/);
+  expect(home.text).not.toMatch(/Share your work|In a cohort/);
 });
 
 it('a default cohort’s home keeps one list, and adds only its points', async () => {
   const home = await readHome(await learnerIn(await cohortOf()));
   expect(home.text).toContain('Your course 0 of 4 points');
   expect(home.text.match(/1 point/g)).toHaveLength(4);
-  expect(home.text.match(/Optional/g)).toHaveLength(4);
+  expect(home.text.match(/Optional/g)).toHaveLength(2);
   expect(home.text).not.toMatch(/Not part of|Still missing/);
 });
 
@@ -122,10 +132,9 @@ it('a learner who finished alone gets a record, and sees that a new cohort count
   await completeAlone(learner);
   const alone = await readHome(learner);
   expect(alone.text).toMatch(/5 of 5 ?requirements met/);
-  expect(alone.text).toContain('To make it stick, repeat');
-  expect(alone.text).toContain('Accepted by you');
-  expect(alone.targetsOf('Get your record')).toEqual(['/standing#record']);
-  expect(alone.targetsOf('Record of completion')).toEqual(['/standing#record']);
+  expect(alone.each('h2')).toContain('You have met the standard');
+  expect(alone.targetsOf('Get your record of completion')).toEqual(['/standing#record']);
+  expect(alone.each('h2')).toContain(`Next: ${clocks} in Python`);
 
   await (await someClass()).admit(learner);
   await database().completionRecord.create({
@@ -133,7 +142,7 @@ it('a learner who finished alone gets a record, and sees that a new cohort count
   });
   const joined = await readHome(learner);
   expect(joined.text).toMatch(/3 of 5 in \u2068Autumn\u2069.* 6 texts are awaiting review\./);
-  expect(joined.targetsOf('Record of completion')).toEqual(['/records/mine']);
+  expect(joined.targetsOf('View your record of completion')).toEqual(['/records/mine']);
 });
 
 it('the home page shows a cohort’s notice, and asks a learner who doesn’t share yet', async () => {
@@ -144,8 +153,7 @@ it('the home page shows a cohort’s notice, and asks a learner who doesn’t sh
   const home = await readHome(learner);
   expect(home.text).toContain('We meet in room 4. Notice for Autumn');
   expect(home.text).toContain('Share your work, and let your grades stay with Autumn?');
-  expect(home.text).toContain('Waiting for review');
-  expect(home.targetsOf('Raft leader election, explanation')).toEqual(['/explanations/raft-election']);
+  expect(home.rowOf('Raft')).toContain('Awaiting review since');
 });
 
 it('an instructor lands on their cohort, unless they still have the installation to set up', async () => {
@@ -155,7 +163,8 @@ it('an instructor lands on their cohort, unless they still have the installation
   const operator = await someActor(true);
   const cohort = await cohortOf(instructor, operator);
   await expect(readHome(instructor)).rejects.toHaveProperty('digest', expect.stringContaining(`;/cohorts/${cohort};`));
-  const { text } = await readHome(operator);
-  expect(text).toContain('Set up this installation');
-  expect(text).not.toContain('Start with logical clocks');
+  const home = await readHome(operator);
+  expect(home.targetsOf('Set up this installation')).toEqual(['/installation']);
+  expect(home.text).toContain('Start with logical clocks');
+  expect(home.text).not.toContain('Appoint instructors');
 });

@@ -9,6 +9,7 @@ import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } fro
 import { endOf } from '#domain/attempt/mode.ts';
 import { usedMs } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
+import { sameAsColumn } from '#domain/grade/work-rows.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Writing } from '#prisma/generated/client.ts';
 import { attemptFields } from '../attempt/detail.ts';
@@ -124,12 +125,13 @@ type WritingRow = Omit<Writing, 'by' | 'text'> & {
   text: Uint8Array | null;
   /** The cohort whose own incident it analyses, and which alone reviews it. */
   setBy: string | null;
+  sameAs: string | null;
   reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
 };
 
 const readWritings = (accountId: string, kata: string | null): Promise<WritingRow[]> =>
   database().$queryRaw<WritingRow[]>`
-    select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt",
+    select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt", ${sameAsColumn},
       case when kind = 'explanation' then text end as text,
       case when incident like 'own-%' then (select "cohortId" from "OwnIncident" own where 'own-' || own.id = w.incident) end as "setBy",
       (select coalesce(json_agg(json_build_object('id', r.id, 'outcome', outcome, 'selfAssessed', "selfAssessed",
@@ -162,6 +164,7 @@ function writingItem(
     id,
     kata,
     incident,
+    ...(row.sameAs !== null && { sameAs: row.sameAs }),
     attempt,
     at,
     usedMs: used,

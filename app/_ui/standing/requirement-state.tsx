@@ -55,7 +55,7 @@ export function RequirementStatus({ standing, className = '' }: { standing: Requ
   );
 }
 
-/** "Met", "3 of 4", "In review", "To do", or "To check" if the writer must check it. */
+/** "Met", "3 of 4", "In review", "Not yet", or "To check" if the writer must check it. */
 export function requirementWord({ state, have, need, evidence }: RequirementStanding): string {
   switch (state) {
     case 'met':
@@ -70,7 +70,7 @@ export function requirementWord({ state, have, need, evidence }: RequirementStan
     case 'partly':
       return `${have} of ${need}`;
     case 'open':
-      return evidence.some(showsSolved) ? 'Solved, not yet in time' : 'To do';
+      return evidence.some(showsSolved) ? 'Solved, not yet in time' : 'Not yet';
   }
 }
 

@@ -1,0 +1,53 @@
+import { expect, test } from 'vitest';
+import { findKata } from '../catalogue.ts';
+import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
+import { familySteps, stepsReachedBy } from './family-steps.ts';
+import type { WorkItem } from './work.ts';
+
+const raft = findKata('raft-election')!;
+const timed = attempt(raft.slug, 'timed');
+const practised = submission(attempt(raft.slug, 'practice', { end: 'abandoned' }));
+const analysed = (incident: string) =>
+  analysis(attempt('outage-postmortem', 'timed', { incident }), { review: accepted });
+
+test.each<[string, string[], WorkItem[]]>([
+  ['a failure', [], [submission(timed, { outcome: 'failed' })]],
+  ['a given-up pass', [], [submission({ ...timed, end: 'abandoned' })]],
+  ['a pass in practice', ['solved'], [practised]],
+  ['a pass in overtime', ['solved'], [submission(timed, { at: into(timed, 70) })]],
+  ['a timed pass', ['solved', 'in-time'], [submission(timed)]],
+  [
+    'a part from memory',
+    ['solved', 'from-memory'],
+    [submission(attempt('logical-clocks', 'from-memory'), { part: 'process' })],
+  ],
+  [
+    'a second language in the same attempt',
+    ['solved', 'in-time'],
+    [submission(timed), submission(timed, { language: 'go' })],
+  ],
+  [
+    'a second pass on etcd',
+    ['solved', 'in-time', 'another-way'],
+    [submission(timed), submission(attempt('election-on-etcd', 'timed'))],
+  ],
+  ['one incident twice', ['solved', 'in-time'], [analysed('a'), analysed('a')]],
+  ['a second incident', ['solved', 'in-time', 'another-way'], [analysed('a'), analysed('b')]],
+])('%s reaches the steps %j', (_, expected, work) => {
+  const steps = familySteps(work, findKata(work.at(-1)!.kata)!, allOpen);
+  expect(steps.filter(({ reached }) => reached).map(({ id }) => id)).toEqual(expected);
+});
+
+test('a family has only the steps that a learner can reach', () => {
+  const inOneLanguage = { ...raft, languages: ['typescript', 'javascript'] as const };
+  expect(familySteps([], inOneLanguage, [inOneLanguage]).map(({ id }) => id)).toEqual([
+    'solved',
+    'in-time',
+    'from-memory',
+  ]);
+  expect(familySteps([], findKata('outage-postmortem')!, allOpen).map(({ id }) => id)).not.toContain('from-memory');
+});
+
+test('an attempt gets credit only for the steps that it added', () => {
+  expect(stepsReachedBy(timed.id, [practised, submission(timed)], raft, allOpen)).toEqual(['in-time']);
+});
