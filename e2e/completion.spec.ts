@@ -79,11 +79,11 @@ test('submissions and reviews take a learner’s standing from empty to complete
   await test.step('the learner explains each technique in one sentence', async () => {
     for (const [kata, sentence] of Object.entries(sentences)) {
       await page.goto(`/explanations/${kata}`);
-      const field = page.getByRole('textbox', { name: 'Your explanation' });
+      const field = page.getByRole('textbox', { name: 'Your sentence' });
       await expect(field).toBeEditable();
       await field.fill(sentence);
       await page.getByRole('button', { name: /Submit/ }).click();
-      await page.waitForURL(/\/writings\//);
+      await expect(page.locator('#sentence')).toContainText('Awaiting review');
     }
     await expectMet(3);
     await takeScreenshots(page, 'standing-in-review', expectAccessible);
@@ -105,7 +105,7 @@ test('submissions and reviews take a learner’s standing from empty to complete
     await page.goto(`/writings/${analyses[0]!}`);
     await expect(page.getByText(reason)).toBeVisible();
     await takeScreenshots(page, 'analysis-returned', expectAccessible);
-    await page.getByRole('link', { name: 'Resubmit' }).click();
+    await page.getByRole('link', { name: 'Revise', exact: true }).click();
     const third = answersOf(page).nth(2);
     await expect(third).toBeEditable();
     await third.fill(`Order, not clocks: from 22:52 on two histories grew side by side. ${await third.inputValue()}`);
@@ -119,6 +119,8 @@ test('submissions and reviews take a learner’s standing from empty to complete
     await expect(instructor.getByText('Resubmitted:')).toBeVisible();
     await accept(instructor, 1);
     await expect(instructor.getByRole('heading', { name: 'Nothing to review' })).toBeVisible();
+    await page.goto('/');
+    await expect(page.getByRole('heading', { name: 'You have met the standard' })).toBeVisible();
     await expectMet(5);
     await takeScreenshots(page, 'standing-met', expectAccessible);
   });

@@ -127,9 +127,9 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
   await test.step('the learner passes late, and the instructor accepts the sentences', async () => {
     await workbench.judge(correctElection, 'passed');
     await learner.goto(`/explanations/${raft}`);
-    await learner.getByRole('textbox', { name: 'Your explanation' }).fill(sentences[raft]!);
+    await learner.getByRole('textbox', { name: 'Your sentence' }).fill(sentences[raft]!);
     await learner.getByRole('button', { name: /^Submit/ }).click();
-    await learner.waitForURL(/\/writings\//);
+    await expect(learner.locator('#sentence')).toContainText('Awaiting review');
     for (const [kata, count] of Object.entries({ [raft]: 2, [payments]: 1 })) {
       await page.goto(`/reviews/explanations/${kata}?cohort=${cohort}`);
       await page.getByRole('button', { name: `Accept ${count} ticked` }).click();

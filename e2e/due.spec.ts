@@ -87,8 +87,7 @@ test('a kata that was due yesterday shows as late, and can still be started @ful
 
   await database.assignment.create({ data: { cohortId, kata: 'election-on-etcd', due: `${yesterday}T12:00` } });
   await learner.goto('/');
-  const variants = learner.getByRole('list', { name: 'Variants of Raft leader election' }).getByRole('listitem');
-  await expect(variants).toHaveText([/^Leader election on etcd.*Late/, /^Leader election on ZooKeeper(?!.*Late)/]);
+  await expect(learner.locator('[data-kata=raft-election] [data-kata]')).toHaveText([/^Leader election on etcd.*Late/]);
   await page.reload();
   await expect(page.getByRole('columnheader', { name: 'etcd' })).toContainText('due');
   await expect(page.locator('td[data-stop=election-on-etcd]')).toContainText('not met, overdue');
@@ -132,7 +131,10 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await page.goto('/');
   const course = page.getByRole('region', { name: 'Your course', exact: true });
   await expect(course).toContainText('0 of 100 points');
-  await expect(course.getByRole('listitem')).toHaveText([/Raft.*60 points.*Late/, /payments.*40 points.*Locked until/]);
+  await expect(course.locator('[data-kata]')).toHaveText([
+    /Raft.*60 points.*In Python.*Late/,
+    /payments.*40 points.*Locked until/,
+  ]);
   await takeScreenshots(page, 'home-course', expectAccessible);
   await page.goto('/katas/idempotent-payments');
   await expect(page.getByRole('region', { name: 'Start' })).toContainText(/Opens .* 2098/);

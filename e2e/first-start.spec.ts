@@ -59,6 +59,12 @@ test('a new operator creates the first account and passes a kata', async ({
     await takeScreenshots(page, 'home-new', expectAccessible);
   });
 
+  await test.step('home leads to a kata, and a quiet link to the checklist', async () => {
+    await expect(page.locator('.btn-primary:visible')).toHaveText('Open kata');
+    await page.getByRole('link', { name: 'Set up this installation' }).click();
+    await expect(page.getByRole('link', { name: 'Create cohort' })).toBeInViewport();
+  });
+
   await test.step('the link no longer works', async () => {
     const html = await (await fetch(setUpLink)).text();
     expect(html).toContain('This link is no longer valid');
@@ -73,7 +79,7 @@ test('a new operator creates the first account and passes a kata', async ({
     // The stream ends with the verdict.
     await context.request.get(`${jobAddresses.submission}/${id}/events`);
     await page.goto(`/submissions/${id}`);
-    await expect(page.locator('[data-verdict=passed]')).toContainText('in 1,000 schedules');
+    await expect(page.locator('[data-verdict=passed]')).toContainText('in 1,000 executions');
   });
 
   expect(elsewhere).toEqual([]);

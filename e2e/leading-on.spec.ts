@@ -21,23 +21,23 @@ async function follow(page: Page, act: string, to: RegExp): Promise<void> {
 
 async function assess(page: Page): Promise<void> {
   await expectMarkable(page);
-  const marked = page.getByText(/^\d of \d marked$/);
+  const marked = page.getByText(/^\d of \d checked$/);
   const lines = Number(/of (\d)/.exec(await marked.innerText())![1]);
   for (let line = 1; line <= lines; line += 1) {
     await page.keyboard.press('1');
-    await expect(marked).toHaveText(`${line} of ${lines} marked`);
+    await expect(marked).toHaveText(`${line} of ${lines} checked`);
   }
-  await page.getByRole('button', { name: 'Submit marks' }).click();
-  await expect(page.getByText('Accepted, self-assessed')).toBeVisible();
+  await page.getByRole('button', { name: 'Finish check' }).click();
+  await expect(page.locator('.stands[data-state=accepted]').first()).toBeVisible();
 }
 
 async function explain(page: Page, kata: string): Promise<void> {
-  await follow(page, 'Write the explanation', new RegExp(`/explanations/${kata}$`));
-  const field = page.getByRole('textbox', { name: 'Your explanation' });
+  const field = page.getByRole('textbox', { name: 'Your sentence' });
   await expect(field).toBeEditable();
   await field.fill(sentences[kata]!);
-  await follow(page, 'Submit', /\/writings\//);
+  await follow(page, 'Submit sentence', /passed|writings|explanations/);
   await assess(page);
+  await expect(page.locator('#sentence .stands')).toHaveAttribute('data-state', 'accepted');
 }
 
 /** Finishing the third kata without its argument only opens a question, which leads to the field. */
@@ -46,7 +46,7 @@ async function addArgument(workbench: Workbench): Promise<void> {
   await expect(workbench.verdict).toContainText('You still need to finish the argument');
   await page.getByRole('banner').getByRole('button', { name: 'Finish' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Without it, a pass doesn’t count');
+  await expect(dialog).toContainText('standard');
   await takeScreenshots(page, 'end-without-argument');
   await expect(page.locator('.btn-primary:visible')).toHaveText(['Finish', 'Write the argument']);
   await dialog.getByRole('button', { name: 'Write the argument' }).click();
@@ -54,7 +54,7 @@ async function addArgument(workbench: Workbench): Promise<void> {
   await page.keyboard.insertText(argument);
 }
 
-test('the main button leads from a pass to the explanation, the next kata and a missing argument', async ({
+test('the main button leads from a pass to the sentence, the next kata and a missing argument', async ({
   signedIn: page,
   account,
   database,
@@ -66,7 +66,7 @@ test('the main button leads from a pass to the explanation, the next kata and a 
   await storeJudged(database, attempt, passedVerdict);
   await storeEnd(database, attempt, 'handed_in');
   await page.goto('/katas/logical-clocks/passed');
-  await expect(page.getByRole('main')).toContainText('1 of 2towards requirement 1');
+  await expect(page.getByRole('main')).toContainText('New steps: solved, in time.');
   await explain(page, 'logical-clocks');
   await follow(page, 'Open kata', /\/katas\/raft-election\?/);
 
@@ -76,7 +76,7 @@ test('the main button leads from a pass to the explanation, the next kata and a 
   await addArgument(workbench);
   await workbench.endPassed();
   await expect(page.getByRole('main')).toContainText('Bonus missed');
-  await expect(page.locator('.asks > li').last()).toContainText('Assess your argument');
+  await expect(page.getByRole('link', { name: 'Check your argument' })).toBeVisible();
 });
 
 // The test above takes the first of these steps, and records.spec.ts the last.
@@ -107,30 +107,29 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
 
   await page.goto('/');
   await pass('logical-clocks', correct);
-  await end('1 of 2towards requirement 1');
+  await end('New steps: solved, in time.');
   await explain(page, 'logical-clocks');
   await takeScreenshots(page, 'writing-leads-on', expectAccessible);
 
   await pass('raft-election', correctElection);
-  await expect(workbench.verdict).toContainText('The second requirement is met.');
+  await expect(workbench.verdict).toContainText('second requirement is met.');
   await takeScreenshots(page, 'passed-requirement', expectAccessible);
-  await end('1 of 5');
+  await end('second requirement is met');
   await takeScreenshots(page, 'passed-raft', expectAccessible);
   await explain(page, 'raft-election');
 
   await pass('idempotent-payments', correctPayments);
   await addArgument(workbench);
-  await end('2 of 5');
+  await end('third requirement is met');
   await expect(page.getByRole('main')).toContainText('Bonus missed');
   await takeScreenshots(page, 'passed-payments', expectAccessible);
-  const history = await (await page.request.get('/attempts')).text();
-  expect([history.includes('To assess'), history.includes('Awaiting review')]).toEqual([true, false]);
-  await expect(page.locator('.asks > li').last()).toContainText('Assess your argument');
-  await page.getByRole('link', { name: /Assess your argument/ }).click();
-  await assess(page);
+  expect(await (await page.request.get('/attempts')).text()).not.toContain('Awaiting review');
   await explain(page, 'idempotent-payments');
+  await page.getByRole('link', { name: 'Check your argument' }).click();
+  await assess(page);
 
   await analyse(goodGithubAnalysis);
+  await explain(page, 'outage-postmortem');
 
   await follow(page, 'From memory', /start=from-memory/);
   await page.getByRole('dialog').getByRole('button', { name: 'Start, 20:00' }).click();
@@ -138,18 +137,20 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
   await workbench.type(correct);
   await workbench.submit();
   await workbench.expectVerdict('passed');
-  await end('3 of 5');
+  await end('first requirement is met');
 
   await analyse(goodResolverAnalysis);
-  await explain(page, 'outage-postmortem');
-  await expect(page.getByRole('region', { name: 'Next step' })).toContainText('All five requirements are met');
+  await expect(page.getByRole('region', { name: 'Achievement' })).toContainText('All five requirements are met');
 
   await page.getByRole('link', { name: 'Katas' }).click();
-  await expect(page.getByRole('heading', { name: 'All five requirements are met' })).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Standing' })).toContainText('5 of 5');
-  await expect(page.getByText(/^To make it stick, repeat .* in \d+ days?\./)).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'You have met the standard' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'The standard' })).toContainText('5 of 5');
   await takeScreenshots(page, 'home-complete', expectAccessible);
-  await follow(page, 'Get your record', /\/standing/);
+  await follow(page, 'Timed, 20 min', /logical-clocks/);
+  await expect(page.getByRole('radio', { name: 'Python' })).toBeChecked();
+  await expect(page.getByRole('radio', { name: /^Timed/ })).toBeChecked();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Get your record of completion' }).click();
   await page.getByRole('button', { name: 'Create record' }).click();
   await page.getByRole('link', { name: 'Your record', exact: true }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(account.name);

@@ -111,15 +111,12 @@ it('the next step names the explanation so that it cannot be mistaken for the ka
   expect(next(...clocksMet).title).toBe('Explain Lamport and vector clocks');
 });
 
-it('assessing an argument comes after every step that the standard needs', () => {
+it('checking an argument is never a step, because the standard does not need it', () => {
   const started = attempt('idempotent-payments', 'timed');
   const own = argument(started, { review: { kind: 'waiting', for: 'writer' } });
   const rest = [pass('raft-election'), analysed('a'), analysed('b'), ...everySentence, submission(started), own];
   const steps = nextSteps(requirementsOf([...rest, pass('logical-clocks')], allOpen), allOpen);
-  expect(steps.map(({ step }) => step.href)).toEqual([
-    '/katas/logical-clocks?start=from-memory',
-    `/writings/${own.id}`,
-  ]);
+  expect(steps.map(({ step }) => step.href)).toEqual(['/katas/logical-clocks?start=from-memory']);
   expect(next(...rest, ...clocksMet).kind).toBe('complete');
 });
 

@@ -8,7 +8,7 @@ import { awaitsWriter, type NextBestStep, type RequirementStanding } from './sta
 import { countedIncident, type WritingItem } from './work.ts';
 
 /** A step, and the requirement that it belongs to. */
-export interface RequirementStep {
+interface RequirementStep {
   standing: RequirementStanding;
   step: NextBestStep;
 }
@@ -20,15 +20,13 @@ export const nextBestStep = (
   justPassed?: string,
 ): NextBestStep => nextSteps(requirements, katas, justPassed)[0]?.step ?? nothingToBegin(requirements);
 
-/** At most one step per requirement, best first. Optional work follows all that the standard needs. */
+/** At most one step per requirement, best first. */
 export function nextSteps(
   requirements: readonly RequirementStanding[],
   katas: readonly Kata[],
   justPassed?: string,
 ): RequirementStep[] {
-  const needed = neededSteps(requirements, katas, justPassed);
-  if (needed.length === 0) return [];
-  const all = [...needed, ...stepsOf(requirements, assessArgument)];
+  const all = neededSteps(requirements, katas, justPassed);
   return all.filter((one) => one === all.find(({ standing }) => standing === one.standing));
 }
 
@@ -106,15 +104,7 @@ const resume = ({ evidence }: RequirementStanding, katas: readonly Kata[]): Next
 const assess = ({ evidence }: RequirementStanding): NextBestStep[] =>
   proseOf(evidence)
     .filter(({ counting, writing }) => counting.kind === 'waits' && awaitsWriter(writing))
-    .map(({ writing }) => assessStep(writing, 'Compare it with the model answer, and see what it covers.'));
-
-/** An argument counts as soon as it is submitted, but outside a cohort only its writer will ever check it. */
-function assessArgument({ evidence }: RequirementStanding): NextBestStep[] {
-  const [best] = evidence;
-  if (best?.kind !== 'attempt' || best.counting.kind !== 'counts' || best.argument === null) return [];
-  if (!awaitsWriter(best.argument)) return [];
-  return [assessStep(best.argument, 'Optional: compare it with the model answer to see what it misses.')];
-}
+    .map(({ writing }) => assessStep(writing));
 
 const nounOf = (kind: WritingItem['kind']): string => (kind === 'explanation' ? 'sentence' : kind);
 
@@ -122,11 +112,11 @@ const nounOf = (kind: WritingItem['kind']): string => (kind === 'explanation' ? 
 const textName = ({ kind, kata }: Pick<WritingItem, 'kind' | 'kata'>): string =>
   `${nounOf(kind)} for ${findKata(kata)?.title ?? kata}`;
 
-const assessStep = ({ id, kind, kata }: WritingItem, text: string): NextBestStep => ({
+const assessStep = ({ id, kind, kata }: WritingItem): NextBestStep => ({
   kind: 'assess',
   kata,
   title: `Check your ${textName({ kind, kata })}`,
-  text,
+  text: 'Compare it with what a good answer covers.',
   act: `Check your ${nounOf(kind)}`,
   href: hrefOf({ kind, id, kata }),
 });
