@@ -34,6 +34,10 @@ test('payments counts the handler’s lines during typing, and submits the argum
   await argument.fill(`A retry **cannot** charge twice. ${'word '.repeat(44)}`);
   await expect(workbench.editor).toContainText('49 of 50 words');
   await takeScreenshots(signedIn, 'attempt-argument', expectAccessible);
+  await signedIn.getByRole('banner').getByRole('button', { name: 'End' }).click();
+  await expect(signedIn.getByRole('dialog').getByRole('button')).toHaveText(['End anyway', 'Write the argument']);
+  await signedIn.keyboard.press('Enter');
+  await expect(argument).toBeFocused();
   await argument.press('End');
   await argument.pressSequentially(' fifty');
   await expect(workbench.editor).toContainText('50 of 50 words');
@@ -41,7 +45,7 @@ test('payments counts the handler’s lines during typing, and submits the argum
   await expect(workbench.editor.getByRole('region', { name: 'Argument preview' }).locator('strong')).toHaveText(
     'cannot',
   );
-  await signedIn.getByRole('banner').getByRole('button', { name: 'End attempt' }).click();
+  await signedIn.getByRole('banner').getByRole('button', { name: 'End' }).click();
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).click();
   await expect(workbench.start).toContainText('You ended the attempt');
   const writings = await database.writing.findMany({ where: { accountId: account.id } });

@@ -31,7 +31,7 @@ test('the deadline submits although the learner has left, and they continue in o
   await workbench.expectVerdict('passed');
   await workbench.start.getByRole('button', { name: 'Continue in overtime' }).click();
   await workbench.untilReady();
-  await expect(signedIn.getByRole('timer')).toContainText(/^\+1:\d\dovertime, last draft submitted$/);
+  await expect(signedIn.getByRole('timer')).toContainText(/^\+1:\d\dovertime, saved work submitted$/);
   await expect(workbench.verdict.getByRole('link', { name: 'See what comes next' })).toBeVisible();
   await takeScreenshots(signedIn, 'attempt-overtime', expectAccessible);
   await workbench.endPassed();
@@ -56,8 +56,10 @@ test('an empty attempt that runs out says that nothing was submitted, and hydrat
   await expect(workbench.start).toContainText('Time ran out, and nothing was submitted.');
   await workbench.start.getByRole('button', { name: 'Continue in overtime' }).click();
   await workbench.untilReady();
-  await page.getByRole('banner').getByRole('button', { name: 'Start again' }).click();
-  await expect(page.getByRole('dialog')).toContainText('This ends overtime.');
+  await page.getByRole('banner').getByRole('link', { name: 'Start again' }).click();
+  await workbench.start.waitFor();
+  await workbench.begin('timed');
+  await expect(page.getByRole('banner')).toContainText('Timed, second attempt');
   expect(complaints).toEqual([]);
 });
 
@@ -87,9 +89,6 @@ test('an open page shows granted minutes, new points and the attempt’s end wit
   await workbench.paste(tutorialCode().fixed);
   await workbench.submit();
   await expect(points).toContainText('4 of 20 points', { timeout: 60_000 });
-  await signedIn.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-  await expect(signedIn.getByRole('dialog')).toContainText('You keep any points that its stages have earned.');
-  await signedIn.keyboard.press('Escape');
 
   await passMinutes(database, id, 26);
   await tellOf(database, id);
@@ -97,7 +96,7 @@ test('an open page shows granted minutes, new points and the attempt’s end wit
   await takeScreenshots(signedIn, 'attempt-low', expectAccessible);
   await passMinutes(database, id, 5);
   await tellOf(database, id);
-  await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft submitted', { timeout: 60_000 });
+  await expect(signedIn.getByRole('timer')).toContainText('overtime, saved work submitted', { timeout: 60_000 });
   await expect(signedIn.locator('[data-said=time]')).toContainText('Time is up.');
   await expect(points).toContainText(/^4 of 20 points.*Work after the time limit earns no points/);
   await expect(signedIn).toHaveTitle(/^Overtime · .*Lamport and vector clocks · Quorum Dojo$/);
@@ -130,7 +129,7 @@ test('work written offline is saved as overtime if the deadline passes meanwhile
 
   await context.setOffline(false);
   await workbench.expectSaved('saved');
-  await expect(signedIn.getByRole('timer')).toContainText('overtime, last draft submitted');
+  await expect(signedIn.getByRole('timer')).toContainText('overtime, saved work submitted');
   expect(await firstLines(database, { attemptId: id })).toEqual(['// in time', '// too late']);
   const [submission] = await database.submission.findMany({ where: { attemptId: id } });
   expect(Buffer.from(submission!.source).toString()).not.toContain('// too late');

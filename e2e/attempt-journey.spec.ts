@@ -29,7 +29,7 @@ test('a learner fails and then passes a timed kata, and their instructor sees bo
   const bar = page.getByRole('banner');
   const dialog = page.getByRole('dialog');
 
-  await test.step('the learner starts the clock, and neither ends nor gives up by accident', async () => {
+  await test.step('the learner starts the clock, and does not end it by accident', async () => {
     await page.goto('/katas/logical-clocks');
     await expect(workbench.start).toContainText('20 min');
     await takeScreenshots(page, 'attempt-start', expectAccessible, { thorough: true });
@@ -37,12 +37,9 @@ test('a learner fails and then passes a timed kata, and their instructor sees bo
     await expect(bar).toContainText('Timed, second attempt');
     await expect(bar.getByRole('timer')).toContainText(/^(20:00|19:\d\d)left of 20:00$/);
 
-    await bar.getByRole('button', { name: 'End attempt' }).click();
-    await expect(dialog.getByRole('button')).toHaveText(['Submit and end', 'Cancel']);
+    await bar.getByRole('button', { name: 'End' }).click();
+    await expect(dialog.getByRole('button')).toHaveText(['End anyway', 'Cancel']);
     await takeScreenshots(page, 'attempt-end', expectAccessible);
-    await dialog.getByRole('button', { name: 'Cancel' }).click();
-    await bar.getByRole('button', { name: 'Give up' }).click();
-    await expect(dialog).toContainText('The attempt ends and doesn’t count');
     await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
     await page.keyboard.press('Enter');
   });

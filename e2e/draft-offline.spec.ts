@@ -35,7 +35,23 @@ test('work written offline in two languages is kept, saved once online, and foun
     await expect(workbench.text).toContainText('// in JavaScript');
   });
 
-  await test.step('the next practice attempt opens with both texts', async () => {
+  await test.step('unsaved text survives a visit to the kata’s page', async () => {
+    await page.route('**/api/drafts/**', (route) => route.abort());
+    await workbench.typeLine('// unsaved');
+    await workbench.toAbout();
+    await workbench.begin('practice');
+    await expect(workbench.text).toContainText('// unsaved');
+    await expect(workbench.editor.getByRole('textbox', { name: 'Your solution' })).toBeFocused();
+    await page.unrouteAll();
+  });
+
+  await test.step('a clock starts with neither text, and the next practice attempt opens with both', async () => {
+    await workbench.toAbout();
+    await workbench.begin('timed');
+    for (const language of ['typescript', 'javascript'] as const) {
+      await workbench.choose(language);
+      await expect(workbench.text).not.toContainText(/in (Type|Java)Script/);
+    }
     await workbench.end();
     await workbench.begin('practice');
     await expect(workbench.text).toContainText('// in JavaScript');

@@ -24,7 +24,7 @@ test('a learner merges two diverged tabs, the history keeps both, and each tab f
   await second.page.bringToFront();
   await second.page.unroute('**/api/drafts/**');
   const dialog = second.page.getByRole('dialog');
-  await expect(dialog).toContainText('This draft was changed elsewhere', { timeout: 40_000 });
+  await expect(dialog).toContainText('Your work was changed elsewhere', { timeout: 40_000 });
   await expect(dialog).toContainText('this tab differs by 1 line');
   await takeScreenshots(second.page, 'attempt-two-tabs', expectAccessible);
   await dialog.getByRole('button', { name: 'Compare and merge' }).click();
@@ -114,7 +114,7 @@ test('taking the other tab’s draft keeps this tab’s in the history @full', a
   ]);
 });
 
-test('offline work outlives its attempt and can enter the next, unless that is from memory', async ({
+test('offline work outlives its attempt and can enter the next, unless that has a clock', async ({
   workbench,
   account,
   database,
@@ -142,13 +142,12 @@ test('offline work outlives its attempt and can enter the next, unless that is f
   await kept.getByRole('button', { name: 'Reuse' }).click();
   await expect(kept).toContainText('Your next attempt will open with this text');
   await takeScreenshots(page, 'attempt-kept', expectAccessible);
-  await workbench.begin('from-memory');
+  await workbench.begin('timed');
   await expect(workbench.text).toContainText('class Process');
   await expect(page.locator('body')).not.toContainText('never left this browser');
   await workbench.open();
   await expect(page.getByRole('region', { name: 'Kept in this browser' })).toHaveCount(0);
-  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
+  await workbench.end();
 
   await kept.getByRole('button', { name: 'Reuse' }).click();
   await workbench.begin('practice');
@@ -157,17 +156,16 @@ test('offline work outlives its attempt and can enter the next, unless that is f
   const newest = await newestOf(database, account);
   const [draft] = await database.draft.findMany({ where: { attemptId: newest.id } });
   expect(Buffer.from(draft!.source).toString()).toContain('// never left this browser');
-  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
-  await expect(workbench.start).toContainText('You gave up');
+  await workbench.toAbout();
   await expect(kept).toHaveCount(0);
 });
 
 test('unsaved work stays when another tab ends the attempt, and the page asks before it discards it', async ({
-  workbench,
+  signedIn: page,
   context,
 }) => {
-  const { page } = workbench;
+  const workbench = new Workbench(page);
+  await workbench.open('/katas/logical-clocks', 'timed');
   await page.route('**/api/drafts/**', (route) => route.abort());
   await workbench.typeLine('// to be discarded');
   await workbench.expectSaved('offline');
@@ -186,6 +184,6 @@ test('unsaved work stays when another tab ends the attempt, and the page asks be
   await expect(kept).toHaveCount(0);
   await page.unrouteAll();
   await page.reload();
-  await expect(workbench.start.getByRole('button', { name: 'Start practice' })).toBeVisible();
+  await expect(workbench.start.getByRole('button', { name: /^Start / })).toBeVisible();
   await expect(kept).toHaveCount(0);
 });

@@ -130,7 +130,7 @@ test('a learner over the daily quota is told, keeps their work, and saves it the
   await workbench.expectSaved('saved');
   await workbench.typeLine('// more than there is room for');
   await expect(page.locator('.offline-bar')).toHaveText(
-    'Not saved. You’ve exceeded your account’s limit of 256 MiB of saved work per day. For the next 24 hours, your draft will be saved once a minute. Your work is kept in this browser.',
+    'Not saved. You’ve exceeded your account’s limit of 256 MiB of saved work per day. For the next 24 hours, your changes will be saved once a minute. Your work is kept in this browser.',
   );
   await takeScreenshots(page, 'attempt-over-quota', expectAccessible);
   await database.quotaUse.delete({ where: { accountId: account.id } });
@@ -140,7 +140,7 @@ test('a learner over the daily quota is told, keeps their work, and saves it the
   );
 });
 
-test('the warning about an oversized draft is readable in full, on a phone too', async ({ signedIn: page }) => {
+test('oversized code gets a warning that fits a phone, and traps nobody in the attempt', async ({ signedIn: page }) => {
   const workbench = new Workbench(page);
   await workbench.open('/katas/logical-clocks', 'timed');
   // Too large to submit, but not to save.
@@ -168,7 +168,7 @@ test('the warning about an oversized draft is readable in full, on a phone too',
   ]) {
     await page.setViewportSize(size);
     await expect(page.locator('.offline-bar')).toHaveText(
-      'Too large. This draft is over the 256 KiB limit. It’s kept only in this browser until you shorten it. The clock is still running.',
+      'Too large. Your work is over the 256 KiB limit. It’s kept only in this browser until you shorten it. The clock is still running.',
     );
     await expect(page.locator('.offline-bar')).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.types-line')).toContainText(
@@ -177,4 +177,9 @@ test('the warning about an oversized draft is readable in full, on a phone too',
     expect(await cut(), `${size.width} px wide`).toEqual([]);
   }
   await takeScreenshots(page, 'attempt-too-large', expectAccessible);
+
+  await page.getByRole('banner').getByRole('button', { name: 'End' }).click();
+  await page.getByRole('button', { name: 'Submit and end' }).click();
+  await page.getByRole('button', { name: 'End with the saved version' }).click();
+  await expect(workbench.start.getByRole('region', { name: 'Kept in this browser' })).toBeVisible();
 });

@@ -1,14 +1,16 @@
 // @slow
 import { correct } from './harness/data/sources.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 test('a verdict fetches only the list of submissions, and an end waits for a submission on its way', async ({
-  workbench,
+  signedIn: page,
   context,
   database,
   account,
 }) => {
-  const { page } = workbench;
+  const workbench = new Workbench(page);
+  await workbench.open('/katas/logical-clocks', 'timed');
   const asked: string[] = [];
   page.on('request', (request) => asked.push(request.url()));
   await workbench.judge('// No exports.', 'rejected');
@@ -39,7 +41,7 @@ test('a verdict fetches only the list of submissions, and an end waits for a sub
   await page.evaluate(() => fetch('/api/health').then(({ ok }) => ok));
   held.resolve();
   await ended;
-  await expect(workbench.start).toContainText('3 submissions judged. Passed in practice mode.', { timeout: 60_000 });
+  await expect(workbench.start).toContainText('3 submissions judged. Passed in', { timeout: 60_000 });
   const where = { accountId: account.id };
   expect([await database.attempt.count({ where }), await database.submission.count({ where })]).toEqual([1, 3]);
 });

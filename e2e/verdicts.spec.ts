@@ -110,7 +110,7 @@ test('a learner sees why code was rejected, threw or hit a limit, and the next s
     const { page } = workbench;
     const verdict = await workbench.judge(atLoad("const wrong: number = 'a word';"), 'passed');
     await expect(verdict.getByRole('heading', { name: 'Passed' })).toBeVisible();
-    await expect(verdict).toContainText(/\d\d rules held in 1,000 schedules, \d\d,\d{3} events\./);
+    await expect(verdict).toContainText(/\d\d rules passed in 1,000 executions, \d\d,\d{3} events\./);
     await expect(verdict).toContainText(/in \d+\.\d\d s at /);
     await expect(page).toHaveTitle('Passed · Lamport and vector clocks · Quorum Dojo');
     await expect(page.locator('#__next-route-announcer__'), 'The title is not read out over the verdict').toBeEmpty();
@@ -149,7 +149,7 @@ test('a mutant breaks its rule, the same source gets the same seed, and the repa
     await expect(workbench.verdict.getByRole('link', { name: 'view' })).toHaveCount(3);
     await expect(workbench.verdict.getByRole('listitem').first()).toContainText(headline!);
     await workbench.verdict.getByRole('link', { name: 'view' }).first().click();
-    await expect(page).toHaveTitle(/^2 of 4 stages hold: submission 3 of attempt 1 · Lamport and vector clocks/);
+    await expect(page).toHaveTitle(/^2 of 4 stages passed: submission 3 of attempt 1 · Lamport and vector clocks/);
     await page.emulateMedia({ media: 'print' });
     await expect(page.getByText('Both clocks start at zero')).toBeVisible();
     const printed = page.getByRole('region', { name: 'Source' }).locator('.source-box:visible');
@@ -180,7 +180,7 @@ export function ${name}() { throw new Error('${name} is not written yet'); }`,
   await workbench.submit();
   const verdict = await workbench.expectVerdict('crashed');
   await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Right so far');
-  await expect(stages).toHaveText(['Process held', ...rest]);
+  await expect(stages).toHaveText(['Process passed', ...rest]);
   await expect(page).toHaveTitle(/^Right so far · /);
   await takeScreenshots(page, 'workbench-unfinished', expectAccessible);
   await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
@@ -197,14 +197,18 @@ test('a learner mends one mistake in Raft, and sees the stages rise and the next
     '',
   );
   const verdict = await workbench.judge(countsReplies, 'failed');
-  await expect(verdict.getByRole('heading')).toHaveText(['2 of 5 stages hold', 'Two leaders in one term', /^Cause: /]);
+  await expect(verdict.getByRole('heading')).toHaveText([
+    '2 of 5 stages passed',
+    'Two leaders in one term',
+    /^Cause: /,
+  ]);
   await expect(verdict.getByRole('link', { name: /^Show hint/ })).toHaveCount(1);
   await takeScreenshots(page, 'workbench-cause', expectAccessible);
 
   await workbench.judge(countsReplies.replace('this.votes++', 'this.votes = this.voters.add(from).size'), 'failed');
-  await expect(page).toHaveTitle(/^3 of 5 stages hold · /);
+  await expect(page).toHaveTitle(/^3 of 5 stages passed · /);
   await page.reload();
-  await expect(verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(/Now holds: .*network/);
+  await expect(verdict.getByRole('list', { name: 'Since the last verdict' })).toContainText(/Now passes: .*network/);
   await workbench.untilReady();
   await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
   await expect(workbench.verdict.getByRole('listitem')).toHaveText([/^3 of 5/, /^2 of 5.*Two leaders in one term/]);
@@ -231,11 +235,11 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
   const { source, killedBy } = mutant('live-vector-in-stamps.ts');
   await test.step('a mutant fails by the rule that it breaks', async () => {
     const verdict = await workbench.judge(source, 'failed');
-    await expect(verdict.getByRole('heading', { name: '2 of 4 stages hold' })).toBeVisible();
+    await expect(verdict.getByRole('heading', { name: '2 of 4 stages passed' })).toBeVisible();
     await expect(verdict.getByRole('heading', { level: 3 }).first()).toHaveText(/changed/);
     await expect(verdict).toContainText('the same object had changed after its event');
     await expect(verdict.getByRole('img').first()).toBeVisible();
-    await expect(page).toHaveTitle('2 of 4 stages hold · Lamport and vector clocks · Quorum Dojo');
+    await expect(page).toHaveTitle('2 of 4 stages passed · Lamport and vector clocks · Quorum Dojo');
     const estimated = { accountId: account.id, pastedPercent: { not: null } };
     expect(await database.submission.count({ where: estimated }), 'The worker has estimated the pasting').toBe(1);
   });
@@ -251,11 +255,11 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
     await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
     await workbench.verdict.getByRole('link', { name: /^Passed/ }).click();
     await workbench.expectVerdict('passed');
-    await page.getByRole('link', { name: 'Katas' }).click();
+    await page.getByRole('link', { name: 'Quorum Dojo' }).click();
     await expect(page).toHaveTitle('Katas · Quorum Dojo');
     const recent = page.getByRole('region', { name: 'Recent' });
     await expect(recent.getByRole('listitem')).toHaveText([
-      /2 of 4 stages hold.*changed.*2 submissions, passed earlier/,
+      /2 of 4 stages passed.*changed.*2 submissions, passed earlier/,
     ]);
     await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
       /Best—.*Attempts1/,

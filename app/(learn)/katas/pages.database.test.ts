@@ -68,15 +68,17 @@ it('a timed attempt shows its clock with the added minutes, and offers Finish on
   });
   const before = await readKata(learner);
   expect(before.text).toMatch(/5 min added by Somebody.*left of 125:00/);
-  expect(before.each('button')).toEqual(expect.arrayContaining(['End attempt', 'Give up']));
-  expect(before.text).not.toMatch(/Finish|Start the clock/);
+  expect(before.each('button')).toContain('End');
+  expect(before.text).not.toContain('Finish');
+  expect(before.targetsOf('Lamport and vector clocks')).toEqual([]);
 
   await judged(attempt, 12, pass);
   await judged(attempt, 13, failure);
   const after = await readKata(learner);
   expect(after.text).toContain('The submission below didn’t pass, but your pass stands. Passed in 12:00');
   expect(after.each('button')).toContain('Finish');
-  expect(after.text).not.toMatch(/Give up|Ask for help/);
+  expect(after.each('button')).not.toContain('End');
+  expect(after.text).not.toContain('Ask for help');
 });
 
 it('a from-memory attempt shows no prompt, contract, hints or glossary', async () => {
@@ -92,10 +94,20 @@ it('practice has no timer, and links only an instructor to the solutions', async
   const learner = await learnerIn(await cohortOf(instructor));
   await judged(await someAttempt(database(), learner.id), 5, failure);
   const page = await readKata(learner);
-  expect(page.each('button')).toEqual(expect.arrayContaining(['Start the clock', 'Ask for help']));
+  expect(page.each('button')).toContain('Ask for help');
+  expect(page.each('button')).not.toContain('End');
+  expect(page.targetsOf('Lamport and vector clocks')).toEqual(['/katas/logical-clocks?about']);
   expect(page.text).not.toMatch(/left of|Solutions/);
   await someAttempt(database(), instructor.id);
   expect((await readKata(instructor)).targetsOf('Solutions')).toEqual(['/katas/logical-clocks/passed']);
+});
+
+it('under a clock the workbench shows no earlier submission, even if the address names one', async () => {
+  const learner = await someActor();
+  const earlier = await judged(await pastAttempt(learner), 5, failure);
+  await startClock(learner, clocks, 'timed');
+  for (const href of ['/', `/?submission=${earlier}`, '/?about'])
+    expect((await readKata(learner, href)).text).toMatch(/Submissions ?0 Submit sends your code/);
 });
 
 it('the workbench opens only the reader’s own submissions to its kata', async () => {

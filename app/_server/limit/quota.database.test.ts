@@ -40,7 +40,7 @@ describe('a used-up daily quota', () => {
       kind: 'refused',
       because: 'over-quota',
       message:
-        'You’ve exceeded your account’s limit of 256 MiB of saved work per day. For the next 24 hours, your draft will be saved once a minute.',
+        'You’ve exceeded your account’s limit of 256 MiB of saved work per day. For the next 24 hours, your changes will be saved once a minute.',
     });
     expect(await listDrafts(actor, id)).toHaveLength(1);
   });

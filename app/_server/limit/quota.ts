@@ -81,7 +81,7 @@ export async function admitDraft(
   if (quota.kind === 'used-up' && !isLast && (await limits.draftsOverQuota.take(accountId)).kind === 'exceeded')
     return {
       kind: 'refused',
-      message: `${quotaExceeded} For the next ${inWords(quota.renewsInMs)}, your draft will be saved once a minute.`,
+      message: `${quotaExceeded} For the next ${inWords(quota.renewsInMs)}, your changes will be saved once a minute.`,
     };
   await transaction.$executeRaw(countDraft({ accountId, bytes, savedAt }));
   return { kind: 'admitted', newestAlone: quota.kind === 'used-up' };

@@ -56,6 +56,15 @@ describe('a replay', () => {
     expect(run?.report).toEqual({ seed: 7, replay: { seed: 99, schedule: counterexample.schedule } });
   });
 
+  it('under a clock, a learner replays only that attempt’s counterexamples', async () => {
+    const actor = await someActor();
+    const earlier = await judged(actor);
+    await started(actor, 'timed', after(startedAt, 1000));
+    const own = await judged(actor, failed, after(startedAt, 2000));
+    expect(await replay(actor, { submission: earlier, rule: 'one' })).toMatchObject(unavailable);
+    expect(await replay(actor, { submission: own, rule: 'one' })).toMatchObject({ kind: 'accepted' });
+  });
+
   it('a replay needs the learner’s own judged submission of that kata, and a rule that it broke', async () => {
     const actor = await someActor();
     const [own, theirs] = [await judged(actor), await judged(await someActor())];

@@ -171,10 +171,10 @@ describe('the list of submissions', () => {
     expect(await listed(await sessionOf(actor))).toEqual(onPage);
   });
 
-  it('the list of submissions leaves out earlier work during a from-memory attempt', async () => {
+  it.each(['timed', 'from-memory'])('the list leaves out earlier work during a %s attempt', async (mode) => {
     const actor = await someActor();
     await submitted(actor, startedAt);
-    await started(actor, 'from-memory', after(startedAt, 1000));
+    await started(actor, mode, after(startedAt, 1000));
     const { id } = await submitted(actor, after(startedAt, 2000));
     expect(await listed(await sessionOf(actor))).toMatchObject([{ id }]);
   });

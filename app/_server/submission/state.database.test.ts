@@ -101,14 +101,14 @@ it('lists and titles describe a submission in the words that its verdict opens w
   await judged(attempt, { ...allHeld, part: 'process' });
   const unfinished = await judged(attempt, { ...failedWith([], ['not-started']), unfinished: true, stages });
   expect((await listSubmissions(actor, { limit: 9 })).toReversed()).toMatchObject([
-    { shown: 'failed', headway: '2 of 3 stages hold', summary: 'Headline of lead' },
+    { shown: 'failed', headway: '2 of 3 stages passed', summary: 'Headline of lead' },
     { shown: 'failed', headway: null, summary: 'Broke “Title of harm”', headline: 'cause' },
     { shown: 'failed', summary: (await findRule(attempt.kata, 'clocks-start-at-zero'))!.headline },
     { shown: 'failed', summary: 'Broke “Since removed”' },
     { shown: 'passed', summary: 'Covers the clock rules only' },
     { shown: 'right-so-far', summary: '`verify` is not started.', outcome: 'failed' },
   ]);
-  expect(await selectOptionalSubmissionName(actor, partWay)).toMatchObject({ headway: '2 of 3 stages hold' });
+  expect(await selectOptionalSubmissionName(actor, partWay)).toMatchObject({ headway: '2 of 3 stages passed' });
   expect(await selectOptionalSubmissionName(actor, unfinished)).toMatchObject({ outcome: 'right-so-far' });
 });
 

@@ -83,7 +83,7 @@ test('the time is announced once each at ten, five and one minute, and at the en
     null,
     '1 minute left.',
     null,
-    'Time is up. Your last draft is being submitted.',
+    'Time is up. Your saved work is being submitted.',
     null,
   ]);
 });

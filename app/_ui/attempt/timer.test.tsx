@@ -36,7 +36,7 @@ it('the timer adds up the granted minutes, and names each instructor once', () =
 it('the timer says that the last draft was submitted only once it was', () => {
   const serverNow = 1_260_000;
   const state = { kind: 'ended', end: 'expired', endedAt: 1_200_000 } as const;
-  expect(wordsOf({ serverNow })).toMatch(/submitting last draft$/);
-  expect(wordsOf({ serverNow, state })).toMatch(/overtime, last draft submitted$/);
+  expect(wordsOf({ serverNow })).toMatch(/submitting saved work$/);
+  expect(wordsOf({ serverNow, state })).toMatch(/overtime, saved work submitted$/);
   expect(wordsOf({ serverNow, state }, false)).toMatch(/overtime$/);
 });

@@ -414,7 +414,7 @@ describe('conflicts', () => {
     await answer(theirs('other'));
     const refusal = store.takeTheirs();
     await answer({ kind: 'failed', trouble: { kind: 'unreachable' } });
-    expect(await refusal).toContain('Both drafts are safe');
+    expect(await refusal).toContain('Both versions are safe');
     expect(store.current().work).toMatchObject(workOf('mine'));
     void store.takeTheirs();
     await answer(saved(10));

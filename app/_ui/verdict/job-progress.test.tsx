@@ -12,7 +12,7 @@ it.each<[Progress, RegExp]>([
   [{ kind: 'queued', ahead: 3, overBudget: true }, /so others go first\. 3 ahead in the queue\.$/],
   [{ kind: 'queued', ahead: 0, lacks: 'go' }, /^Queued No judge for Go is running/],
   [{ kind: 'running', schedules: 0, of: 0 }, /^Judging Preparing your code\.$/],
-  [{ kind: 'running', schedules: 250, of: 1000 }, /^Judging Explored 250 of 1,000 schedules\.$/],
+  [{ kind: 'running', schedules: 250, of: 1000 }, /^Judging Explored 250 of 1,000 executions\.$/],
 ])('a waiting learner is told what %j means', (progress, words) => {
   expect(read(<JobProgress progress={progress} connection="live" />).text).toMatch(words);
 });

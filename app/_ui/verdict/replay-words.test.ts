@@ -36,9 +36,9 @@ it.each([
   expect(answer(outcome, found)).toMatchObject({ heading, tone });
 });
 
-it('a replay says that one schedule is not a pass', () => {
+it('a replay says that one execution is not a pass', () => {
   expect(answer('held', nothing).sentence).toBe(
-    '“Title of asked” held this time. One schedule isn’t a pass: submit to try them all.',
+    '“Title of asked” wasn’t broken this time. One execution isn’t a pass: submit to try them all.',
   );
 });
 

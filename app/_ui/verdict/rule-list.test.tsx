@@ -14,19 +14,19 @@ it('a failure lists every rule by title, and counts broken ones without a counte
   const text = textOf(failedWith(rules, ['b']));
   expect(text).toContain('Rules broken 2 of 4');
   expect(text).toContain('Broken: 2 rules Title of b b Title of c c , no counterexample shown');
-  expect(text).toContain('Not reached: 1 rule Title of d Held so far: 1 rule Title of a');
+  expect(text).toContain('Not checked yet: 1 rule Title of d Not broken so far: 1 rule Title of a');
 });
 
 it('a pass does not count an unreached rule as held', () => {
   const text = textOf(passedWith([ruleThat('held', 'a'), ruleThat('not-reached', 'b')]));
-  expect(text).toContain('1 rule held in');
-  expect(text).toContain('Rules held 1 of 2');
+  expect(text).toContain('1 rule passed in');
+  expect(text).toContain('Rules passed 1 of 2');
 });
 
 it('a verdict says whether each bonus was missed or held', () => {
   const text = textOf(passedWith([ruleThat('held', 'a'), ruleThat('broken', 'b', true), ruleThat('held', 'c', true)]));
   expect(text).toContain(
-    '1 required rule held in 1,000 schedules, 9,000 events. Bonus missed: Title of b Bonus held: Title of c',
+    '1 required rule passed in 1,000 executions, 9,000 events. Bonus missed: Title of b Bonus passed: Title of c',
   );
 });
 
@@ -35,7 +35,7 @@ it('a verdict counts the rules that a from-memory attempt hides', () => {
   const text = textOf(verdict, { kind: 'withheld', counts: { broken: 1, 'not-reached': 3, held: 4 } });
   expect(text).toContain('Rules broken 2 of 9');
   expect(text).toMatch(
-    /Broken: 2 rules Title of a a Not reached: 3 rules Held so far: 4 rules .*from-memory attempt ends/,
+    /Broken: 2 rules Title of a a Not checked yet: 3 rules Not broken so far: 4 rules .*from-memory attempt ends/,
   );
 });
 

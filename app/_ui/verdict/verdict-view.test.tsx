@@ -59,7 +59,7 @@ it('a verdict shows its stages, the last edit and one mistake, and has one fold 
   const view = <VerdictView submission="s" verdict={caused} changes={[{ kind: 'gained', what: 'Calm' }]} {...links} />;
   const text = textOf(view);
   expect(text).toMatch(
-    /^ 1 of 3 stages holds .* Calm held Crashes broken Restarts to come Now holds: Calm Headline of harm /,
+    /^ 1 of 3 stages passed .* Calm passed Crashes broken Restarts to come Now passes: Calm Headline of harm /,
   );
   expect(text).toMatch(/Step through V Details 2 more counterexamples $/);
   expect(text).not.toMatch(/Failed|other|unshown/);
@@ -113,7 +113,7 @@ it('a verdict folds its seed, hashes, counts and coverage under Details', () => 
     traceHash: 'feedfacefeedface',
     coverage: { Crashes: 3 },
   };
-  const folded = /Schedules.*4711.*0123456789ab.*feedfacefeedface.*What these schedules covered.*Crashes/;
+  const folded = /Executions.*4711.*0123456789ab.*feedfacefeedface.*What these schedules covered.*Crashes/;
   expect(renderToStaticMarkup(viewOf(verdict)).split('>Details<')[1]).toMatch(folded);
   expect(textOf(viewOf(verdict))).not.toMatch(/Schedules|4711|0123456|feedface|Crashes/);
 });
@@ -139,7 +139,7 @@ it.each<Verdict>([
   { ...failedWith([], ['not-started']), unfinished: true, stages: stages('held') },
 ])('a correct first stage alone shows as good news, although the verdict’s kind is $kind', (verdict) => {
   const text = textOf(viewOf(verdict));
-  expect(text).toMatch(/^ Right so far .* Process held verify not started What you have written breaks no rule\./);
+  expect(text).toMatch(/^ Right so far .* Process passed verify not started What you have written breaks no rule\./);
   expect(text).not.toMatch(/Not for pages|went wrong|error|failure/);
   expect(renderToStaticMarkup(viewOf(verdict))).not.toContain('shu');
 });
@@ -168,6 +168,6 @@ it('a partial pass says which part it covers', () => {
 
 it('a verdict with a single stage has no row of stages', () => {
   const pass = passedWith([ruleThat('held', 'a')]);
-  expect(textOf(viewOf({ ...pass, stages: stages('held') }))).toContain('Process held');
-  expect(textOf(viewOf({ ...pass, stages: stages('held').slice(0, 1) }))).not.toContain('Process held');
+  expect(textOf(viewOf({ ...pass, stages: stages('held') }))).toContain('Process passed');
+  expect(textOf(viewOf({ ...pass, stages: stages('held').slice(0, 1) }))).not.toContain('Process passed');
 });

@@ -56,7 +56,7 @@ describe('a verdict’s words', () => {
     expect(lineOf({ ...common, kind: 'crashed', error: 'x' })).toBeNull();
   });
 
-  it('a pass says how many rules held, in how many schedules', () => {
+  it('a pass says how many rules passed, in how many executions', () => {
     const passed = {
       ...common,
       kind: 'passed',
@@ -65,7 +65,7 @@ describe('a verdict’s words', () => {
       sample: { nodes: 1, events: [] },
     } as const;
     expect(summarisePassed({ ...passed, bonus: [], bonusViolations: [], sample: { nodes: 1, events: [] } })).toBe(
-      '20 rules held in 1,000 schedules, 1,284,117 events.',
+      '20 rules passed in 1,000 executions, 1,284,117 events.',
     );
     expect(seconds(common.elapsedMs)).toBe('0.31 s');
   });
