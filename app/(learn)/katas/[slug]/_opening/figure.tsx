@@ -11,7 +11,7 @@ import './figure.css';
 /** Pixels. A taller diagram slides, so that it stays on one screen with its sentence. */
 const windowHeightMax = 400;
 /** Pixels that stay in view below the current event. */
-const ahead = 90;
+const ahead = 64;
 
 export function Figure({ layout, event, className }: { layout: SpaceTimeLayout; event: number; className: string }) {
   const id = useId();
@@ -32,7 +32,7 @@ export function Figure({ layout, event, className }: { layout: SpaceTimeLayout; 
           </g>
           <g className="opening-so-far">
             <Drawing layout={{ ...soFar(layout, event + 1), events }} id={`${id}-so-far`} heads={false} />
-            <circle className="here" cx={now.x} cy={now.y} r="12" />
+            <circle className="here" cx={now.x} cy={now.y} r="10" />
           </g>
         </svg>
         <PinnedHeads layout={layout} />

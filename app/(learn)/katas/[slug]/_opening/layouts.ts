@@ -18,6 +18,6 @@ const layoutAt = ({ trace, steps }: Opening, width: number): SpaceTimeLayout =>
   layoutSpaceTime(trace, {
     size: width > 400 ? 'full' : 'mini',
     width,
-    tight: true,
+    fill: 380, tight: true,
     causes: steps.map(({ event }) => event),
   });

@@ -19,7 +19,7 @@ export function Player({ caption, steps, layouts }: Pick<Opening, 'caption' | 's
       </figcaption>
       <Figure layout={layouts.wide} event={event} className="@max-[36rem]:hidden" />
       <Figure layout={layouts.narrow} event={event} className="@min-[36rem]:hidden" />
-      <StepBar stepping={stepping} sentences={sentences} />
+      <StepBar stepping={stepping} sentences={sentences} className="bottom-0 bg-panel wide:sticky" />
       <ol className="hidden list-decimal space-y-1 border-t border-line py-3 pr-4 pl-9 print:block noscript:block">
         {sentences.map((sentence) => (
           <li key={sentence}>{sentence}</li>
