@@ -9,18 +9,28 @@ import { expect, test } from './harness/test.ts';
 
 const kata = (file: string) => readFileSync(join(import.meta.dirname, '../content/katas/logical-clocks', file), 'utf8');
 const signatures = kata('memory.ts');
+/** From memory, a contract keeps all but its comments. */
+const proseOf = (file: string) =>
+  file.endsWith('.md')
+    ? kata(file)
+    : kata(file)
+        .match(/\/\*.*?\*\//gs)!
+        .join('\n');
 /**
  * Passages of the first kata's prompt, contract and hints that are on one line, have no markup and are not in the
  * signatures.
  */
 const promptSentences = ['prompt.md', 'hints.md', 'api.d.ts'].flatMap((file) =>
-  kata(file)
+  proseOf(file)
     .split(/[\n`*"'’<>&{}[\]]/)
     .map((text) => text.trim())
     .filter((text) => text.length > 40 && !signatures.includes(text)),
 );
 
-test('an attempt from memory sends no prompt or hints, and refuses paste and drop', async ({ signedIn, context }) => {
+test('an attempt from memory sends no prompt or hints, and refuses text from elsewhere', async ({
+  signedIn,
+  context,
+}) => {
   const workbench = new Workbench(signedIn);
   await signedIn.goto('/katas/logical-clocks');
   await expect(
@@ -28,7 +38,7 @@ test('an attempt from memory sends no prompt or hints, and refuses paste and dro
   ).toBeVisible();
   await workbench.ask('from-memory');
   await expect(signedIn.getByRole('dialog')).toContainText(
-    /only the first stage, Process.*you can’t paste or drop text/,
+    /only the first stage, Process.*you can paste only your own text/,
   );
   await takeScreenshots(signedIn, 'attempt-from-memory-dialog', expectAccessible);
   await signedIn.getByRole('dialog').getByRole('button', { name: 'Not now' }).click();
@@ -43,7 +53,7 @@ test('an attempt from memory sends no prompt or hints, and refuses paste and dro
 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await signedIn.evaluate(() => navigator.clipboard.writeText('PASTED'));
-  const refused = workbench.editor.getByText('Pasting is disabled in this attempt.');
+  const refused = workbench.editor.getByText(/paste only/);
   const typed = async (line: string) => {
     await workbench.typeLine(line);
     await expect(refused).toHaveCount(0);
@@ -99,9 +109,7 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
   await expect(signedIn).toHaveURL('/katas/logical-clocks?language=javascript');
   await expect(signedIn.getByRole('timer')).toContainText('left of 20:00');
   expect((await newestOf(database, account)).mode).toBe('timed');
-  await signedIn.getByRole('banner').getByRole('button', { name: 'Give up' }).click();
-  await signedIn.getByRole('dialog').getByRole('button', { name: 'Give up' }).click();
-  await expect(workbench.start).toContainText('You gave up');
+  await workbench.end();
 
   // The button follows a choice made before the scripts arrive, and the choice outlasts their arrival.
   await goBeforeScripts('/katas/logical-clocks');
@@ -111,7 +119,7 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
   arrive();
   await editorAhead;
   await signedIn.keyboard.press('Control+Enter');
-  await expect(signedIn.getByRole('dialog')).toContainText('you can’t paste or drop text');
+  await expect(signedIn.getByRole('dialog')).toContainText('you can paste only your own text');
   expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(1);
 
   await goBeforeScripts('/katas/outage-postmortem/github-2012-12-22');
@@ -119,7 +127,6 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
   await workbench.start.getByRole('button', { name: 'Start practice' }).click();
   await expect(signedIn.getByRole('region', { name: 'Analysis' })).toBeVisible();
   arrive();
-  await expect(signedIn.getByRole('button', { name: 'Give up' }).first()).toBeVisible();
   await expect(answersOf(signedIn).first()).toBeFocused();
   expect((await newestOf(database, account)).incident).toBe('github-2012-12-22');
 });
@@ -131,11 +138,11 @@ test('a learner starts and ends an attempt by keyboard, and the focus follows wh
 }) => {
   const workbench = new Workbench(page);
   await page.goto('/katas/logical-clocks');
-  await expect(workbench.start).toContainText('Reading is free.');
   await expect(workbench.start.getByRole('radio', { name: /^Practice/ })).toBeChecked();
+  await workbench.start.getByRole('radio', { name: /^Practice/ }).press('ArrowDown');
   await workbench.start.getByRole('radio', { name: 'TypeScript' }).press('ArrowRight');
   expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(0);
-  await workbench.start.getByRole('button', { name: 'Start practice' }).press('Enter');
+  await workbench.start.getByRole('button', { name: 'Start the 20-minute clock' }).press('Enter');
   await workbench.untilReady();
   await expect(workbench.editor.getByRole('combobox', { name: 'Language' })).toHaveValue('javascript');
   await expect(workbench.editor.getByRole('textbox').first()).toBeFocused();
@@ -147,16 +154,69 @@ test('a learner starts and ends an attempt by keyboard, and the focus follows wh
     await nextPage.promise;
     await route.continue().catch(() => undefined);
   });
-  await page.getByRole('banner').getByRole('button', { name: 'Give up' }).focus();
+  await page.getByRole('banner').getByRole('button', { name: 'End', exact: true }).focus();
   await page.keyboard.press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Give up' }).focus();
+  await page.getByRole('dialog').getByRole('button', { name: 'Submit and end' }).focus();
   await page.keyboard.press('Enter');
-  await expect(workbench.start).toContainText('Practice, first attempt. The attempt has just ended.');
+  await expect(workbench.start).toContainText('Timed, first attempt. The attempt has just ended.');
   await expect(page.locator('main')).toBeFocused();
   nextPage.resolve();
-  await expect(workbench.start).toContainText('Practice, first attempt. You gave up');
+  await expect(workbench.start).toContainText('Timed, first attempt. You ended the attempt');
   await expect(page.locator('main')).toBeFocused();
   await page.unrouteAll();
   await page.goto('/katas/raft-election');
   await expect(workbench.start.getByRole('radio', { name: 'JavaScript' })).toBeChecked();
+});
+
+test('a beginner steps through the idea, wins the first level and comes back to the task', async ({
+  signedIn: page,
+}) => {
+  await page.goto('/katas/election-on-etcd?start=practice');
+  const figure = page.getByRole('figure');
+  await expect(page.locator('main .btn-primary')).toHaveText([/^Start practice/]);
+  await takeScreenshots(page, 'opening', expectAccessible, { thorough: true });
+  const before = await figure.boundingBox();
+  await figure.getByRole('button', { name: 'Next step' }).click();
+  for (const key of ['Enter', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
+  await expect(figure.getByRole('status')).toContainText(/^4 of/);
+  expect(await figure.boundingBox()).toEqual(before);
+
+  await page.getByRole('link', { name: 'Play', exact: true }).click();
+  await expect(page.getByRole('img', { name: 'Space-time diagram of 0 moves' })).toBeVisible();
+  await expect(page.getByText('par is the fewest')).toBeVisible();
+  await takeScreenshots(page, 'first-level');
+  await page.keyboard.type('01a\n');
+  await expect(page.getByRole('link', { name: 'Next level' })).toHaveAttribute('href', /2\?from=election-on-etcd$/);
+  await takeScreenshots(page, 'first-level-won', expectAccessible);
+  await page.getByRole('link', { name: 'Go to the task' }).click();
+  await expect(page).toHaveURL('/katas/election-on-etcd#task');
+  await expect(page.getByRole('button', { name: 'Start practice' })).toBeInViewport();
+  await takeScreenshots(page, 'task');
+});
+
+test('a clock replaces practice only once its code is saved', async ({ signedIn: page, account, database }) => {
+  const workbench = new Workbench(page);
+  await workbench.open('/katas/logical-clocks?start=practice');
+  await expect(page).toHaveURL('/katas/logical-clocks');
+  await page.route('**/api/drafts/**', (route) =>
+    route.request().method() === 'GET' ? route.continue() : route.abort(),
+  );
+  await workbench.typeLine('// unsaved');
+  await workbench.toAbout();
+  await takeScreenshots(page, 'start-in-practice', expectAccessible);
+  await workbench.ask('timed');
+  await expect(workbench.start).toContainText('Couldn’t save your latest changes.');
+  await workbench.begin('practice');
+  await expect(workbench.text).toContainText('// unsaved');
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await workbench.toAbout();
+  await page.unrouteAll();
+  await workbench.begin('timed');
+  await expect(page.getByRole('timer')).toBeVisible();
+  await expect(workbench.text).not.toContainText('// unsaved');
+  const { source } = await database.draft.findFirstOrThrow({
+    where: { attempt: { accountId: account.id, number: 1 } },
+  });
+  expect(Buffer.from(source).toString()).toContain('// unsaved');
 });

@@ -159,7 +159,7 @@ test('the editor shows a draft that was saved elsewhere, even while it was loadi
 // The tests above go back to code, whose draft opens in the same way.
 test('Back shows an explanation’s latest draft, or that it was submitted @full', async ({ signedIn: page }) => {
   const sentence = 'A leader needs a majority, majorities share a node, and no node votes twice in a term.';
-  const field = page.getByRole('textbox', { name: 'Your explanation' });
+  const field = page.getByRole('textbox', { name: 'Your sentence' });
   await page.goto('/explanations/raft-election');
   await expect(field).toBeEditable();
   await field.fill(sentence);
@@ -169,8 +169,8 @@ test('Back shows an explanation’s latest draft, or that it was submitted @full
   expect(await field.inputValue()).toBe(sentence);
 
   await page.keyboard.press('Control+Enter');
-  await page.waitForURL(/\/writings\//);
-  await page.goBack();
-  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
+  await expect(page.getByText('Ready to check')).toBeVisible();
+  await leaveAndReturn(page);
+  await expect(page.getByText('Ready to check')).toBeVisible();
   await expect(field).toHaveCount(0);
 });

@@ -39,7 +39,7 @@ execution(
     await expect(page.getByRole('heading', { name: headline })).toBeVisible();
     await expect.poll(() => page.title()).toContain(`${headline}, step by step`);
     await expect(current(page)).toContainText('Receives a message');
-    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, violation');
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', 'Step 2 of 2, tick 3, broken rule');
     await takeScreenshots(page, 'execution', expectAccessible, { bothLooks: true });
     await page.emulateMedia({ forcedColors: 'active' });
     await expectAccessible(page);
@@ -113,7 +113,7 @@ test('in an attempt the viewer keeps the clock, Esc returns to the code, and one
   await workbench.paste(correct);
   await workbench.typeLine('// v is a letter here');
   await keyboard.press("Control+'");
-  await expect(replay).toContainText('One schedule isn’t a pass');
+  await expect(replay).toContainText('One execution isn’t a pass');
   await expect(input).toBeFocused();
   await takeScreenshots(page, 'workbench-replay', expectAccessible);
   expect(await database.submission.count({ where: { accountId: account.id } })).toBe(1);
@@ -181,7 +181,7 @@ execution('an instructor shows an execution full screen without a keyboard', asy
   // Ticks 1 and 2 are not causes, so the step skips them.
   await expect(page.getByText('tick 0', { exact: true })).toBeVisible();
   await page.getByRole('slider').press('PageDown');
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /violation/);
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /broken rule/);
   await page.getByRole('button', { name: 'Exit' }).click();
   await expect(page.getByRole('link', { name: 'Lamport and vector clocks' })).toBeVisible();
 });

@@ -1,6 +1,7 @@
 // @slow
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { signIn } from './harness/data/account.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 test('without JavaScript, pages can be read and say what needs it', async ({
@@ -23,7 +24,7 @@ test('without JavaScript, pages can be read and say what needs it', async ({
   await someAttempt(database, account.id);
 
   await test.step('home, standing and history show their content', async () => {
-    const pages = { '/': 'Raft leader election', '/standing': 'Distinctions', '/attempts': 'attempt 1' };
+    const pages = { '/': 'Raft leader election', '/standing': 'Fluent', '/attempts': 'attempt 1' };
     for (const [path, words] of Object.entries(pages)) {
       await page.goto(path);
       await expect(page.locator('.no-scripts-bar')).toBeVisible();
@@ -41,8 +42,20 @@ test('without JavaScript, pages can be read and say what needs it', async ({
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto('/');
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
-    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Standing' }).click();
+    await page.getByRole('navigation', { name: 'Menu' }).getByRole('link', { name: 'Progress' }).click();
     await expect(page).toHaveURL('/standing');
+  });
+
+  await test.step('a kata’s page lists its example’s steps, continues practice and starts a clock', async () => {
+    const workbench = new Workbench(page);
+    await page.goto('/katas/logical-clocks?about');
+    await expect(page.getByRole('figure').getByRole('listitem').first()).toBeVisible();
+    await expect(page.getByRole('figure').getByRole('button')).toHaveCount(0);
+    await workbench.ask('practice');
+    await workbench.toAbout();
+    await workbench.ask('timed');
+    await expect(page.getByRole('timer')).toBeVisible();
+    expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(2);
   });
   await context.close();
 });

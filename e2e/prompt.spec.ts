@@ -42,7 +42,7 @@ test('a kata prints whole, and a broken rule leads to its sentence and its hint'
     await page.goto(`/katas/${kata}#rule-one-vote-per-term`);
     await expect(marked).toContainText('at most one candidate per term');
     await expect(marked).toBeFocused();
-    await expect(prompt.getByText('Stanford dissertation')).toBeHidden();
+    await expect(prompt.locator('.contract')).toBeHidden();
     await takeScreenshots(page, 'start-rule', expectAccessible);
     await page.goto(`/katas/${kata}#hint-2`);
     await expect(prompt.getByRole('heading', { name: /^Hint \d/ })).toHaveText([/^Hint 2 of/]);

@@ -36,7 +36,7 @@ const raft = test.extend<{ store: (as?: Language) => Promise<string> }>({
   },
 });
 
-const takeOver = (page: Page) => page.getByRole('button', { name: 'Take over' });
+const takeOver = (page: Page) => page.getByRole('button', { name: 'Play from here' });
 const afterMoves = (page: Page, moves: number) => page.locator(`.game[data-moves="${moves}"]`);
 const brokenRules = (page: Page) => page.getByRole('group', { name: 'Broken rules' });
 
@@ -46,7 +46,7 @@ raft('the author plays on from a step, and Esc returns to that step', async ({ s
   await page.goto(`${await store()}/${twoLeaders}`);
   await takeScreenshots(page, 'take-over-offered', expectAccessible);
   const step = await slider.inputValue();
-  await page.getByRole('button', { name: 'Go to violation' }).click();
+  await page.getByRole('button', { name: 'Go to broken rule' }).click();
   await takeOver(page).click();
   await expect(brokenRules(page)).toContainText('one leader per term');
   await expect(page.getByRole('region', { name: 'Your move', exact: true })).toBeFocused();
@@ -113,7 +113,7 @@ raft(
   },
 );
 
-test('in an attempt, Take over keeps the clock and plays the code that was judged or replayed', async ({
+test('in an attempt, Play from here keeps the clock and plays the code that was judged or replayed', async ({
   signedIn: page,
   account,
   database,
@@ -141,14 +141,14 @@ test('in an attempt, Take over keeps the clock and plays the code that was judge
   await takeScreenshots(page, 'take-over-payments', expectAccessible);
   await keyboard.press('Escape');
   await keyboard.press('v');
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /violation/);
+  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', /broken rule/);
   await keyboard.press('Escape');
 
   await workbench.verdict.getByRole('tab', { name: 'Run' }).click();
   await takeScreenshots(page, 'take-over-replay');
   await replay.getByRole('button', { name: 'Step through' }).click();
   await expect(page.getByRole('button', { name: /Copy link|Export/ })).toHaveCount(0);
-  await page.getByRole('button', { name: 'Go to violation' }).click();
+  await page.getByRole('button', { name: 'Go to broken rule' }).click();
   await takeOver(page).click();
   await expect(afterMoves(page, 0)).toContainText('// as replayed');
   await expect(brokenRules(page)).toBeVisible();

@@ -33,8 +33,6 @@ export function codingOffers(kata: OfferedKata, points: OpenPoints): Offer[] {
 const practiceLine = (points: OpenPoints): string =>
   `A pass earns the step “solved”${points === 'none' ? '' : ', but no points'}.`;
 
-export const practiceWorth = (points: OpenPoints): string => (points === 'none' ? 'has no clock' : 'earns no points');
-
 function clockWorth(kata: OfferedKata, mode: Mode, points: OpenPoints): string {
   const forPoints = 'A pass within the limit goes towards your points.';
   const inPart = mode === 'from-memory' && kata.fromMemory;

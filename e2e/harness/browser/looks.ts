@@ -73,7 +73,7 @@ async function takeForcedColours(page: Page, name: string): Promise<void> {
 /** What only a thorough check covers. */
 const costly = {
   // The code and the prompt look alike in every state of a page.
-  exclude: ['.view-lines', '.margin-view-overlays', '[aria-label=Prompt] .prose'],
+  exclude: ['.view-lines', '.margin-view-overlays', '[aria-label=Task] .prose'],
   // These two measure every element on the page, which takes longer than all the other rules together.
   without: ['color-contrast', 'target-size'],
 };

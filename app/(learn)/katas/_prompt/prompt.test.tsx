@@ -6,7 +6,8 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { ProseText } from '#ui/prose/prose-text.tsx';
 import { renderTexts } from '../[slug]/_workbench/props/render-texts.tsx';
 import { Markdown } from './markdown.tsx';
-import { Prompt } from './prompt.tsx';
+import { PromptView } from '#ui/prompt/prompt-view.tsx';
+import { promptParts } from './prompt.tsx';
 
 const prompt = `# Title
 
@@ -27,12 +28,14 @@ In short. <!-- rules: both short -->
 
 <!-- rules: table -->
 `;
-const markup = renderToStaticMarkup(<Prompt text={prompt} />);
+const markup = renderToStaticMarkup(<PromptView parts={promptParts(prompt)} />);
 
-test('the prompt folds its fine print under a title and a short summary', () => {
+test('the task keeps its rules in detail in one closed fold', () => {
   const [before, fold] = markup.split(/<details[^>]*>/);
   expect(before).toContain('In short.');
-  expect(fold).toMatch(/The <code translate="no">verify<\/code> call.*what it returns: pairs.*<\/summary>.*Exactly/s);
+  expect(fold).toMatch(
+    /Rules in detail.*<\/summary>.*The <code translate="no">verify<\/code> call.*what it returns: pairs.*Exactly/s,
+  );
   expect(markup).not.toMatch(/<details[^>]* open/);
 });
 
@@ -48,7 +51,7 @@ test.each(catalogue)('$slug shows no marker, and has one anchor for each link', 
   const hints = texts.hints.map((hint) => <Markdown key={hint} text={hint} />);
   const shown = renderToStaticMarkup(
     <>
-      <Prompt text={texts.prompt} />
+      <PromptView parts={promptParts(texts.prompt)} />
       {hints}
     </>,
   );

@@ -1,7 +1,7 @@
 /** Renders a prompt's sections and folds on the server, so that its markers never reach a browser. */
 import { rulesIn } from '#content/kata-files/markers.ts';
 import { outlineOf, type Section } from '#content/kata-files/prompt-outline.ts';
-import { PromptView, type PromptParts } from '#ui/prompt/prompt-view.tsx';
+import type { PromptParts } from '#ui/prompt/prompt-view.tsx';
 import { Markdown } from './markdown.tsx';
 
 /** Prompts are ours and few, so each is parsed once. */
@@ -28,6 +28,3 @@ function render(prompt: string): PromptParts {
     short: short.map((section) => ({ title: section.title, body: bodyOf(section) })),
   };
 }
-
-/** A whole prompt, for a pane or a side column. */
-export const Prompt = ({ text }: { text: string }) => <PromptView parts={promptParts(text)} />;

@@ -21,7 +21,7 @@ interface StartPost {
   fields: Readonly<Record<string, string>>;
 }
 
-export interface StartProps {
+interface StartChoiceProps {
   kata: Kata;
   /** With any extra time. */
   limitMinutes: number;
@@ -31,9 +31,6 @@ export interface StartProps {
   /** The mode being started, if any. */
   starting: Mode | null;
   onStart(mode: Mode, language: Language | null): void;
-}
-
-interface StartChoiceProps extends StartProps {
   offers: readonly Offer[];
   /** The mode that is chosen at first. */
   first: Mode;
@@ -45,8 +42,7 @@ interface StartChoiceProps extends StartProps {
   warnings?: Partial<Record<Language, string>>;
   /** Reports the chosen language, so that the page's texts can follow it. */
   onLanguage?(language: Language): void;
-  /** Needed if the form can appear before the page's scripts have loaded. */
-  post?: StartPost;
+  post: StartPost;
   /** Set if practice is open already. */
   continues?: boolean;
   /** Recommends practice. */
@@ -73,7 +69,7 @@ export function StartChoice(props: StartChoiceProps) {
       <form
         ref={form}
         className="start-choice"
-        action={post?.action}
+        action={post.action}
         onSubmit={(event) => {
           event.preventDefault();
           const mode = chosen('mode', modes) ?? first;
@@ -81,7 +77,7 @@ export function StartChoice(props: StartChoiceProps) {
           else start(mode);
         }}
       >
-        {Object.entries(post?.fields ?? {}).map(([name, value]) => (
+        {Object.entries(post.fields).map(([name, value]) => (
           <input key={name} type="hidden" name={name} value={value} />
         ))}
         {language && (

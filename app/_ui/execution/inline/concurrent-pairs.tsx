@@ -43,7 +43,7 @@ export function ConcurrentPairs({ trace, pairs, onPoint }: ConcurrentPairsProps)
     <details className="verdict-fold">
       <summary className="verdict-fold-head" id={`${id}-head`}>
         <ChevronRight {...smallIcon} />
-        {counted(pairs.length, 'concurrent pair')} from your code
+        {counted(pairs.length, 'concurrent pair')} returned by your code
       </summary>
       <p className="min-h-16 text-13 text-ink-2" role="status">
         {pointed ? pairInWords(trace, direct, ...pointed) : 'Point at a pair to see whether it really is concurrent.'}
