@@ -16,7 +16,7 @@ const longWord = 'x'.repeat(byDepth(10_001, 100_000));
 
 test('the site refuses an explanation of two sentences, and accepts one sentence', async ({ signedIn: page }) => {
   await page.goto('/explanations/raft-election');
-  const field = page.getByRole('textbox', { name: 'Your explanation' });
+  const field = page.getByRole('textbox', { name: 'Your sentence' });
   await field.fill('A leader needs a majority. No node votes twice in a term.');
   await expect(page.locator('[data-count]')).toHaveText('2 sentences, 12 words (6–60 allowed)');
   await page.getByRole('button', { name: /Submit/ }).click();
@@ -28,9 +28,7 @@ test('the site refuses an explanation of two sentences, and accepts one sentence
   await takeScreenshots(page, 'explanation', expectAccessible);
   await field.fill('A leader needs a majority, majorities share a node, and no node votes twice in a term.');
   await page.getByRole('button', { name: /Submit/ }).click();
-  await page.waitForURL(/\/writings\//);
-  await page.goto('/explanations/raft-election');
-  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
+  await expect(page.getByText('Ready to check')).toBeVisible();
   await expect(field).toHaveCount(0);
 });
 
@@ -44,8 +42,8 @@ test('a learner resubmits a text that fell short, and a refused text stays in th
   await page.goto(`/writings/${writingId}`);
   await expectMarkable(page);
   for (let line = 0; line < 6; line += 1) await page.keyboard.press('3');
-  await page.getByRole('button', { name: 'Submit marks' }).click();
-  await page.getByRole('link', { name: 'Resubmit' }).click();
+  await page.getByRole('button', { name: 'Finish check' }).click();
+  await page.getByRole('link', { name: 'Revise' }).click();
   const second = answersOf(page).nth(1);
   await expect(second).toBeEditable();
   await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}`);
@@ -59,7 +57,7 @@ test('a learner resubmits a text that fell short, and a refused text stays in th
   await second.fill(`${hostile}${goodGithubAnalysis.answers[1]}`);
   await takeScreenshots(page, 'writing-again', expectAccessible);
   await page.keyboard.press('Control+Enter');
-  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
+  await expect(page.getByText('Ready to check')).toBeVisible();
   const shown = page.locator('#answer-2');
   await expect(shown).toContainText('<img src=x onerror="document.title=1">');
   await expect(shown).toContainText('⟨U+202E⟩evil');
@@ -97,7 +95,7 @@ test('a learner revises a returned analysis in two browsers, and submits it @ful
 
   await test.step('the outdated first browser submits nothing that it does not show', async () => {
     await page.keyboard.press('Control+Enter');
-    await expect(page.locator('.desk-write').getByRole('alert')).toContainText('This draft was changed elsewhere.');
+    await expect(page.locator('.desk-write').getByRole('alert')).toContainText('Your work was changed elsewhere.');
     await expect(answersOf(page).nth(1)).toHaveValue(`${begun} Gone on with at work.`);
   });
 
@@ -153,7 +151,7 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   account,
 }) => {
   const path = '/explanations/raft-election';
-  const field = (of: Page) => of.getByRole('textbox', { name: 'Your explanation' });
+  const field = (of: Page) => of.getByRole('textbox', { name: 'Your sentence' });
   await page.goto(path);
   await expect(field(page)).toBeEditable();
   await context.setOffline(true);
@@ -190,5 +188,5 @@ test('an explanation begun offline is kept, saved once online, and followed by t
   await expect(field(tab)).toHaveValue(longWord);
   await field(tab).fill('A leader needs a majority, majorities share a node, and no node votes twice in a term.');
   await tab.getByRole('button', { name: /Submit/ }).click();
-  await tab.waitForURL(/\/writings\//);
+  await expect(tab.getByText('Ready to check')).toBeVisible();
 });

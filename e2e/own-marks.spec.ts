@@ -37,33 +37,33 @@ test('a self-assessment continues in another browser, and conflicts merge mark b
   await expect(page.locator('[data-saved=clean]')).toContainText('No changes');
   await page.keyboard.press('1');
   await page.keyboard.press('2');
-  await expect(page.getByText('2 of 3 marked')).toBeVisible();
+  await expect(page.getByText('2 of 3 checked')).toBeVisible();
   await expect(savedOf(page)).toBeVisible();
 
   const elsewhere = await anotherBrowser();
   await signIn(elsewhere, installation, account);
   const other = await elsewhere.newPage();
   await other.goto(path);
-  await expect(other.getByText('2 of 3 marked')).toBeVisible();
+  await expect(other.getByText('2 of 3 checked')).toBeVisible();
   await expectMarkable(other);
   await other.getByRole('radiogroup', { name: 'Line 2' }).getByText('Missing').click();
   await expect(savedOf(other)).toBeVisible();
 
   await page.getByRole('radiogroup', { name: 'Line 2' }).getByText('Met').click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('This assessment was changed elsewhere');
+  await expect(dialog).toContainText('This check was changed elsewhere');
   await takeScreenshots(page, 'writing-assess-diverged', expectAccessible);
   await dialog.getByRole('button', { name: 'Keep selected' }).click();
   await expect(savedOf(page)).toBeVisible();
   await page.getByRole('radiogroup', { name: 'Line 3' }).getByText('Met').click();
-  await page.getByRole('button', { name: 'Submit marks' }).click();
-  await expect(page.getByText('Accepted, self-assessed')).toBeVisible();
+  await page.getByRole('button', { name: 'Finish check' }).click();
+  await expect(page.getByText('Accepted', { exact: true })).toBeVisible();
   expect(await database.standaloneDraft.count({ where: { accountId: account.id } })).toBe(0);
 
   await other.getByRole('radiogroup', { name: 'Line 3' }).getByText('Partly').click();
-  await expect(other.locator('[data-over]')).toContainText('This self-assessment is closed');
+  await expect(other.locator('[data-over]')).toContainText('This check was closed elsewhere');
   await takeScreenshots(other, 'writing-assess-over', expectAccessible);
   await other.getByRole('link', { name: 'View status' }).click();
-  await expect(other.getByText('Accepted, self-assessed')).toBeVisible();
+  await expect(other.getByText('Accepted', { exact: true })).toBeVisible();
   await elsewhere.close();
 });

@@ -15,13 +15,10 @@ const tooManyWords = byDepth(2000, 20_000);
 test.use({ operator: true });
 test.afterEach(({ database }) => removeCohorts(database));
 
-async function explain(page: Page, sentence: string, button: RegExp): Promise<string> {
-  const field = page.getByRole('textbox', { name: /explanation/i });
-  await expect(field).toBeEditable();
-  await field.fill(sentence);
-  await page.getByRole('button', { name: button }).click();
-  await page.waitForURL(/\/writings\//);
-  return page.url().split('/').at(-1)!;
+async function explain(page: Page, sentence: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Your sentence' }).fill(sentence);
+  await page.getByRole('button', { name: 'Submit sentence' }).click();
+  await expect(page.getByText('Awaiting review', { exact: true })).toBeVisible();
 }
 
 const lines = (page: Page) => page.locator('.rubric > li');
@@ -30,11 +27,14 @@ test('a learner submits, revises after a review, and sees the key once the text 
   signedIn: page,
   anotherBrowser,
   other,
+  database,
 }) => {
   test.slow();
   const context = await anotherBrowser();
   const learner = await context.newPage();
   let id = '';
+  const selectWaiting = () =>
+    database.writing.findFirstOrThrow({ where: { accountId: other.id, reviews: { none: {} } } });
 
   await test.step('the operator makes a cohort', async () => {
     await page.goto('/cohorts');
@@ -64,8 +64,8 @@ test('a learner submits, revises after a review, and sees the key once the text 
 
   await test.step('the learner submits, and cannot open instructors’ pages', async () => {
     await learner.goto('/explanations/raft-election');
-    id = await explain(learner, sentence, /^Submit/);
-    await expect(learner.getByText('Awaiting review', { exact: true })).toBeVisible();
+    await explain(learner, sentence);
+    id = (await selectWaiting()).id;
     for (const path of ['/reviews', `/reviews/${id}`, '/cohorts', '/people'])
       expect((await learner.request.get(path)).status(), path).toBe(404);
   });
@@ -117,8 +117,8 @@ test('a learner submits, revises after a review, and sees the key once the text 
     await expect(learner.getByText('Where is the vote kept? <img src=x')).toBeVisible();
     await expect(learner.getByText('⟨U+202E⟩evil')).toBeVisible();
     await expect(lines(learner)).toHaveCount(0);
-    await learner.getByRole('link', { name: 'Resubmit' }).click();
-    id = await explain(learner, second, /^Resubmit/);
+    await explain(learner, second);
+    id = (await selectWaiting()).id;
   });
 
   await test.step('the instructor sees what changed, and accepts', async () => {

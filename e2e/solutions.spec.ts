@@ -12,20 +12,21 @@ const path = '/katas/logical-clocks/passed';
 const [code, sentence] = ['private advance(lamport', 'Each event builds a new vector'];
 
 /** Asks the server itself, as a page and as the data of a navigation. */
-async function expectServed({ request }: Page, served: boolean): Promise<void> {
+async function expectServed({ request }: Page, served: boolean, query = ''): Promise<void> {
   for (const headers of [{}, { rsc: '1' }] as Record<string, string>[]) {
-    const text = await (await request.get(`${path}?solution=immutable-values&whole=1`, { headers })).text();
+    const text = await (await request.get(`${path}?solution=immutable-values&whole=1${query}`, { headers })).text();
     const found = [text.includes(code), text.includes(sentence)];
     expect(found, `Solutions are ${served ? 'served' : 'refused'}`).toEqual([served, served]);
   }
 }
 
-test('the kata’s solutions are refused before a pass and during timed and from-memory attempts', async ({
+test('the kata’s solutions need a pass or a request, and are refused during timed and from-memory attempts', async ({
   signedIn: page,
   account,
   database,
 }) => {
   await expectServed(page, false);
+  await expectServed(page, true, '&solutions=show');
   const givenUp = await someAttempt(database, account.id, onTheClock());
   await storeJudged(database, givenUp, passedVerdict);
   await expectServed(page, false);
@@ -37,7 +38,7 @@ test('the kata’s solutions are refused before a pass and during timed and from
   await storeEnd(database, passed, 'handed_in');
   for (const mode of ['timed', 'from_memory'] as const) {
     const running = await someAttempt(database, account.id, { ...onTheClock(), mode });
-    await expectServed(page, false);
+    await expectServed(page, false, '&solutions=show');
     await storeEnd(database, running, 'abandoned');
   }
   await expectServed(page, true);
@@ -60,10 +61,13 @@ test('a learner reads the solutions after a pass, and is told whenever they are 
     // Released versions let a learner give up after a pass.
     await storeEnd(database, attempt, 'abandoned');
     await page.reload();
-    await expect(workbench.start).toContainText('Its pass doesn’t count.');
+    await expect(workbench.start).toContainText('Submit it again to solve the kata.');
     await page.goto(path);
-    await expect(main).toContainText('Solutions open after a pass');
+    await expect(main).toContainText('See the solutions?');
     await takeScreenshots(page, 'solutions-not-passed', expectAccessible);
+    await main.getByRole('link', { name: 'Show solutions' }).click();
+    await main.getByRole('link', { name: /^Nothing changes in place/ }).click();
+    await expect(main).toContainText(sentence);
   });
 
   await test.step('a pass opens them beside the learner’s code, which stays text', async () => {
@@ -83,7 +87,7 @@ test('a learner reads the solutions after a pass, and is told whenever they are 
 
   await test.step('the clock closes them again, also for the Back button', async () => {
     await main.getByRole('link', { name: 'Back to the kata' }).click();
-    await expect(workbench.start.getByRole('link', { name: 'Write the explanation' })).toBeVisible();
+    await expect(workbench.start.getByRole('link', { name: 'Write your sentence' })).toBeVisible();
     await takeScreenshots(page, 'start-leads-on', expectAccessible);
     await workbench.begin('timed');
     await page.goBack();

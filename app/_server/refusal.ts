@@ -11,9 +11,7 @@ export const signedOut = refused('You’re signed out. Sign in from another tab,
 export const signInFirst = 'Sign in first.';
 
 /** For a page that submits an older revision of a standalone draft than the server has. */
-export const changedElsewhere = refused(
-  'This draft was changed elsewhere. Check the newer version, then submit again.',
-);
+export const changedElsewhere = refused('Your work was changed elsewhere. Check the newer version, then submit again.');
 
 export const operatorsOnly = 'Only an operator can do this.';
 

@@ -1,5 +1,4 @@
 import { expect, it, vi } from 'vitest';
-import { passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { someClass } from '#server/announcement/testing/class.ts';
 import { database } from '#server/database.ts';
@@ -10,7 +9,6 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, minuteOf, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import WorkbenchPage from './[slug]/page.tsx';
-import PassedPage from './[slug]/passed/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
 withServerDatabase();
@@ -18,7 +16,6 @@ withServerDatabase();
 const clocks = 'logical-clocks';
 const readKata = (reader: Actor, href = '/', slug = clocks) =>
   readPage(WorkbenchPage, reader, { params: { slug }, href });
-const readPassed = (reader: Actor, slug = clocks) => readPage(PassedPage, reader, { params: { slug } });
 
 it('a new learner starts in practice, unless the link asks for another mode and language', async () => {
   const learner = await someActor();
@@ -119,43 +116,4 @@ it('the workbench opens only the reader’s own submissions to its kata', async 
   expect((await readKata(learner, href)).each('h2')).toContain('Failed');
   await expect(readKata(instructor, href)).rejects.toThrow('404');
   await expect(readKata(learner, href, 'raft-election')).rejects.toThrow('404');
-});
-
-it('solutions open after a whole pass, and close during a timed attempt', async () => {
-  const learner = await someActor();
-  expect((await readPassed(learner)).each('h1')).toEqual(['Solutions open after a pass']);
-
-  await judged(await pastAttempt(learner, { mode: 'from_memory' }), 5, { ...pass, part: 'process' });
-  const part = await readPassed(learner);
-  expect(part.each('h1')).toEqual(['Lamport and vector clocks, part passed']);
-  expect(part.each('figure')).toEqual([]);
-
-  const id = await judged(await pastAttempt(learner), 12, pass, { language: 'python' });
-  const whole = await readPassed(learner);
-  expect(whole.text).toContain('Lamport and vector clocks, passed Timed, second attempt. Passed in 12:00 of 20:00.');
-  expect(whole.each('figcaption')).toEqual(['Yours, Python, 1 line', expect.stringContaining(', Python, ')]);
-  expect(whole.targetsOf('See the verdict')).toEqual([`/submissions/${id}`]);
-  expect(whole.targetsOf('Compare the whole files')).toEqual([expect.stringMatching(/&whole=1$/)]);
-
-  await startClock(learner, clocks, 'timed');
-  expect((await readPassed(learner)).each('h1')).toEqual(['Solutions are hidden during an attempt']);
-});
-
-it('a pass shows its bonuses, and leads to Break it and the variants that are left', async () => {
-  const learner = await someActor();
-  const verdict = passedWith([ruleThat('held', 'quick', true), ruleThat('broken', 'quiet', true)]);
-  for (const kata of ['raft-election', 'election-on-etcd'])
-    await judged(await pastAttempt(learner, { kata }), 5, verdict);
-  const page = await readPassed(learner, 'raft-election');
-  expect(page.text).toContain('Bonus held: “quick”. Bonus missed: “quiet”.');
-  expect(page.targetsOf('Choose a level')).toEqual(['/break-it#raft-election']);
-  expect(page.targetsOf('Leader election on ZooKeeper')).toEqual(['/katas/election-on-zookeeper']);
-  expect(page.targetsOf('Leader election on etcd')).toEqual([]);
-});
-
-it('a learner is told that a payments pass doesn’t count without its argument', async () => {
-  const learner = await someActor();
-  await judged(await pastAttempt(learner, { kata: 'idempotent-payments' }), 5, pass);
-  const { text } = await readPassed(learner, 'idempotent-payments');
-  expect(text).toContain('This pass doesn’t count, because no finished argument was submitted in time.');
 });

@@ -11,7 +11,6 @@ import { listStakes } from '#server/standing/stakes.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
-import ExplanationPage from '../explanations/[kata]/page.tsx';
 import WorkbenchPage from './[slug]/page.tsx';
 import PassedPage from './[slug]/passed/page.tsx';
 import AnalysisPage from './outage-postmortem/[incident]/page.tsx';
@@ -69,16 +68,15 @@ it('the page after a pass gives the points instead of the standard, and leads to
   const { learner, read } = await setKata(raft);
   await judged(await pastAttempt(learner, { kata: raft, ...untimed }), 5, pass);
   expect((await read(PassedPage)).text).toMatch(
-    /0 of 20 points\. To earn them, you need a timed pass.*What comes next Standing Raft leader election Pass it once/,
+    /0 of 20 points\. To earn them, you need a timed pass.*Next: Raft leader election.*Timed, \d+ min/,
   );
 
   await judged(await pastAttempt(learner, { kata: raft }), 5, pass);
-  const missing = '0 of 20 points. Still missing: the one-sentence explanation.';
+  const missing = '0 of 20 points. Still missing: the idea in one sentence.';
   const passed = await read(PassedPage);
   expect(passed.text).toContain(missing);
   expect(passed.text).not.toContain('requirements met');
-  expect(passed.each('h3')[0]).toBe('Explain Raft leader election');
-  expect((await read(ExplanationPage)).text).toContain(missing);
+  expect(passed.each('label')).toContain('Your sentence');
 
   await writtenBy(learner);
   const { text } = await read();

@@ -2,6 +2,8 @@ import { expect, it, vi } from 'vitest';
 import { someClass } from '#server/announcement/testing/class.ts';
 import { database } from '#server/database.ts';
 import { drafted, received } from '#server/incident/testing/own-incident.ts';
+import { recordSelfAssessment } from '#server/review/record-review.ts';
+import { completeAlone } from '#server/standing/testing/self-assessed.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/review/testing/classroom.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -44,30 +46,44 @@ async function review(instructor: Actor, writingId: string, outcome: 'accepted' 
   });
 }
 
-it('a learner without a cohort writes an explanation, then marks it against the key', async () => {
+it('a lone learner writes, checks and revises a sentence, and reads of no reviewer', async () => {
   const learner = await someActor();
-  expect((await readExplanation(learner)).each('label')).toContain('Your explanation');
+  const empty = await readExplanation(learner);
+  expect(empty.each('label')).toContain('Your sentence');
   const id = await writtenBy(learner);
-  const written = await readExplanation(learner);
+  const written = await readWriting(learner, id);
   expect(written.each('textarea')).toEqual([]);
-  expect(written.targetsOf('Compare with the key')).toEqual([`/writings/${id}`]);
-  const { text } = await readWriting(learner, id);
-  expect(text).toMatch(/0 of \d marked Awaiting self-assessment .*Example answer .*Submit marks/);
-  expect(text).not.toContain('Next:');
+  expect(written.text).toMatch(/Ready to check .*Model answer .*0 of 3 checked.*Finish check/);
+  await recordSelfAssessment(learner, {
+    writing: id,
+    marks: { 'one-vote': 'met', durable: 'missing', majority: 'met' },
+  });
+  const short = await readExplanation(learner);
+  expect(short.text).toMatch(/Needs another try Checked by you.*Submit sentence.*Missing/);
+  for (const { text } of [empty, written, short])
+    expect(text).not.toMatch(/review|instructor|cohort|feedback|returned|marks|assess|explanation/i);
+});
+
+it('the last analysis announces the standard on its own page', async () => {
+  const learner = await someActor();
+  const { analyses } = await completeAlone(learner);
+  await database().review.updateMany({ where: { writingId: analyses[0] }, data: { createdAt: new Date() } });
+  expect((await readWriting(learner, analyses[0]!)).each('h2')).toContain('You have met the standard');
+  expect((await readWriting(learner, analyses[1]!)).each('h2')).not.toContain('You have met the standard');
 });
 
 it('a learner in a cohort sees the key only once the work is accepted', async () => {
   const { instructor, learner, id } = await analysisInClass();
   const waiting = await readWriting(learner, id);
-  expect(waiting.text).toMatch(/Awaiting review .*You’ll see the key once your work is accepted\. Next:/);
-  expect(waiting.text).not.toMatch(/Key and marks|Practice work|as it stood/);
+  expect(waiting.text).toMatch(
+    /Awaiting review .*You’ll see the model answer once your work is accepted\..*Your sentence.*Next:/,
+  );
+  expect(waiting.text).not.toMatch(/Line by line|in practice|as it stood/);
 
   await review(instructor, id, 'accepted');
   const accepted = await readWriting(learner, id);
-  expect(accepted.text).toContain(
-    'Key and marks Accepted By Somebody, See my remark. Your reviewer accepted it as a whole',
-  );
-  expect(accepted.text).not.toMatch(/Resubmit|Submit marks|awaiting review/);
+  expect(accepted.text).toContain('Review Accepted By Somebody, See my remark. Your reviewer accepted it as a whole');
+  expect(accepted.text).not.toMatch(/Revise|Finish check|awaiting review/);
   await expect(readRevision(learner, id)).rejects.toMatchObject(redirectTo(`/writings/${id}`));
 });
 
@@ -77,23 +93,22 @@ it('a learner reads each remark beside its answer, and resubmits a returned anal
   const page = await readWriting(learner, id);
   const remarked = page.each('section').filter((words) => /^\d.*Name the partition/.test(words));
   expect(remarked).toEqual([expect.stringMatching(/^2/)]);
-  expect(page.targetsOf('Resubmit')).toEqual([`/writings/${id}/again`]);
+  expect(page.targetsOf('Revise')).toEqual([`/writings/${id}/again`]);
   expect((await readRevision(learner, id)).text).toMatch(
-    /Returned By Somebody, See my remark\. .*Name the partition\./,
+    /Needs another try By Somebody, See my remark\. .*Name the partition\./,
   );
 });
 
-it('a learner resubmits a returned explanation on its own page, and only once', async () => {
+it('a learner revises a returned sentence beside its remarks, and only once', async () => {
   const instructor = await someActor();
   const learner = await learnerIn(await cohortOf(instructor));
   const id = await writtenBy(learner);
   await review(instructor, id, 'returned');
-  expect((await readWriting(learner, id)).targetsOf('Resubmit')).toEqual(['/explanations/raft-election']);
-  expect((await readExplanation(learner)).each('label')).toContain('New explanation');
+  expect((await readWriting(learner, id)).text).toMatch(/See my remark\..*Name the partition\..*Your sentence/);
 
   const newer = await writtenBy(learner);
   const page = await readWriting(learner, id);
-  expect(page.targetsOf('Resubmit')).toEqual([]);
+  expect(page.targetsOf('Revise')).toEqual([]);
   expect(page.targetsOf('View newer version')).toEqual([`/writings/${newer}`]);
   await expect(readRevision(learner, id)).rejects.toMatchObject(redirectTo(`/writings/${newer}`));
 });
@@ -108,7 +123,7 @@ it('an instructor is sent from a learner’s text to its review, and can’t rev
 it('an analysis starts timed, with the learner’s extra minutes', async () => {
   const page = await readIncident(await (await someClass()).admit(undefined, { extraMinutes: 5 }), github);
   expect(page.checked()).toEqual(['timed']);
-  expect(page.text).toMatch(/Practice no clock Reviewed, but earns no points.*Start the 65-minute clock/);
+  expect(page.text).toMatch(/Practice no clock .*no points.*Start the 65-minute clock/);
   expect(page.text).not.toMatch(/already analysed|earns no points in|still open/);
 });
 
@@ -127,5 +142,5 @@ it('an open timed analysis keeps a learner from starting another', async () => {
   );
   expect(other.targetsOf('View details')).toEqual([`/writings/${id}`]);
   expect(other.targetsOf('Continue attempt')).toEqual(desk);
-  expect((await readIncident(learner, roblox)).text).toMatch(/Timed, second attempt.*left of 60:00.*Give up/);
+  expect((await readIncident(learner, roblox)).text).toMatch(/Timed, second attempt.*left of 60:00.*End/);
 });

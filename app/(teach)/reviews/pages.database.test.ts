@@ -83,7 +83,7 @@ it.for(ways)('a return stands, and hides the key, after another cohort accepts t
   expect(await reviewersText(sam, id)).toContain('In “Spring”, Sam’s return counts.');
   const text = await writersText(learner, id);
   expect(text).toMatch(
-    /Returned By Sam, Name the disk\. In “Autumn”, it still counts .*In “Spring”, .*no points.*Resubmit/,
+    /Needs another try By Sam, Name the disk\. In “Autumn”, it’s still accepted.*In “Spring”, .*no points.*Submit sentence/,
   );
   expect(await selectOptionalWriting(learner, id)).toMatchObject({ rubric: null });
   expect(await listWritings(learner)).toMatchObject([{ state: { kind: 'returned' } }]);
@@ -97,7 +97,7 @@ it('an instructor returns what another cohort accepted, and the learner reads ev
   await decide(sam, id, 'accepted');
   expect(await reviewersText(ann, id)).toContain('Sam’s acceptance from another cohort counts until you review');
   await decide(ann, id, 'returned', 'Name the term.');
-  expect(await writersText(learner, id)).toContain('In “Spring”, it still counts as accepted. Resubmit');
+  expect(await writersText(learner, id)).toContain('In “Spring”, it’s still accepted. Your sentence');
   await decide(sam, id, 'returned', 'Name the disk.');
   expect(await writersText(learner, id)).toMatch(/Name the term.*Name the disk/);
 });
@@ -107,7 +107,7 @@ it.for(ways)('a former member’s last version is accepted $way, and their later
   await decide(sam, id, 'returned');
   await leave(learner, autumn);
   await leave(learner, spring);
-  expect(await writersText(learner, id)).toContain('a new version counts there only if you rejoin');
+  expect(await writersText(learner, id)).toContain('it sees a new version only if you rejoin');
   const marks = { 'one-vote': 'met', durable: 'met', majority: 'met' };
   expect(await recordSelfAssessment(learner, { writing: await revise(learner), marks })).toMatchObject({
     outcome: 'accepted',

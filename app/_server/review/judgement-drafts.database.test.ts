@@ -141,7 +141,7 @@ describe('a draft review', () => {
     await save(instructor, text, { ...begun, reasons: 'More, on another machine' }, 1);
     expect(await recordReview(instructor, review(writing, { revision: 1 }))).toEqual({
       kind: 'refused',
-      message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
+      message: 'Your work was changed elsewhere. Check the newer version, then submit again.',
     });
     expect(await database().review.count({ where: { writingId: writing } })).toBe(0);
     expect(await kept(instructor, text)).toMatchObject({ reasons: 'More, on another machine' });
@@ -201,7 +201,7 @@ describe('a draft self-assessment', () => {
     expect(await kept(learner, text)).toEqual({ 'mark durable': 'met' });
     expect(await recordSelfAssessment(learner, { writing, marks: allMet })).toEqual({
       kind: 'refused',
-      message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
+      message: 'Your work was changed elsewhere. Check the newer version, then submit again.',
     });
     expect(await recordSelfAssessment(learner, { writing, marks: { durable: 'met' }, revision: 1 })).toMatchObject({
       kind: 'refused',

@@ -63,7 +63,7 @@ describe('an explanation outside a cohort', () => {
     expect(writing?.rubric?.lines.map(({ id: line }) => line)).toEqual(['one-vote', 'durable', 'majority']);
     expect(await recordSelfAssessment(learner, { writing: id, marks: { durable: 'met' } })).toEqual({
       kind: 'refused',
-      message: 'Mark every line: 2 lines left.',
+      message: 'Check every line: 2 lines left.',
     });
     expect(await recordSelfAssessment(learner, { writing: id, marks: { ...allMet, other: 'missing' } })).toEqual({
       kind: 'recorded',
@@ -86,7 +86,7 @@ describe('an explanation outside a cohort', () => {
     });
     expect(await recordSelfAssessment(learner, { writing: id, marks: allMet })).toEqual({
       kind: 'refused',
-      message: 'This work has already been assessed.',
+      message: 'This work has already been checked.',
     });
     const second = await explained(learner, again);
     expect((await selectOptionalWriting(learner, id))?.followedBy).toBe(second);
@@ -100,7 +100,7 @@ describe('an explanation outside a cohort', () => {
     const learner = await someActor();
     const id = await explained(learner);
     const more = () => receiveExplanation(learner, { kata: 'raft-election', sentence: again });
-    expect(await more()).toMatchObject({ kind: 'refused', message: expect.stringContaining('still awaiting review') });
+    expect(await more()).toMatchObject({ kind: 'refused', message: expect.stringContaining('yet to be checked') });
     await recordSelfAssessment(learner, { writing: id, marks: allMet });
     expect(await more()).toEqual({ kind: 'refused', message: 'This work has already been accepted.' });
     const other = { kata: 'logical-clocks', sentence: `${sentence} And then some.` };

@@ -115,7 +115,7 @@ describe('a standalone text’s submission', () => {
     const { writing } = text as Extract<StandaloneText, { kind: 'again' }>;
     expect(await receiveRevision(actor, { writing, ...stale })).toEqual({
       kind: 'refused',
-      message: 'This draft was changed elsewhere. Check the newer version, then submit again.',
+      message: 'Your work was changed elsewhere. Check the newer version, then submit again.',
     });
     expect(await kept(actor, text)).toEqual({ sentence: `${again} And more, on another machine` });
     expect(await receiveRevision(actor, { writing, ...stale, revision: 2 })).toMatchObject({ kind: 'accepted' });

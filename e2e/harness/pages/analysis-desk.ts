@@ -17,7 +17,7 @@ export const savedOf = (page: Page): Locator => page.locator('[data-saved=saved]
 
 /** Waits until a text can be marked. Before that, keys and radios do nothing. */
 export const expectMarkable = (page: Page): Promise<void> =>
-  expect(page.getByRole('radiogroup', { name: 'Mark for line 1' }).getByRole('radio', { name: 'Met' })).toBeEnabled();
+  expect(page.getByRole('radiogroup', { name: 'Line 1' }).getByRole('radio', { name: 'Met' })).toBeEnabled();
 
 /** Starts the clock and waits for the sheet. */
 export async function startAnalysis(page: Page, incident: string): Promise<void> {
