@@ -40,8 +40,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
     await idea.getByText('Failure models', { exact: true }).click();
     await expect(idea.getByText('A statement of the faults a design tolerates.')).toBeVisible();
     await takeScreenshots(page, 'analysis-choose', expectAccessible);
-    await page.getByRole('searchbox', { name: 'Find an incident' }).fill('github 2018');
-    await expect(page.getByRole('main').getByRole('rowheader')).toHaveCount(1);
+    await page.getByText('More incidents').click();
     await page.getByRole('link', { name: 'October 21 post-incident analysis' }).click();
     const link = page.getByRole('link', { name: 'Read on github.blog' });
     await expect(link).toHaveAttribute('rel', 'noopener noreferrer');
@@ -83,23 +82,22 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
   });
 
   await test.step('the learner marks each line by keyboard, and the work counts as self-assessed', async () => {
-    const key = page.getByRole('region', { name: 'Key and marks', exact: true });
-    await expect(key).toContainText('Awaiting self-assessment');
+    const key = page.getByRole('region', { name: 'Check', exact: true });
+    await expect(key).toContainText('Ready to check');
     await expect(page.locator('#answer-1 .answer-meta')).toContainText('Concepts: Fallacies');
     await takeScreenshots(page, 'writing-assess', expectAccessible, { thorough: true });
     await expectMarkable(page);
     for (const mark of ['1', '1', '2', '1', '1']) await page.keyboard.press(mark);
-    await expect(key.getByText('5 of 6 marked')).toBeVisible();
-    await expect(key.getByRole('button', { name: 'Submit marks' })).toBeDisabled();
+    await expect(key.getByText('5 of 6 checked')).toBeVisible();
+    await expect(key.getByRole('button', { name: 'Finish check' })).toBeDisabled();
     await page.keyboard.press('1');
-    await expect(key).toContainText('With these marks, your work will be accepted and recorded as self-assessed.');
-    await key.getByRole('button', { name: 'Submit marks' }).click();
-    await expect(key).toContainText('Accepted, self-assessed');
+    await key.getByRole('button', { name: 'Finish check' }).click();
+    await expect(page.locator('.stands[data-state=accepted]')).toBeVisible();
     await takeScreenshots(page, 'writing-accepted', expectAccessible);
     expect(await findViolations(page, ['heading-order'])).toEqual([]);
     await page.goto('/katas/outage-postmortem');
     await expect(page.getByRole('region', { name: 'The idea' })).toBeHidden();
-    await expect(page.getByRole('row', { name: /October 21/ })).toContainText('Accepted');
+    await expect(page.getByRole('listitem').filter({ hasText: 'October 21' })).toContainText('Accepted');
     await page.goto(desk);
     await expect(page.getByText('the standard needs two different incidents')).toBeVisible();
   });
@@ -150,7 +148,7 @@ test('the deadline submits an unfinished analysis of 200 words, and notes what i
   const over = page.locator('[data-over=expired]');
   await expect(over).toContainText('submitted in time');
   await over.getByRole('link', { name: 'View analysis' }).click();
-  await expect(page.getByText('Awaiting self-assessment')).toBeVisible();
+  await expect(page.getByText('Ready to check')).toBeVisible();
   await expect(page.locator('[data-flag=shortcomings]').getByRole('listitem')).toHaveText([
     'Answers 2, 3, 4, 5 and 6 have fewer than 20 words.',
     'It has 200 words instead of 400 to 1,200.',

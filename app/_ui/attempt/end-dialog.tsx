@@ -10,7 +10,6 @@ export type EndAs = 'handed-in' | 'abandoned';
 /** The confirming button's label, and its label while the request is under way. */
 export const endings = {
   submit: { act: 'Submit and end', underWay: 'Submitting' },
-  giveUp: { act: 'Give up', underWay: 'Giving up' },
   anyway: { act: 'End anyway', underWay: 'Ending' },
   finish: { act: 'Finish', underWay: 'Finishing' },
   finishExam: { act: 'Finish the exam', underWay: 'Finishing' },

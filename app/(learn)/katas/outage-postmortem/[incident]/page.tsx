@@ -27,6 +27,7 @@ import { pageAttemptOf, workOf } from '../../[slug]/_workbench/props/page-attemp
 import { Markdown } from '../../_prompt/markdown.tsx';
 import { promptParts } from '../../_prompt/prompt.tsx';
 import { countsAlready, howFar } from '../_choose/how-far.ts';
+import { PersonalReport } from '../_choose/personal-report.tsx';
 import { Opening } from '../_worked/opening.tsx';
 import { AnalysisDesk } from './_write/analysis-desk.tsx';
 import { IncidentFacts, IncidentSources, OwnIncidentReport } from './_write/incident-facts.tsx';
@@ -71,6 +72,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const [last] = attemptsHere;
   const step = last && attempt?.state.kind !== 'open' ? await selectNextStep(actor) : null;
   const pageAttempt = here && pageAttemptOf(kata, here);
+  const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
   const cohorts = await listOwnCohorts(actor.id);
   const starting = mayAnalyse(shown);
   return (
@@ -84,7 +86,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       stakes={stakes}
       titles={titles}
       attempt={pageAttempt}
-      about={here?.state.kind === 'open' && asksAbout(query, pageAttempt)}
+      about={about}
       asked={readAsked(query, kata.languages).mode}
       inCohort={cohorts.length > 0}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}
@@ -98,7 +100,8 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       countsAlready={countsAlready(howFar(incident, writings, null))}
       opening={<Opening folded />}
       stored={stored}
-      {...reportOf(shown)}
+      facts={<Facts shown={shown} editable={about || here?.state.kind !== 'open'} />}
+      sources={shown.kind === 'published' && <IncidentSources incident={shown.incident} />}
       prompt={promptParts(texts.prompt)}
       hints={texts.hints.map((hint, index) => (
         <Markdown key={index} text={hint} />
@@ -107,7 +110,8 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   );
 }
 
-const reportOf = (shown: ShownIncident) =>
-  shown.kind === 'published'
-    ? { facts: <IncidentFacts incident={shown.incident} />, sources: <IncidentSources incident={shown.incident} /> }
-    : { facts: <OwnIncidentReport report={shown.kind === 'own' ? shown.report : null} />, sources: null };
+function Facts({ shown, editable }: { shown: ShownIncident; editable: boolean }) {
+  if (shown.kind === 'published') return <IncidentFacts incident={shown.incident} />;
+  if (shown.kind === 'personal') return <PersonalReport incident={shown.incident} editable={editable} />;
+  return <OwnIncidentReport report={shown.kind === 'own' ? shown.report : null} />;
+}

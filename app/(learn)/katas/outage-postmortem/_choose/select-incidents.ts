@@ -19,7 +19,7 @@ import type { IncidentsProps } from './incidents.tsx';
 
 const kata = 'outage-postmortem';
 
-export async function selectIncidents(actor: Actor): Promise<IncidentsProps> {
+export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { isSolved: boolean }> {
   const [attempt, writings, lengths, offers, added, titles, cohorts] = await Promise.all([
     selectOpenAttempt(actor, kata),
     listWritings(actor, { kind: 'analysis' }),
@@ -48,6 +48,7 @@ export async function selectIncidents(actor: Actor): Promise<IncidentsProps> {
     open,
     titles,
     isFirst: writings.length === 0,
+    isSolved: writings.some(({ state }) => state.kind === 'accepted'),
     inCohort: cohorts.length > 0,
     withoutPoints: cohorts.filter(withholdsPoints).map(({ name }) => visibleText(name)),
   };

@@ -53,7 +53,7 @@ export interface AnalysisDeskProps {
   stored: boolean;
   opening: ReactNode;
   facts: ReactNode;
-  /** Null for an instructor's own incident, which has no summary of ours. */
+  /** Only an incident from the catalogue has a summary of ours, and sources for it. */
   sources: ReactNode;
   prompt: PromptParts;
   hints: readonly ReactNode[];

@@ -1,13 +1,11 @@
 /** The facts of an incident and their source. A page may show nothing more before an analysis is submitted. */
-import { ExternalLink } from 'lucide-react';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { OwnReport } from '#server/incident/select-own.ts';
-import { buttonClass } from '#ui/controls/button.tsx';
 import { Fold } from '#ui/prompt/prompt-view.tsx';
 import { dayOf } from '#ui/prose/incident-name.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { ReportButton } from '../../_choose/report-button.tsx';
 
 const extents: Record<Incident['sources'][number]['read'], string> = {
   whole: 'in full',
@@ -32,7 +30,7 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
         {publisher}, {dayOf(incident)}
         <span className="block">Length of outage: {duration}</span>
       </p>
-      <ReportLink url={url} />
+      <ReportButton url={url} />
       {labels.map((label) => (
         <p key={label} className="note my-3">
           {label}
@@ -43,17 +41,6 @@ export function IncidentFacts({ incident }: { incident: Incident }) {
         <Markdown text={summary} />
       </div>
     </>
-  );
-}
-
-function ReportLink({ url }: { url: string }) {
-  return (
-    <p className="my-3">
-      <a className={buttonClass({}, 'max-w-full')} href={url} target="_blank" rel="noopener noreferrer">
-        <span className="truncate">Read on {new URL(url).host.replace(/^www\./, '')}</span>
-        <ExternalLink {...smallIcon} className="flex-none" />
-      </a>
-    </p>
   );
 }
 
@@ -97,7 +84,7 @@ export function OwnIncidentReport({ report }: { report: OwnReport | null }) {
   return (
     <>
       <p className="mt-1 text-13 text-ink-2">Set by your instructor. Only your cohort can read it.</p>
-      {url !== null && <ReportLink url={url} />}
+      {url !== null && <ReportButton url={url} />}
       {text !== null && <p className="prose prose-close as-typed mt-3">{visibleText(text)}</p>}
     </>
   );

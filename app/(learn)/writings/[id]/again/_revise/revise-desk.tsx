@@ -3,9 +3,9 @@
 import type { WritingDetail } from '#server/writing/queries.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';
+import { ChecksPane } from '#ui/desk/checks-pane.tsx';
 import { Desk, Pane } from '#ui/desk/desk.tsx';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';
-import { ChecksPane } from '#ui/prose/analysis/checks-pane.tsx';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape, textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';

@@ -1,10 +1,10 @@
 'use client';
-/** The checklist for submitting, and the fifteen concepts with the answers that name them. */
+/** The checklist for submitting an analysis, and the fifteen concepts with the answers that name them. */
 import type { Ref } from 'react';
 import type { Finding } from '#content/katas/outage-postmortem/findings.ts';
-import { Pane } from '#ui/desk/desk.tsx';
-import { CheckList } from '../check-list.tsx';
-import { ConceptsFold } from '../concept-list.tsx';
+import { CheckList } from '../prose/check-list.tsx';
+import { ConceptsFold } from '../prose/concept-list.tsx';
+import { Pane } from './desk.tsx';
 
 interface ChecksPaneProps {
   bodyRef: Ref<HTMLDivElement>;
