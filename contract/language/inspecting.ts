@@ -20,7 +20,6 @@ export const inspectionWaits = 'inspection';
 export type Postponement = 'busy' | 'no-worker' | 'failed';
 
 export type InspectionReply =
-  /** `hidden`: the contract is hidden, so problems that may concern it are left out. */
-  | ({ kind: 'inspected'; hidden: boolean } & Inspection)
+  | ({ kind: 'inspected' } & Inspection)
   | { kind: 'postponed'; reason: Postponement }
   | { kind: 'refused'; message: string };

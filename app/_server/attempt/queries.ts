@@ -5,6 +5,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
 import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
+import { bareContracts } from '#content/source/bare-contract.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import { takesWork } from '#domain/attempt/state.ts';
 import { database } from '../database.ts';
@@ -12,7 +13,7 @@ import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { readsWork } from '../visibility/own-incident.ts';
-import { hidingOf, maySeeWork, maySeeKataTexts, maySeeOldWork } from '../visibility/policy.ts';
+import { hidingOf, maySeeWork, maySeeKataTexts, maySeeOldWork, recalls } from '../visibility/policy.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
 import { selectWork } from './work.ts';
 
@@ -46,14 +47,17 @@ export async function selectOptionalAttempt(actor: Actor, id: string): Promise<A
 
 export type SeenTexts =
   | ({ kind: 'shown' } & KataTexts)
-  /** From memory, only the editor's initial text is available. */
-  | ({ kind: 'hidden'; message: string } & Pick<KataTexts, 'signatures'>);
+  /** `contracts` have no comments, and only an attempt from memory at this kata gets any. */
+  | ({ kind: 'hidden'; message: string } & Pick<KataTexts, 'signatures' | 'contracts'>);
 
 /** The texts of a kata that this actor may see now. Throws if the kata is not in the catalogue. */
 export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenTexts> {
   const [texts, hidings] = await Promise.all([readKataTexts(kata), listHidings(actor)]);
   const decision = maySeeKataTexts(hidings, kata);
-  if (decision.kind === 'denied') return { kind: 'hidden', message: decision.message, signatures: texts.signatures };
+  if (decision.kind === 'denied') {
+    const contracts = recalls(hidings, kata) ? bareContracts(texts.contracts) : {};
+    return { kind: 'hidden', message: decision.message, signatures: texts.signatures, contracts };
+  }
   // An exam's page must not even carry hints that are off. Each exam has a hiding, so others need no statement.
   const where = { accountId: actor.id, kata, endedAt: null, hintsOff: true };
   const hintsOff = hidings.length > 0 && (await database().attempt.count({ where })) > 0;

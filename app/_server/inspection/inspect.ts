@@ -5,7 +5,6 @@ import { siteNews } from '../event-stream/news.ts';
 import { signedOut } from '../refusal.ts';
 import { callerOf, isActor } from '../session/caller.ts';
 import { collectAnswer, leaveLine, queueInspection, type Asked } from './rows.ts';
-import { withoutContract } from './without-contract.ts';
 
 export interface Timeouts {
   /** How long a source waits for a worker. By then the learner has typed on, so a longer line would serve nobody. */
@@ -26,7 +25,7 @@ export const notYet = (retryInMs: number): Outcome => ({ ...postponed('busy'), r
 export async function inspect(asked: Asked, { lineMs, workMs }: Timeouts): Promise<Outcome> {
   const bell = bellFor(asked.id);
   try {
-    const { allowed, served, hidden, written, restMs } = await queueInspection(asked, lineMs);
+    const { allowed, served, written, restMs } = await queueInspection(asked, lineMs);
     if (!allowed) {
       const caller = await callerOf(asked.session);
       // If the exam has ended in between, the editor asks again.
@@ -48,7 +47,7 @@ export async function inspect(asked: Asked, { lineMs, workMs }: Timeouts): Promi
     if (answer === undefined) answer = await answerWithin(workMs);
     if (typeof answer !== 'string') return postponed('failed');
     const inspection = inspectionSchema.parse(JSON.parse(answer));
-    return { reply: { kind: 'inspected', hidden, ...(hidden ? withoutContract(inspection) : inspection) } };
+    return { reply: { kind: 'inspected', ...inspection } };
   } finally {
     bell.stop();
   }

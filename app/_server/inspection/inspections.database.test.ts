@@ -79,7 +79,6 @@ test('an inspection takes any text to a worker and back, and leaves no trace', a
     expect(await post(actor, { source: text })).toMatchObject({
       status: 200,
       kind: 'inspected',
-      hidden: false,
       formatted: text.toWellFormed(),
     });
   expect(overheard).toEqual([]);
@@ -178,7 +177,7 @@ test('our own failure is logged, and not reported as a problem in the learner’
   expect(logged).toEqual(['worker: inspection: no toolchain']);
 });
 
-test('a from-memory inspection hides errors that reveal the contract until the attempt ends', async () => {
+test('a from-memory inspection reports every error, and checks only the part that is asked for', async () => {
   const actor = await someActor();
   const messages = [
     'declared and not used: x',
@@ -187,9 +186,9 @@ test('a from-memory inspection hides errors that reveal the contract until the a
   const problems = messages.map((message) => ({ line: 1, column: 1, message }));
   const { asked } = await working(() => ({ problems, formatted: '' }));
   const { id } = await started(actor, 'from-memory', new Date());
-  expect(await post(actor)).toMatchObject({ hidden: true, problems: [problems[0]] });
-  expect(await post(actor, { kata: 'raft-election' })).toMatchObject({ hidden: false, problems });
+  expect(await post(actor)).toMatchObject({ problems });
+  expect(await post(actor, { kata: 'raft-election' })).toMatchObject({ problems });
   await database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'expired' } });
-  expect(await post(actor)).toMatchObject({ hidden: false, problems });
+  expect(await post(actor)).toMatchObject({ problems });
   expect(asked.map(({ part }) => part)).toEqual(['process', undefined, 'process']);
 });

@@ -22,8 +22,6 @@ interface Queued {
   allowed: boolean;
   /** Whether a running worker has the language. */
   served: boolean;
-  /** Whether a from-memory attempt hides the contract. */
-  hidden: boolean;
   /** False if the learner's row is in use, or they must rest. */
   written: boolean;
   /** What is left of their rest. */
@@ -40,7 +38,6 @@ export async function queueInspection({ id, session, kata, language, source }: A
     ), facts as (
       select ${sessionHolds(session, Prisma.sql`exam.kata = ${kata}`)} as allowed,
         ${language}::text <> all(${Prisma.raw(lackedByAll)}) as served,
-        exists (select from latest where mode = 'from-memory' and "endedAt" is null) as hidden,
         -- As for a run, overtime is still from memory.
         exists (select from latest where mode = 'from-memory' and ("endedAt" is null or "end" = 'expired')) as "fromMemory"
     ), written as (
@@ -54,7 +51,7 @@ export async function queueInspection({ id, session, kata, language, source }: A
       where own."busyUntil" <= now()
       returning pg_notify(${jobChannel}, ${inspectionWaits})::text
     )
-    select allowed, served, hidden, exists (select from written) as written,
+    select allowed, served, exists (select from written) as written,
       (select (extract(epoch from "busyUntil" - now()) * 1000)::int from "Inspection"
         where "accountId" = ${accountId}::uuid and state = 'done') as "restMs"
     from facts`;

@@ -23,7 +23,7 @@ export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(pl
 export type PlaceWithRule = Place & Pick<OwnMembership, 'closedUntilPass'>;
 
 /** The strictest of a learner's open cohorts decides. */
-const mustPass = (places: readonly PlaceWithRule[]): boolean =>
+export const mustPass = (places: readonly PlaceWithRule[]): boolean =>
   places.some((place) => learnsIn(place) && place.closedUntilPass);
 
 /**

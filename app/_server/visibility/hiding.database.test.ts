@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { bareContracts } from '#content/source/bare-contract.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { end } from '../attempt/end.ts';
@@ -72,11 +73,17 @@ async function streamStatus(open: (request: Request) => Promise<Response>): Prom
 }
 
 describe('an open from-memory attempt', () => {
-  it('a from-memory attempt gets the signatures, but no prompt, hints, contract or starter', async () => {
+  it('a from-memory attempt gets the signatures and bare types, but no task, hints, comments or starter', async () => {
     const { actor } = await beginningAgain();
-    const { signatures, prompt, hints } = await readKataTexts(kata);
+    const { signatures, contracts, prompt, hints } = await readKataTexts(kata);
     const texts = await selectKataTexts(actor, kata);
-    expect(texts).toEqual({ kind: 'hidden', message: expect.any(String), signatures });
+    expect(texts).toEqual({
+      kind: 'hidden',
+      message: expect.any(String),
+      signatures,
+      contracts: bareContracts(contracts),
+    });
+    expect(JSON.stringify(texts)).not.toMatch(/numbering starts/);
     for (const secret of [prompt, ...hints]) expect(JSON.stringify(texts)).not.toContain(secret.slice(0, 40));
     expect((await selectKataTexts(actor, 'raft-election')).kind).toBe('shown');
     expect((await selectKataTexts(await someActor(), kata)).kind).toBe('shown');

@@ -51,7 +51,7 @@ export function howLong(hiding: Hiding): string {
 const unlessHidden = (hiding: Hiding | undefined): Decision =>
   hiding ? denied(`Hidden ${howLong(hiding)}.`) : allowed;
 
-/** Covers a kata's prompt, hints and contract. */
+/** Covers a kata's task, its hints and its contract's comments. */
 export const maySeeKataTexts = (hidings: readonly Hiding[], kata: string): Decision =>
   unlessHidden(hidings.find((hiding) => hidesTexts(hiding, kata)));
 
@@ -59,6 +59,10 @@ function hidesTexts(hiding: Hiding, kata: string): boolean {
   if (hiding.kata !== kata) return hiding.kind === 'sitting';
   return 'fromMemory' in hiding ? hiding.fromMemory : true;
 }
+
+/** Whether the reader is writing this kata from memory, and so needs its contract's types. */
+export const recalls = (hidings: readonly Hiding[], kata: string): boolean =>
+  hidings.some((hiding) => hiding.kata === kata && hiding.kind !== 'exam-due' && hidesTexts(hiding, kata));
 
 /** Covers the rules' titles and explanations in a verdict, which restate the prompt. */
 export function maySeeRules(hidings: readonly Hiding[], work: { kata: string; attemptId: string }): Decision {

@@ -13,18 +13,14 @@ export function HiddenPrompt({ kata, inExam = false }: { kata: Kata; inExam?: bo
         </p>
       )}
       <p>
-        The task, contract, hints and your earlier work on this kata are hidden until this attempt ends. The server
-        doesn’t send them to your browser.
+        The task, the hints and your earlier work on this kata are hidden until this attempt ends.
+        {!inExam && ' Build it without looking and you’ll still remember it next month.'}
       </p>
       <p>
-        {!inExam && 'Build it without looking and you’ll still remember it next month. '}The signatures in the editor
-        show what to define. Run your code to see what it does, and submit it to get a verdict.
+        You need to recall the idea, not our names. <b>Contract</b> lists the types without their comments, and the
+        editor completes them.
       </p>
-      <p>
-        {inExam
-          ? 'You can paste only text that you copied within this attempt.'
-          : 'You can’t paste or drop text. Everything else works as usual.'}
-      </p>
+      <p>You can cut, copy and paste within this attempt, but not from outside it.</p>
     </div>
   );
 }

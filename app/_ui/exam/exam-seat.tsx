@@ -1,13 +1,12 @@
 'use client';
 /** Shows an exam's workbench for as long as the exam belongs to this browser. */
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { showSitting } from '../browser/earlier-pages.ts';
 import { buttonClass } from '../controls/button.tsx';
 import { StatePage } from '../shell/state-page.tsx';
-import { copiedTexts } from './copied-texts.ts';
 import { InExam } from './in-exam.ts';
 import { keepReporting } from './keep-reporting.ts';
-import { watchCopying } from './watch-copying.ts';
+import { useCopiedTexts } from './use-copied-texts.ts';
 
 interface ExamSeatProps {
   /** Null outside an exam. A trial belongs to no browser, and closes no other page. */
@@ -27,10 +26,7 @@ const losses = {
 };
 
 export function ExamSeat({ exam, children }: ExamSeatProps) {
-  const attempt = exam?.attempt;
-  const copied = useMemo(() => (attempt ? copiedTexts(attempt, () => localStorage) : null), [attempt]);
-  useEffect(() => (copied ? watchCopying(copied.add) : undefined), [copied]);
-
+  const copied = useCopiedTexts(exam?.attempt ?? null);
   const [loss, setLoss] = useState<keyof typeof losses | null>(null);
   const sitting = exam && !exam.trial && loss === null ? exam.attempt : null;
   useEffect(() => (sitting === null ? undefined : showSitting()), [sitting]);

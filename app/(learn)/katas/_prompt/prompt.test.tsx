@@ -70,7 +70,12 @@ test('a page carries texts only for the language families in use', async () => {
   expect(Object.keys(carried('typescript', 'python', 'go'))).toEqual(kata.languages);
   const { contracts, starters } = texts;
   expect(carried('python', undefined)).toEqual({
-    python: { rendered: expect.anything(), contract: contracts.python, starters: { python: starters.python } },
+    python: {
+      rendered: expect.anything(),
+      listing: expect.anything(),
+      contract: contracts.python,
+      starters: { python: starters.python },
+    },
   });
 });
 
@@ -79,8 +84,10 @@ test('a from-memory page uses the bare signatures as its starter, even once the 
   const { signatures } = texts;
   const needs = { languages: ['python'], fromMemory: true };
   const starters = { python: signatures.python };
-  expect(renderTexts(kata, { kind: 'hidden', message: '', signatures }, needs)).toEqual({
-    python: { rendered: null, contract: null, starters },
+  expect(
+    renderTexts(kata, { kind: 'hidden', message: '', signatures, contracts: { python: 'x: int' } }, needs),
+  ).toEqual({
+    python: { rendered: null, listing: expect.anything(), contract: 'x: int', starters },
   });
   expect(renderTexts(kata, { kind: 'shown', ...texts }, needs).python?.starters).toEqual(starters);
 });

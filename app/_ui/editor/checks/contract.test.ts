@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkText, exportedNames, standInContract, readContractProblems } from './contract.ts';
+import { checkText, exportedNames, readContractProblems } from './contract.ts';
 
 const contractOf = (slug: string) => readFileSync(`content/katas/${slug}/api.d.ts`, 'utf8');
 
@@ -43,11 +43,4 @@ describe('the contract check', () => {
   it('the editor reports no contract problem if the language service finds none', () => {
     expect(readContractProblems(names, [])).toEqual([]);
   });
-});
-
-it('the stand-in for a hidden contract has its type names but no content', () => {
-  const signatures = `import type { Environment, Message } from './toy';\nimport type { Other } from './elsewhere';\n`;
-  expect(standInContract('toy', signatures)).toBe('export type Environment = any;\nexport type Message = any;\n');
-  expect(exportedNames(standInContract('toy', signatures))).toEqual([]);
-  expect(standInContract('toy', 'export class Node {}')).toBe('');
 });

@@ -22,20 +22,6 @@ export function exportedNames(contract: string): string[] {
   return [...new Set([...declarations].map((match) => match[1]!))];
 }
 
-/**
- * A stand-in for a hidden contract: it declares each type that the signatures import as `any`. The imports then
- * resolve, but the language service reveals nothing that the learner should recall from memory.
- */
-export function standInContract(slug: string, signatures: string): string {
-  const imports = signatures.matchAll(/^import type \{([^}]*)\} from '\.\/([\w-]+)';/gm);
-  const names = [...imports].flatMap(([, list, from]) => (from === slug ? list!.split(',') : []));
-  return names
-    .map((name) => name.trim())
-    .filter((name) => /^[A-Za-z_$][\w$]*$/.test(name))
-    .map((name) => `export type ${name} = any;\n`)
-    .join('');
-}
-
 /** Lines before the first name's line in `checkText`. */
 const preambleLines = 1;
 

@@ -8,7 +8,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-const inspected = (formatted: string): Finding => ({ kind: 'inspected', problems: [], formatted, hidden: false });
+const inspected = (formatted: string): Finding => ({ kind: 'inspected', problems: [], formatted });
 const offline: Finding = { kind: 'hindered', reason: 'offline' };
 
 /** Without `answer`, a request waits until the test calls `land`. */

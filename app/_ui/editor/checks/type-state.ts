@@ -17,7 +17,7 @@ export type TypeState = { checker?: string; lines?: LineCount } & (
   | { kind: 'ready'; problems: number; contract: readonly ContractProblem[] }
   /** The worker failed to start or died. That is our failure, and the learner can still submit. */
   | { kind: 'unavailable' }
-  /** The type checker is not running, or may not see the contract, but the parser is at work. */
+  /** The type checker is not running, but the parser is at work. */
   | { kind: 'syntax-only'; problems: number }
 );
 
@@ -47,6 +47,13 @@ export function describeTypes(state: TypeState): string {
     case 'unavailable':
       return `${checker} unavailable`;
   }
+}
+
+/** An attempt from memory may ask for a part of the contract, which is the part that its first text names. */
+export function askedBy(starter: string, state: TypeState): TypeState {
+  if (state.kind !== 'ready') return state;
+  const names = new Set(starter.match(/[\w$]+/g));
+  return { ...state, contract: state.contract.filter(({ name }) => names.has(name)) };
 }
 
 /** One sentence about the exports, or null if they match the contract. */

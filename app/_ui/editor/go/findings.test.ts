@@ -5,7 +5,7 @@ import { describeTypes } from '../checks/type-state.ts';
 import { formattingOf, markOf, stateOf } from './findings.ts';
 
 const formatted = 'package solution\n\nfunc Handle() {\n\t// why\n\treturn\n}\n';
-const clean = { kind: 'inspected', problems: [], formatted, hidden: false } satisfies Finding;
+const clean = { kind: 'inspected', problems: [], formatted } satisfies Finding;
 const unparsed = (message: string): Finding => ({
   ...clean,
   formatted: null,
@@ -16,7 +16,6 @@ const offline: Finding = { kind: 'hindered', reason: 'offline' };
 test('the editor’s status claims only what Go’s compiler has said', () => {
   const foot = (finding: Finding) => describeTypes({ ...stateOf(finding, null), checker: 'Go' });
   expect(foot(clean)).toBe('Go ready, 0 problems');
-  expect(foot({ ...clean, hidden: true })).toBe('Go syntax only, 0 problems');
   expect(foot(offline)).toBe('Go not checked: offline');
 });
 

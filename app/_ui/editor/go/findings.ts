@@ -8,10 +8,9 @@ import type { TypeState } from '../checks/type-state.ts';
 /** `counted` names the function whose length the judge limits. Only gofmt's text can say how long it is. */
 export function stateOf(finding: Finding, counted: string | null): TypeState {
   if (finding.kind === 'hindered') return { kind: 'unchecked', reason: finding.reason };
-  const { formatted, hidden, problems } = finding;
+  const { formatted, problems } = finding;
   const lines = counted === null || formatted === null ? undefined : countGoLines(formatted, counted);
-  const found = { problems: problems.length, lines };
-  return hidden ? { kind: 'syntax-only', ...found } : { kind: 'ready', ...found, contract: [] };
+  return { kind: 'ready', problems: problems.length, lines, contract: [] };
 }
 
 export function formattingOf(finding: Finding, source: string): FormatOutcome {

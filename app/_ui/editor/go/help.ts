@@ -31,8 +31,7 @@ const detailOf = ({ name, text }: Completion): string =>
     .replace(/\s*\{[^]*/, '')
     .trim();
 
-/** `contract` is null while it is hidden. */
-export function provideGoHelp(monaco: Monaco, contract: string | null): monaco.IDisposable[] {
+export function provideGoHelp(monaco: Monaco, contract: string): monaco.IDisposable[] {
   const solution = { language: 'go', scheme: 'file' };
   const library = libraryWith(contract);
   const about = (model: monaco.editor.ITextModel, at: monaco.IPosition) =>

@@ -2,7 +2,6 @@
  * What the editor needs to know of a language. TypeScript's support is in the bundle. Any other language brings its own
  * in a script, which only its learners download. Client only.
  */
-import type { Work } from '#contract/attempt/newest-draft.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Formatter } from '../checks/ask-formatter.ts';
 import type { FormatOutcome } from '../checks/format-report.ts';
@@ -24,10 +23,7 @@ export type SupportFor = (monaco: Monaco) => LanguageSupport;
 export interface CheckerTask {
   slug: string;
   language: Language;
-  /** Null while it is hidden. */
-  contract: string | null;
-  /** The editor's texts so far. */
-  sources: Work['sources'];
+  contract: string;
   /** The function whose length the judge limits, if any. */
   counted: string | null;
   formatter: Formatter;

@@ -15,7 +15,7 @@ const arrive = (place: Place, name: string, inputType?: string, text = '') => {
   return event.defaultPrevented;
 };
 
-function refusing(isOwn: PasteGuard['isOwn'] = null) {
+function refusing(isOwn: PasteGuard['isOwn'] = () => false) {
   const place = new Place();
   const triggered: string[] = [];
   const editor = { trigger: (_source: unknown, command: string, _payload?: unknown) => void triggered.push(command) };
@@ -24,7 +24,7 @@ function refusing(isOwn: PasteGuard['isOwn'] = null) {
   return { place, editor, triggered, allow, refusals: () => refusals };
 }
 
-test('the editor refuses a paste or a drop while pasting is off, and says so', () => {
+test('the editor refuses a paste or a drop from outside, and says so', () => {
   const { place, refusals } = refusing();
   expect(arrive(place, 'paste')).toBe(true);
   expect(arrive(place, 'drop')).toBe(true);
@@ -33,7 +33,7 @@ test('the editor refuses a paste or a drop while pasting is off, and says so', (
   expect(refusals()).toBe(4);
 });
 
-test('a learner can still type while pasting is off', () => {
+test('a learner can still type and cut under the guard', () => {
   const { place, editor, triggered, refusals } = refusing();
   expect(arrive(place, 'beforeinput', 'insertText')).toBe(false);
   editor.trigger('keyboard', 'type');
@@ -49,7 +49,7 @@ test('the editor also refuses Monaco’s own paste command, which fires no event
   expect(refusals()).toBe(1);
 });
 
-test('paste and drop work again once the ban is lifted', () => {
+test('paste and drop work again once the guard is lifted', () => {
   const { place, editor, triggered, allow } = refusing();
   allow();
   expect(arrive(place, 'paste')).toBe(false);
@@ -57,7 +57,7 @@ test('paste and drop work again once the ban is lifted', () => {
   expect(triggered).toEqual(['paste']);
 });
 
-test('an exam’s editor takes a paste of its own text by every way in, but no other text and no drop', () => {
+test('the editor takes a paste of its own text by every way in, but no other text and no drop', () => {
   const { place, editor, triggered, refusals } = refusing((text) => text === 'own');
   for (const text of ['own', 'foreign']) {
     expect(arrive(place, 'paste', undefined, text)).toBe(text === 'foreign');

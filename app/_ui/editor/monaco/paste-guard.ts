@@ -1,9 +1,9 @@
-/** Keeps text from outside out of an exam, and all untyped text out of an attempt from memory. Client only. */
+/** Keeps text from outside out of an exam or an attempt from memory. Client only. */
 import type { monaco } from './monaco.ts';
 
 export interface PasteGuard {
-  /** Whether this text may be pasted. If it is null, none may. */
-  isOwn: ((text: string) => boolean) | null;
+  /** Whether this text may be pasted. */
+  isOwn(text: string): boolean;
   onRefused(): void;
 }
 
@@ -28,7 +28,7 @@ export function guardEditor(
   const lift = guardFields(container, guard);
   const trigger = editor.trigger.bind(editor);
   editor.trigger = (source, command, payload: { text?: string } | undefined) => {
-    if (command === 'paste' && !guard.isOwn?.(payload?.text ?? '')) guard.onRefused();
+    if (command === 'paste' && !guard.isOwn(payload?.text ?? '')) guard.onRefused();
     else trigger(source, command, payload);
   };
   return () => {
@@ -45,16 +45,13 @@ export function guardFields(container: EventTarget, guard: PasteGuard, { capture
   const lifted = new AbortController();
   const on = <Name extends keyof HTMLElementEventMap>(name: Name, hear: (event: HTMLElementEventMap[Name]) => void) =>
     container.addEventListener(name, hear as EventListener, { capture, signal: lifted.signal });
-  const stop = (event: Event) => {
+  const refuse = (event: Event) => {
     event.preventDefault();
     event.stopImmediatePropagation();
-  };
-  const refuse = (event: Event) => {
-    stop(event);
     guard.onRefused();
   };
   const check = (event: Event, text = '') => {
-    if (!guard.isOwn?.(text)) refuse(event);
+    if (!guard.isOwn(text)) refuse(event);
   };
   on('paste', (event) => check(event, event.clipboardData?.getData('text/plain')));
   on('beforeinput', (event) => {
@@ -64,9 +61,8 @@ export function guardFields(container: EventTarget, guard: PasteGuard, { capture
   on('drop', refuse);
   on('dragover', (event) => {
     if (event.dataTransfer) event.dataTransfer.dropEffect = 'none';
-    // No drop will follow, so a learner who may paste needs the reason now.
-    if (guard.isOwn) refuse(event);
-    else stop(event);
+    // No drop will follow, so the learner needs the reason now.
+    refuse(event);
   });
   return () => lifted.abort();
 }

@@ -26,8 +26,8 @@ interface EditorListeners {
 
 /** What a kata gives the editor for one family of languages. */
 export interface Materials {
-  /** Null while it is hidden. */
-  contract: string | null;
+  /** From memory, it has no comments. */
+  contract: string;
   /** For each language in which the learner has written nothing. */
   starters: Work['sources'];
 }

@@ -35,9 +35,17 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
     const { slug, onFormat } = options;
     const counted = options.counted(language);
     const onState = (state: TypeState) => !disposed && language === shown && options.onTypes(state);
-    const solution = openSolution({ slug, language, contract, sources, counted, onFormat, onState });
+    const solution = openSolution({
+      slug,
+      language,
+      contract,
+      source: sources[language] ?? '',
+      counted,
+      onFormat,
+      onState,
+    });
     // Monaco gives a model the undo history of an earlier one with the same path and text. Setting the text clears it.
-    if (options.pasteGuard?.isOwn) solution.model.setValue(solution.model.getValue());
+    if (options.pasteGuard) solution.model.setValue(solution.model.getValue());
     solution.model.onDidChangeContent(() => taking || changed(language, solution.model.getValue()));
     solutions.set(language, solution);
     return solution;

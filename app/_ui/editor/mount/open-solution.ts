@@ -14,11 +14,12 @@ export interface OpenSolution {
 }
 
 interface SolutionTask extends Omit<CheckerTask, 'formatter'> {
+  source: string;
   onFormat(report: FormatReport): void;
 }
 
 export function openSolution(task: SolutionTask): OpenSolution {
-  const { language, sources, counted } = task;
+  const { language, counted } = task;
   const support = supportOf(language);
   const formatter = openFormatter(language);
   const checker = support.startChecker({ ...task, formatter });
@@ -27,7 +28,7 @@ export function openSolution(task: SolutionTask): OpenSolution {
   const formatting = provideFormatter(language, checker.format ?? askWorker, task.onFormat);
   const uri = monaco.Uri.parse(solutionPath(language));
   monaco.editor.getModel(uri)?.dispose();
-  const model = monaco.editor.createModel(sources[language] ?? '', editedAs(language), uri);
+  const model = monaco.editor.createModel(task.source, editedAs(language), uri);
   indentAs(language, model);
   return {
     model,

@@ -6,7 +6,7 @@ import type { CheckerTask } from '../monaco/language-support.ts';
 import type { monaco, Monaco } from '../monaco/monaco.ts';
 import { openPython, type Diagnostic } from './document.ts';
 import { providePythonHelp, rangeOf } from './help.ts';
-import { importableModules, refusedImports, requiredNames, standInStub } from './text.ts';
+import { importableModules, refusedImports, requiredNames } from './text.ts';
 
 export interface PythonService {
   /** Checks the model's current text. `onState` gets the result. */
@@ -20,12 +20,11 @@ type Problem = monaco.IRange & { message: string };
 const startTimeoutMs = 20_000;
 
 export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, task: CheckerTask): PythonService {
-  const { slug, language, formatter: ruff } = task;
-  const contract = task.contract ?? undefined;
+  const { slug, language, contract, formatter: ruff } = task;
   const onState = (state: TypeState) => task.onState({ ...state, checker: 'Python' });
-  const stub = { module: pythonModuleOf(slug), text: contract ?? standInStub };
+  const stub = { module: pythonModuleOf(slug), text: contract };
   const importable = importableModules(stub.module, contract);
-  const required = requiredNames(contract ?? '');
+  const required = requiredNames(contract);
   let state: TypeState = { kind: 'starting' };
   const report = (next: TypeState) => onState((state = next));
   const isCurrent = (version: number) => !model.isDisposed() && version === model.getVersionId();

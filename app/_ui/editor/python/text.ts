@@ -5,13 +5,10 @@ export const standardModules = `__future__ abc bisect collections collections.ab
   enum functools graphlib hashlib heapq http itertools json logging math operator random re string sys textwrap types
   typing`.split(/\s+/);
 
-/** Stands in for a hidden contract: every import from it resolves, and reveals nothing. */
-export const standInStub = 'from typing import Any\n\ndef __getattr__(name: str) -> Any: ...\n';
-
-/** Only a kata with coroutines offers asyncio. A hidden contract may have some. */
-export const importableModules = (kataModule: string, contract: string | undefined): string[] => [
+/** Only a kata with coroutines offers asyncio. */
+export const importableModules = (kataModule: string, contract: string): string[] => [
   kataModule,
-  ...(contract === undefined || /^async def /m.test(contract) ? ['asyncio'] : []),
+  ...(/^async def /m.test(contract) ? ['asyncio'] : []),
   ...standardModules,
 ];
 

@@ -1,6 +1,6 @@
 /** Gives a kata's contract to the editor's TypeScript service, and asks it about a solution. Client only. */
 import { sandboxGlobals } from '#contract/language/sandbox-globals.ts';
-import { languages, type Language } from '#contract/language/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import {
   checkPath,
   checkText,
@@ -8,7 +8,6 @@ import {
   exportedNames,
   globalsPath,
   readContractProblems,
-  standInContract,
   type Diagnostic,
 } from '../checks/contract.ts';
 import type { TypeState } from '../checks/type-state.ts';
@@ -57,8 +56,8 @@ const services: Readonly<Record<ServedId, Service>> = {
 const serviceOf = (language: Language): Service => services[editedAs(language) as ServedId];
 
 /** Monaco checks a model as soon as it exists, so the service must get the contract before that. */
-export function checkTypeScript({ slug, language, contract, sources, onState }: CheckerTask): Checker {
-  const kata = { slug, api: contract ?? standInFor(slug, sources) };
+export function checkTypeScript({ slug, language, contract, onState }: CheckerTask): Checker {
+  const kata = { slug, api: contract };
   teachContract(language, kata);
   return {
     examine(model) {
@@ -71,10 +70,6 @@ export function checkTypeScript({ slug, language, contract, sources, onState }: 
     dispose() {},
   };
 }
-
-/** Builds a stand-in for a hidden contract from the first source that imports types from it. */
-const standInFor = (slug: string, sources: CheckerTask['sources']): string =>
-  languages.map((language) => standInContract(slug, sources[language] ?? '')).find((contract) => contract !== '') ?? '';
 
 function teachContract(language: Language, { slug, api }: KataContract): void {
   const { defaults, compilerOptions } = serviceOf(language);

@@ -30,12 +30,12 @@ export function rulesOf(
 ): { lead: string; text: string }[] {
   const given =
     mode === 'from-memory'
-      ? { lead: 'From memory.', text: `You get the signatures, but no prompt or hints. ${memoryTask(kata)}`.trim() }
-      : { lead: hints ? 'Hints are on.' : 'No hints.', text: 'You get the prompt, the contract and the starter code.' };
+      ? { lead: 'From memory.', text: `You get the contract’s types, but no task or hints. ${memoryTask(kata)}`.trim() }
+      : { lead: hints ? 'Hints are on.' : 'No hints.', text: 'You get the task, the contract and a fresh file.' };
   return [
     {
       lead: 'One attempt.',
-      text: 'You can’t pause or restart it. Submit as often as you like: your best verdict counts. Your last draft is submitted when time is up.',
+      text: 'You can’t pause or restart it. Submit as often as you like: your best verdict earns the points. Your last saved version is submitted when time is up.',
     },
     {
       lead: 'One browser.',

@@ -24,7 +24,7 @@ export function AttemptDialogs(props: DialogProps) {
   const { controls, solution, passed } = workbench;
   const { draft } = solution;
   if (draft.sync.kind === 'diverged')
-    return <DivergedDialog theirs={draft.sync.theirs} draft={draft} pasteOff={solution.pasteOff} />;
+    return <DivergedDialog theirs={draft.sync.theirs} draft={draft} copied={solution.copied} />;
   if (controls.phase === null) return null;
   if (controls.attempt?.exam) return ending.asking !== null && !workbench.examIsOver && <FinishExamDialog {...props} />;
   switch (ending.asking) {

@@ -31,7 +31,7 @@ export function useWorkbench(props: WorkbenchProps, arrivals: RefObject<number>)
     kata,
     rendered,
     materials: texts,
-    pasteOff: given !== null && isFromMemory(given),
+    fromMemory: given && isFromMemory(given) ? given.id : null,
     readOnly: examIsOver,
   });
   const jobs = useJobs(props, useRunHere(kata, attempt?.mode, solution), phase === 'over');

@@ -173,17 +173,18 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
   const exam = page.attempt?.exam;
   const [dock, setDock] = useState(page.layout.dock);
   const [chosen, choose] = useState<Language | null>(null);
-  const { texts, unreachable } = useTexts(
+  const { texts, contract, unreachable } = useTexts(
     workbench.texts,
     workbench.active ? solution.language : (chosen ?? firstLanguage(page)),
   );
   const prompt = (
     <PromptPane
       shown={texts}
+      contract={contract}
       contentChanged={controls.attempt?.contentChanged ?? false}
       note={workbench.hintNotes}
       kata={kata}
-      solutions={page.teaches && controls.attempt?.mode === 'practice'}
+      solutions={page.solutionsOpen && controls.attempt?.mode === 'practice'}
       inExam={Boolean(exam)}
       onShow={() => front.showNow('prompt')}
       bodyRef={commands.promptBody}

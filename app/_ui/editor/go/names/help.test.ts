@@ -110,8 +110,8 @@ describe('completions after a dot', () => {
     expect(offered(inNode('strings.‸'))).toEqual([]);
   });
 
-  test('a value from a hidden contract gets none of the learner’s own members', () => {
-    expect(offered(inNode('saved := n.env.Load()\nsaved.‸'), libraryWith(null))).toEqual([]);
+  test('a value from an unknown package gets none of the learner’s own members', () => {
+    expect(offered(inNode('saved := n.env.Load()\nsaved.‸'), libraryWith(''))).toEqual([]);
   });
 
   test.each([
@@ -182,14 +182,6 @@ test('a call shows its signature, and which argument is next', () => {
     active: 1,
   });
   expect(signatureAt(...at(inNode('time.AfterFunc(1, func() { ‸ })')), raft)).toBeUndefined();
-});
-
-test('a hidden contract reveals nothing, but the learner’s own names and the library still complete', () => {
-  const hidden = libraryWith(null);
-  for (const body of ['raft.‸', 'n.env.‸', 'm.‸']) expect(offered(inNode(body), hidden)).toEqual([]);
-  expect(offered(inNode('n.‸'), hidden)).toEqual(expect.arrayContaining(['mu', 'inbox', 'persist']));
-  expect(offered(inNode('n.mu.‸'), hidden)).toContain('Lock');
-  expect(hoverAt(...at(inNode('_ = raft.N‸one')), hidden)).toBeUndefined();
 });
 
 test('Go’s help survives half-typed sources and recursive types', () => {

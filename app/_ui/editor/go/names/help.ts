@@ -8,10 +8,10 @@ import { standardLibrary } from './standard-library.ts';
 import { isInText, isName, statementsOf, type Token } from './token-tree.ts';
 import type { Name } from './types.ts';
 
-/** The packages that a solution may use. A hidden contract is null, and then nothing knows its names. */
-export function libraryWith(contract: string | null): Package[] {
-  const name = /^package (\w+)/m.exec(contract ?? '')?.[1];
-  const sources = { ...(name && { [`dojo/${name}`]: contract! }), ...standardLibrary };
+/** The packages that a solution may use. */
+export function libraryWith(contract: string): Package[] {
+  const name = /^package (\w+)/m.exec(contract)?.[1];
+  const sources = { ...(name && { [`dojo/${name}`]: contract }), ...standardLibrary };
   return Object.entries(sources).map(([path, source]) => readPackage(path, source));
 }
 
@@ -65,7 +65,7 @@ function afterDot(operand: readonly Token[], scope: Scope): Completion[] {
     return selectable(meaning, scope).map((name) => ({ ...name, adds }));
   }
   if (typeIn(meaning)) return selectable(meaning, scope);
-  // Enter accepts a guess, which would rewrite a right name from a hidden contract or a package that is not imported yet.
+  // Enter accepts a guess, which would rewrite a right name from a package that is not imported yet.
   const isHidden = ![...scope.packages.values()].some(({ path }) => path.startsWith('dojo/'));
   const isUndeclared = operand.length === 1 && !scope.names.has(operand[0]!.text);
   return isHidden || isUndeclared ? [] : everyMember(scope);

@@ -32,7 +32,7 @@ export function ArgumentEditor({ value, pasteGuard, readOnly, onChange, ref }: A
         each part guarantees and where that guarantee ends. Write at least {argumentLeastWords} words in Markdown.{' '}
         {inExam
           ? 'The exam’s points don’t need it. Only the standard does.'
-          : 'If you’re in a cohort, an instructor reviews it. Otherwise you assess it yourself afterwards.'}
+          : 'Afterwards it is compared with a model answer.'}
       </p>
       {preview ? (
         <div className="pane-body" tabIndex={0} role="region" aria-label="Argument preview">

@@ -11,6 +11,7 @@ import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { contentIn } from '#ui/draft/unsaved-languages.ts';
 import type { EditorDraft } from '#ui/draft/use-draft.ts';
+import type { CopiedTexts } from '#ui/exam/copied-texts.ts';
 import { compareLines } from '#ui/text/line-difference.ts';
 import { LocalTime } from '#ui/time/local-time.tsx';
 import { MergeView } from './merge-view.tsx';
@@ -18,10 +19,10 @@ import { MergeView } from './merge-view.tsx';
 interface DivergedDialogProps {
   theirs: ServerDraft;
   draft: EditorDraft;
-  pasteOff: boolean;
+  copied: CopiedTexts | null;
 }
 
-export function DivergedDialog({ theirs, draft, pasteOff }: DivergedDialogProps) {
+export function DivergedDialog({ theirs, draft, copied }: DivergedDialogProps) {
   const mine = contentIn(draft.work);
   const id = useId();
   const [comparing, setComparing] = useState(false);
@@ -41,7 +42,7 @@ export function DivergedDialog({ theirs, draft, pasteOff }: DivergedDialogProps)
       className={comparing ? 'h-[min(52rem,92dvh)] w-[min(80rem,96vw)]' : 'w-[32rem]'}
     >
       <div className={`flex flex-col p-5 ${comparing ? 'h-full' : ''}`}>
-        <h2 id={id}>This draft was changed elsewhere</h2>
+        <h2 id={id}>Your code was changed elsewhere</h2>
         <p className="mt-2 text-ink-2">
           Another tab saved revision {theirs.revision} at <LocalTime ms={theirs.savedAt} />
           {lines > 0 && `, and this tab differs by ${counted(lines, 'line')}`}. Whichever version you keep, the other
@@ -53,7 +54,7 @@ export function DivergedDialog({ theirs, draft, pasteOff }: DivergedDialogProps)
             key={theirs.revision}
             theirs={theirs.content}
             mine={mine}
-            pasteOff={pasteOff}
+            copied={copied}
             taking={taking}
             onKeep={draft.keepMerged}
             onTakeTheirs={() => void take()}

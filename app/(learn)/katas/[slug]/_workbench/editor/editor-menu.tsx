@@ -15,7 +15,7 @@ interface SettingsProps {
 interface EditorMenuProps extends SettingsProps {
   /** Null while the editor is read-only. */
   onFormat: (() => void) | null;
-  /** Items that don't fit the head of a narrow pane. */
+  /** Further commands. */
   children: ReactNode;
 }
 

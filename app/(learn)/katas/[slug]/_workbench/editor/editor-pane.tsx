@@ -1,10 +1,9 @@
 'use client';
-/** The editor, with its language choice, reset button, menu, argument and status line. */
-import { ChevronDown, Info, RotateCcw } from 'lucide-react';
-import { useState, type Ref } from 'react';
+/** The editor, with its language choice, menu, argument and status line. */
+import { ChevronDown, Info } from 'lucide-react';
+import { useState, type ReactNode, type Ref } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languageSchema, fileNameIn, languageTraits, type Language } from '#contract/language/languages.ts';
-import { buttonClass } from '#ui/controls/button.tsx';
 import { panelItem } from '#ui/controls/disclosure.tsx';
 import { CodeEditor } from '#ui/editor/code-editor.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
@@ -37,9 +36,12 @@ interface EditorPaneProps {
   tabs: EditorTabs;
   /** Whether the viewer is open over it. */
   covered: boolean;
+  /** The workbench's own command in the editor's menu. */
+  menuItem?: ReactNode;
 }
 
-export function EditorPane({ solution, kata, languages, warning, unreachable, tabs, covered }: EditorPaneProps) {
+export function EditorPane(props: EditorPaneProps) {
+  const { solution, kata, languages, warning, unreachable, tabs, covered, menuItem } = props;
   const { language, editor, ready, starter, awaited } = solution;
   const [asking, setAsking] = useState(false);
   const [wasReset, setWasReset] = useState<Language | null>(null);
@@ -55,10 +57,8 @@ export function EditorPane({ solution, kata, languages, warning, unreachable, ta
     editor?.focus();
   };
   const inCode = shown === 'code';
-  const beginning = solution.pasteOff ? 'signatures' : 'starter';
   const { settings, changeSettings, format, vimRef } = useEditorMenu(solution, inCode && !covered);
   const canUndoReset = wasReset === language && solution.source === starter;
-  const resetWords = canUndoReset ? 'Undo reset' : kata.prose === 'argument' ? 'Reset' : `Reset to ${beginning}`;
   const resetting = canUndoReset
     ? { onClick: undo, disabled: !ready }
     : { onClick: () => setAsking(true), disabled: !ready || solution.source === starter };
@@ -73,17 +73,12 @@ export function EditorPane({ solution, kata, languages, warning, unreachable, ta
           </span>
         </span>
         {inCode && (
-          <>
-            <button type="button" className={buttonClass({ look: 'ghost' }, '@max-[34rem]:hidden')} {...resetting}>
-              <RotateCcw {...smallIcon} />
-              {resetWords}
+          <EditorMenu settings={settings} onChange={changeSettings} onFormat={ready ? format : null}>
+            <button type="button" className={panelItem} {...resetting}>
+              {canUndoReset ? 'Undo start over' : 'Start over'}
             </button>
-            <EditorMenu settings={settings} onChange={changeSettings} onFormat={ready ? format : null}>
-              <button type="button" className={`${panelItem} @min-[34rem]:hidden`} {...resetting}>
-                {resetWords}
-              </button>
-            </EditorMenu>
-          </>
+            {menuItem}
+          </EditorMenu>
         )}
       </div>
       {/* Never unmounted, so Monaco keeps its position, undo history and language service. */}
@@ -120,12 +115,7 @@ export function EditorPane({ solution, kata, languages, warning, unreachable, ta
         </p>
       )}
       {asking && ready && (
-        <ResetDialog
-          file={fileNameIn(language, 'solution')}
-          beginning={beginning}
-          onReset={reset}
-          onClose={() => setAsking(false)}
-        />
+        <ResetDialog file={fileNameIn(language, 'solution')} onReset={reset} onClose={() => setAsking(false)} />
       )}
     </section>
   );

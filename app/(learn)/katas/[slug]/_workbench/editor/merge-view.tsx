@@ -8,13 +8,14 @@ import { languageTraits } from '#contract/language/languages.ts';
 import { Button } from '#ui/controls/button.tsx';
 import type { DraftContent } from '#ui/draft/draft-sync.ts';
 import { DiffEditor } from '#ui/editor/diff-editor.tsx';
+import type { CopiedTexts } from '#ui/exam/copied-texts.ts';
 import { usePasteGuard } from './use-paste-guard.ts';
 import { argumentOf } from './use-solution.ts';
 
 interface MergeViewProps {
   theirs: DraftContent;
   mine: DraftContent;
-  pasteOff: boolean;
+  copied: CopiedTexts | null;
   taking: boolean;
   onKeep(merged: DraftContent): void;
   onTakeTheirs(): void;
@@ -23,7 +24,7 @@ interface MergeViewProps {
 type Part = 'code' | 'argument';
 const partNames: Record<Part, string> = { code: 'Code', argument: 'Argument' };
 
-export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs }: MergeViewProps) {
+export function MergeView({ theirs, mine, copied, taking, onKeep, onTakeTheirs }: MergeViewProps) {
   const texts = {
     code: { left: theirs.source, right: mine.source },
     argument: { left: argumentOf(theirs.prose), right: argumentOf(mine.prose) },
@@ -31,7 +32,7 @@ export function MergeView({ theirs, mine, pasteOff, taking, onKeep, onTakeTheirs
   const parts = (['code', 'argument'] as const).filter((part) => texts[part].left !== texts[part].right);
   const [shown, setShown] = useState<Part>(parts[0] ?? 'code');
   const merged = useRef({ code: mine.source, argument: argumentOf(mine.prose) });
-  const paste = usePasteGuard(pasteOff);
+  const paste = usePasteGuard(copied);
   const keep = () => {
     const { code, argument } = merged.current;
     const prose = argument === argumentOf(mine.prose) ? mine.prose : { ...mine.prose, argument };

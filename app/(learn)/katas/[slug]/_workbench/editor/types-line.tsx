@@ -41,7 +41,7 @@ function obstacleTo({ pasteRefusal, source, draft }: Solution): string | null {
   if (pasteRefusal) return pasteRefusal;
   const bytes = byteLength(source ?? '');
   if (bytes > sourceLimitBytes)
-    return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit. A deadline submits the last draft that fitted.`;
+    return `Your code is ${(bytes / 1024).toFixed(1)} KiB, over the ${sourceLimitBytes / 1024} KiB submission limit. A deadline submits the last saved version that fitted.`;
   if (draft.recovered && draft.sync.kind !== 'diverged') return 'Restored unsaved changes from this browser.';
   return null;
 }

@@ -1,6 +1,6 @@
 'use client';
 /** Connects the code editor to the draft: typing goes into the draft, and text from elsewhere into the editor. */
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { lineLimitOf } from '#content/catalogue.ts';
 import { limitedFunctionIn } from '#content/source/line-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
@@ -8,7 +8,7 @@ import { languageTraits, languages, type Language } from '#contract/language/lan
 import type { SavedWork } from '#ui/draft/newest-known.ts';
 import type { EditorDraft } from '#ui/draft/use-draft.ts';
 import type { FormatReport } from '#ui/editor/checks/format-report.ts';
-import type { TypeState } from '#ui/editor/checks/type-state.ts';
+import { askedBy, type TypeState } from '#ui/editor/checks/type-state.ts';
 import { filesOf } from '#ui/editor/files/editor-files.ts';
 import { knowsLanguage } from '#ui/editor/load-editor.ts';
 import { guardFields } from '#ui/editor/monaco/paste-guard.ts';
@@ -16,6 +16,8 @@ import type { EditorSettings } from '#ui/editor/monaco/settings.ts';
 import type { TabState } from '#ui/editor/monaco/tab-key.ts';
 import type { EditorHandle, EditorOptions, Materials } from '#ui/editor/mount/editor-handle.ts';
 import { useLanguageScript } from '#ui/editor/use-language-script.ts';
+import { InExam } from '#ui/exam/in-exam.ts';
+import { useCopiedTexts } from '#ui/exam/use-copied-texts.ts';
 import { usePasteGuard } from './use-paste-guard.ts';
 
 export interface SolutionSettings {
@@ -24,13 +26,13 @@ export interface SolutionSettings {
   rendered: SavedWork;
   /** Only for the languages whose texts have arrived. */
   materials: Partial<Record<Language, Materials>>;
-  /** Whether the attempt is from memory. */
-  pasteOff: boolean;
+  /** The attempt's id, while it runs from memory. */
+  fromMemory: string | null;
   /** Stops all editing, while saving goes on. */
   readOnly?: boolean;
 }
 
-export function useSolution(draft: EditorDraft, { kata, rendered, materials, pasteOff, readOnly }: SolutionSettings) {
+export function useSolution(draft: EditorDraft, { kata, rendered, materials, fromMemory, readOnly }: SolutionSettings) {
   const [editor, setEditor] = useState<EditorHandle | null>(null);
   // The draft of a kata with code always has a language; only the types allow for prose.
   const first = rendered.work.language ?? kata.languages[0]!;
@@ -39,9 +41,11 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
   const [tab, setTab] = useState<TabState>('indents');
   const [types, setTypes] = useState<TypeState>(filesOf[first].script ? startingIn(first) : { kind: 'starting' });
   const [format, setFormat] = useState<FormatReport | null>(null);
-  const { guard: pasteGuard, refusal: pasteRefusal, clearRefusal } = usePasteGuard(pasteOff);
-  // In an exam, a text that was pasted into any other field could be copied from there as the learner's own.
-  useEffect(() => (pasteGuard?.isOwn ? guardFields(window, pasteGuard, { capture: false }) : undefined), [pasteGuard]);
+  const copiedInExam = useContext(InExam);
+  const copied = useCopiedTexts(copiedInExam ? null : fromMemory) ?? copiedInExam;
+  const { guard: pasteGuard, refusal: pasteRefusal, clearRefusal } = usePasteGuard(copied);
+  // A text that was pasted into any other field could be copied from there as the learner's own.
+  useEffect(() => (pasteGuard ? guardFields(window, pasteGuard, { capture: false }) : undefined), [pasteGuard]);
 
   const scriptFailed = useLanguageScript(editor && language);
   /** Undefined until both the language's texts and its script have arrived. */
@@ -119,6 +123,7 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
   };
 
   const sources = Object.values(materials).reduce((all, { starters }) => ({ ...starters, ...all }), draft.work.sources);
+  const starter = arrived?.starters[language] ?? '';
   const isOpen = editor !== null && !isLocked;
   const awaited = editor && !arrived ? { failed: scriptFailed } : null;
   return {
@@ -136,7 +141,7 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
     language,
     choose,
     reveal,
-    starter: arrived?.starters[language] ?? '',
+    starter,
     source: sources[language],
     sources,
     prose: draft.work.prose,
@@ -144,10 +149,11 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, pas
     draft,
     cursor,
     tab,
-    types: awaited ? startingIn(language) : types,
+    types: awaited ? startingIn(language) : askedBy(starter, types),
     /** The result of formatting, until the next change. */
     format: format && format.source === sources[language] ? format.outcome : null,
-    pasteOff,
+    /** The only texts that may be pasted. Null if any may. */
+    copied,
     pasteGuard,
     /** Why the last paste was refused, until the next change. */
     pasteRefusal,

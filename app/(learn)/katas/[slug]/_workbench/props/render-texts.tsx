@@ -1,4 +1,5 @@
 /** Gathers a kata's texts for the languages that a page needs, and renders them in those languages' words. */
+import type { ReactNode } from 'react';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -18,11 +19,16 @@ interface Needs {
 export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory }: Needs): TextsByLanguage {
   const shown = seen.kind === 'shown' ? seen : null;
   const starters = shown && !fromMemory ? shown.starters : seen.signatures;
-  const textsOf = (family: readonly Language[], first = family[0]!): FamilyTexts => ({
-    rendered: shown && render({ ...shown, ...textsIn(first, kata.slug, shown) }, first),
-    contract: shown?.contracts[first] ?? null,
-    starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
-  });
+  const textsOf = (family: readonly Language[], first = family[0]!): FamilyTexts => {
+    const contract = seen.contracts[first] ?? '';
+    const listing = <Markdown text={`~~~~${languageTraits[first].grammar}\n${contract}\n~~~~`} />;
+    return {
+      rendered: shown && render(textsIn(first, kata.slug, shown), listing),
+      listing,
+      contract,
+      starters: Object.fromEntries(family.map((language) => [language, starters[language]])),
+    };
+  };
   const families = Map.groupBy(kata.languages, (language) => languageTraits[language].family);
   return Object.fromEntries(
     [...families.values()].flatMap((family) => {
@@ -33,8 +39,8 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
   );
 }
 
-const render = ({ prompt, contracts, hints }: KataTexts, language: Language): RenderedTexts => ({
+const render = ({ prompt, hints }: Pick<KataTexts, 'prompt' | 'hints'>, contract: ReactNode): RenderedTexts => ({
   prompt: promptParts(prompt),
-  contract: <Markdown text={`~~~~${languageTraits[language].grammar}\n${contracts[language]}\n~~~~`} />,
+  contract,
   hints: hints.map((hint, index) => <Markdown key={index} text={hint} />),
 });

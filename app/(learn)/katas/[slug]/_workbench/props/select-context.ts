@@ -8,7 +8,7 @@ import { selectOptionalTrial, selectOptionalTried } from '#server/exam/offer.ts'
 import { selectExtraMinutes } from '#server/extra-time/queries.ts';
 import { listAttempts } from '#server/history/attempts.ts';
 import type { Actor } from '#server/session/actor.ts';
-import { needsNoPass } from '#server/solution/policy.ts';
+import { mustPass, needsNoPass } from '#server/solution/policy.ts';
 import { listStakes } from '#server/standing/stakes.ts';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
@@ -17,7 +17,7 @@ import type { WorkbenchProps } from './workbench-props.ts';
 
 interface Context extends Pick<
   WorkbenchProps,
-  'attempts' | 'onward' | 'teaches' | 'extraMinutes' | 'canAsk' | 'terms' | 'stakes' | 'trial'
+  'attempts' | 'onward' | 'teaches' | 'solutionsOpen' | 'extraMinutes' | 'canAsk' | 'terms' | 'stakes' | 'trial'
 > {
   texts: SeenTexts;
   answer: Shown;
@@ -43,8 +43,20 @@ export async function selectContext(
   // Only now, so that the points are never older than the verdict beside them.
   const [onward, stakes] = await Promise.all([selectOnward(actor, newest), listStakes(actor, kata.slug)]);
   const trial = newest?.examKind === 'trial' ? await selectOptionalTried(actor, newest.id) : null;
-  const teaches = needsNoPass(await listOwnMemberships(actor.id));
-  return { texts, answer, attempts, extraMinutes, terms, onward, stakes, trial, teaches, canAsk: await canAsk(actor) };
+  const places = await listOwnMemberships(actor.id);
+  return {
+    texts,
+    answer,
+    attempts,
+    extraMinutes,
+    terms,
+    onward,
+    stakes,
+    trial,
+    teaches: needsNoPass(places),
+    solutionsOpen: !mustPass(places),
+    canAsk: await canAsk(actor),
+  };
 }
 
 /** Nothing but the exam's own attempt. A trial shows the same, although it hides no work elsewhere. */
@@ -73,6 +85,7 @@ export async function selectExamContext(
     stakes: stakes.filter(({ cohortId }) => cohortId === cohort),
     trial: isTrial ? await selectOptionalTrial(actor, cohort, kata.slug) : null,
     teaches: false,
+    solutionsOpen: false,
     canAsk: false,
   };
 }

@@ -31,6 +31,8 @@ export interface RenderedTexts {
 export interface FamilyTexts extends Materials {
   /** Null while they are hidden. */
   rendered: RenderedTexts | null;
+  /** The contract to read, which from memory has no comments. */
+  listing: ReactNode;
 }
 
 export type TextsByLanguage = Partial<Record<Language, FamilyTexts>>;
@@ -52,6 +54,8 @@ export interface WorkbenchProps {
   onward: Onward | null;
   /** Whether the solutions are open to this person as an instructor. */
   teaches: boolean;
+  /** Whether practice may lead to the solutions before a pass. Their own page applies the whole policy. */
+  solutionsOpen: boolean;
   /** Time granted to this learner in advance, on top of the kata's limit. */
   extraMinutes: number;
   /** Whether the learner has instructors to ask for help now. */

@@ -1,6 +1,6 @@
 'use client';
-/** The prompt, the contract and the hints, which open one by one. A verdict's links lead here. */
-import { useRef, useState, type Ref } from 'react';
+/** The task, the contract and the hints, which open one by one. A verdict's links lead here. */
+import { useRef, useState, type ReactNode, type Ref } from 'react';
 import { flushSync } from 'react-dom';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
@@ -15,11 +15,12 @@ import type { RenderedTexts } from '../props/workbench-props.ts';
 interface PromptPaneProps {
   /** Null while they are hidden, in which case the server doesn't send them. */
   shown: RenderedTexts | null;
+  contract: ReactNode;
   contentChanged: boolean;
   /** Records opened hints. Null if no attempt is open. */
   note: HintNotes | null;
   kata: Kata;
-  /** Whether to link to the solutions. */
+  /** Whether the hints end with a link to the solutions. */
   solutions: boolean;
   inExam: boolean;
   /** Brings this pane to the front of a small window before it returns. */
@@ -28,57 +29,42 @@ interface PromptPaneProps {
 }
 
 export function PromptPane(props: PromptPaneProps) {
-  const { shown, contentChanged, note, kata, solutions, inExam, onShow, bodyRef } = props;
+  const { shown, contract, contentChanged, note, kata, solutions, inExam, onShow, bodyRef } = props;
   const [selected, select] = useState<'prompt' | 'contract' | 'hints'>('prompt');
   const hints = useRef<HintsHandle>(null);
   usePlaces(hints, (place) => {
     flushSync(() => select(place.kind === 'rule' ? 'prompt' : 'hints'));
     onShow();
   });
-  const foot = (
-    <p className="pane-foot">
-      <span className="grow truncate">{kata.source}</span>
-      {/* These open in a new tab, so the attempt stays in view. Hidden from memory and in an exam. */}
-      {solutions && (
-        <Link href={`/katas/${kata.slug}/passed`} target="_blank">
-          Solutions
-        </Link>
-      )}
-      {shown !== null && !inExam && (
-        <Link href="/concepts" target="_blank">
-          Concepts
-        </Link>
-      )}
-    </p>
-  );
-  if (shown === null)
-    return (
-      <section className="pane h-full" aria-label="Task">
-        <div className="pane-head">
-          <h2>Task</h2>
-        </div>
-        <div className="pane-body" ref={bodyRef} tabIndex={0} role="region" aria-label="About from-memory attempts">
-          <HiddenPrompt kata={kata} inExam={inExam} />
-        </div>
-        {foot}
-      </section>
+  const prompt =
+    shown === null ? (
+      <HiddenPrompt kata={kata} inExam={inExam} />
+    ) : (
+      <>
+        {contentChanged && (
+          <p className="note note-ochre mb-4">
+            The task has changed since you started. Your attempt continues, but submissions are judged by the current
+            rules.
+          </p>
+        )}
+        <PromptView parts={shown.prompt} />
+      </>
     );
-  const prompt = (
-    <>
-      {contentChanged && (
-        <p className="note note-ochre mb-4">
-          The task has changed since you started. Your attempt continues, but submissions are judged by the current
-          rules.
-        </p>
-      )}
-      <PromptView parts={shown.prompt} />
-    </>
-  );
+  const offered = shown?.hints ?? [];
   const hintsTab = {
     name: 'hints',
     label: 'Hints',
-    count: shown.hints.length,
-    panel: <Hints ref={hints} hints={shown.hints} note={note} />,
+    count: offered.length,
+    panel: (
+      <>
+        <Hints ref={hints} hints={offered} note={note} />
+        {solutions && (
+          <p className="mt-4 border-t border-line pt-4 text-13 text-ink-2">
+            Still stuck? <Link href={`/katas/${kata.slug}/passed#solutions`}>See the solutions</Link>
+          </p>
+        )}
+      </>
+    ),
   } as const;
   return (
     <section className="pane h-full" aria-label="Task">
@@ -89,10 +75,14 @@ export function PromptPane(props: PromptPaneProps) {
         bodyRef={bodyRef}
         tabs={[
           { name: 'prompt', label: 'Task', panel: prompt, kept: true },
-          { name: 'contract', label: 'Contract', panel: <div className="contract">{shown.contract}</div>, kept: true },
-          ...(shown.hints.length > 0 ? [hintsTab] : []),
+          { name: 'contract', label: 'Contract', panel: <div className="contract">{contract}</div>, kept: true },
+          ...(offered.length > 0 || solutions ? [hintsTab] : []),
         ]}
-        foot={foot}
+        foot={
+          <p className="pane-foot">
+            <span className="truncate">{kata.source}</span>
+          </p>
+        }
       />
     </section>
   );

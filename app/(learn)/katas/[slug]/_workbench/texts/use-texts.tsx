@@ -23,8 +23,9 @@ export function useKeptTexts(carried: TextsByLanguage): TextsByLanguage {
 const askAgainMs = 10_000;
 
 /**
- * What a learner reads in one language; null while it is hidden. If the page lacks that language, a refresh fetches it,
- * and `unreachable` says whether that waits for the server. Until then, the learner reads the prompt that the page has.
+ * What a learner reads in one language. From memory, `texts` is null and only `contract` remains. If the page lacks
+ * that language, a refresh fetches it, and `unreachable` says whether that waits for the server. Until then, the learner
+ * reads the task that the page has.
  */
 export function useTexts(all: TextsByLanguage, language: Language) {
   const { refresh, unreachable } = useRefresh();
@@ -40,8 +41,8 @@ export function useTexts(all: TextsByLanguage, language: Language) {
     const asking = setInterval(ask, askAgainMs);
     return () => clearInterval(asking);
   }, [lacking, language, refresh]);
-  if (texts) return { texts: texts.rendered, unreachable: false };
+  if (texts) return { texts: texts.rendered, contract: texts.listing, unreachable: false };
   const standIn = someRendered(all);
   const contract = <AwaitedLanguage language={language} failed={unreachable} />;
-  return { texts: standIn && { ...standIn, contract }, unreachable };
+  return { texts: standIn && { ...standIn, contract }, contract, unreachable };
 }

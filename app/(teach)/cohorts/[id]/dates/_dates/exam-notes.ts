@@ -14,7 +14,8 @@ export function examNotes({ slug, partial, fromMemory }: ListedKata, { edits: { 
   const notes = [
     'Each learner has one attempt in the window, and only its verdicts earn the points. Until the window opens, they can practise this kata.',
   ];
-  if (examFromMemory) notes.push('From memory, learners see only the signatures: no prompt and no hints.');
+  if (examFromMemory)
+    notes.push('From memory, learners see only the contract’s types: no comments, no task and no hints.');
   if (partial === null || values[`partial:${slug}`] !== 'on') return notes;
   if (examFromMemory && fromMemory) return [...notes, 'With one stage, its points are all or nothing.'];
   return [...notes, ...partialNotes({ ...partial, rest: null, unstaged: 0 }, readPoints(values[`points:${slug}`]!))];

@@ -1,8 +1,18 @@
-/** Hears every text that this page puts on the clipboard. Client only. */
+'use client';
+/** Hears every text that this page puts on the clipboard, in an exam or an attempt from memory. */
+import { useEffect, useMemo } from 'react';
 import { copiedEvent } from '../browser/copy-text.ts';
+import { copiedTexts, type CopiedTexts } from './copied-texts.ts';
+
+/** Null without an attempt's id. */
+export function useCopiedTexts(attempt: string | null): CopiedTexts | null {
+  const copied = useMemo(() => (attempt ? copiedTexts(attempt, () => localStorage) : null), [attempt]);
+  useEffect(() => (copied ? watchCopying(copied.add) : undefined), [copied]);
+  return copied;
+}
 
 /** Calls `onCopied` until the returned function is called. */
-export function watchCopying(onCopied: (text: string) => void): () => void {
+function watchCopying(onCopied: (text: string) => void): () => void {
   const watching = new AbortController();
   const { signal } = watching;
   // The window hears an event last, when Monaco has written its whole line or its several selections.
