@@ -4,6 +4,7 @@ import { firstTermsOf, mergePlans, type KataTerms, type Plan } from './plan.ts';
 
 const usual = firstTermsOf({ required: true });
 const plan = (clocks: Partial<KataTerms>, raft: Partial<KataTerms> = {}, zone = 'UTC'): Plan => ({
+  closedUntilPass: true,
   zone,
   languages,
   katas: { clocks: { ...usual, ...clocks }, raft: { ...usual, ...raft } },

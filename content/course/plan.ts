@@ -35,6 +35,8 @@ export interface Plan {
   zone: string;
   /** Those that earn points. */
   languages: readonly Language[];
+  /** Whether learners need a pass for a kata's solutions and levels. */
+  closedUntilPass: boolean;
   /** By slug, for every kata that can be started. */
   katas: Readonly<Record<string, KataTerms>>;
 }
@@ -43,6 +45,7 @@ export interface Plan {
 export interface PartialPlan {
   zone: string;
   languages?: Plan['languages'];
+  closedUntilPass?: boolean;
   katas: Readonly<Record<string, Partial<KataTerms>>>;
 }
 
@@ -62,6 +65,7 @@ export const usualTimes: Record<keyof KataDates, string> = { opens: '09:00', due
 export const completed = (partial: PartialPlan, base: Plan): Plan => ({
   zone: partial.zone,
   languages: partial.languages ?? base.languages,
+  closedUntilPass: partial.closedUntilPass ?? base.closedUntilPass,
   katas: Object.fromEntries(
     Object.entries(base.katas).map(([kata, terms]) => [kata, { ...terms, ...partial.katas[kata] }]),
   ),
@@ -94,9 +98,8 @@ export function mergePlans(seen: Plan, mine: Plan, current: Plan): Merged {
     const terms = termNames.map((term) => [term, merge({ kata, term }, (plan) => plan.katas[kata]![term])]);
     return [kata, Object.fromEntries(terms) as KataTerms] as const;
   });
-  const earning = languages.filter((language) => {
-    const earns = (plan: Plan) => plan.languages.includes(language);
-    return earns(mine) === earns(seen) ? earns(current) : earns(mine);
-  });
-  return { plan: { zone, languages: earning, katas: Object.fromEntries(katas) }, conflicts };
+  const mergeTick = (read: (plan: Plan) => boolean): boolean => read(read(mine) === read(seen) ? current : mine);
+  const earning = languages.filter((language) => mergeTick((plan) => plan.languages.includes(language)));
+  const closedUntilPass = mergeTick((plan) => plan.closedUntilPass);
+  return { plan: { zone, languages: earning, closedUntilPass, katas: Object.fromEntries(katas) }, conflicts };
 }

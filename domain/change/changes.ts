@@ -78,6 +78,8 @@ export const changeDetails = {
   'points-set': z.object({ kata: z.string(), from: z.int(), to: z.int() }),
   /** Empty for every language. */
   'languages-set': z.object({ languages: z.array(z.string()) }),
+  'solutions-set': z.object({ closedUntilPass: z.boolean() }),
+  'personal-incidents-set': z.object({ allowed: z.boolean() }),
   /** `incidents` is empty for all. `titles` names the cohort's own by slug: only its managers read these rows. */
   'incidents-chosen': z.object({ incidents: z.array(z.string()), titles: z.record(z.string(), z.string()) }),
   'incident-added': z.object({ title: z.string() }),

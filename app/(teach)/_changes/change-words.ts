@@ -103,6 +103,12 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Changed ${kataTitle(detail.kata)} from ${counted(detail.from, 'point')} to ${counted(detail.to, 'point')}`;
     case 'languages-set':
       return `Set the languages that earn points: ${detail.languages.map(languageName).join(', ') || 'all'}`;
+    case 'solutions-set':
+      return detail.closedUntilPass
+        ? 'Closed solutions and levels until a pass'
+        : 'Opened solutions and levels before a pass';
+    case 'personal-incidents-set':
+      return `${detail.allowed ? 'Allowed' : 'Stopped'} points for outages of learners’ own choice`;
     case 'incidents-chosen':
       return `Chose the incidents: ${detail.incidents.map((slug) => incidentName(slug, detail.titles)).join('; ') || 'all'}`;
     case 'incident-added':

@@ -36,6 +36,7 @@ const termsSchema = z.object({
 const seenSchema = z.object({
   zone: z.string(),
   languages: z.array(languageSchema).optional(),
+  closedUntilPass: z.boolean().optional(),
   katas: z.record(z.string(), termsSchema),
 });
 
@@ -53,8 +54,8 @@ type Refuse = (field: string, message: string) => void;
 /**
  * Fields `cohort`, `seen` (JSON), `zone` as it was typed, and for each kata `opens-day:SLUG`, `opens-time:SLUG`,
  * `due-day:SLUG`, `due-time:SLUG`. Older forms lack `points:SLUG` and the ticks `set:SLUG`, `partial:SLUG`,
- * `locked:SLUG`, `exam:SLUG` and `language:ID`, so a tick is sent as `on` or `off`, and a missing one changes nothing.
- * exam-fields.ts has an exam's other fields. A save that moves points also needs `confirmation`.
+ * `locked:SLUG`, `exam:SLUG`, `language:ID` and `closedUntilPass`, so a tick is sent as `on` or `off`, and a missing one
+ * changes nothing. exam-fields.ts has an exam's other fields. A save that moves points also needs `confirmation`.
  */
 export const planFormSchema = z.record(z.string(), z.string()).transform((fields, context): PlanChange => {
   const refuse: Refuse = (field, message) => context.addIssue({ code: 'custom', path: [field], message });
@@ -70,7 +71,12 @@ export const planFormSchema = z.record(z.string(), z.string()).transform((fields
     const implied = impliedByDates(kata, dates, seen.data?.katas[kata.slug]);
     return [kata.slug, { ...dates, ...implied, ...readTerms(fields, kata) }] as const;
   });
-  const mine = { zone: named.data!, ...readLanguages(fields), katas: Object.fromEntries(katas) };
+  const mine = {
+    zone: named.data!,
+    ...readLanguages(fields),
+    ...readClosing(fields),
+    katas: Object.fromEntries(katas),
+  };
   return { cohort: cohort.data!, seen: seen.data!, mine, confirmation: confirmation.data };
 });
 
@@ -109,6 +115,10 @@ const readLanguages = (fields: Fields): Pick<PartialPlan, 'languages'> =>
   languages.some((one) => `language:${one}` in fields)
     ? { languages: languages.filter((one) => fields[`language:${one}`] === 'on') }
     : {};
+
+/** Only a plain `off` opens the solutions. */
+const readClosing = ({ closedUntilPass: tick }: Fields): Pick<PartialPlan, 'closedUntilPass'> =>
+  tick === undefined ? {} : { closedUntilPass: tick !== 'off' };
 
 function readJson(text = ''): unknown {
   try {

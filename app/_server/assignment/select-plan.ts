@@ -28,7 +28,7 @@ export interface StoredPlan {
 export async function readPlan(reading: Prisma.TransactionClient, actor: Actor, cohortId: string): Promise<StoredPlan> {
   const stored = await reading.cohort.findUniqueOrThrow({
     where: { id: cohortId },
-    select: { timeZone: true, languages: true, incidents: true, datesOnly: true, assignments: true },
+    include: { assignments: true },
   });
   const termsOf = (kata: Kata): KataTerms => {
     const row = stored.assignments.find((one) => one.kata === kata.slug) ?? firstTermsOf(kata);
@@ -41,7 +41,8 @@ export async function readPlan(reading: Prisma.TransactionClient, actor: Actor, 
   const kept = chosen ?? (await listPassedIn(reading, cohortId, absent));
   const listed = languages.filter((one) => !absent.includes(one) || kept.includes(one));
   const katas = Object.fromEntries(plannedKatas.map((kata) => [kata.slug, termsOf(kata)]));
-  return { plan: { zone: storedZone(stored.timeZone), languages: chosen ?? listed, katas }, listed };
+  const { timeZone, closedUntilPass } = stored;
+  return { plan: { zone: storedZone(timeZone), languages: chosen ?? listed, closedUntilPass, katas }, listed };
 }
 
 /** Those of the languages in which a member of the cohort has a pass. */

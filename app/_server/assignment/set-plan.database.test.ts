@@ -180,3 +180,26 @@ describe('the form', () => {
     expect(await saved()).toEqual(before);
   });
 });
+
+it('only an unticked box opens the solutions, never an older or stale form, and the log shows it', async () => {
+  const { instructor, id, saved } = await someCohort();
+  const closed = await saved();
+  const opened = { ...closed, closedUntilPass: false };
+  const { closedUntilPass: _tick, ...olderFields } = fieldsOf(closed);
+  const { closedUntilPass: _rule, ...olderPlan } = closed;
+  const isClosedAfter = async (seen: object, fields: object) => {
+    const change = planFormSchema.parse({ ...fields, cohort: id, seen: JSON.stringify(seen) });
+    expect(await setPlan(instructor, change)).toMatchObject({ kind: 'done' });
+    return (await saved()).closedUntilPass;
+  };
+  expect(await isClosedAfter(olderPlan, olderFields)).toBe(true);
+  expect(await isClosedAfter(closed, { ...olderFields, closedUntilPass: '' })).toBe(true);
+  expect(await isClosedAfter(closed, fieldsOf(opened))).toBe(false);
+  expect(await isClosedAfter(olderPlan, olderFields)).toBe(false);
+  expect(await isClosedAfter(opened, fieldsOf(closed))).toBe(true);
+  expect(await isClosedAfter(opened, fieldsOf(opened))).toBe(true);
+  expect(await changesOf(id)).toEqual([
+    { kind: 'solutions-set', detail: { closedUntilPass: false }, byId: instructor.id },
+    { kind: 'solutions-set', detail: { closedUntilPass: true }, byId: instructor.id },
+  ]);
+});

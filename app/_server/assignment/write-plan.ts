@@ -26,6 +26,11 @@ export async function writePlan(
     await transaction.cohort.update({ where: { id }, data: { languages: stored } });
     changes.push({ kind: 'languages-set', detail: { languages: stored } });
   }
+  if (plan.closedUntilPass !== current.closedUntilPass) {
+    const { closedUntilPass } = plan;
+    await transaction.cohort.update({ where: { id }, data: { closedUntilPass } });
+    changes.push({ kind: 'solutions-set', detail: { closedUntilPass } });
+  }
   for (const planned of plannedKatas) {
     const kata = planned.slug;
     const terms = plan.katas[kata]!;

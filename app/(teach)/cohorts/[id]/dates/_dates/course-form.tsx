@@ -14,6 +14,7 @@ import { fieldsOf, planOf } from './fields.ts';
 import { KataTerms } from './kata-terms.tsx';
 import { LanguagesField, type ListedLanguage } from './languages-field.tsx';
 import type { ListedKata } from './listed-kata.ts';
+import { SolutionsField } from './solutions-field.tsx';
 import { useEdits } from './use-edits.ts';
 import { useSaving } from './use-saving.ts';
 import { ZoneField } from './zone-field.tsx';
@@ -58,6 +59,7 @@ export function CourseForm({ cohort, archived, katas, saved, languages, incident
               edits={edits}
               fault={faults.find((one) => one.field === 'languages')}
             />
+            <SolutionsField edits={edits} />
           </div>
           <div className="course-head" aria-hidden="true">
             <span className="course-kata">Katas to set</span>

@@ -16,7 +16,7 @@ export const dateFieldsOf = (kata: string, role: keyof KataDates, wall: string |
   [`${role}-time:${kata}`]: wall ? timeOf(wall) : usualTimes[role],
 });
 
-export function fieldsOf({ zone, katas, languages: earning }: Plan): Fields {
+export function fieldsOf({ zone, katas, languages: earning, closedUntilPass }: Plan): Fields {
   const terms = Object.entries(katas).flatMap(([kata, own]): [string, string][] => [
     [`set:${kata}`, tickOf(own.isSet)],
     [`points:${kata}`, String(own.points)],
@@ -26,7 +26,11 @@ export function fieldsOf({ zone, katas, languages: earning }: Plan): Fields {
     ...Object.entries(examFieldsOf(kata, own)),
   ]);
   const ticks = languages.map((one) => [`language:${one}`, tickOf(earning.includes(one))] as const);
-  return { zone: zoneWords(zone), ...Object.fromEntries([...terms, ...ticks]) };
+  return {
+    zone: zoneWords(zone),
+    closedUntilPass: tickOf(closedUntilPass),
+    ...Object.fromEntries([...terms, ...ticks]),
+  };
 }
 
 /** The plan as it is typed. Invalid points and minutes are NaN. */
@@ -42,6 +46,7 @@ export function planOf(fields: Fields, katas: readonly { slug: string }[]): Omit
   });
   return {
     languages: languages.filter((one) => fields[`language:${one}`] === 'on'),
+    closedUntilPass: fields['closedUntilPass'] === 'on',
     katas: Object.fromEntries(katas.map(({ slug }) => [slug, termsOf(slug)])),
   };
 }
