@@ -16,13 +16,11 @@ interface TabsProps<Name extends string> {
   tabs: readonly Tab<NoInfer<Name>>[];
   selected: Name;
   onSelect(name: NoInfer<Name>): void;
-  /** At the right end of the head. */
-  tool?: ReactNode;
   foot?: ReactNode;
   bodyRef?: Ref<HTMLDivElement>;
 }
 
-export function Tabs<Name extends string>({ label, tabs, selected, onSelect, tool, foot, bodyRef }: TabsProps<Name>) {
+export function Tabs<Name extends string>({ label, tabs, selected, onSelect, foot, bodyRef }: TabsProps<Name>) {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
   const step = (event: KeyboardEvent) => {
@@ -54,7 +52,6 @@ export function Tabs<Name extends string>({ label, tabs, selected, onSelect, too
             </button>
           ))}
         </div>
-        {tool}
       </div>
       <div
         ref={bodyRef}

@@ -113,7 +113,7 @@ it('a verdict folds its seed, hashes, counts and coverage under Details', () => 
     traceHash: 'feedfacefeedface',
     coverage: { Crashes: 3 },
   };
-  const folded = /Executions.*4711.*0123456789ab.*feedfacefeedface.*What these schedules covered.*Crashes/;
+  const folded = /Executions.*4711.*0123456789ab.*feedfacefeedface.*What these executions covered.*Crashes/;
   expect(renderToStaticMarkup(viewOf(verdict)).split('>Details<')[1]).toMatch(folded);
   expect(textOf(viewOf(verdict))).not.toMatch(/Schedules|4711|0123456|feedface|Crashes/);
 });

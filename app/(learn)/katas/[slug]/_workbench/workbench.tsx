@@ -29,6 +29,7 @@ import { ExamPass } from './exam/exam-pass.tsx';
 import { ResultLine } from './jobs/result-line.tsx';
 import { RunPanel } from './jobs/run-panel.tsx';
 import { VerdictPane } from './jobs/verdict-pane.tsx';
+import { DockItem } from './layout/dock-item.tsx';
 import { Panes, useSidePane, type PaneName } from './layout/panes.tsx';
 import type { WorkbenchProps } from './props/workbench-props.ts';
 import { StartPage } from './start-page.tsx';
@@ -198,6 +199,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
         {...languageChoice(page, solution.language)}
         unreachable={unreachable}
         tabs={commands.editorTabs}
+        menuItem={<DockItem dock={dock} onDock={setDock} />}
         covered={commands.viewed !== null}
       />
       <PrintedText title="Your code" text={solution.source ?? ''} />
@@ -240,8 +242,6 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
       schedules={kata.schedules}
       linksOf={commands.linksOf}
       onSubmitAgain={commands.submit}
-      dock={dock}
-      onDock={setDock}
       bodyRef={commands.verdictBody}
     />
   );

@@ -1,16 +1,12 @@
 'use client';
 /** The judge's results: the verdict, the last run and all earlier submissions. */
-import { PanelBottom, PanelRight } from 'lucide-react';
 import type { ReactNode, Ref } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import type { SubmissionRow } from '#server/submission/queries.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { Tabs } from '#ui/controls/tabs.tsx';
 import type { Job } from '#ui/job/job.ts';
-import { icon } from '#ui/signs/icon.ts';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
 import { VerdictView } from '#ui/verdict/verdict-view.tsx';
-import type { Dock } from '../layout/pane-layout.ts';
 import { JobView, type LinksOf } from './job-view.tsx';
 import { SubmissionsList } from './submissions-list.tsx';
 
@@ -32,8 +28,6 @@ interface VerdictPaneProps {
   schedules: number;
   linksOf: LinksOf;
   onSubmitAgain(): void;
-  dock: Dock;
-  onDock(dock: Dock): void;
   bodyRef: Ref<HTMLDivElement>;
 }
 
@@ -93,26 +87,7 @@ export function VerdictPane(props: VerdictPaneProps) {
           { name: 'run', label: 'Run', panel: run },
           { name: 'submissions', label: 'Submissions', count: submissions.length, panel: list },
         ]}
-        tool={<DockButton dock={rest.dock} onDock={rest.onDock} />}
       />
     </section>
-  );
-}
-
-function DockButton({ dock, onDock }: { dock: Dock; onDock(dock: Dock): void }) {
-  const other = dock === 'right' ? 'below' : 'right';
-  const Glyph = dock === 'right' ? PanelBottom : PanelRight;
-  const label = other === 'below' ? 'Dock below the editor' : 'Dock beside the editor';
-  return (
-    <Button
-      look="ghost"
-      size="square"
-      className="max-wide:hidden"
-      aria-label={label}
-      title={label}
-      onClick={() => onDock(other)}
-    >
-      <Glyph {...icon} />
-    </Button>
   );
 }
