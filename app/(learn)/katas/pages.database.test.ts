@@ -53,7 +53,7 @@ it('the start page reports the last attempt, and suggests the clock after a pass
   expect(page.text).toMatch(/Your third attempt .*Your best time is 12:00\./);
   expect(page.checked()).toContain('timed');
   expect(page.targetsOf('See other solutions')).toEqual(['/katas/logical-clocks/passed#solutions']);
-  expect(page.targetsOf('Write the explanation')).toEqual(['/explanations/logical-clocks']);
+  expect(page.targetsOf('Write your sentence')).toEqual(['/explanations/logical-clocks']);
   expect(page.text).not.toContain('Continue in overtime');
 });
 

@@ -40,7 +40,7 @@ it('a beginner starts in practice, and hears before and during it that it earns 
   const start = await read();
   expect(start.text).toMatch(/20 points, due [^.]*09:00[^.]*\. Only a timed pass earns them\./);
   expect(start.checked()).toContain('practice');
-  expect(start.text).toMatch(/begin here.*earns no points.*Start practice \(no points\)/);
+  expect(start.text).toMatch(/begin here.*but no points.*Start practice \(no points\)/);
   expect(start.text).not.toMatch(/Fluent|past the due time/);
   await someAttempt(database(), learner.id, { kata: redis });
   expect((await read()).text).toContain('Only a timed pass earns them. Practice earns no points.');
