@@ -27,7 +27,7 @@ test('the deadline submits although the learner has left, and they continue in o
   expect([submission?.by, Buffer.from(submission!.source).toString()]).toEqual(['deadline', correct]);
 
   await signedIn.goto('/katas/logical-clocks');
-  await expect(workbench.start).toContainText('Time ran out, and your last draft was submitted');
+  await expect(workbench.start).toContainText('Time ran out, and your code was submitted');
   await workbench.expectVerdict('passed');
   await workbench.start.getByRole('button', { name: 'Continue in overtime' }).click();
   await workbench.untilReady();

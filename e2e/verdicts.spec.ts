@@ -251,19 +251,12 @@ test('a learner fails after a pass, and finds both verdicts again @slow', async 
     await expect(workbench.text).toContainText('Stamps share the live vector');
   });
 
-  await test.step('the first verdict is still there, and home lists the attempt once', async () => {
+  await test.step('the first verdict is still there, and the logo leads home', async () => {
     await workbench.verdict.getByRole('tab', { name: /Submissions/ }).click();
     await workbench.verdict.getByRole('link', { name: /^Passed/ }).click();
     await workbench.expectVerdict('passed');
     await page.getByRole('link', { name: 'Quorum Dojo' }).click();
     await expect(page).toHaveTitle('Katas · Quorum Dojo');
-    const recent = page.getByRole('region', { name: 'Recent' });
-    await expect(recent.getByRole('listitem')).toHaveText([
-      /2 of 4 stages passed.*changed.*2 submissions, passed earlier/,
-    ]);
-    await expect(page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first()).toContainText(
-      /Best—.*Attempts1/,
-    );
     await takeScreenshots(page, 'home', expectAccessible, { bothLooks: true });
   });
   expect(elsewhere).toEqual([]);

@@ -115,7 +115,7 @@ it('a verdict folds its seed, hashes, counts and coverage under Details', () => 
   };
   const folded = /Executions.*4711.*0123456789ab.*feedfacefeedface.*What these executions covered.*Crashes/;
   expect(renderToStaticMarkup(viewOf(verdict)).split('>Details<')[1]).toMatch(folded);
-  expect(textOf(viewOf(verdict))).not.toMatch(/Schedules|4711|0123456|feedface|Crashes/);
+  expect(textOf(viewOf(verdict))).not.toMatch(/Executions|4711|0123456|feedface|Crashes/);
 });
 
 it('a verdict offers only the hint of the cause', () => {
