@@ -1,5 +1,6 @@
 // @slow
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
@@ -62,7 +63,7 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
     const learner = await browser.newPage();
     await learner.goto(`${installation.url}/katas/outage-postmortem`);
     const set = learner.getByRole('region', { name: /^Set for/ });
-    await expect(set.getByRole('rowheader')).toHaveCount(2);
+    await expect(set.getByRole('listitem')).toHaveCount(2);
     await takeScreenshots(learner, 'own-incident-list');
     await set.getByRole('link', { name: title }).click();
     await expect(learner.getByRole('link', { name: 'Read on wiki.example.test' })).toHaveAttribute('rel', /noreferrer/);
@@ -81,4 +82,59 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
   await expect(page).toHaveTitle(new RegExp(title));
   await expect(page.getByText('The design expected crashes, and got a slow node.')).toBeVisible();
   await takeScreenshots(page, 'own-incident-review');
+});
+
+test('a learner analyses an outage of their own choice, and their instructor reads its link and allows points', async ({
+  signedIn: page,
+  account,
+  other,
+  database,
+  installation,
+  anotherBrowser,
+}) => {
+  const cohort = await makeCohort(database, other, account);
+  const link = page.getByLabel('Link to the report');
+
+  await test.step('the learner adds it, and a refusal keeps what they typed', async () => {
+    await page.goto('/katas/outage-postmortem');
+    await page.getByText('An outage of your own choice', { exact: true }).click();
+    await expect(page.getByText(/earns no points in/)).toBeVisible();
+    await page.getByLabel('Title', { exact: true }).fill(title);
+    await link.fill(workedReport.url);
+    await page.getByRole('button', { name: 'Add outage' }).click();
+    await expect(link).toHaveAccessibleDescription(/worked example/);
+    await expect(link).toBeFocused();
+    await takeScreenshots(page, 'personal-incident-form', expectAccessible);
+    await link.fill('https://wkii.example.test/42');
+    await link.press('Enter');
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
+    await expect(page.getByText(/earns no points in/)).toBeVisible();
+  });
+
+  await test.step('the learner corrects the link', async () => {
+    await page.getByText('Edit the title or link').click();
+    await link.fill('https://wiki.example.test/42');
+    await link.press('Enter');
+    await expect(page.getByRole('link', { name: 'Read on wiki.example.test' })).toHaveAttribute('rel', /noreferrer/);
+    await takeScreenshots(page, 'personal-incident-start', expectAccessible);
+  });
+
+  await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
+  await expect(answersOf(page).first()).toBeEditable();
+  await writeAnalysis(page, goodGithubAnalysis);
+  const writing = await submitAnalysis(page);
+
+  const browser = await anotherBrowser();
+  await signIn(browser, installation, other);
+  const instructor = await browser.newPage();
+  await instructor.goto(`${installation.url}/reviews/${writing}`);
+  await expect(instructor).toHaveTitle(new RegExp(title));
+  await expect(instructor.getByRole('link', { name: 'Read it on wiki.example.test' })).toBeVisible();
+  await takeScreenshots(instructor, 'personal-incident-review');
+  await instructor.goto(`${installation.url}/cohorts/${cohort}/incidents`);
+  const tick = instructor.getByRole('checkbox', { name: /own choice earns points/ });
+  await tick.check();
+  await instructor.getByRole('button', { name: 'Save choice' }).click();
+  await expect(instructor.getByRole('main').getByRole('status')).toContainText('Saved.');
+  await expect(tick).toBeChecked();
 });

@@ -3,7 +3,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { ownIdOf, ownSlug, personalIdOf, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { now } from '#domain/clock.ts';
 import { start } from '../attempt/start.ts';
 import { listAtWork } from '../board/at-work.ts';
@@ -22,7 +22,7 @@ import { selectAttemptSubject } from '../history/names.ts';
 import { selectOptionalTimeline } from '../history/timeline.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import { exportOwnData } from '../own-data/download.ts';
-import { isStored, verbatimOf } from '../publication/queries.ts';
+import { isStored, quotedIn, verbatimOf } from '../publication/queries.ts';
 import { makeRecord } from '../record/make-record.ts';
 import { selectSharedRecord } from '../record/queries.ts';
 import { listWaiting, tallyWaiting } from '../review/waiting.ts';
@@ -37,9 +37,11 @@ import { receiveRevision } from '../writing/submit.ts';
 import { listOffers, selectOptionalShown } from './for-learner.ts';
 import { selectOptionalCohortIncidents } from './select-choice.ts';
 import { selectOptionalEdited } from './select-own.ts';
+import { selectOptionalPersonalLink } from './select-personal.ts';
 import {
   added,
   analysisOf,
+  chosen,
   drafted,
   fields,
   received,
@@ -53,11 +55,12 @@ import { selectIncidentTitles } from './titles.ts';
 
 withServerDatabase();
 
-/** A learner in two cohorts. They have revised an analysis of one's incident, and now practise on a published one. */
-async function setUp() {
+/** A learner in two cohorts. They have revised an analysis of an added incident, and now practise on a published one. */
+async function setUp(kind: 'own' | 'personal' = 'own') {
   const learner = await someActor();
   const [owning, other] = [await someCohort(learner), await someCohort(learner)];
-  const { id, slug } = await added(owning);
+  const slug = kind === 'own' ? (await added(owning)).slug : await chosen(learner);
+  const id = ownIdOf(slug) ?? personalIdOf(slug)!;
   const attempt = await drafted(learner, slug);
   const first = await received(learner, attempt);
   await reviewed(owning.instructor, first, 'returned');
@@ -89,6 +92,8 @@ async function everythingFor(actor: Actor, cohort: string, scene: Scene): Promis
   const place = await selectOptionalPlace(actor, cohort, learner.id);
   return {
     ...(await aboutIncident(actor, scene.id)),
+    personalPage: await selectOptionalShown(actor, personalSlug(scene.id)),
+    link: await selectOptionalPersonalLink(actor, scene.slug),
     offers: await listOffers(actor),
     choices: await selectOptionalCohortIncidents(actor, cohort),
     log: await selectOptionalCohortChanges(actor, cohort),
@@ -183,4 +188,48 @@ it('a record of completion counts the analysis, and holds only the incident’s 
   expect(shared).toMatchObject({ kind: 'valid', record: { holds: true } });
   expect(JSON.stringify(shared)).toContain(slug);
   expect(marked({ stored, shared })).toEqual([]);
+});
+
+it('all of a learner’s reviewers get a personal incident’s title and link, even without a quotation', async () => {
+  const scene = await setUp('personal');
+  const { instructor, cohort } = scene.other;
+  const seen = marked(await everythingFor(instructor, cohort, scene));
+  expect(seen.join(' ')).toBe('titles link sheet writings writing earlier timeline draft newestDraft firstDraft');
+  const text = { kind: 'analysis', analysis: { ...analysisOf(scene.slug), quotation: '' } } as const;
+  expect(await quotedIn(instructor, { text, incident: scene.slug })).toMatchObject({ report: fields.url });
+});
+
+it('neither an operator nor a classmate reads or starts a personal incident', async () => {
+  // An operator knows the cohorts' incidents of earlier tests, which have the same marker.
+  await database().ownIncident.deleteMany();
+  const scene = await setUp('personal');
+  const classmate = await someActor();
+  const operator = await someActor(true);
+  const { cohort } = await someCohort(scene.learner, classmate);
+  for (const actor of [classmate, operator]) {
+    expect(marked(await everythingFor(actor, cohort, scene))).toEqual([]);
+    expect(await start(actor, { kata, mode: 'timed', incident: scene.slug })).toMatchObject({ kind: 'refused' });
+  }
+  expect(await isWithheld(operator, { writing: scene.writing })).toBe(true);
+});
+
+it('a cohort knows only the personal incidents that a member worked on, and none once it is archived', async () => {
+  const { learner, owning, slug } = await setUp('personal');
+  const known = async () => Object.keys(await selectIncidentTitles(owning.instructor));
+  const later = await chosen(learner, 'https://wiki.example.test/later');
+  expect(await known()).toEqual([slug]);
+  await leaveCohort(learner, owning.cohort);
+  await received(learner, await drafted(learner, later));
+  expect(await known()).toEqual([slug]);
+  await archiveCohort(owning.instructor, owning.cohort, true);
+  expect(await known()).toEqual([]);
+});
+
+it('a learner’s download names their personal incidents', async () => {
+  const learner = await someActor();
+  const incident = await chosen(learner);
+  const data = await exportOwnData(learner);
+  expect(data.kind === 'file' && JSON.parse(await textOf(data.body))).toMatchObject({
+    personalIncidents: [{ incident, title: fields.title, url: fields.url }],
+  });
 });

@@ -119,6 +119,7 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       mails: { create: { kind: 'review', email, createdAt: at, dueAt: at } },
       spottings: { create: { story: marker, right: true, answeredAt: at } },
       wins: { create: { kata, level: marker, moveCount: 0, wonAt: at, firstWonAt: at } },
+      incidents: { create: { title: marker, url: `https://wiki.example.test/${marker}`, key: '', createdAt: at } },
       savedRemarks: { create: { text: marker, savedAt: at } },
       adjustments: { create: { cohortId, kata, points: 0, fraction: 0, reason: marker, createdAt: at } },
       excuses: { create: { cohortId, kata, excusedAt: at } },

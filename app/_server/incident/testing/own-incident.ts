@@ -11,6 +11,7 @@ import type { Actor } from '#server/session/actor.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 import { saveOwn } from '../save-own.ts';
+import { savePersonal } from '../save-personal.ts';
 
 export const kata = 'outage-postmortem';
 export const marker = 'zanzibar';
@@ -38,6 +39,13 @@ export async function added({ cohort, instructor }: { cohort: string; instructor
   const answer = await saveOwn(instructor, { cohort, edited: null, fields: { ...fields, ...over } });
   if (answer.kind !== 'done') throw new Error(JSON.stringify(answer));
   return { id: answer.id, slug: ownSlug(answer.id) };
+}
+
+/** Gives a link as a learner, and returns the slug that it leads to. Throws if that is refused. */
+export async function chosen(learner: Actor, url = fields.url): Promise<string> {
+  const answer = await savePersonal(learner, { title: fields.title, url });
+  if (answer.kind === 'refused') throw new Error(answer.message);
+  return answer.slug;
 }
 
 export const analysisOf = (incident: string) => ({ ...goodGithubAnalysis, incident, quotation });
