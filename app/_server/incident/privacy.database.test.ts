@@ -195,7 +195,8 @@ it('all of a learner’s reviewers get a personal incident’s title and link, e
   const { instructor, cohort } = scene.other;
   const seen = marked(await everythingFor(instructor, cohort, scene));
   expect(seen.join(' ')).toBe('titles link sheet writings writing earlier timeline draft newestDraft firstDraft');
-  const text = { kind: 'analysis', analysis: { ...analysisOf(scene.slug), quotation: '' } } as const;
+  const { text } = (await selectOptionalWriting(instructor, scene.writing))!;
+  if (text.kind === 'analysis') text.analysis.quotation = '';
   expect(await quotedIn(instructor, { text, incident: scene.slug })).toMatchObject({ report: fields.url });
 });
 

@@ -26,7 +26,7 @@ export function PersonalForm({ edited }: { edited?: PersonalIncident }) {
           hint={edited ? undefined : 'If an incident in the list has this link, that incident opens.'}
         />
       )}
-      <RefusalNote message={refusal} />
+      <RefusalNote message={refusal} className="w-full" />
       <p className="flex items-center gap-3">
         <Button type="submit" aria-disabled={pending}>
           {edited ? 'Save' : 'Add outage'}
