@@ -51,5 +51,6 @@ export const kata: Kata = {
     '7dcc82a07db1a317',
     '301dc70e7d5bdca0',
     '63d1e385470bddc5',
+    '14d124348a0aa1f3',
   ],
 };

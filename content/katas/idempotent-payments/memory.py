@@ -4,6 +4,8 @@ from idempotent_payments import Environment, FailureMode, Request, Response
 async def handle_payment(
     request: Request, environment: Environment
 ) -> Response:
+    key = request.headers.get("idempotency-key")
+
     raise NotImplementedError
 
 

@@ -1,8 +1,8 @@
 /** Payments on DynamoDB: what you export, and what your handler gets. */
 
 export interface Request {
-  /** Names are lower case: 'idempotency-key'. */
-  headers: Record<string, string | undefined>;
+  /** Names are lower case. */
+  headers: { 'idempotency-key'?: string; [name: string]: string | undefined };
   /** `amount` is in cents. */
   body: { amount: number; currency: string; card_token: string };
 }
@@ -85,6 +85,12 @@ export interface Table {
   deleteItem(pk: string, options?: { condition?: Condition }): Promise<void>;
 }
 
+/** A failed call to the table rejects with this. */
+export interface TableError extends Error {
+  name: ErrorName;
+  item?: Item;
+}
+
 export interface Charge {
   id: string;
   amount: number;
@@ -108,6 +114,11 @@ export interface ChargeApi {
     cardToken: string;
     idempotencyKey?: string;
   }): Promise<Charge>;
+}
+
+/** A failed charge rejects with this. */
+export interface ChargeError extends Error {
+  code: 'CARD_DECLINED' | 'CHARGE_UNAVAILABLE' | 'CHARGE_TIMEOUT' | 'KEY_REUSED';
 }
 
 export interface Environment {

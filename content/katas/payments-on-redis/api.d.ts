@@ -1,8 +1,8 @@
 /** Payments on Redis: what you export, and what your handler gets. */
 
 export interface Request {
-  /** Names are lower case: 'idempotency-key'. */
-  headers: Record<string, string | undefined>;
+  /** Names are lower case. */
+  headers: { 'idempotency-key'?: string; [name: string]: string | undefined };
   /** `amount` is in cents. */
   body: { amount: number; currency: string; card_token: string };
 }
@@ -62,6 +62,11 @@ export interface Redis {
   pttl(key: string): Promise<number>;
 }
 
+/** A failed call to Redis rejects with this. */
+export interface RedisError extends Error {
+  code: 'UNAVAILABLE' | 'OOM';
+}
+
 export interface Charge {
   id: string;
   amount: number;
@@ -85,6 +90,11 @@ export interface ChargeApi {
     cardToken: string;
     idempotencyKey?: string;
   }): Promise<Charge>;
+}
+
+/** A failed charge rejects with this. */
+export interface ChargeError extends Error {
+  code: 'CARD_DECLINED' | 'CHARGE_UNAVAILABLE' | 'CHARGE_TIMEOUT' | 'KEY_REUSED';
 }
 
 export interface Environment {

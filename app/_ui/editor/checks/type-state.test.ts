@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeContract, describeTypes } from './type-state.ts';
+import { askedBy, describeContract, describeTypes } from './type-state.ts';
 
 it('the editor claims nothing before the language service has answered', () => {
   expect(describeTypes({ kind: 'starting' })).toBe('TypeScript starting');
@@ -29,4 +29,10 @@ it('the editor’s status uses Python’s terms for Python', () => {
   expect(describeContract({ checker, kind: 'ready', problems: 0, contract: [{ kind: 'missing', name: 'Node' }] })).toBe(
     'Contract: Node is not defined yet.',
   );
+});
+
+it('an attempt at a part of a kata misses only that part’s names', () => {
+  const contract = ['Process', 'simulate'].map((name) => ({ kind: 'missing' as const, name }));
+  const state = askedBy('export class Process {}', { kind: 'ready', problems: 0, contract });
+  expect(describeContract(state)).toBe('Contract: Process is not exported yet.');
 });

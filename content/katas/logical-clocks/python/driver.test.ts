@@ -231,3 +231,8 @@ earlier = []`;
     },
   );
 });
+
+test('a program cannot read the contract’s docstrings', { timeout }, async () => {
+  const verdict = await gradeProcess([zeros, 'raise ValueError(Stamp.__doc__)']);
+  expect(said(verdict)).toContain('ValueError: Stamp');
+});

@@ -36,7 +36,8 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
     global _new_life
     # The stub is the module, so the two cannot disagree.
     contract = sys.modules[name] = ModuleType(name)
-    exec(compile(stub, f"{name}.pyi", "exec"), vars(contract))
+    # Optimising drops its docstrings, which an attempt from memory could otherwise print.
+    exec(compile(stub, f"{name}.pyi", "exec", optimize=2), vars(contract))
     driver = sys.modules["driver"] = ModuleType("driver")
     exec(compile(driver_source, "driver.py", "exec"), vars(driver))
 
