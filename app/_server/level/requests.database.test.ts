@@ -36,22 +36,15 @@ async function expectAllRefuse(actor: Actor | null, status: number, words: strin
 }
 
 describe('a level', () => {
-  it('a level stays closed until the learner has a valid pass of its kata', async () => {
+  it('a cohort keeps a level closed until the learner has a valid pass of its kata', async () => {
     await expectAllRefuse(null, 401, 'signed out');
     const clock = { mode: 'timed', limitSeconds: 3600, deadlineAt: new Date() } as const;
-    const gaveUp = await withPass(await someActor(), kata, { ...clock, end: 'abandoned' });
-    for (const actor of [await someActor(), await someActor(true), await player('logical-clocks'), gaveUp]) {
-      await expectAllRefuse(actor, 403, 'To open the levels, pass');
+    const cohort = await cohortOf();
+    const gaveUp = await withPass(await learnerIn(cohort), kata, { ...clock, end: 'abandoned' });
+    for (const actor of [await learnerIn(cohort), await withPass(await learnerIn(cohort), 'logical-clocks'), gaveUp]) {
+      await expectAllRefuse(actor, 403, 'closed until you pass');
       expect((await findLevel(actor, kata, '1'))!.access.kind).toBe('not-passed');
     }
-  });
-
-  it.each(['timed', 'from_memory'] as const)('a level closes until a %s attempt ends', async (mode) => {
-    const actor = await player();
-    const { id } = await startClock(actor, kata, mode);
-    await expectAllRefuse(actor, 403, 'during your attempt');
-    await database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'abandoned' } });
-    expect((await answerLevel(actor, first)).status).toBe(200);
   });
 
   it('a level opens for an instructor, unless they also learn', async () => {

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
 import { afterDeadline, attempt, submission } from '#content/testing/work-items.ts';
-import type { Place } from '../cohort/own-memberships.ts';
-import { accessToSolutions } from './policy.ts';
+import { accessToSolutions, type PlaceWithRule } from './policy.ts';
 
 const kata = 'raft-election';
 const open = { end: null, endedAt: null };
+const teaching = { id: 'autumn', role: 'instructor', archived: false, closedUntilPass: true } as const;
+const learning = { ...teaching, id: 'masters', role: 'learner' } as const;
 const access = (work: SubmissionItem[], ...attempts: AttemptItem[]) =>
-  accessToSolutions(kata, { work, attempts: [...work.map((item) => item.attempt), ...attempts] });
+  accessToSolutions(kata, { work, attempts: [...work.map((item) => item.attempt), ...attempts] }, [learning], []);
 
 test.each(['failed', 'crashed', 'exhausted', 'rejected', 'internal-error', 'queued', 'running'] as const)(
   'a submission that is %s opens no solution',
@@ -49,14 +50,12 @@ test('a pass of a part opens no solution, and does not replace an earlier whole 
   expect(access([whole, part])).toEqual({ kind: 'shown', pass: whole });
 });
 
-const teaching = { id: 'autumn', role: 'instructor', archived: false } as const;
-const learning = { id: 'masters', role: 'learner', archived: false } as const;
-const accessIn = (places: Place[], ...attempts: AttemptItem[]) =>
-  accessToSolutions(kata, { work: [], attempts }, places);
+const accessIn = (places: PlaceWithRule[], ...attempts: AttemptItem[]) =>
+  accessToSolutions(kata, { work: [], attempts }, places, []);
 
 test('an instructor needs no pass while their cohort is open', () => {
   expect(accessIn([teaching], attempt(kata, 'practice', open))).toEqual({ kind: 'shown', pass: null });
-  expect(accessIn([{ ...teaching, archived: true }]).kind).toBe('not-passed');
+  expect(accessIn([{ ...teaching, archived: true }]).kind).toBe('on-request');
 });
 
 test('an instructor who also learns in an open cohort must pass first', () => {

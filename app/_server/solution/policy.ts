@@ -33,8 +33,8 @@ export const mustPass = (places: readonly PlaceWithRule[]): boolean =>
 export function accessToSolutions(
   kata: string,
   { attempts, work }: { attempts: readonly AttemptItem[]; work: readonly WorkItem[] },
-  places?: readonly PlaceWithRule[],
-  hidings: readonly Hiding[] = [],
+  places: readonly PlaceWithRule[],
+  hidings: readonly Hiding[],
 ): SolutionAccess {
   const hiding = hidingOf(hidings, kata);
   const exam = hiding && examBehind(hiding);
@@ -42,8 +42,8 @@ export function accessToSolutions(
   const attempt = clockInFamily(kata, attempts, hidings);
   if (attempt) return { kind: 'attempt-open', attempt };
   const pass = passesOf(kata, work).findLast(({ part }) => part === null) ?? null;
-  if (pass || needsNoPass(places ?? [])) return { kind: 'shown', pass };
-  return { kind: !places || mustPass(places) ? 'not-passed' : 'on-request' };
+  if (pass || needsNoPass(places)) return { kind: 'shown', pass };
+  return { kind: mustPass(places) ? 'not-passed' : 'on-request' };
 }
 
 export type AskedAccess = Exclude<SolutionAccess, { kind: 'on-request' }>;

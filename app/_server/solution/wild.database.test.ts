@@ -32,7 +32,7 @@ async function seenBy(actor: Actor, slug = kata.slug) {
 test('a learner who passes sees each real-world mistake once, under a rule that they broke', async () => {
   const actor = await someActor();
   await practise(actor, kata.slug, ['one-leader', 'tokens-rise'], ['no-litter', 'steps-down-in-time']);
-  expect(await seenBy(actor)).toBe('not-passed');
+  expect(await seenBy(actor)).toBe('on-request');
   await practise(actor, kata.slug, []);
   expect(await seenBy(actor)).toEqual([
     ['one-leader', '115', '691', '980', '1211'],

@@ -54,7 +54,9 @@ it.each(families)('a due exam on $exam closes its whole family, and no other kat
       const writing = await writtenBy(learner, { kata });
       const isClosed = family.includes(kata);
       expect(await waysTo(learner, work), kata).toEqual(isClosed ? [] : everyWay);
-      expect((await selectKataTexts(learner, kata)).kind).toBe(isClosed ? 'hidden' : 'shown');
+      const texts = await selectKataTexts(learner, kata);
+      expect(texts.kind).toBe(isClosed ? 'hidden' : 'shown');
+      if (isClosed) expect(texts.contracts).toEqual({});
       expect((await selectSolutionAccess(learner))(kata).kind).toBe(isClosed ? 'exam' : 'shown');
       expect((await selectDiscussion(learner, work.submission))!.conversations).toHaveLength(isClosed ? 0 : 1);
       if (isClosed) expect(await selectOptionalWriting(learner, writing)).toBeNull();
