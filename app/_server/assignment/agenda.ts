@@ -4,6 +4,7 @@ import { countedIn } from '#content/course/grade.ts';
 import { kataOf, onePass, syllabusOf } from '#content/course/syllabus.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
+import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
 import type { Evidence, RequirementStanding } from '#content/standing/standing.ts';
@@ -50,7 +51,7 @@ export function agendaOf(
       return standingOn(requirement, sentences, katas);
     }
     const askers = askersOf(requirement.katas[0]!);
-    const inCohorts = askers.map((asker) => standingIn(asker, requirement, katas));
+    const inCohorts = askers.map((asker) => standingIn(asker, requirement, work, katas));
     return withPoints(strictest([...inCohorts, standingOn(requirement, work, katas)]), askers);
   };
   const isAsked = (kata: string): boolean =>
@@ -77,12 +78,13 @@ const strictest = (all: readonly RequirementStanding[]): RequirementStanding =>
 function standingIn(
   { course, stake, counted }: Asker,
   requirement: Requirement,
+  work: readonly WorkItem[],
   katas: readonly Kata[],
 ): RequirementStanding {
   const standing = standingOn(requirement, counted, katas);
   if (stake.missing.includes('new-argument')) return withReturnedArgument(standing, counted);
   const kata = katas.find(({ slug }) => slug === stake.kata)!;
-  return withCondition(standing, conditionOf(course, kata));
+  return withCondition(standing, conditionOf(course, kata, work));
 }
 
 /** The standard takes any argument, but a cohort's return withholds its points. `work` is oldest first. */
@@ -103,10 +105,17 @@ function withPoints(standing: RequirementStanding, askers: readonly Asker[]): Re
 }
 
 /** Tells a learner why work that meets the standard may not be enough. Null if the course takes any. */
-function conditionOf(course: OwnCourse, kata: Kata): string | null {
-  if (kata.prose === 'analysis') return course.incidents && 'Only the incidents that your course sets earn points.';
+function conditionOf(course: OwnCourse, kata: Kata, work: readonly WorkItem[]): string | null {
+  if (kata.prose === 'analysis') return incidentsCondition(course, work);
   const languages = earningWords(course, kata);
   return languages && `Only ${languages} earns points.`;
+}
+
+function incidentsCondition({ incidents, personalIncidents }: OwnCourse, work: readonly WorkItem[]): string | null {
+  if (incidents)
+    return `Only the incidents that your course sets${personalIncidents ? ', or one of your own choice,' : ''} earn points.`;
+  const choseOwn = work.some((item) => item.kind === 'analysis' && isPersonalIncident(item.incident));
+  return choseOwn && !personalIncidents ? 'An outage of your own choice earns no points.' : null;
 }
 
 const withCondition = (standing: RequirementStanding, condition: string | null): RequirementStanding =>
