@@ -155,7 +155,7 @@ test('coming back to a level keeps its game, unless a clock has started meanwhil
     data: { accountId: account.id, kata: 'raft-election', number: 9, mode: 'timed', contentHash: '', ...clock },
   });
   await comeBack();
-  await expect(page).toHaveURL(/\/break-it$/);
+  await expect(page).toHaveURL(/\/learn(#.*)?$/);
   await expect(page.locator('.game')).toHaveCount(0);
 });
 

@@ -124,18 +124,12 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
   await expectAccessible(page, false);
 });
 
-test('from memory, neither marks nor completions reveal Go’s contract @go @full', async ({ signedIn: page }) => {
+test('from memory, marks and completions know Go’s contract @go @full', async ({ signedIn: page }) => {
   const workbench = new Workbench(page);
-  const answers: Promise<string>[] = [];
-  page.on(
-    'response',
-    (response) => void (response.url().endsWith('/api/inspections') && answers.push(response.text())),
-  );
   await workbench.open('/katas/idempotent-payments?language=go', 'from-memory');
-  await workbench.type(handler('\tunused := 1\n\tenv.Store.Insert()\n\treturn payments.Response{status: 1}'));
-  await expect(workbench.editor.locator('[data-types]')).toHaveText('Go syntax only, 1 problem');
-  expect((await Promise.all(answers)).join()).not.toMatch(/Record|Status/);
+  await workbench.type(handler('\treturn payments.Response{status: 1}'));
+  await workbench.untilTyped('Go ready, 1 problem');
   await page.keyboard.insertText('var _ = payments.');
   await page.keyboard.press('Control+Space');
-  await expect(page.locator('.suggest-widget.visible')).toContainText('No suggestions');
+  await expect(offeredIn(page).filter({ hasText: 'Charge' }).first()).toBeVisible();
 });

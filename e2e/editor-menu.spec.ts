@@ -51,7 +51,7 @@ test('a learner formats, wraps and enlarges their code by keyboard, and the sett
   }
 });
 
-test('Vim keys edit and save, but neither take shortcuts nor paste into an attempt from memory', async ({
+test('Vim keys edit and save, but neither take shortcuts nor carry text into an attempt from memory', async ({
   workbench,
   database,
   account,
@@ -101,21 +101,20 @@ test('Vim keys edit and save, but neither take shortcuts nor paste into an attem
   await expect(commandLine).toBeHidden();
 
   // Without a reload, so that vim's script is the same.
-  await page.getByRole('button', { name: 'Start the clock' }).click();
-  await workbench.ask('from-memory', page.getByRole('dialog'));
-  await page
-    .getByRole('button', { name: /^Start, / })
-    .last()
-    .click();
+  await workbench.toAbout();
+  await workbench.begin('from-memory');
   await expect(workbench.prompt).toContainText('hidden until this attempt ends');
   await expect(status).toHaveText('Normal');
   await keyboard.press('Control+2');
   await keyboard.type('p"ap"+p"*p".p.Q:');
   await keyboard.press('Control+V');
-  await expect(editor).toContainText('Pasting is disabled');
+  await expect(editor).toContainText('You can paste only text that you copied');
   await expect(commandLine).toHaveValue('');
   await keyboard.type('z\nI  ');
   await keyboard.press('Shift+Alt+F');
   await expect(editor).toContainText('Formatted.');
   await expect(text).not.toContainText('smuggled');
+  await keyboard.press('Escape');
+  await keyboard.type('ggyyp');
+  await expect(text.locator('.view-line', { hasText: 'import' })).toHaveCount(2);
 });

@@ -1,5 +1,7 @@
 // @slow
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { correct } from './harness/data/sources.ts';
+import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
 test.use({ languageService: true });
@@ -31,7 +33,8 @@ test('TypeScript runs in its own worker, reports where the code misses the contr
 
   await test.step('the page’s second editor completes, marks and undoes like the first', async () => {
     await page.evaluate(() => ((window as { same?: boolean }).same = true));
-    await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link', { name: 'Katas' }).click();
+    await workbench.toAbout();
+    await page.getByRole('banner').getByRole('link', { name: 'Katas' }).click();
     await page.getByRole('link', { name: 'Raft leader election', exact: true }).first().click();
     await page.waitForURL('**/katas/raft-election');
     await workbench.begin('practice');
@@ -69,3 +72,42 @@ test('completion offers the names of the contract @full', async ({ workbench }) 
   for (const name of ['Message', 'Stamp', 'TraceEvent', 'concurrentPairs', 'simulate', 'verify'])
     await expect(offered.filter({ hasText: name }).first()).toBeVisible();
 });
+
+const fromMemory = [
+  { language: 'typescript', begun: "declare const m: import('./logical-clocks').Message;\nm.", depth: '' },
+  {
+    language: 'javascript',
+    begun: "/** @param {import('./logical-clocks').Message} m */\nconst f = (m) => m.",
+    depth: ' @full',
+  },
+  { language: 'python', begun: 'from logical_clocks import Message\ndef f(m: Message): m.', depth: ' @full' },
+];
+
+for (const { language, begun, depth } of fromMemory)
+  test(`from memory, ${language} keeps its types, and only one’s own text can be pasted${depth}`, async ({
+    signedIn: page,
+  }) => {
+    const workbench = new Workbench(page);
+    const { keyboard } = page;
+    await workbench.open(`/katas/logical-clocks?language=${language}`, 'from-memory');
+    await workbench.untilTyped(/ready, 0 problems/);
+    await expect(workbench.editor).not.toContainText('simulate');
+    await takeScreenshots(page, `from-memory-${language}`, expectAccessible);
+    await workbench.prompt.getByRole('tab', { name: 'Contract' }).click();
+    await expect(workbench.prompt.locator('.contract')).toContainText('TraceEvent');
+    expect(await (await page.request.get(page.url())).text()).not.toContain('Indexed by process');
+
+    await workbench.type(begun);
+    for (const key of ['Escape', 'Control+A', 'Control+X']) await keyboard.press(key);
+    await expect(workbench.text).toHaveText('');
+    await keyboard.press('Control+V');
+    await expect(workbench.text).toContainText('Message');
+    await keyboard.press('Control+Space');
+    await expect(page.locator('.suggest-widget.visible')).toContainText('lamport');
+
+    await page.context().grantPermissions(['clipboard-write']);
+    await page.evaluate(() => navigator.clipboard.writeText('smuggled'));
+    await keyboard.press('Control+V');
+    await expect(workbench.editor).toContainText('You can paste only text that you copied in this attempt.');
+    await expect(workbench.text).not.toContainText('smuggled');
+  });

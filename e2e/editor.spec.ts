@@ -30,16 +30,20 @@ test('each language keeps its own draft across a reload, and is judged as that l
   expect(submission!.language).toBe('javascript');
   expect(Buffer.from(submission!.source).toString()).toBe(annotated);
 
-  await test.step('a reset brings the language’s starter, and undo brings the draft back', async () => {
+  await test.step('starting over brings the language’s starter, and undo brings the draft back', async () => {
+    const fromMenu = async (name: string) => {
+      await workbench.editor.getByRole('button', { name: 'Editor menu' }).click();
+      await workbench.editor.getByRole('button', { name }).click();
+    };
     await workbench.choose('typescript');
-    await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
+    await fromMenu('Start over');
     await expect(page.getByRole('dialog').getByRole('button', { name: 'Keep my code' })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(workbench.text).toContainText('// in TypeScript');
-    await workbench.editor.getByRole('button', { name: 'Reset to starter' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Reset', exact: true }).click();
+    await fromMenu('Start over');
+    await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
     await expect(workbench.text).toContainText(starter.split('\n')[0]!);
-    await workbench.editor.getByRole('button', { name: 'Undo reset' }).click();
+    await fromMenu('Undo start over');
     await expect(workbench.text).toHaveText('// in TypeScript');
   });
 });
@@ -80,7 +84,7 @@ test('a new workbench shows three panes on a desktop, two on a tablet and one on
   await expect.poll(async () => (await page.locator('[data-editor]').boundingBox())?.height).toBeGreaterThan(14 * 20);
   await page.setViewportSize({ width: 390, height: 844 });
   const panes = page.getByRole('navigation', { name: 'Panes' });
-  await panes.getByRole('button', { name: 'Prompt' }).click();
+  await panes.getByRole('button', { name: 'Task' }).click();
   await expect(workbench.prompt).toBeVisible();
   await expect(workbench.editor).toBeHidden();
   await panes.getByRole('button', { name: 'Verdict' }).click();

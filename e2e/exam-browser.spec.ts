@@ -37,7 +37,7 @@ test('an exam takes nothing from earlier tabs, copies or the clipboard, and the 
   await test.step('the earlier tab closes, and its text cannot be pasted into the code or the search box', async () => {
     await expect(practice.page.getByRole('heading')).toHaveText('This page closed for your exam');
     await press(page, 'Control+2', 'Control+V');
-    await expect(exam.editor).toContainText('You can paste only text that you copied in this exam.');
+    await expect(exam.editor).toContainText('You can paste only text that you copied in this attempt.');
     await expect(exam.text).not.toContainText('Prepared');
     await press(page, 'Control+F', 'Control+V');
     await expect(exam.editor.getByRole('textbox', { name: 'Find' })).not.toHaveValue(/Prepared/);

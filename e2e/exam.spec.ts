@@ -119,7 +119,7 @@ test('an instructor sets an exam, runs the room and exports the points that each
       await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
       await page.keyboard.press('Control+V');
     }
-    await expect(page.getByText('You can paste only text that you copied in this exam.')).toBeVisible();
+    await expect(page.getByText('You can paste only text that you copied in this attempt.')).toBeVisible();
     await expect(laptop.text).toHaveText('// My own start');
     await laptop.expectSaved('saved');
   });

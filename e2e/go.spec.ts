@@ -19,10 +19,10 @@ test('a learner fails and then passes a kata in Go @go', async ({ signedIn: page
   await workbench.judge(correct, 'passed');
   await takeScreenshots(page, 'go-passed');
 
-  await test.step('starting the clock from practice names Go, so that the site can refuse it', async () => {
-    await page.getByRole('button', { name: 'Start the clock' }).click();
-    const start = page.waitForRequest((request) => request.postData()?.includes('"mode":"timed"') ?? false);
-    await workbench.ask('timed', page.getByRole('dialog'));
-    expect((await start).postData()).toContain('"language":"go"');
+  await test.step('starting the clock from practice keeps Go', async () => {
+    await workbench.toAbout();
+    await expect(workbench.start.getByRole('radio', { name: 'Go', exact: true })).toBeChecked();
+    await workbench.begin('timed');
+    await expect(workbench.editor).toContainText('solution.go');
   });
 });

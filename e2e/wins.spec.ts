@@ -13,7 +13,7 @@ const { title, shortest } = levels[0]!;
 
 test.afterEach(({ database }) => removeCohorts(database));
 
-test('a pass opens the levels, and wins show in the list, the standing and the instructor’s pages', async ({
+test('in a cohort a pass opens the levels, and wins show in the list, the standing and the instructor’s pages', async ({
   signedIn: page,
   account,
   other: instructor,
@@ -30,7 +30,7 @@ test('a pass opens the levels, and wins show in the list, the standing and the i
 
   await test.step('before a pass, a level leads to the list, which tells no secret', async () => {
     const html = await (await page.goto(`/break-it/${kata}/1`))!.text();
-    await expect(section).toContainText('To open the levels, pass');
+    await expect(section).toContainText('Your cohort keeps the levels closed');
     await expect(section.getByRole('link')).toHaveText([/^Open kata/]);
     const secrets = levels.flatMap(({ id, bug, hints }) => [id, bug, ...hints]);
     expect(secrets.filter((secret) => html.includes(secret))).toEqual([]);
@@ -48,8 +48,8 @@ test('a pass opens the levels, and wins show in the list, the standing and the i
     await expect(row).toContainText(`${shortest.length + 1} (+1 over par)`);
     await expect(section.getByRole('link', { name: 'Play level 3' })).toHaveAttribute('href', `/break-it/${kata}/3`);
     await takeScreenshots(page, 'levels', expectAccessible, { thorough: true });
-    await page.getByRole('link', { name: 'Standing' }).click();
-    await expect(page.getByRole('region', { name: 'Distinctions' })).toContainText(`2 of ${levels.length} levels won`);
+    await page.getByRole('link', { name: 'Progress' }).click();
+    await expect(page.getByRole('main')).toContainText(`2 of ${levels.length} levels won`);
     await page.keyboard.type('gb');
     await expect(page).toHaveURL('/break-it');
   });

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
+import { bareContracts } from '#content/source/bare-contract.ts';
 import { fileNameIn, languageOfFile, languageTraits } from '#contract/language/languages.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { expectAccessible, takeScreenshots } from './browser/looks.ts';
@@ -58,10 +59,15 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     return saved && Buffer.from(saved.source).toString();
   }
 
-  async function reset(beginning: string): Promise<void> {
-    await workbench.editor.getByRole('button', { name: /^Reset/ }).click();
-    await expect(page.getByRole('dialog')).toContainText(`Reset solution${endings[0]} to the ${beginning}?`);
-    await page.getByRole('dialog').getByRole('button', { name: 'Reset', exact: true }).click();
+  async function fromMenu(command: string): Promise<void> {
+    await workbench.editor.getByRole('button', { name: 'Editor menu' }).click();
+    await workbench.editor.getByRole('button', { name: command }).click();
+  }
+
+  async function reset(): Promise<void> {
+    await fromMenu('Start over');
+    await expect(page.getByRole('dialog')).toContainText(`a fresh solution${endings[0]}?`);
+    await page.getByRole('dialog').getByRole('button', { name: 'Start over' }).click();
   }
 
   async function run(): Promise<void> {
@@ -75,7 +81,7 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     const { id: attemptId } = await newestOf(database, account);
     await passMinutes(database, attemptId, minutes + 1);
     await tellOf(database, attemptId);
-    await expect(page.getByRole('timer')).toContainText('overtime, last draft submitted');
+    await expect(page.getByRole('timer')).toContainText('overtime, saved work submitted');
     await workbench.verdict.getByRole('tab', { name: 'Verdict' }).click();
     return database.submission.findFirstOrThrow({ where: { attemptId, by: 'deadline' } });
   }
@@ -93,9 +99,9 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     await expectOwnWords(main);
     await takeScreenshots(page, `${language}-${kata}-starter`);
     await workbench.paste(solution);
-    await reset('starter');
+    await reset();
     await expect.poll(draft).toBe(starter);
-    await workbench.editor.getByRole('button', { name: 'Undo reset' }).click();
+    await fromMenu('Undo start over');
     await expect.poll(draft).toBe(solution);
     await run();
   });
@@ -114,7 +120,7 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     return id;
   });
 
-  await test.step('from memory, the editor has the signatures, and the server sends nothing else', async () => {
+  await test.step('from memory, the editor has the signatures and types, and the server sends nothing else', async () => {
     await page.goto(`/katas/${kata}`);
     await expect(workbench.start.getByRole('radio', { name, exact: true })).toBeChecked();
     await workbench.begin('from-memory');
@@ -122,11 +128,16 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     await expect(workbench.prompt).toContainText('hidden until this attempt ends');
     await expectOwnWords(main);
     await takeScreenshots(page, `${language}-${kata}-from-memory`, expectAccessible);
+    const given = signatures + bareContracts({ [language]: read(contract) })[language]!;
     const secrets = [read(contract), starter, read('hints.md'), solution]
       .flatMap((text) => text.split(/[\n`*"'’<>&{}[\]]/).map((part) => part.trim()))
-      .filter((part) => part.length > 40 && !signatures.includes(part));
+      .filter((part) => part.length > 40 && !given.includes(part));
     expect(secrets.length).toBeGreaterThan(20);
-    for (const path of [`/katas/${kata}?language=${language}`, `/katas/${kata}/passed`, `/submissions/${earlier}`]) {
+    for (const path of [
+      `/katas/${kata}?language=${language}`,
+      `/katas/${kata}/passed?solutions=show`,
+      `/submissions/${earlier}`,
+    ]) {
       const sent = await (await request.get(path)).text();
       const leaked = secrets.filter((secret) => sent.includes(secret));
       expect.soft(leaked, path).toEqual([]);
@@ -134,12 +145,12 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
     expect((await request.get(`/submissions/${earlier}/source`)).status()).toBe(404);
   });
 
-  await test.step('paste is off, a reset brings the signatures back, and the deadline submits what was typed', async () => {
+  await test.step('outside text is refused, a reset brings the signatures back, and the deadline submits what was typed', async () => {
     await page.keyboard.press('Control+2');
     await page.keyboard.press('Control+V');
-    await expect(workbench.editor.getByText('Pasting is disabled in this attempt.')).toBeVisible();
+    await expect(workbench.editor.getByText('You can paste only text that you copied')).toBeVisible();
     await workbench.typeLine(`${comments.line} Begun.`);
-    await reset('signatures');
+    await reset();
     await expect.poll(draft).toBe(signatures);
     await workbench.type(solution);
     await expect.poll(draft).toBe(solution);
