@@ -1,6 +1,6 @@
 /** Whichever requirements are open, the next step and each kata's own step lead to the standard. */
 import { expect, test } from 'vitest';
-import { stepForKata } from './next-best-step.ts';
+import { nextBestStep, stepForKata } from './next-best-step.ts';
 import { standingOf } from './standard.ts';
 import type { ReviewState, WorkItem } from './work.ts';
 import {
@@ -84,7 +84,8 @@ const learners = combinations.map((states) => {
 
 test('the next step is one that the standard needs', () => {
   expect(learners).toHaveLength(5 * 3 * 3 * 6 * 4);
-  for (const { needed, met, next: step } of learners) {
+  for (const { needed, met, requirements } of learners) {
+    const step = nextBestStep(requirements, allOpen);
     if (needed.length > 0) expect(needed).toContain(step.href);
     else expect(step.kind).toBe(met === 5 ? 'complete' : 'wait');
   }

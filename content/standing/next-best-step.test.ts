@@ -10,11 +10,11 @@ import {
   selfAssessed,
   submission,
 } from '../testing/work-items.ts';
-import { nextSteps, stepForKata } from './next-best-step.ts';
-import { requirementsOf, standingOf } from './standard.ts';
+import { nextBestStep, nextSteps, stepForKata } from './next-best-step.ts';
+import { requirementsOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
 
-const next = (...work: WorkItem[]) => standingOf(work, allOpen).next;
+const next = (...work: WorkItem[]) => nextBestStep(requirementsOf(work), allOpen);
 const pass = (kata: string, mode: 'timed' | 'from-memory' = 'timed') => submission(attempt(kata, mode));
 const paid = () => {
   const started = attempt('idempotent-payments', 'timed');
@@ -31,7 +31,7 @@ it('a new learner’s next step is to practise the first kata', () => {
     kind: 'begin',
     kata: 'logical-clocks',
     title: 'Lamport and vector clocks',
-    text: 'Read the idea, then write the code at your own pace. There is no time limit in practice.',
+    text: 'Read the idea, then write the code at your own pace. Practice has no time limit.',
     act: 'Open kata',
     href: '/katas/logical-clocks?start=practice',
   });
@@ -97,7 +97,7 @@ it('the next step never leads to a kata that is not open yet', () => {
   const onlyClocks = allOpen.map((kata) =>
     kata.slug === 'logical-clocks' ? kata : { ...kata, status: 'coming' as const },
   );
-  const step = standingOf([...clocksMet, ...explained('logical-clocks')], onlyClocks).next;
+  const step = nextBestStep(requirementsOf([...clocksMet, ...explained('logical-clocks')]), onlyClocks);
   expect(step).toMatchObject({ kind: 'wait', href: '/spotting' });
   expect(step.title).toBe('The remaining katas aren’t open yet');
 });

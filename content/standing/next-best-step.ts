@@ -187,7 +187,7 @@ function begin(standing: RequirementStanding, katas: readonly Kata[]): NextBestS
   const mode = modeOf(standing);
   const practice = standing.clock
     ? `${missing} You can practise first, but practice earns no points.`
-    : 'Read the idea, then write the code at your own pace. There is no time limit in practice.';
+    : 'Read the idea, then write the code at your own pace. Practice has no time limit.';
   const text = mode === 'practice' ? practice : missing;
   return [{ ...about, text, ...wayInto(kata, mode) }];
 }

@@ -4,7 +4,6 @@ import type { Kata } from '../kata-definition/kata.ts';
 import type { Requirement } from '../kata-definition/requirement.ts';
 import { progressTowards } from './demands.ts';
 import { distinctionsOf } from './distinctions.ts';
-import { nextBestStep } from './next-best-step.ts';
 import { requiredKatas } from './required-katas.ts';
 import type { RequirementStanding, Standing } from './standing.ts';
 import type { WorkItem } from './work.ts';
@@ -57,6 +56,5 @@ export function standingOf(work: readonly WorkItem[], katas: readonly Kata[] = c
     met: requirements.filter(({ state }) => state === 'met').length,
     waiting: waiting.length,
     distinctions,
-    next: nextBestStep(requirements, katas),
   };
 }

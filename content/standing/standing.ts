@@ -98,7 +98,6 @@ export interface Standing {
   waiting: number;
   /** Those that passes earn. level-scores.ts has those for wins. */
   distinctions: readonly Distinction[];
-  next: NextBestStep;
 }
 
 /** Whether prose counts by its review alone. */

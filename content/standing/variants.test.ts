@@ -54,7 +54,7 @@ const histories = Array.from({ length: 200 }, (_, seed) => {
   return { all, required: all.filter(({ kata }) => requiredKatas.includes(kata)) };
 });
 
-test('work on a variant changes no requirement, no bonus and no next step', () => {
+test('work on a variant changes no requirement and no bonus', () => {
   for (const { all, required } of histories) {
     const [before, after] = [standingOf(required, withoutVariants), standingOf(all, allOpen)];
     const apartFromFluent = ({ distinctions: [_fluent, ...bonuses], ...rest }: typeof before) => ({ ...rest, bonuses });

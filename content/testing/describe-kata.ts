@@ -1,8 +1,9 @@
 /** Prints as JSON what the product says about one kata. The recipe test runs this in its copy of the repository. */
 import { rubricOf } from '#domain/writing/rubric-of.ts';
-import { katasDrilling, findExplanationTask } from '../catalogue.ts';
+import { catalogue, katasDrilling, findExplanationTask } from '../catalogue.ts';
 import { conceptIds } from '../concepts/concept.ts';
 import { wordsOfKata } from '../find-words.ts';
+import { nextBestStep } from '../standing/next-best-step.ts';
 import { standingOf } from '../standing/standard.ts';
 import { attempt, submission } from './work-items.ts';
 
@@ -17,6 +18,6 @@ const description = {
   requirements: afterOnePass.requirements
     .filter(({ requirement }) => requirement.katas.includes(kata))
     .map(({ requirement, state }) => ({ number: requirement.number, title: requirement.title, state })),
-  nextStep: afterOnePass.next.href,
+  nextStep: nextBestStep(afterOnePass.requirements, catalogue).href,
 };
 console.log(JSON.stringify(description));

@@ -93,6 +93,7 @@ it('the home page lists a course’s katas first, with their points and dates', 
   expect(home.rowOf('Raft')).toMatch(/0 of 25 points Still missing: the idea in one sentence.*etcd .*3 of 3 points/);
   expect(home.rowOf('Idempotent payments API')).toContain('5 points to earn Locked until');
   expect(home.text).not.toMatch(/Share your work|In a cohort/);
+  expect(home.rowOf('Raft')).toContain('Optional: the same problem on ZooKeeper');
 });
 
 it('a default cohort’s home keeps one list, and adds only its points', async () => {

@@ -46,7 +46,7 @@ export default async function InstallationPage() {
         </header>
         {figures && (
           <>
-            <div className="installation-column">
+            <div className="installation-column *:max-w-none">
               <Needs warnings={warnings} />
               {steps && <Checklist title="Set up this installation" steps={listInstallationSteps(steps)} />}
               <QueueSection figures={figures} />

@@ -103,7 +103,7 @@ describe('the next step', () => {
     const stepIf = (days: number, points: number) => see([someCourse({ [raft]: { due: wall(days), points } })]).step;
     expect(stepIf(1.1, 20).text).toContain('but practice earns no points');
     expect(stepIf(0.9, 20).href).toBe(`/katas/${raft}?start=timed`);
-    expect(stepIf(0.9, 0).text).toContain('There is no time limit in practice.');
+    expect(stepIf(0.9, 0).text).toContain('Practice has no time limit.');
   });
 
   test('a kata that is due today comes before overdue and untouched ones, even if it is partly done', () => {

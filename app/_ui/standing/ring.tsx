@@ -23,7 +23,7 @@ export function StandingRing({
   return <RequirementRing states={requirements.map(({ state }) => state)} label={label} size={size} />;
 }
 
-export function RequirementRing({ states, label, size }: RequirementRingProps) {
+function RequirementRing({ states, label, size }: RequirementRingProps) {
   const edge = ringSizes[size];
   const { nodes, arcs, nodeRadius, strokeWidth } = layoutRing(states.length, size);
   return (

@@ -56,9 +56,10 @@ export async function Home() {
         <NextPanel next={home.next} violation={home.violation} />
         <ShareQuestion cohort={unanswered} />
         <KataLists home={home} />
-        <p className="mt-3 text-13 text-ink-3">
+        <p className="mt-3 max-w-[100ch] text-13 text-ink-3">
           Solve a kata at your own pace, then within its time limit, then without the instructions. Another way means a
-          second language, service or outage.
+          second language, service or outage. The next step above leads you to the standard, which is what it takes to
+          complete the katas.
         </p>
         <StandardLine standing={home.standing} stricter={home.stricter} />
       </main>

@@ -14,7 +14,8 @@ import type { Home } from './load-home.ts';
 export function KataLists({ home }: { home: Home }) {
   const { katas, course, cohorts } = home;
   if (cohorts.length === 0) return <List home={home} katas={katas} />;
-  const set = course.narrowed ? katas.filter(({ slug }) => course.set.includes(slug)) : katas;
+  const isListed = ({ slug, variantOf }: Kata) => course.set.some((one) => one === slug || one === variantOf);
+  const set = course.narrowed ? katas.filter(isListed) : katas;
   const others = katas.filter((kata) => !set.includes(kata));
   const yours = cohorts.length > 1 ? 'courses' : 'course';
   return (
@@ -67,9 +68,10 @@ function stepsOf({ work, katas }: Home, kata: Kata): FamilyStep[] {
   return familySteps(work, kata, isVariant(kata) ? [kata] : katas);
 }
 
-/** An untouched family needs no advice, because its title leads in. */
-function neededFor({ summaries, needed, katas }: Home, kata: Kata): NextBestStep | null {
+/** Null if the filled button offers the same step, or if the family is unsolved, because its title then leads in. */
+function neededFor({ summaries, needed, katas, next }: Home, kata: Kata): NextBestStep | null {
   const step = needed[kata.slug] ?? null;
+  if (next.kind === 'advance' && next.step.href === step?.href) return null;
   const isBegun = kataFamily(kata, katas).some(({ slug }) => summaries[slug]!.solved);
   return step?.kind === 'begin' && !isBegun ? null : step;
 }
@@ -94,7 +96,7 @@ function rowOf(home: Home, kata: Kata): Row {
       ))}
     </>
   );
-  const optional = !kata.required && stakes.length === 0 && !course.narrowed;
+  const optional = !kata.required && stakes.length === 0 && (isVariant(kata) || !course.narrowed);
   const isDue = stakes.some(({ exam }) => exam?.state === 'due');
   return {
     kata,

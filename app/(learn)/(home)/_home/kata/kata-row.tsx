@@ -50,6 +50,7 @@ export function KataRow({ number, steps, variants, ...row }: KataRowProps) {
             <h3 className="text-14">
               <Title kata={variant.kata} />
               <Solved summary={variant.summary} />
+              {variant.optional && <span className="text-13 font-normal text-ink-3"> · Optional</span>}
             </h3>
             <Notes {...variant} />
           </div>

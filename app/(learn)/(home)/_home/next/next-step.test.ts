@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { standingOf } from '#content/standing/standard.ts';
+import { nextBestStep } from '#content/standing/next-best-step.ts';
+import { requirementsOf } from '#content/standing/standard.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import { allOpen, attempt, into, submission } from '#content/testing/work-items.ts';
 import { summariseKata } from '../kata/kata-summary.ts';
@@ -10,7 +11,7 @@ function situation(work: WorkItem[], now = new Date(0), more: AttemptItem[] = []
   const summaries = Object.fromEntries(
     allOpen.map((kata) => [kata.slug, summariseKata(kata, { attempts, work }, now)]),
   );
-  return { katas: allOpen, summaries, work, step: standingOf(work, allOpen).next };
+  return { katas: allOpen, summaries, work, step: nextBestStep(requirementsOf(work), allOpen) };
 }
 const next = (...given: Parameters<typeof situation>) => nextStep(situation(...given));
 const pass = (kata: string) => submission(attempt(kata, 'timed'));
