@@ -16,7 +16,7 @@ export const questions: readonly [Question, Question, Question, Question, Questi
   {
     id: 'fallacy',
     question: 'Which fallacy of distributed computing was violated? Quote the line.',
-    terms: 'A fallacy is a false belief about the network on which a design relies. There are eight:',
+    terms: 'A fallacy is a false belief about networks that a design relies on. There are eight:',
     guidance: `Name one of the eight, point to the line in the report that supports it, and copy that line into the quotation field. If one
 fallacy explains how the outage started and another why it lasted, say which is which. If none fits cleanly, name the closest and say what
 doesn’t fit. An honest “none” that rules out the closest is better than a forced match.`,
@@ -64,7 +64,7 @@ one: say so, and say who decided instead.`,
     question: 'Which of the 15 concepts would you cite in a runbook to prevent a recurrence?',
     terms: `A runbook lists the steps that a team follows to run and repair a system. The concepts are the textbook’s names for common
 problems and remedies.`,
-    guidance: `Name two or more from the list “The 15 concepts”. For each, give the one step it adds to the runbook: who does
+    guidance: `Name two or more from the list “The 15 concepts”, below the checks. For each, give the one step it adds to the runbook: who does
 what, when, and how you would notice if it were skipped. Leave out any step that wouldn’t have changed this outage, however sensible it is.`,
     words: { from: 80, to: 250 },
   },

@@ -28,9 +28,9 @@ interface WorkedAnswer {
 export const workedAnswers: Readonly<Record<Question['id'], WorkedAnswer>> = {
   fallacy: {
     answer:
-      'The network is reliable. The design took for granted that the replicas would never all lose their connection together. At 08:35 they did:',
+      'The first, “the network is reliable”. The design took for granted that the replicas would never all lose their connection together. At 08:35 they did:',
     quotation:
-      'This caused all redis-slaves to reconnect and request full synchronization with the master at the same time.',
+      'We experienced a loss of network connectivity between all of our billing redis-slaves and our redis-master.',
     concepts: ['fallacies'],
   },
   'failure-model': {

@@ -39,7 +39,7 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
       <h2 className="sr-only">Answers</h2>
       {questions.map(({ id: question, question: asked, guidance, words: advised }, index) => (
         <section key={question} className="answer" id={`answer-${index + 1}`}>
-          <h3 id={`${id}-${question}`}>
+          <h3>
             <span className="q-n">{index + 1}</span>
             {asked}
           </h3>
@@ -51,13 +51,13 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
                 fields.current[index] = field;
               }}
               spellCheck
-              aria-labelledby={`${id}-${question}`}
+              aria-label={`${index + 1}. ${asked}`}
               aria-describedby={`${id}-${question}-words`}
               value={citationsInWords(analysis.answers[index]!)}
               onChange={({ target }) => onChange((before) => withAnswer(before, index, target.value))}
               onFocus={() => (last.current = index)}
               readOnly={readOnly}
-              placeholder={`At least ${leastWordsPerAnswer} words, usually ${advised.from}–${advised.to}`}
+              placeholder={`At least ${leastWordsPerAnswer} words`}
             />
             {index === 0 && (
               <label className="quotation-field">
@@ -73,6 +73,9 @@ export function AnalysisSheet({ analysis, onChange, readOnly, quotationState, re
           </div>
           <p className="answer-meta" id={`${id}-${question}-words`}>
             <span>{counted(words[index]!, 'word')}</span>
+            <span>
+              {advised.from}–{advised.to} is usually enough
+            </span>
             {index === 0 && quotationState}
           </p>
           {remarks.length > 0 && (

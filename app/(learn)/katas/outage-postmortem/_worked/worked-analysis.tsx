@@ -39,7 +39,7 @@ export const WorkedAnalysis = () => (
 
 const Story = () => (
   <>
-    <h2 className="text-16">A worked analysis: {workedReport.publisher} charges cards again and again</h2>
+    <h2 className="text-16">A worked analysis: {workedReport.publisher}’s repeated charges</h2>
     <p className="text-13 text-ink-3">
       In our words, from{' '}
       <a href={workedReport.url} target="_blank" rel="noopener noreferrer">
@@ -59,8 +59,10 @@ function Answer({ question }: { question: Question }) {
         {questions.indexOf(question) + 1}. {question.question}
       </h3>
       <QuestionTerms question={question} />
-      <div className="prose prose-close my-2 max-w-none">
-        <p>{answer}</p>
+      <div className="prose prose-close mt-3 mb-2 max-w-none">
+        <p>
+          <b>Our answer.</b> {answer}
+        </p>
         {quotation && (
           <blockquote className="quotation" translate="no">
             “{quotation}”

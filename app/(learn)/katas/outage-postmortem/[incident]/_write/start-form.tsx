@@ -22,7 +22,7 @@ const offersFor = (points: OpenPoints): Offer[] => [
   },
   {
     mode: 'timed',
-    line: 'Starts with empty answers. An accepted analysis also earns “in time”, which the standard needs.',
+    line: 'Starts with empty answers. An accepted analysis also earns “in time”, which the completion standard needs.',
   },
 ];
 

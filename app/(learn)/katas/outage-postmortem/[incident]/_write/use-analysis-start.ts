@@ -1,5 +1,6 @@
 'use client';
 /** Leads from the start page to the desk. A clock ends open practice, so that is saved first. */
+import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { compareCopy, postStart } from '#server/attempt/actions.ts';
@@ -9,6 +10,7 @@ import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import type { AnalysisState } from './use-analysis-attempt.ts';
 
 export function useAnalysisStart(page: AnalysisDeskProps, { controls, work }: AnalysisState) {
+  const router = useRouter();
   const start = useStart(page.account, page.attempts, controls, { compareCopy, postStart });
   const [savingFor, setSavingFor] = useState<Mode | null>(null);
   const begin = async (mode: Mode) => {
@@ -20,8 +22,8 @@ export function useAnalysisStart(page: AnalysisDeskProps, { controls, work }: An
     }
     await controls.start(mode, (begun) => {
       if (begun.id !== page.attempt?.id) start.behind.carry(begun);
-      // The query would ask for the start page again.
-      history.replaceState(null, '', location.pathname);
+      // The query would ask for the start page again. After `history.replaceState`, Next may reload the whole page.
+      if (location.search !== '') router.replace(location.pathname);
     });
   };
   return { ...start, begin, starting: controls.starting ?? savingFor };
