@@ -94,7 +94,8 @@ export interface ChargeApi {
 
 /** A failed charge rejects with this. */
 export interface ChargeError extends Error {
-  code: 'CARD_DECLINED' | 'CHARGE_UNAVAILABLE' | 'CHARGE_TIMEOUT' | 'KEY_REUSED';
+  code:
+    'CARD_DECLINED' | 'CHARGE_UNAVAILABLE' | 'CHARGE_TIMEOUT' | 'KEY_REUSED';
 }
 
 export interface Environment {
