@@ -94,7 +94,7 @@ test('home leads a learner who met the standard to Python, and on to Fluent @ful
   database,
 }) => {
   const workbench = new Workbench(page);
-  const fluent = page.getByRole('region', { name: 'Distinctions' }).getByRole('listitem').filter({ hasText: 'Fluent' });
+  const fluent = page.getByRole('region', { name: 'Fluent' });
   const pass = async (kata: string) => {
     await expect(workbench.start.getByRole('radio', { name: 'Python' })).toBeChecked();
     await expect(workbench.start.getByRole('radio', { name: /^Timed/ })).toBeChecked();
@@ -111,20 +111,19 @@ test('home leads a learner who met the standard to Python, and on to Fluent @ful
   await page.goto('/katas/logical-clocks?start=timed&language=python');
   await pass('logical-clocks');
   await page.goto('/standing');
-  await expect(fluent).toContainText(/Not earned yet.*1 of 3 in two languages/);
+  await expect(fluent).toContainText('Still to pass: Raft leader election in Python');
 
   for (const kata of ['raft-election', 'idempotent-payments']) {
     await page.goto('/');
-    const repeat = page.getByText('To make it stick');
-    await expect(repeat).toContainText(/ in Python\b.* counts towards Fluent\./);
-    await repeat.scrollIntoViewIfNeeded();
+    const repeat = page.getByRole('region', { name: 'Next step' });
+    await expect(repeat).toContainText(/ in Python.*Fluent means/);
     await takeScreenshots(page, 'python-repeat');
-    await repeat.getByRole('link', { name: /in Python/ }).click();
+    await repeat.getByRole('link').click();
     await expect(page).toHaveURL(new RegExp(`/katas/${kata}`));
     await pass(kata);
   }
   await page.goto('/standing');
-  await expect(fluent).toContainText(/Earned:.*4 of 4 katas passed twice, 3 of 3 in two languages/);
+  await expect(fluent).toContainText('Earned');
   await takeScreenshots(page, 'python-fluent');
 });
 

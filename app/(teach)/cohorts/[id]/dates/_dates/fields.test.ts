@@ -15,10 +15,14 @@ const katas = {
   },
   clocks: { ...noExam, isSet: false, points: 1, partial: false, opens: null, due: null, locked: true },
 };
-const saved = fieldsOf({ zone: 'Europe/Berlin', languages: ['python'], katas });
+const saved = fieldsOf({ zone: 'Europe/Berlin', languages: ['python'], closedUntilPass: true, katas });
 
 it('an untouched form gives back the saved course', () => {
-  expect(planOf(saved, [{ slug: 'raft' }, { slug: 'clocks' }])).toEqual({ languages: ['python'], katas });
+  expect(planOf(saved, [{ slug: 'raft' }, { slug: 'clocks' }])).toEqual({
+    languages: ['python'],
+    closedUntilPass: true,
+    katas,
+  });
 });
 
 it('a day without a time is due at its end', () => {
