@@ -27,8 +27,8 @@ export interface Script extends Pick<Opening, 'paragraphs' | 'concepts' | 'capti
 }
 
 /**
- * Ties each sentence to its event, and chooses the events to draw, which end with the last step's. Throws if the
- * execution lacks a step's event.
+ * Ties each sentence to its event, and chooses the events to draw: those up to the last step's, without omitted
+ * messages and silent starts. Throws if the execution lacks a step's event.
  */
 export function narrate(
   { steps, omits = [] }: Pick<Script, 'steps' | 'omits'>,
@@ -41,9 +41,10 @@ export function narrate(
     const step = steps[told.length];
     if (!step) break;
     const messages = [event.message ?? [], event.sent ?? []].flat();
+    const isNews = messages.length === 0 ? event.kind !== 'start' : messages.some(isDrawn);
     const isStep = matches(event, step.event);
     if (isStep) told.push({ event: events.length, sentence: step.sentence });
-    if (isStep || messages.length === 0 || messages.some(isDrawn)) events.push(withOnly(isDrawn, event));
+    if (isStep || isNews) events.push(withOnly(isDrawn, event));
   }
   const missed = steps[told.length];
   if (missed) throw new Error(`The execution has no event for the step “${missed.sentence}”`);

@@ -17,14 +17,14 @@ export const script: Script = {
     {
       kind: 'election',
       seed: 1,
-      starts: [0, 200],
+      starts: [0, 60],
       ttlMs: 3000,
       latencyMs: [20, 20],
       fresh: false,
       lastsMs: 5000,
       drains: false,
     },
-    { kind: 'pause', who: 0, at: 500, ms: 3500 },
+    { kind: 'pause', who: 0, at: 160, ms: 3500 },
   ],
   omits: ['leaseGrant', 'leaseKeepAlive', 'leaseRevoke', 'watch'],
   steps: [

@@ -17,19 +17,19 @@ export const script: Script = {
     {
       kind: 'election',
       seed: 1,
-      starts: [0, 200],
+      starts: [0, 100],
       ttlMs: 3000,
       latencyMs: [20, 20],
       fresh: false,
       lastsMs: 5000,
       drains: false,
     },
-    { kind: 'cut', who: 0, at: 500, ms: 6000, direction: 'both', noticeMs: 8000 },
+    { kind: 'cut', who: 0, at: 240, ms: 6000, direction: 'both', noticeMs: 8000 },
   ],
   omits: ['connect', 'ping', 'getChildren', 'exists'],
   steps: [
     {
-      event: { node: 0, message: { type: 'A1-…7' } },
+      event: { node: zooKeeper, sent: [{ to: 0, type: 'A1-…7' }] },
       sentence: 'Node A joins the queue: in its session A1 it creates a znode, and ZooKeeper gives that the number 7.',
     },
     {
@@ -37,7 +37,7 @@ export const script: Script = {
       sentence: 'No znode has a lower number, so node A leads, and writes with 7 as its token.',
     },
     {
-      event: { node: 1, message: { type: 'B1-…8' } },
+      event: { node: zooKeeper, sent: [{ to: 1, type: 'B1-…8' }] },
       sentence: 'Node B gets number 8, so it waits for the znode just ahead of its own to go.',
     },
     {

@@ -16,11 +16,13 @@ export const script: Script = {
   rule: 'money-moves-once-per-key',
   schedule: [
     { ...request, ms: 0, lost: true },
-    { ...request, ms: 100, lost: false },
+    { ...request, ms: 8, lost: false },
+    // A quick charge keeps the picture short.
+    { kind: 'slow', request: 0, on: 'charge', nth: 0, ms: 8 },
   ],
   steps: [
     {
-      event: { node: 0, message: { type: 'insert → true' }, state: { key: 'order-81' } },
+      event: { node: store, sent: [{ to: 0, type: 'insert → true' }], state: { 'order-81': 'in_progress' } },
       sentence: 'Request A brings the key “order-81”, and claims it with an insert before any money moves.',
     },
     {
@@ -40,17 +42,13 @@ export const script: Script = {
       sentence: 'The network loses the response, so the client cannot tell whether it has paid.',
     },
     {
-      event: { node: 1, message: { type: 'insert → false' }, state: { key: 'order-81' } },
+      event: { node: store, message: { body: { key: 'order-81' } }, sent: [{ to: 1, type: 'insert → false' }] },
       sentence: 'The client retries with the same key, as request B, whose insert fails because the key is taken.',
-    },
-    {
-      event: { node: 1, message: { type: 'get → completed' } },
-      sentence: 'So request B does not charge, but reads the answer that request A stored.',
     },
     {
       event: { node: 1, state: { answer: 201, body: { id: 'ch_1' } } },
       sentence:
-        'The client gets that answer, with the same charge: the request arrived twice, and the money moved once.',
+        'Request B does not charge, but reads and repeats the stored answer: the request arrived twice, and the money moved once.',
     },
   ],
 };

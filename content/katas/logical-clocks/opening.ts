@@ -4,7 +4,7 @@ export const script: Script = {
   paragraphs: [
     'Two computers’ clocks never quite agree, so in their logs an answer can come before its question. Logical clocks ignore the time of day, and order things by cause.',
     'A **process** is one running program. An **event** is one thing that it does: local work, a send or a receive. Each process counts its events, and its messages carry the count. A receiver continues from the larger count, plus one. This **Lamport time** is always smaller for a cause than for its effect, but a smaller time does not prove a cause.',
-    'A **vector** does, by keeping one count per process. It also reveals **concurrent** events, where neither could have influenced the other. An event’s Lamport time and vector are its **stamp**.',
+    'A **vector**, with one count per process, can prove it. It also reveals **concurrent** events, where neither could have influenced the other. An event’s Lamport time and vector are its **stamp**.',
   ],
   concepts: ['happens-before', 'vector-clocks'],
   caption: 'An answer overtakes its question',
@@ -31,12 +31,12 @@ export const script: Script = {
     {
       event: { node: 1, kind: 'receive', state: { lamport: 3, vector: [2, 1, 0] } },
       sentence:
-        'Process 1 takes the larger of its own 0 and the message’s 2, and adds one, so the receive is later than both.',
+        'Process 1 takes the larger of its Lamport time 0 and the message’s 2, and adds one, so the receive is later than both.',
     },
     {
       event: { node: 2, kind: 'local', state: { lamport: 1, vector: [0, 0, 1] } },
       sentence:
-        'Process 2 works alone: its 1 is less than that 3, but [0,0,1] and [2,1,0] each have a larger entry, so the events are concurrent.',
+        'Process 2 works alone: its Lamport time 1 is less than 3, but [0,0,1] and [2,1,0] each have a larger entry, so the events are concurrent.',
     },
     {
       event: { node: 1, kind: 'send', message: { to: 2 }, state: { vector: [2, 2, 0] } },

@@ -8,7 +8,7 @@ export const script: Script = {
   paragraphs: [
     'A client that gets no answer to a payment **retries**, and must not pay twice. So it gives each payment a unique **key**. Your handler **claims** the key, with a write that fails if it exists. Then it asks the card **processor** to charge, and stores the answer for retries.',
     'Here each key is an **item**, a row in a table of **DynamoDB**, Amazon’s key-value database. A write can have a **condition**, such as “this key is free”. A read can be **stale**: it may come from a copy that lacks the latest writes.',
-    'DynamoDB’s own library retries too, so your claim can arrive twice and find the key taken, by itself. Put a random id in the claim, and you can recognise your own.',
+    'DynamoDB’s own library, the SDK, retries too, so your claim can arrive twice and find the key taken, by itself. Put a random id in the claim, and you can recognise your own.',
   ],
   concepts: ['idempotency', 'replication'],
   caption: 'A claim arrives twice',
@@ -16,8 +16,10 @@ export const script: Script = {
   rule: 'own-write-recognised',
   schedule: [
     { ...request, ms: 0, lost: true },
-    { ...request, ms: 100, lost: false },
-    { kind: 'sent-twice', request: 0, nth: 0, ms: 40 },
+    { ...request, ms: 8, lost: false },
+    // A quick charge keeps the picture short.
+    { kind: 'slow', request: 0, on: 'charge', nth: 0, ms: 8 },
+    { kind: 'sent-twice', request: 0, nth: 0, ms: 8 },
   ],
   steps: [
     {
@@ -27,7 +29,7 @@ export const script: Script = {
     },
     {
       event: { node: table, message: { from: 0 }, ledger: { refused: true, found: 'A’s claim' } },
-      sentence: 'The library sends the write again, and this time its condition fails, because the key is taken.',
+      sentence: 'The SDK sends the write again, and this time its condition fails, because the key is taken.',
     },
     {
       event: { node: 0, message: { type: 'ConditionalCheckFailedException' }, sent: [{ to: processor }] },

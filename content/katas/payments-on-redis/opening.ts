@@ -16,7 +16,10 @@ export const script: Script = {
   rule: 'failover-charged-once',
   schedule: [
     { ...request, ms: 0, lost: true },
-    { ...request, ms: 100, lost: false },
+    { ...request, ms: 8, lost: false },
+    // A quick charge keeps the picture short.
+    { kind: 'slow', request: 0, on: 'charge', nth: 0, ms: 8 },
+    { kind: 'slow', request: 1, on: 'charge', nth: 0, ms: 8 },
     { kind: 'failover', request: 0, on: 'store', nth: 1, writes: 2 },
   ],
   steps: [
@@ -27,7 +30,7 @@ export const script: Script = {
         ledger: { record: { key: 'order-81', by: 'A' } },
       },
       sentence:
-        'Request A claims the key “order-81” with set and its option NX, which writes only if the key does not exist.',
+        'Request A claims the key “order-81” with SET and its option NX, which writes only if the key does not exist.',
     },
     {
       event: {

@@ -11,25 +11,25 @@ export const script: Script = {
   solution: 'plain.js',
   rule: 'one-vote-per-term',
   schedule: [
-    // With these draws, node 0 times out at 162 ms and node 2 at 165 ms.
+    // With these draws, node 0 times out at 162 ms and node 2 at 222 ms.
     {
       kind: 'world',
       ids: [0, 1, 2],
-      drawsOf: [1, 0, 4],
+      drawsOf: [1, 0, 2],
       scripted: false,
       seed: 15159772,
       commonDraws: 0,
-      delayMs: 8,
-      calmAt: 210,
-      endAt: 210,
+      delayMs: 12,
+      calmAt: 260,
+      endAt: 260,
     },
     { kind: 'drop', from: 0, to: 2, nth: 0 },
+    { kind: 'drop', from: 0, to: 2, nth: 1 },
     { kind: 'drop', from: 2, to: 0, nth: 0 },
-    { kind: 'delay', from: 2, to: 1, nth: 0, ms: 25 },
-    { kind: 'delay', from: 1, to: 0, nth: 0, ms: 26 },
-    { kind: 'delay', from: 1, to: 2, nth: 0, ms: 6 },
-    { kind: 'crash', at: 176, node: 1 },
-    { kind: 'restart', at: 183, node: 1 },
+    { kind: 'delay', from: 2, to: 1, nth: 0, ms: 7 },
+    { kind: 'delay', from: 1, to: 2, nth: 0, ms: 7 },
+    { kind: 'crash', at: 204, node: 1 },
+    { kind: 'restart', at: 213, node: 1 },
   ],
   omits: ['AppendEntriesReply'],
   steps: [
@@ -39,34 +39,38 @@ export const script: Script = {
         'Node 0 has heard from no leader when its timer runs out, so it starts term 1, votes for itself and asks its peers for their votes.',
     },
     {
-      event: { node: 2, state: { state: 'Candidate', currentTerm: 1 }, sent: [{ to: 0, arrives: [] }, { to: 1 }] },
-      sentence:
-        'The network loses the requests between nodes 0 and 2, and node 2 becomes a candidate in term 1 too, so node 1’s vote will decide.',
-    },
-    {
       event: { node: 1, ledger: { disk: { votedFor: 0 } }, sent: [{ to: 0, body: { voteGranted: true } }] },
       sentence:
         'Node 1 votes for the first candidate that asks, node 0, and saves that vote to disk before it replies.',
     },
     {
-      event: { node: 1, kind: 'crash' },
-      sentence: 'Node 1 crashes, and loses everything in its memory.',
+      event: {
+        node: 0,
+        state: { state: 'Leader' },
+        ledger: { votes: { held: [0, 1] } },
+        sent: [{ to: 1 }, { to: 2, arrives: [] }],
+      },
+      sentence:
+        'Two votes of three are a majority, so node 0 leads and sends heartbeats, but the network keeps losing its messages to node 2.',
     },
     {
       event: { node: 1, kind: 'restart', state: { currentTerm: 1, votedFor: 0 } },
-      sentence: 'It restarts, and reads from its disk that it has already voted in term 1.',
+      sentence: 'Node 1 crashes and loses its memory, but when it restarts, its disk says that it has voted in term 1.',
+    },
+    {
+      event: { node: 2, kind: 'timer', state: { state: 'Candidate', currentTerm: 1 } },
+      sentence:
+        'Node 2 has heard nothing, so it becomes a candidate in term 1 too, and one more vote would make it a second leader.',
     },
     {
       event: { node: 1, sent: [{ to: 2, body: { voteGranted: false } }] },
-      sentence: 'So it refuses node 2: had it forgotten its vote, both candidates would now get a majority.',
-    },
-    {
-      event: { node: 0, state: { state: 'Leader' }, ledger: { votes: { held: [0, 1] } } },
-      sentence: 'Node 0 has two votes of three, a majority, so it becomes leader and sends heartbeats.',
+      sentence:
+        'Both majorities would need node 1, which refuses, because it has already used its one vote in this term.',
     },
     {
       event: { node: 2, message: { type: 'AppendEntries' }, state: { state: 'Follower', currentTerm: 1 } },
-      sentence: 'Node 2 hears the heartbeat and follows: despite lost messages and a crash, term 1 has one leader.',
+      sentence:
+        'At last a heartbeat reaches node 2, and it follows: despite lost messages and a crash, term 1 has one leader.',
     },
   ],
 };

@@ -19,6 +19,7 @@ export function clocksTelling(scene: Scene): KataTelling {
     event(index) {
       const event = trace.events[index]!;
       const label = corrupted && event.ledger ? corruptedLabelOf(event) : labelOf(event, inShort);
+      if (showsBoth(scene, index)) label.push(lamportInShort(event.state));
       const waits = shown !== undefined && isUnreceived(event);
       const truth = event.ledger && stampInFull(event.ledger);
       const stamp = stampInFull(event.state);
@@ -46,6 +47,12 @@ export function clocksTelling(scene: Scene): KataTelling {
       return Object.hasOwn(brokenClocks, rule) ? brokenClocks[rule]!(tick) : null;
     },
   };
+}
+
+/** An opening cites correct events without a broken rule, and its sentences are about both clocks. */
+function showsBoth({ trace, rule, cited }: Scene, index: number): boolean {
+  const { state, ledger } = trace.events[index]!;
+  return rule === undefined && cited.has(index) && !ledger && vectorIn(state) !== null && lamportIn(state) !== null;
 }
 
 function deedOf({ kind, message }: TraceEvent, nameOf: (node: number) => string): string {
