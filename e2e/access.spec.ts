@@ -30,7 +30,7 @@ const subjects: [string, string][] = [
   ['/katas/outage-postmortem/', 'GitHub, 21 October 2018'],
   ['/publications/', 'GitHub, 21 October 2018'],
   ['/writings/[id]/again', 'GitHub, 21 October 2018'],
-  ['/writings/', 'Explanation, Raft leader election'],
+  ['/writings/', 'Sentence, Raft leader election'],
   ['/reviews/explanations/', clocks],
   ['/reviews/', `${ownerName} · Explanation, Raft leader election`],
   ['/join/', cohortName],
@@ -47,6 +47,8 @@ const subjects: [string, string][] = [
 function* faultsInTitles(pages: ReadonlyMap<string, string>): Generator<string> {
   const seen = new Set<string | undefined>();
   for (const [address, html] of pages) {
+    // This older address shows the page of /learn.
+    if (address === '/break-it') continue;
     const title = /<title>([^<]*) · Quorum Dojo<\/title>/.exec(html.slice(0, html.indexOf('</head>')))?.[1];
     const subject = address.includes('[') ? subjects.find(([start]) => address.startsWith(start))?.[1] : '';
     if (subject === undefined) throw new Error(`Say what the title of ${address} names.`);

@@ -67,7 +67,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/join/[code]': accountsPage,
   '/katas': accountsPage,
   '/katas/[slug]': partOfExam(accountsPage),
-  // It shows solutions only to instructors, and after one's own pass: accessToSolutions (solution/policy.ts).
+  // It shows solutions only if policy allows: accessToSolutions (solution/policy.ts).
   '/katas/[slug]/passed': accountsPage,
   '/katas/outage-postmortem': accountsPage,
   '/katas/outage-postmortem/[incident]': accountsPage,
@@ -86,7 +86,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/exam': despiteExam(page({}, 'elsewhere')),
   'POST /api/exam/presence': despiteExam(accountsApi),
 
-  // Levels open with their kata's solutions: askForLevel (level/policy.ts). These rows are for a kata that nobody passed.
+  // askForLevel (level/policy.ts) decides. In these rows nobody has passed, and the cohort keeps levels closed until then.
   '/break-it/[kata]/[level]': page(all(instructors, 'opens'), 'elsewhere'),
   'GET /api/levels/[kata]/[level]': levelsApi,
   'POST /api/levels/[kata]/[level]/wins': levelsApi,

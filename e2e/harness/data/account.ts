@@ -59,6 +59,7 @@ async function removeRows(database: PrismaClient, id: string): Promise<void> {
   await database.membership.deleteMany(owned);
   await database.spotting.deleteMany(owned);
   await database.win.deleteMany(owned);
+  await database.ownIncident.deleteMany(owned);
   await database.completionRecord.deleteMany(owned);
   await database.standaloneDraft.deleteMany(owned);
   await database.account.deleteMany({ where: { id } });

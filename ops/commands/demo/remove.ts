@@ -39,6 +39,7 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
       });
       await transaction.spotting.deleteMany(owned);
       await transaction.win.deleteMany(owned);
+      await transaction.ownIncident.deleteMany(owned);
       await transaction.completionRecord.deleteMany(owned);
       await transaction.membership.deleteMany({ where: { OR: [{ account: demo }, { cohort: demo }] } });
       await transaction.cohort.deleteMany({ where: demo });
