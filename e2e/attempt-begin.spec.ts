@@ -109,6 +109,7 @@ test('Start works before the page’s scripts have loaded', async ({ signedIn, a
   await expect(signedIn).toHaveURL('/katas/logical-clocks?language=javascript');
   await expect(signedIn.getByRole('timer')).toContainText('left of 20:00');
   expect((await newestOf(database, account)).mode).toBe('timed');
+  await workbench.typeLine('// begun');
   await workbench.end();
 
   // The button follows a choice made before the scripts arrive, and the choice outlasts their arrival.
@@ -192,6 +193,8 @@ test('a beginner steps through the idea, wins the first level and comes back to 
   await expect(page).toHaveURL('/katas/election-on-etcd#task');
   await expect(page.getByRole('button', { name: 'Start practice' })).toBeInViewport();
   await takeScreenshots(page, 'task');
+  await new Workbench(page).begin('practice');
+  await expect(page).toHaveURL('/katas/election-on-etcd');
 });
 
 test('a clock replaces practice only once its code is saved', async ({ signedIn: page, account, database }) => {
@@ -208,11 +211,15 @@ test('a clock replaces practice only once its code is saved', async ({ signedIn:
   await expect(workbench.start).toContainText('Couldn’t save your latest changes.');
   await workbench.begin('practice');
   await expect(workbench.text).toContainText('// unsaved');
+  await expect(workbench.editor.getByRole('textbox').first()).toBeFocused();
 
   await page.setViewportSize({ width: 390, height: 844 });
   await workbench.toAbout();
   await page.unrouteAll();
+  await workbench.start.getByRole('radio', { name: 'JavaScript' }).check();
   await workbench.begin('timed');
+  await expect(workbench.editor.getByRole('combobox', { name: 'Language' })).toHaveValue('javascript');
+  await expect(workbench.editor.getByRole('textbox').first()).toBeFocused();
   await expect(page.getByRole('timer')).toBeVisible();
   await expect(workbench.text).not.toContainText('// unsaved');
   const { source } = await database.draft.findFirstOrThrow({

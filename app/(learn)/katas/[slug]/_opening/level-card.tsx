@@ -7,14 +7,14 @@ import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 
 /** `from` is the kata to whose task the level leads back. */
-export function LevelCard({ level: { kata, title, best }, from }: { level: FoundLevel; from: string }) {
+export function LevelCard({ level: { kata, name, title, best }, from }: { level: FoundLevel; from: string }) {
   return (
     <section aria-label="Break it" className="opening flex items-center gap-4 px-(--inset) py-3 print:hidden">
       <div className="min-w-0 max-wide:grow">
         <h2 id="first-level">Break it: {title}</h2>
         <p className="text-ink-2">
           {best === null
-            ? 'A short game, with no code to write. You steer a program with a bug until it goes wrong.'
+            ? `A short game${from === kata ? '' : ` from the ${name} kata`}, with no code to write. You steer a program with a bug until it goes wrong.`
             : `You won this level in ${counted(best, 'move')}.`}
         </p>
       </div>

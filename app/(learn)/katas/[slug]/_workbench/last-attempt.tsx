@@ -12,7 +12,7 @@ import type { WorkbenchProps } from './props/workbench-props.ts';
 export const OpenPractice = ({ page: { kata, attempts } }: { page: WorkbenchProps }) => (
   <p className="mt-2 text-ink-2">
     Your practice is open. <Link href={`/katas/${kata.slug}`}>Go back to your code</Link>, or{' '}
-    <a href="#start">start a clock</a>.{' '}
+    <a href="#start">choose another mode</a>.{' '}
     {attempts.some(({ passed }) => passed !== null) && (
       <Link href={`/katas/${kata.slug}/passed#solutions`}>See other solutions</Link>
     )}

@@ -65,7 +65,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
         </>
       }
       opening={!isFolded && opening}
-      attempt={start.continues ? 'Continue, or start a clock' : nextAttemptName(attempts[0])}
+      attempt={start.continues ? 'Continue, or start afresh' : nextAttemptName(attempts[0])}
       form={
         page.terms.lock ? (
           <LockedStart lock={page.terms.lock} />

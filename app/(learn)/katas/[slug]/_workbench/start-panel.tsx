@@ -83,8 +83,13 @@ function Terms({ page: { kata, attempts, extraMinutes }, start }: Pick<StartPane
   const bestMs = personalBestMs(attempts);
   return (
     <p className="mt-3 text-13 text-ink-3">
+      {attempts.length === 0 && (
+        <span data-if="practice">
+          Submit as often as you like. A program, the judge, tests your code and shows any rule that it breaks.
+        </span>
+      )}
       <span data-if="timed from-memory">
-        {start.continues && 'The clock ends your practice, and your code stays in your history. '}
+        {start.continues && 'Starting the clock ends your practice, and your code stays in your history. '}
         {clockTerms}
       </span>
       {extraMinutes > 0 && ` The time limit is ${kata.limitMinutes} minutes${extraText(extraMinutes)}.`}

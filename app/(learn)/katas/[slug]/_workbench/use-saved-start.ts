@@ -1,5 +1,6 @@
 'use client';
 /** Leads from the start page to the workbench. A new attempt ends open practice or overtime, so that is saved first. */
+import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -10,6 +11,7 @@ import type { WorkbenchProps } from './props/workbench-props.ts';
 import type { WorkbenchState } from './use-workbench.ts';
 
 export function useSavedStart(page: WorkbenchProps, { controls, jobs, solution: { draft } }: WorkbenchState) {
+  const router = useRouter();
   const continues = page.about && controls.phase === 'open';
   // Open practice recovers its own unsaved text, so none of that is left behind.
   const earlier = page.attempts.filter(({ id }) => !continues || id !== page.attempt?.id);
@@ -33,7 +35,9 @@ export function useSavedStart(page: WorkbenchProps, { controls, jobs, solution: 
     if (resumes && language) draft.show(language);
     const onBegun = (begun: Begun) => {
       if (begun.id !== page.attempt?.id) start.behind.carry(begun);
-      history.replaceState(null, '', workbenchAddress(page, language));
+      const address = workbenchAddress(page, language);
+      // After `history.replaceState`, Next may reload the whole page.
+      if (address !== location.href) router.replace(address, { scroll: false });
     };
     await controls.start(mode, onBegun, language ?? undefined);
   };

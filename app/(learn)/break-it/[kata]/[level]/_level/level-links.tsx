@@ -52,7 +52,7 @@ export function Onward({ level, inClass, moves, onAgain }: OnwardProps) {
     <>
       {task && (
         <>
-          <p className="basis-full max-wide:hidden">You have seen how it breaks. Now write one that doesn’t.</p>
+          <p className="basis-full max-wide:hidden">Now write a program that doesn’t break.</p>
           <Link href={`/katas/${task}#task`} className={buttonClass({ look: 'primary', size: 'big' }, 'grow')}>
             Go to the task
           </Link>
