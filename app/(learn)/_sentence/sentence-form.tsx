@@ -12,7 +12,7 @@ import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
-import { SavedState } from '#ui/draft/saved-state.tsx';
+import { SavedBeside } from '../_written/saved-beside.tsx';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { textShape } from '#ui/prose/drafting/prose-shape.ts';
@@ -106,8 +106,7 @@ export function SentenceForm({ account, kata, text, draft: server, before, prima
               Ctrl ↵
             </kbd>
           </Button>
-          <span className="grow" />
-          <SavedState draft={draft} standalone="submitted" />
+          <SavedBeside draft={draft} standalone="submitted" />
         </p>
         {/* At the bottom, so that nothing moves when it appears. */}
         <div className="mt-4">

@@ -24,24 +24,19 @@ export function Sentence(props: SentenceProps) {
       <div>
         <h3 className="text-16">{task.question}</h3>
         {now.kind === 'write' && <p className="mt-1 text-13 text-ink-2">Write for {task.reader}</p>}
-        {latest && now.kind !== 'settled' && <Version writing={latest} className="mt-3" />}
+        {latest && <Version writing={latest} className="mt-3" />}
         {latest?.rubric && now.kind !== 'settled' && <ModelAnswer rubric={latest.rubric} />}
-        <div className="mt-2 empty:hidden">
-          {latest?.rubric && now.kind === 'settled' && (
-            <Fold title="Compare with the model answer">
-              <RubricMarks rubric={latest.rubric} marks={latest.reviews.at(-1)?.marks ?? {}} />
-            </Fold>
-          )}
-          {earlier.length > 0 && (
-            <Fold title="Earlier versions">
-              {earlier.map((writing) => (
-                <Version key={writing.id} writing={writing} className="mb-4" />
-              ))}
-            </Fold>
-          )}
-        </div>
       </div>
-      <Stage {...props} />
+      <div>
+        <Stage {...props} />
+        {earlier.length > 0 && (
+          <Fold title="Earlier versions">
+            {earlier.map((writing) => (
+              <Version key={writing.id} writing={writing} className="mb-4" />
+            ))}
+          </Fold>
+        )}
+      </div>
     </SentenceFrame>
   );
 }
@@ -80,6 +75,12 @@ function Stage({ account, sentence: { kata, writings, now }, primary }: Sentence
         />
       );
     case 'settled':
-      return latest && <Version writing={latest} />;
+      return (
+        latest?.rubric && (
+          <Fold title="Compare with the model answer">
+            <RubricMarks rubric={latest.rubric} marks={latest.reviews.at(-1)?.marks ?? {}} />
+          </Fold>
+        )
+      );
   }
 }

@@ -3,7 +3,7 @@
 import { assess, type Marks, type Rubric } from '#content/prose/rubric.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { SavedState } from '#ui/draft/saved-state.tsx';
+import { SavedBeside } from './saved-beside.tsx';
 import { markedCount } from '#ui/prose/review/marks.ts';
 import type { AssessmentState } from './use-assessment.ts';
 
@@ -23,13 +23,12 @@ export function FinishCheck({ rubric, assessment: { work, marks, send }, primary
       </p>
       <Button
         look={primary ? 'primary' : 'plain'}
-        className="mr-auto"
         disabled={!work.open || markedCount(rubric, marks) < rubric.lines.length}
         onClick={() => void send()}
       >
         {work.sending ? 'Finishing' : 'Finish check'}
       </Button>
-      <SavedState draft={work.draft} standalone="closed" />
+      <SavedBeside draft={work.draft} standalone="closed" />
     </div>
   );
 }

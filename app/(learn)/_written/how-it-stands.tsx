@@ -58,7 +58,7 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
           </Status>
           <p className="mt-1 text-13 text-ink-2">
             {may.selfAssess ? (
-              howToCheck(writing)
+              <HowToCheck writing={writing} />
             ) : (
               <>
                 Submitted <Moment ms={createdAt.getTime()} />.{' '}
@@ -120,10 +120,18 @@ function Standing({ writing, bare }: { writing: WritingDetail; bare: boolean }):
   }
 }
 
-function howToCheck({ rubric, incident }: WritingDetail): string {
+function HowToCheck({ writing: { rubric, incident } }: { writing: WritingDetail }): ReactNode {
   if (rubric === null) return 'You have an open attempt at the same task. Check this text after that attempt ends.';
   const general = isAddedIncident(incident) && rubric.instructorsKey === undefined;
-  return `${general ? 'You have no model answer for this incident, so the lines are general. ' : ''}For each numbered line, decide whether your text makes that point.`;
+  return (
+    <>
+      {general && 'You have no model answer for this incident, so the lines are general. '}
+      For each numbered line, decide whether your text makes that point.{' '}
+      <span className="pointer-coarse:hidden">
+        Click your choice, or press <kbd translate="no">1</kbd> <kbd translate="no">2</kbd> <kbd translate="no">3</kbd>.
+      </span>
+    </>
+  );
 }
 
 /** One new version must answer every cohort that has returned the text. */

@@ -20,7 +20,7 @@ withServerDatabase();
 
 const kata = 'idempotent-payments';
 const bananas = 'banana '.repeat(55);
-const unchanged = { kind: 'refused', message: expect.stringContaining('returned this same argument') };
+const unchanged = { kind: 'refused', message: expect.stringContaining('another try at this same argument') };
 
 /** Returns an open attempt with a pass, and the bananas in its draft. */
 async function passWithBananas(learner: Actor): Promise<string> {

@@ -1,6 +1,9 @@
 /** The learner's own submitted prose: the text, its review state, and the key once they may see it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { findKata } from '#content/catalogue.ts';
+import { familySteps } from '#content/standing/family-steps.ts';
+import { Steps } from '#ui/standing/steps.tsx';
 import { selectIncidentTitles } from '#server/incident/titles.ts';
 import { quotedIn } from '#server/publication/queries.ts';
 import type { Actor } from '#server/session/actor.ts';
@@ -66,7 +69,7 @@ export default async function WritingPage({ params }: WritingPageProps) {
   );
 }
 
-/** An analysis has no page after a pass, so its kata's sentence is written here. */
+/** An analysis has no page after a pass, so its kata's steps and sentence stand here. */
 async function After({ actor, writing }: { actor: Actor; writing: WritingDetail }) {
   const { kind, kata, attemptId, createdAt } = writing;
   const [progress, sentence] = await Promise.all([
@@ -74,7 +77,13 @@ async function After({ actor, writing }: { actor: Actor; writing: WritingDetail 
     kind === 'analysis' ? selectOptionalSentence(actor, kata) : null,
   ]);
   const reached = milestonesSince(progress, { kata, attemptId, at: createdAt });
-  return <SentenceAndStep account={actor.id} kata={kata} sentence={sentence} progress={progress} reached={reached} />;
+  const steps = familySteps(progress.read.work, findKata(kata)!, progress.katas);
+  return (
+    <>
+      {kind === 'analysis' && <Steps steps={steps} className="mt-5" />}
+      <SentenceAndStep account={actor.id} kata={kata} sentence={sentence} progress={progress} reached={reached} />
+    </>
+  );
 }
 
 /** The writer has nothing left to do about this text. */

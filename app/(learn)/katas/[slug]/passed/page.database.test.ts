@@ -30,7 +30,7 @@ it('a learner without a pass is asked first, and then reads solutions beside the
   expect(before.targetsOf('Show solutions')).toEqual(['?solutions=show']);
 
   const after = await readPassed(learner, clocks, asking);
-  expect(after.each('figcaption')).toEqual(['Yours, Python, 1 line', expect.stringContaining(', Python, ')]);
+  expect(after.each('figcaption')).toEqual([expect.stringContaining(', Python, '), 'Yours, Python, 1 line']);
   expect(after.targets).toContain('?solutions=show&solution=counters');
   expect(after.targetsOf('Back to practice')).toEqual(['/katas/logical-clocks']);
 });

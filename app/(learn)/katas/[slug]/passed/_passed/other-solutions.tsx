@@ -40,6 +40,8 @@ export function OtherSolutions(props: Compared & SolutionChoice) {
       : []),
     { name: other.title, language: other.language, lines: linesOf(other.source), marked: other.marked },
   ];
+  // A phone stacks the files, and a learner who asked for a solution should not scroll past their own first.
+  if (unpassed) sides.reverse();
   return (
     <section aria-labelledby="solutions" className="mt-8">
       <div className="side-head">
