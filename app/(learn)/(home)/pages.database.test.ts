@@ -52,7 +52,9 @@ it('an attempt on a service shows in its family’s row', async () => {
   const learner = await someActor();
   await startClock(learner, 'election-on-etcd', 'timed');
   const home = await readHome(learner);
-  expect(home.rowOf('Raft')).toMatch(/Leader election on etcd In progress until .* the same problem on ZooKeeper/);
+  expect(home.rowOf('Raft')).toMatch(
+    /Leader election on etcd · Optional In progress until .* the same problem on ZooKeeper/,
+  );
   expect(home.targetsOf('Continue')).toEqual(['/katas/election-on-etcd']);
 });
 
