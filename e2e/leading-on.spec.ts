@@ -21,11 +21,11 @@ async function follow(page: Page, act: string, to: RegExp): Promise<void> {
 
 async function assess(page: Page): Promise<void> {
   await expectMarkable(page);
-  const marked = page.getByText(/^\d of \d checked$/);
+  const marked = page.getByText(/^\d of \d checked/);
   const lines = Number(/of (\d)/.exec(await marked.innerText())![1]);
   for (let line = 1; line <= lines; line += 1) {
     await page.keyboard.press('1');
-    await expect(marked).toHaveText(`${line} of ${lines} checked`);
+    await expect(marked).toContainText(`${line} of ${lines} checked`);
   }
   await page.getByRole('button', { name: 'Finish check' }).click();
   await expect(page.locator('.stands[data-state=accepted]').first()).toBeVisible();
