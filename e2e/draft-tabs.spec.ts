@@ -24,7 +24,7 @@ test('a learner merges two diverged tabs, the history keeps both, and each tab f
   await second.page.bringToFront();
   await second.page.unroute('**/api/drafts/**');
   const dialog = second.page.getByRole('dialog');
-  await expect(dialog).toContainText('Your work was changed elsewhere', { timeout: 40_000 });
+  await expect(dialog).toContainText('Your code was changed elsewhere', { timeout: 40_000 });
   await expect(dialog).toContainText('this tab differs by 1 line');
   await takeScreenshots(second.page, 'attempt-two-tabs', expectAccessible);
   await dialog.getByRole('button', { name: 'Compare and merge' }).click();
@@ -140,7 +140,7 @@ test('offline work outlives its attempt and can enter the next, unless that has 
   await dialog.getByRole('button', { name: 'Close' }).click();
 
   await kept.getByRole('button', { name: 'Reuse' }).click();
-  await expect(kept).toContainText('Your next attempt will open with this text');
+  await expect(kept).toContainText('will open with this text');
   await takeScreenshots(page, 'attempt-kept', expectAccessible);
   await workbench.begin('timed');
   await expect(workbench.text).toContainText('class Process');

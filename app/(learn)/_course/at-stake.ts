@@ -21,7 +21,7 @@ export function openPointsOf(stakes: readonly Stake[]): OpenPoints {
 }
 
 /** An attempt from memory may be judged on only a part of its kata. */
-export const isInPart = (kata: Pick<Kata, 'fromMemory'>, mode: Mode): boolean =>
+const isInPart = (kata: Pick<Kata, 'fromMemory'>, mode: Mode): boolean =>
   mode === 'from-memory' && Boolean(kata.fromMemory);
 
 /** Whether a clock that starts in time ends after the due minute. */

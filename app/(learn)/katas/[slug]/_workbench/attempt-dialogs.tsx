@@ -13,6 +13,8 @@ import type { WorkbenchState } from './use-workbench.ts';
 
 interface DialogProps {
   kata: Kata;
+  /** Whether a course's points depend on this kata. */
+  hasPoints: boolean;
   workbench: WorkbenchState;
   ending: Ending;
   /** Shows the argument's editor. */
@@ -50,7 +52,7 @@ function EndAttemptDialog(props: DialogProps) {
   const { sync } = solution.draft;
   const isUntouched = sync.known.revision === 0 && isSaved(sync) && !jobs.submission.followed;
   const argues = kata.prose === 'argument' && !isUntouched;
-  const warning = argues && argumentWarning(workbench);
+  const warning = argues && argumentWarning(props);
   return (
     <EndDialog
       question="End this attempt?"
@@ -100,7 +102,7 @@ function FinishDialog(props: DialogProps) {
       onConfirm={() => void ending.end('argument')}
       {...shared}
     >
-      <p>{argumentWarning(workbench)}</p>
+      <p>{argumentWarning(props)}</p>
       <p className="text-ink-2">You keep your pass and your text either way.</p>
     </EndDialog>
   );
@@ -156,11 +158,12 @@ function FinishExamDialog(props: DialogProps) {
 }
 
 /** Null if the argument is ready. */
-function argumentWarning({ solution, controls }: WorkbenchState): string | null {
+function argumentWarning({ hasPoints, workbench: { solution, controls } }: DialogProps): string | null {
   const { kind, message } = checkArgument({ argument: argumentOf(solution.prose) });
   if (kind === 'ready') return null;
   if (kind === 'too-long') return `${message} The rest won’t be submitted.`;
   const short = `Your argument has ${message}, so it won’t be submitted.`;
   if (controls.attempt?.mode === 'practice') return short;
-  return `${short} The standard needs a pass and an argument from the same attempt, and you can’t add one later.`;
+  const goal = hasPoints ? 'For the standard and for full points, you need' : 'The standard needs';
+  return `${short} ${goal} a pass and an argument from the same attempt, and you can’t add one later.`;
 }

@@ -3,6 +3,7 @@
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
+import { canRise } from '#app/(learn)/_course/at-stake.ts';
 import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
@@ -139,7 +140,13 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       {page.terms.turn && <TurnPage {...page.terms.turn} save={active?.draft.flush} />}
       <WatchDue mark={page.dueMark} save={active?.draft.flush} />
       {help.dialog}
-      <AttemptDialogs kata={kata} workbench={workbench} ending={ending} onArgue={argue} />
+      <AttemptDialogs
+        hasPoints={page.stakes.some(canRise)}
+        kata={kata}
+        workbench={workbench}
+        ending={ending}
+        onArgue={argue}
+      />
     </InAttempt>
   );
 }
