@@ -25,8 +25,9 @@ const accountsApi = rowOf<Answer>('opens', { 'signed out': 'refused' });
 const readersPage = page(all(readers, 'opens'));
 const managersPage = page(all(managers, 'opens'));
 const operatorsPage = page({ operator: 'opens' });
-const instructors: readonly Role[] = ['instructor', 'stranger', 'unagreed'];
-const levelsApi = rowOf<Answer>('refused', all(instructors, 'opens'));
+/** They learn in no cohort, so nothing keeps a level closed for them. */
+const players: readonly Role[] = [...managers, 'stranger'];
+const levelsApi = rowOf<Answer>('refused', all(players, 'opens'));
 
 export const addresses: Readonly<Record<string, Row<Answer>>> = {
   // For anybody.
@@ -53,7 +54,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
 
   // For everybody with an account, about their own work alone.
   // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches.
-  '/': rowOf<Answer>('opens', all(instructors, 'elsewhere')),
+  '/': rowOf<Answer>('opens', all(players, 'elsewhere')),
   '/attempts': accountsPage,
   '/learn': accountsPage,
   '/break-it': accountsPage,
@@ -86,8 +87,8 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   '/exam': despiteExam(page({}, 'elsewhere')),
   'POST /api/exam/presence': despiteExam(accountsApi),
 
-  // askForLevel (level/policy.ts) decides. In these rows nobody has passed, and the cohort keeps levels closed until then.
-  '/break-it/[kata]/[level]': page(all(instructors, 'opens'), 'elsewhere'),
+  // askForLevel (level/policy.ts) decides. In these rows nobody has passed, and the cohort keeps levels closed.
+  '/break-it/[kata]/[level]': page(all(players, 'opens'), 'elsewhere'),
   'GET /api/levels/[kata]/[level]': levelsApi,
   'POST /api/levels/[kata]/[level]/wins': levelsApi,
   'POST /api/levels/[kata]/[level]/positions': levelsApi,
