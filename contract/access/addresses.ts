@@ -54,7 +54,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
 
   // For everybody with an account, about their own work alone.
   // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches.
-  '/': rowOf<Answer>('opens', all(players, 'elsewhere')),
+  '/': rowOf<Answer>('opens', all(['instructor', 'stranger', 'unagreed'], 'elsewhere')),
   '/attempts': accountsPage,
   '/learn': accountsPage,
   '/break-it': accountsPage,
