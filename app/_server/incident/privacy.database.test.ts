@@ -195,6 +195,7 @@ it('all of a learner’s reviewers get a personal incident’s title and link, e
   const { instructor, cohort } = scene.other;
   const seen = marked(await everythingFor(instructor, cohort, scene));
   expect(seen.join(' ')).toBe('titles link sheet writings writing earlier timeline draft newestDraft firstDraft');
+  expect(await selectIncidentTitles(instructor)).toEqual({ [scene.slug]: `Own choice: ${fields.title}` });
   const { text } = (await selectOptionalWriting(instructor, scene.writing))!;
   if (text.kind === 'analysis') text.analysis.quotation = '';
   expect(await quotedIn(instructor, { text, incident: scene.slug })).toMatchObject({ report: fields.url });

@@ -21,10 +21,12 @@ export const selectIncidentTitles = cache(async (actor: Actor, cohortId?: string
   const instructs = (await listOwnMemberships(actor.id)).some(({ role }) => role === 'instructor');
   const reviewed = instructs ? await listReviewedTitles(actor) : [];
   const own = rows.filter(({ id, accountId }) => accountId === null && !hidden.includes(id));
-  const personal = [...rows.filter(({ accountId }) => accountId !== null), ...reviewed];
+  const personal = rows.filter(({ accountId }) => accountId !== null);
   return Object.fromEntries([
     ...own.map(({ id, title }) => [ownSlug(id), visibleText(title)] as const),
     ...personal.map(({ id, title }) => [personalSlug(id), visibleText(title)] as const),
+    // A learner could otherwise pass their link off as that of an incident which the reviewer trusts.
+    ...reviewed.map(({ id, title }) => [personalSlug(id), `Own choice: ${visibleText(title)}`] as const),
   ]);
 });
 

@@ -54,10 +54,9 @@ export function Incidents({
         )}
         <Fold title="An outage of your own choice">
           <p className="mb-3 max-w-[68ch] text-13 text-ink-2">
-            Any report that says what failed and why will do, even one from your workplace. You answer the same six
-            questions, but there is no model answer.{' '}
-            {inCohort ? 'Only you and your instructors see' : 'While you learn on your own, only you see'} the title,
-            the link and your analysis.
+            Any report that says what failed and why will do. You answer the same six questions, but there is no model
+            answer. {inCohort ? 'Only you and your instructors see' : 'While you learn on your own, only you see'} the
+            title, the link and your analysis.
           </p>
           {withoutPoints.length > 0 && (
             <p className="note note-ochre mb-3 wrap-anywhere">
@@ -73,7 +72,7 @@ export function Incidents({
 
 function Suggested({ row, isFirst }: { row: IncidentRow; isFirst: boolean }) {
   return (
-    <div className="mt-3 flex flex-wrap items-center gap-x-6 gap-y-3 rounded-2 border border-line bg-raised p-4">
+    <div className="mt-3 flex flex-wrap items-center gap-x-6 gap-y-3">
       <p id="suggested" className="min-w-0 grow basis-64">
         <span className="block text-12 text-ink-2">A good {isFirst ? 'first' : 'next'} incident</span>
         <bdi className="font-medium wrap-anywhere">{row.title}</bdi>

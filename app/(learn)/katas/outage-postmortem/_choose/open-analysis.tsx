@@ -14,7 +14,7 @@ interface OpenAnalysisProps {
 export function OpenAnalysis({ attempt, titles }: OpenAnalysisProps) {
   if (attempt.incident === null) return null;
   return (
-    <p className="note mt-4 items-center">
+    <p className="note mt-3 flex-wrap items-center">
       <span className="grow wrap-anywhere">
         <b>{attemptName(attempt)}, in progress:</b> <bdi>{incidentName(attempt.incident, titles)}</bdi>.
       </span>
