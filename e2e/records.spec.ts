@@ -73,7 +73,7 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
     const running = { accountId: account.id, endedAt: null };
     await database.attempt.updateMany({ where: running, data: { endedAt: new Date(), end: 'handed_in' } });
     const cohort = await makeCohort(database, other, account);
-    const standing = page.getByRole('region', { name: 'Standing' });
+    const standing = page.getByRole('region', { name: 'The standard' });
     await page.goto('/');
     await expect(page.getByText(/^Your cohort:/)).toContainText(cohortName);
     await expect(standing).toContainText(new RegExp(`5 of 5.*3 of 5 in .${cohortName}.*6 texts are awaiting review`));

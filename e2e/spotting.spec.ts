@@ -1,6 +1,7 @@
 // @slow
 import type { Page } from '@playwright/test';
 import { conceptIds } from '#content/concepts/concept.ts';
+import { conceptOf } from '#content/concepts/concepts.ts';
 import { introduction } from '#content/spotting/introduction.ts';
 import { newPerDay } from '#content/spotting/next-stories.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
@@ -38,10 +39,9 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
   const id = (await story.getAttribute('data-story'))!;
   const { concepts, why } = findStory(id)!;
 
-  await test.step('Concepts stays in the bar, and the answer is not in the page', async () => {
+  await test.step('the bar marks Learn, and the answer is not in the page', async () => {
     const bar = page.getByRole('navigation', { name: 'Main' });
-    await expect(bar.getByRole('link', { name: 'Concepts' })).toBeVisible();
-    await expect(bar.getByRole('link', { name: 'Spotting' })).toHaveAttribute('aria-current', 'page');
+    await expect(bar.getByRole('link', { name: 'Learn' })).toHaveAttribute('aria-current', 'page');
     expect(await page.content()).not.toContain(why.slice(0, 40));
     await takeScreenshots(page, 'spotting', expectAccessible);
   });
@@ -70,11 +70,10 @@ test('a learner reads a story, misses its concept, is told why, and is asked aga
     await expect(page.getByRole('region', { name: 'Answer', exact: true })).toHaveAttribute('data-right', 'true');
   });
 
-  await test.step('the standing shows how each concept is spotted', async () => {
-    await page.goto('/standing');
-    const table = page.getByRole('table', { name: 'Accuracy by concept in the spotting drill' });
+  await test.step('the quiz shows how each concept is spotted', async () => {
+    await page.reload();
+    const table = page.getByRole('table', { name: 'Accuracy by concept in the quiz' });
     await expect(table.getByRole('row', { name: /2 1 1of 2$/ })).toHaveCount(concepts.length);
-    await takeScreenshots(page, 'standing-spotting');
   });
 });
 
@@ -115,6 +114,8 @@ test('a learner returns from the glossary to their story as they left it', async
   expect(id).not.toBe(missed);
   await page.keyboard.press('2');
   await expect(picked).toHaveCount(1);
+  await expect(page.getByText(conceptOf(conceptIds[1]).definition)).toBeVisible();
+  await takeScreenshots(page, 'spotting-picked');
   const choice = await picked.getAttribute('value');
 
   await test.step('the story stays after a visit to the glossary, although another has become due', async () => {

@@ -50,17 +50,12 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
   database,
 }) => {
   const first = page.getByRole('region', { name: /^Logical clocks passed in two attempts/ });
-  const step = page.getByRole('region', { name: 'Suggested next step' });
 
-  await test.step('an empty standing says what is missing, and where to begin without a clock', async () => {
+  await test.step('an empty standing says what is missing', async () => {
     await page.goto('/standing');
     await expect(page.getByRole('img', { name: /^0 of 5 requirements met/ })).toBeVisible();
-    await expect(first).toContainText('Not met');
+    await expect(first).toContainText('Not yet');
     await expect(first).toContainText('Pass it in two timed attempts, one of them from memory.');
-    await expect(step.getByRole('link', { name: 'Open kata' })).toHaveAttribute(
-      'href',
-      `/katas/${kata}?start=practice`,
-    );
     await takeScreenshots(page, 'standing-empty', expectAccessible);
     expect(await database.attempt.count({ where: { accountId: account.id } })).toBe(0);
   });
@@ -81,9 +76,9 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
       verdict: passedVerdict,
     });
     await page.reload();
-    await expect(first).toContainText('Not met');
-    await expect(first.getByRole('row', { name: /Attempt 1/ })).toContainText('practice, not counted');
-    await expect(first.getByRole('row', { name: /Attempt 2/ })).toContainText('in overtime, not counted');
+    await expect(first).toContainText('Solved, not yet in time');
+    await expect(first.getByRole('row', { name: /Attempt 1/ })).toContainText('in practice');
+    await expect(first.getByRole('row', { name: /Attempt 2/ })).toContainText('in overtime');
   });
 
   await test.step('one timed pass meets half of the requirement', async () => {
@@ -132,17 +127,19 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     );
   });
 
-  await test.step('home shows the best time, the kata’s next step and the same standing, by the keyboard', async () => {
+  await test.step('home shows the kata’s steps and the same standing, by the keyboard', async () => {
     await page.keyboard.press('g');
     await page.keyboard.press('k');
     await expect(page).toHaveURL('/katas');
-    const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
-    await expect(row).toContainText(/Best12:30.*Attempts5/);
-    await expect(row.getByRole('link', { name: /^Write the explanation/ })).toBeVisible();
-    await expect(page.getByRole('region', { name: 'Standing' })).toContainText('1 of 5');
+    await expect(page.locator(`[data-kata=${kata}] [data-reached=true]`)).toHaveText([
+      /^Solved/,
+      /^In time/,
+      /^From memory/,
+    ]);
+    await expect(page.getByRole('region', { name: 'The standard' })).toContainText('1 of 5');
     await takeScreenshots(page, 'home-standing', expectAccessible);
     await page.keyboard.press('g');
-    await page.keyboard.press('s');
+    await page.keyboard.press('p');
     await expect(page).toHaveURL('/standing');
   });
 
@@ -152,20 +149,4 @@ test('a learner sees the first requirement fill, from nothing to met, each pass 
     await expect(page.getByRole('heading', { name: 'The completion standard' })).toBeVisible();
     await takeScreenshots(page, 'help', expectAccessible);
   });
-});
-
-test('after one timed pass, the kata’s row offers the pass from memory', async ({
-  signedIn: page,
-  account,
-  database,
-}) => {
-  await storeAttempt(database, account, { number: 1, mode: 'timed', daysAgo: 40, minutes: 15, verdict: passedVerdict });
-  await page.goto('/');
-  const row = page.getByRole('listitem').filter({ hasText: 'Lamport and vector clocks' }).first();
-  await expect(row).toContainText('Pass it once more, from memory.');
-  await expect(page.getByText('To make it stick')).toHaveCount(0);
-  await expect(row.getByRole('link', { name: /^From memory, 20 min ?: Lamport/ })).toHaveAttribute(
-    'href',
-    `/katas/${kata}?start=from-memory`,
-  );
 });

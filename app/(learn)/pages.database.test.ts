@@ -32,17 +32,20 @@ it('the standing page says which attempts count, and why the others don’t', as
   // A date stands before each first comma, once the browser knows its time zone.
   expect(page.each('tr').filter((row) => row.includes('Attempt'))).toEqual([
     'Passed Attempt 1 , TypeScript 12:00min Verdict',
-    'Given up Attempt 6 , from memory, TypeScript, given up, not counted 14:00min Verdict',
-    'Passed, not counted Attempt 5 , TypeScript, in overtime, not counted 25:00min Verdict',
-    'Passed, not counted Attempt 4 , TypeScript, practice, not counted Verdict',
+    'Given up Attempt 6 , from memory, TypeScript, ended early 14:00min Verdict',
+    'Solved Attempt 5 , TypeScript, in overtime 25:00min Verdict',
+    'Solved Attempt 4 , TypeScript, in practice Verdict',
     'Failed Attempt 3 . Broke “Title of order” 11:00min Verdict',
   ]);
   expect(page.targetsOf('1 more in your history')).toEqual(['/attempts']);
   expect(page.targetsOf('Attempt 1')).toEqual([`/attempts/${counted.id}`]);
   expect(page.targetsOf('Verdict')[0]).toBe(`/submissions/${id}`);
   expect(page.each('dt')).toEqual(['Lamport and vector clocks, attempt 1']);
-  expect(page.text).toMatch(/0 ?of 5 met Suggested next step .*from memory\. 1 of 2 .*Not met/);
-  expect(page.text).not.toMatch(/Create record|Earned:|Continue drill/);
+  expect(page.text).toMatch(/0 ?of 5 met .*from memory\. 1 of 2 .*Not yet/);
+  expect(page.text).not.toMatch(/Create record|Earned:/);
+  expect(page.targetsOf('Lamport and vector clocks in Python')).toEqual([
+    '/katas/logical-clocks?start=timed&language=python',
+  ]);
 });
 
 it('the standing page says who must judge a waiting text', async () => {
@@ -50,7 +53,7 @@ it('the standing page says who must judge a waiting text', async () => {
   const taught = await learnerIn(await cohortOf(await someActor()));
   for (const learner of [alone, taught]) await writtenBy(learner);
   expect((await readPage(StandingPage, alone)).text).toMatch(
-    /To assess .*Waiting Raft leader election “A leader .*” Awaiting self-assessment/,
+    /To check .*Waiting Raft leader election “A leader .*” Ready to check/,
   );
   expect((await readPage(StandingPage, taught)).text).toMatch(
     /In review .*Waiting Raft leader election “A leader .*” Awaiting review/,
@@ -63,17 +66,17 @@ it('a learner who meets every requirement can create a record, and then finds it
   const page = await readPage(StandingPage, learner);
   expect(page.each('button')).toEqual(['Create record']);
   expect(page.targetsOf('60-word argument')).toEqual([`/writings/${argument}`]);
-  expect(page.text).toContain('Self-assessed as accepted 15:00min 600 words');
+  expect(page.text).toContain('Self-checked and accepted 15:00min 600 words');
   await database().completionRecord.create({
     data: { accountId: learner.id, token: 'mine', name: 'Ada', evidence: {}, issuedAt: new Date(0) },
   });
   expect((await readPage(StandingPage, learner)).targetsOf('Your record')).toEqual(['/records/mine']);
 });
 
-it('Break it opens only a passed kata’s levels, and suggests the first that isn’t won', async () => {
+it('Learn suggests the first level that isn’t won, and leads to a clock that closes others', async () => {
   const learner = await someActor();
   const kata = 'raft-election';
-  await judged(await pastAttempt(learner, { kata }), 5, pass);
+  await startClock(learner, 'payments-on-redis', 'timed');
   const level = levelSets.find((set) => set.kata === kata)!.levels[0]!.id;
   await database().win.create({
     data: {
@@ -87,13 +90,14 @@ it('Break it opens only a passed kata’s levels, and suggests the first that is
     },
   });
   const page = await readPage(BreakItPage, learner);
-  expect(page.text).toMatch(/1 of 8 won ?Play level 2.*Closed ?Open kata/);
+  expect(page.text).toMatch(/1 of 8 won ?Play level 2.*Closed ?Continue attempt/);
+  expect(page.targetsOf('Continue attempt: Payments')).toEqual(['/katas/payments-on-redis']);
   expect(page.targetsOf('Play level 2: Raft')).toEqual(['/break-it/raft-election/2']);
   expect(page.text).not.toContain('your instructors');
   expect((await readPage(LevelPage, learner, { params: { kata, level: '2' } })).text).toContain('level 2 of 8');
   await expect(
     readPage(LevelPage, learner, { params: { kata: 'idempotent-payments', level: '1' } }),
-  ).rejects.toHaveProperty('digest', expect.stringContaining(';/break-it;'));
+  ).rejects.toHaveProperty('digest', expect.stringContaining(';/learn;'));
 });
 
 it('Help hides a page that quotes rules during a from-memory attempt', async () => {

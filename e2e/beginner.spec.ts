@@ -1,0 +1,78 @@
+// @slow
+import { levelSets } from '#content/level-sets.ts';
+import { requestFor } from '#ops/build/judge-example.ts';
+import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { expectPlainWords, listControls } from './harness/browser/plainness.ts';
+import { correctElection } from './harness/data/sources.ts';
+import { Workbench } from './harness/pages/workbench.ts';
+import { expect, test } from './harness/test.ts';
+
+// A lone learner has installed the site, and so operates it.
+test.use({ operator: true });
+
+test('a beginner plays Raft, then writes it, among few controls and terms', async ({ signedIn: page }) => {
+  const workbench = new Workbench(page);
+  const look = async (name: string) => {
+    await expectPlainWords(page);
+    await takeScreenshots(page, `beginner-${name}`, expectAccessible);
+  };
+  const expectControls = async (most: number) => {
+    const controls = await listControls(page);
+    expect(controls.length, controls.join(' · ')).toBeLessThanOrEqual(most);
+  };
+
+  await test.step('home has one blue button', async () => {
+    await page.goto('/');
+    await expect(page.locator('.btn-primary')).toHaveText([/^Open kata/]);
+    await expect(page.getByRole('navigation', { name: 'Main' }).getByRole('link')).toHaveText([
+      'Katas',
+      'Learn',
+      'Progress',
+    ]);
+    await expectControls(18);
+    await look('home');
+  });
+
+  await test.step('the third click is a move in a level', async () => {
+    await page.getByRole('link', { name: 'Raft leader election' }).click();
+    await expect(page.getByRole('region', { name: 'The idea' })).toContainText('Any two majorities share a node');
+    await look('opening');
+    await page.getByRole('link', { name: /^Play/ }).click();
+    await expect(page.getByRole('main')).toContainText(levelSets[0]!.levels[0]!.title);
+    await page.getByRole('button', { name: /timer/i }).first().click();
+    await expect(page.locator('[data-moves="1"]')).toBeVisible();
+    await look('level');
+  });
+
+  await test.step('practice shows a failure, and needs no way out', async () => {
+    await workbench.open('/katas/raft-election');
+    await workbench.judge(requestFor('wrong').source, 'failed');
+    await expect(workbench.verdict.getByText('Step through').first()).toBeVisible();
+    await expect(page.getByRole('banner').getByRole('button')).toHaveText([/^Run/, /^Submit/]);
+    await expectControls(28);
+    await look('failed');
+  });
+
+  await test.step('a pass in practice is a step, and folds the opening', async () => {
+    await workbench.judge(correctElection, 'passed');
+    await expectPlainWords(page);
+    await workbench.endPassed();
+    await expect(page.getByRole('textbox', { name: 'Your sentence' })).toBeEditable();
+    await look('passed');
+    await page.goto('/');
+    await expect(page.locator('[data-kata=raft-election] [data-reached=true]')).toHaveText([/^Solved/]);
+    await page.getByRole('link', { name: 'Raft leader election', exact: true }).click();
+    await expect(workbench.prompt).toBeInViewport();
+    await expect(page.getByRole('region', { name: 'The idea' })).toBeHidden();
+    await look('task');
+  });
+
+  await test.step('the other two entries lead to the levels and to the pass', async () => {
+    await page.getByRole('link', { name: 'Learn', exact: true }).click();
+    await expect(page.getByRole('link', { name: /^Play level 1/ })).toHaveCount(levelSets.length);
+    await look('learn');
+    await page.getByRole('link', { name: 'Progress' }).click();
+    await expect(page.getByText('Solved, not yet in time')).toBeVisible();
+    await look('progress');
+  });
+});

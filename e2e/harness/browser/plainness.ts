@@ -1,0 +1,47 @@
+/** Measures what a page asks of a beginner: its controls, and our own terms. */
+import { expect, type Page } from '@playwright/test';
+
+/** The names of all that can be clicked or tabbed to, in view or not. Folds stay closed, and the editor is one. */
+export const listControls = (page: Page): Promise<string[]> =>
+  page
+    .locator('a[href], button, input, select, textarea, summary, [tabindex="0"], [role=tab], .monaco-editor[role=code]')
+    .evaluateAll((controls) =>
+      controls
+        .filter((one) => one.checkVisibility() && !one.parentElement!.closest('.monaco-editor'))
+        .map((one) => one.ariaLabel ?? one.textContent.slice(0, 40)),
+    );
+
+/** Our terms that a lone learner must not meet. A word that the field also uses stands here in our phrases. */
+const keptBack = [
+  'drafts?',
+  'starters?',
+  'variants?',
+  'prompts?',
+  'fine print',
+  'schedules?',
+  'violations?',
+  'lanes?',
+  '(rules?|stages?) (held|holds?)',
+  'held so far',
+  'not reached',
+  'standing',
+  '(your|of) evidence',
+  '(doesn’t|not) count(ed)?',
+  'counts towards',
+  'distinctions?',
+  'explanations?',
+  '(answer|against the|compare with the) key',
+  '(submit|your) marks',
+  'was returned',
+  'cohorts?',
+  'spotting',
+  'reviewers?',
+  'awaiting review',
+  'instructors?',
+];
+const anyKeptBack = new RegExp(`.{0,30}\\b(${keptBack.join('|')})\\b.{0,30}`, 'gi');
+
+export async function expectPlainWords(page: Page): Promise<void> {
+  const text = await page.locator('body').innerText();
+  expect.soft(text.match(anyKeptBack) ?? [], `A lone learner needs no further terms at ${page.url()}`).toEqual([]);
+}
