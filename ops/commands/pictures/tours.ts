@@ -53,6 +53,11 @@ async function follow(page: Page, link: Locator): Promise<void> {
   await page.goto((await link.first().getAttribute('href'))!);
 }
 
+async function openAtStep(page: Page, kata: string, step: number): Promise<void> {
+  await page.goto(`/katas/${kata}`, { waitUntil: 'networkidle' });
+  for (let shown = 1; shown < step; shown += 1) await press(page, 'Next step');
+}
+
 export const tours: readonly Tour[] = [
   {
     as: 'instructor',
@@ -67,9 +72,10 @@ export const tours: readonly Tour[] = [
   {
     as: 'newcomer',
     stops: {
-      async 'tutorial-start'(page) {
-        await page.goto('/katas/logical-clocks');
+      async 'tutorial-home'(page) {
+        await page.goto('/');
       },
+      'tutorial-start': (page) => openAtStep(page, 'logical-clocks', 6),
       async 'tutorial-run'(page) {
         await press(page, 'Start practice');
         await paste(page, tutorialCode().wrong);
@@ -86,8 +92,8 @@ export const tours: readonly Tour[] = [
   {
     as: 'newcomer',
     stops: {
+      opening: (page) => openAtStep(page, 'raft-election', 7),
       async viewer(page) {
-        await page.goto('/katas/raft-election');
         await press(page, 'Start practice');
         await paste(page, requestFor('wrong').source);
         const verdict = await submit(page, 'Step through');
