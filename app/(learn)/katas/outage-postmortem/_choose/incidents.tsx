@@ -52,7 +52,7 @@ export function Incidents({
             <IncidentList rows={others} />
           </Fold>
         )}
-        <Fold title="An outage of your own choice">
+        <PersonalForm title="An outage of your own choice">
           <p className="mb-3 max-w-[68ch] text-13 text-ink-2">
             Any report that says what failed and why will do. You answer the same six questions, but there is no model
             answer. {inCohort ? 'Only you and your instructors see' : 'While you learn on your own, only you see'} the
@@ -63,8 +63,7 @@ export function Incidents({
               It takes you towards the standard, but earns no points in {listedNames(withoutPoints)}.
             </p>
           )}
-          <PersonalForm />
-        </Fold>
+        </PersonalForm>
       </div>
     </section>
   );

@@ -1,39 +1,50 @@
 'use client';
-/** Adds an outage of the learner's own choice, or corrects one. */
+/** A fold that adds an outage of the learner's own choice, or corrects one. */
 import { useRouter } from 'next/navigation';
-import { useActionState, useEffect, useRef, useState, type SyntheticEvent } from 'react';
+import { useActionState, useEffect, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
 import { personalFieldsSchema, type PersonalFields } from '#content/course/own-incident-fields.ts';
 import { idle } from '#contract/site/form-state.ts';
 import { savePersonalIncidentByForm } from '#server/incident/actions.ts';
 import type { PersonalIncident } from '#server/incident/select-personal.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Fold } from '#ui/controls/fold.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OwnField } from '#ui/incident/own-field.tsx';
 import { Held } from '#ui/signs/status.tsx';
 
-export function PersonalForm({ edited }: { edited?: PersonalIncident }) {
-  const { form, field, refusal, saved, pending } = usePersonalForm(edited);
+interface PersonalFormProps {
+  title: string;
+  edited?: PersonalIncident;
+  /** What stands above the fields. */
+  children?: ReactNode;
+}
+
+export function PersonalForm({ title, edited, children }: PersonalFormProps) {
+  const { form, field, refusal, answered, saved, pending } = usePersonalForm(edited);
   return (
-    <form {...form} className="grid max-w-[36rem] gap-3 pt-1 pb-4">
-      {edited && <input type="hidden" name="edited" value={edited.id} />}
-      <OwnField {...field('title')} label="Title" />
-      {edited?.started ? (
-        <input type="hidden" name="url" value={edited.url} />
-      ) : (
-        <OwnField
-          {...field('url')}
-          label="Link to the report"
-          hint={edited ? undefined : 'If an incident in the list has this link, that incident opens.'}
-        />
-      )}
-      <RefusalNote message={refusal} className="w-full" />
-      <p className="flex items-center gap-3">
-        <Button type="submit" aria-disabled={pending}>
-          {edited ? 'Save' : 'Add outage'}
-        </Button>
-        <span role="status">{saved && <Held small>Saved.</Held>}</span>
-      </p>
-    </form>
+    <Fold title={title} open={answered}>
+      {children}
+      <form {...form} className="grid max-w-[36rem] gap-3 pt-1 pb-4">
+        {edited && <input type="hidden" name="edited" value={edited.id} />}
+        <OwnField {...field('title')} label="Title" />
+        {edited?.started ? (
+          <input type="hidden" name="url" value={edited.url} />
+        ) : (
+          <OwnField
+            {...field('url')}
+            label="Link to the report"
+            hint={edited ? undefined : 'If an incident in the list has this link, that incident opens.'}
+          />
+        )}
+        <RefusalNote message={refusal} className="w-full" />
+        <p className="flex items-center gap-3">
+          <Button type="submit" aria-disabled={pending}>
+            {edited ? 'Save' : 'Add outage'}
+          </Button>
+          <span role="status">{saved && <Held small>Saved.</Held>}</span>
+        </p>
+      </form>
+    </Fold>
   );
 }
 
@@ -75,6 +86,7 @@ function usePersonalForm({ title, url }: PersonalFields = { title: '', url: '' }
     form: { ref, action, onSubmit },
     field,
     refusal: problem && !wrongField ? problem.message : null,
+    answered: state.kind !== 'idle',
     saved: answer.kind === 'done' && !issue,
     pending,
   };

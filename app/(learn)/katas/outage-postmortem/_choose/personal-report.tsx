@@ -1,6 +1,5 @@
 /** What an incident's page shows of an outage that the learner chose. */
 import type { PersonalIncident } from '#server/incident/select-personal.ts';
-import { Fold } from '#ui/controls/fold.tsx';
 import { PersonalForm } from './personal-form.tsx';
 import { ReportButton } from './report-button.tsx';
 
@@ -13,9 +12,7 @@ export function PersonalReport({ incident, editable }: { incident: PersonalIncid
       <ReportButton url={incident.url} />
       {editable && (
         <div className="verdict-folds print:hidden">
-          <Fold title={incident.started ? 'Edit the title' : 'Edit the title or link'}>
-            <PersonalForm edited={incident} />
-          </Fold>
+          <PersonalForm title={incident.started ? 'Edit the title' : 'Edit the title or link'} edited={incident} />
         </div>
       )}
     </>
