@@ -19,9 +19,10 @@ test('a learner finds DynamoDB under payments, passes without an argument, and s
 }) => {
   const workbench = new Workbench(page);
   await page.goto('/');
-  const variants = page.getByRole('list', { name: 'Variants of Idempotent payments API' });
-  await expect(variants.getByRole('listitem')).toHaveText([/on Redis.*Optional/, /on DynamoDB.*Optional/]);
-  await variants.getByRole('link', { name: 'Idempotent payments on DynamoDB', exact: true }).click();
+  await page
+    .locator('[data-kata=idempotent-payments]')
+    .getByRole('link', { name: /on DynamoDB$/ })
+    .click();
   await workbench.start.getByRole('radio', { name: 'JavaScript' }).check();
   await takeScreenshots(page, 'dynamodb-start');
   await workbench.begin('timed');
@@ -57,15 +58,17 @@ test('a learner steps through a failover on Redis, and their pass counts for Flu
   await page.keyboard.press("Control+'");
   await workbench.expectRun('ran');
   await workbench.submit();
-  await expect(await workbench.expectVerdict('passed')).toContainText('Bonus held');
+  await expect(await workbench.expectVerdict('passed')).toContainText('Bonus passed');
   await workbench.endPassed();
   await expect(page.getByRole('region', { name: 'In the wild' })).toContainText('Redis, issue 6062');
   await takeScreenshots(page, 'redis-passed', expectAccessible);
 
   await page.goto('/standing');
-  const distinctions = page.getByRole('region', { name: 'Distinctions' }).getByRole('listitem');
-  await expect(distinctions.filter({ hasText: 'Fluent' })).toContainText('1 of 3 in two languages or with a variant');
-  await expect(distinctions.filter({ hasText: 'Claim recovery' })).toContainText('Not earned yet');
+  const bonuses = page.getByRole('region', { name: 'Bonuses' }).getByRole('listitem');
+  const fluent = page.getByRole('region', { name: 'Fluent' });
+  await expect(fluent).toContainText(/Still to pass: .*Raft/);
+  await expect(fluent).not.toContainText(/payments/i);
+  await expect(bonuses.filter({ hasText: 'Claim recovery' })).toContainText('Not earned yet');
 
   const context = await anotherBrowser();
   await signIn(context, installation, other);

@@ -99,7 +99,7 @@ test('an instructor shows a rule to the class without names, and the violation c
     const [first, last] = [page.locator('.target[data-event="0"]'), page.locator('.target[data-event="39"]')];
     for (const part of [last, page.locator('.st-heads text').last()]) await expect(part).toBeInViewport();
     await expect(first).not.toBeInViewport();
-    await page.getByRole('button', { name: 'Cause 1' }).focus();
+    await page.getByRole('img', { name: 'Cause 1' }).hover();
     await expect(first).toBeInViewport();
   });
 
