@@ -5,6 +5,7 @@ import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { basename } from 'node:path';
 import type { APIResponse, Response } from '@playwright/test';
+import { levelSets } from '#content/level-sets.ts';
 import { root } from '#ops/build/root.ts';
 import { canaries, findLeaks } from '#ops/checks/bundle-secrets.ts';
 import { correctPayments } from './harness/data/sources.ts';
@@ -111,7 +112,9 @@ firstVisit(
       expect(scripts.length).toBeGreaterThan(10);
       for (const [index, { url, text }] of texts.entries())
         writeFileSync(testInfo.outputPath(`${index}-${basename(new URL(url).pathname)}.txt`), text);
-      expect(findLeaks(testInfo.outputDir, canaries(root))).toEqual([]);
+      // A kata's page names the goal of its first level, and nothing else of it.
+      const goals = levelSets.map(({ levels }) => levels[0]!.title);
+      expect(findLeaks(testInfo.outputDir, canaries(root)).filter(({ canary }) => !goals.includes(canary))).toEqual([]);
 
       const foreign = texts.flatMap(({ url, text }) =>
         [...pythonTexts, ...pythonScripts, ...goTexts]

@@ -88,7 +88,7 @@ test('a new workbench shows three panes on a desktop, two on a tablet and one on
   await expect(workbench.prompt).toBeVisible();
   await expect(workbench.editor).toBeHidden();
   await panes.getByRole('button', { name: 'Verdict' }).click();
-  await expect(workbench.verdict).toContainText('Submit your code to test it');
+  await expect(workbench.verdict).toContainText('Submit sends your code to the judge');
   await expect(workbench.prompt).toBeHidden();
   await panes.getByRole('button', { name: 'Code' }).click();
   await page.getByRole('contentinfo').getByRole('button', { name: 'Submit' }).click();
