@@ -1,7 +1,5 @@
 'use client';
 import { useActionState } from 'react';
-import type { Mode } from '#contract/attempt/attempt.ts';
-import type { Language } from '#contract/language/languages.ts';
 import type { AttemptControls } from '../use-attempt.ts';
 import type { LeftList } from './left-list.tsx';
 import { useLeftBehind, type CompareCopy } from './use-left-behind.ts';
@@ -14,16 +12,14 @@ export interface StartActions {
 
 type EarlierAttempts = Parameters<typeof LeftList>[0]['attempts'];
 
-/** Starts an attempt with or without scripts. `begin` brings along the unsaved work that the learner has chosen. */
+/** What every start form needs: a post that works without scripts, and the unsaved work that it may bring along. */
 export function useStart(account: string, attempts: EarlierAttempts, controls: AttemptControls, actions: StartActions) {
   const [postRefusal, post] = useActionState(actions.postStart, null);
   const over = attempts.map(({ id }) => ({ id, takesWork: id === controls.attempt?.id }));
   const behind = useLeftBehind(account, over, actions.compareCopy);
   return {
-    attempts,
     behind,
     post,
     refusal: controls.refusal ?? postRefusal,
-    begin: (mode: Mode, language?: Language | null) => controls.start(mode, behind.carry, language ?? undefined),
   };
 }
