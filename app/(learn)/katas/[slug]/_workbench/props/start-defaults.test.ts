@@ -17,12 +17,20 @@ test('a mode in the address overrides the default', () => {
 });
 
 test('the last verdict is unfolded for ten minutes after its attempt has ended', () => {
-  const last = { state: { kind: 'ended', end: 'handed-in', endedAt }, submissions: 1 } as const;
+  const last = { state: { kind: 'ended', end: 'handed-in', endedAt }, submissions: 1, passed: null } as const;
   const after = (minutes: number) => new Date(endedAt.getTime() + minutes * 60_000);
   expect(hasFreshVerdict(last, after(9))).toBe(true);
   expect(hasFreshVerdict(last, after(10))).toBe(false);
   expect(hasFreshVerdict({ ...last, submissions: 0 }, after(0))).toBe(false);
   expect(hasFreshVerdict(undefined, after(0))).toBe(false);
+});
+
+test('a learner who finished after a pass lands on the task, but sees a pass that ending submitted', () => {
+  const endingAt = (at: Date) =>
+    ({ ...passed, state: { kind: 'ended', end: 'handed-in', endedAt: at }, submissions: 1 }) as const;
+  const later = new Date(endedAt.getTime() + 5000);
+  expect(hasFreshVerdict(endingAt(later), later)).toBe(false);
+  expect(hasFreshVerdict(endingAt(endedAt), later)).toBe(true);
 });
 
 test('the page offers the language last used, unless it earns no points', () => {

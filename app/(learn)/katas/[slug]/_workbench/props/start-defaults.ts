@@ -27,11 +27,19 @@ export const usualLanguage = (last: Language | null, best: readonly Language[]):
 
 const freshMs = 10 * 60_000;
 
-/** A learner whose attempt has only just ended wants its verdict. One who comes back later wants the prompt. */
-export function hasFreshVerdict(last: Pick<AttemptRow, 'state' | 'submissions'> | undefined, at: Date): boolean {
+/**
+ * A learner whose attempt has only just ended wants its verdict. One who comes back later wants the task, and so does
+ * one who saw their pass and then pressed Finish.
+ */
+export function hasFreshVerdict(
+  last: Pick<AttemptRow, 'state' | 'submissions' | 'passed' | 'examKind'> | undefined,
+  at: Date,
+): boolean {
   if (last === undefined) return false;
   if (last.state.kind !== 'ended') return true;
-  return last.submissions > 0 && at.getTime() - last.state.endedAt.getTime() < freshMs;
+  const { end, endedAt } = last.state;
+  if (end === 'handed-in' && !last.examKind && last.passed && last.passed.at < endedAt) return false;
+  return last.submissions > 0 && at.getTime() - endedAt.getTime() < freshMs;
 }
 
 interface Arrival {
