@@ -100,7 +100,7 @@ function GoToButton() {
       onClick={commands?.goTo}
     >
       <Search {...smallIcon} />
-      <span className="max-wide:hidden">Go to</span>
+      <span className="max-wide:hidden">Go to</span>{' '}
       <kbd className="max-wide:hidden" translate="no">
         Ctrl K
       </kbd>

@@ -102,7 +102,8 @@ export function StartChoice(props: StartChoiceProps) {
             {starting === null ? (
               <>
                 <span data-if="practice">
-                  {props.continues ? 'Continue' : 'Start'} practice{props.points !== 'none' && ' (no points)'}
+                  {props.continues ? 'Continue practice' : 'Start practice'}
+                  {props.points !== 'none' && ' (no points)'}
                 </span>
                 <span data-if="timed from-memory">
                   Start the {limitMinutes}-minute clock{props.points === 'exam' && ' (no points)'}
