@@ -53,7 +53,7 @@ export function Incidents({
           </Fold>
         )}
         <PersonalForm title="An outage of your own choice">
-          <p className="mb-3 max-w-[68ch] text-13 text-ink-2">
+          <p className="mt-1 mb-3 max-w-[68ch] text-13 text-ink-2">
             Any report that says what failed and why will do. You answer the same six questions, but there is no model
             answer. {inCohort ? 'Only you and your instructors see' : 'While you learn on your own, only you see'} the
             title, the link and your analysis.
