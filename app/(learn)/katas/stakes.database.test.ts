@@ -135,7 +135,7 @@ it('the outage kata’s pages give its points, and say that an incident earns no
   await database().cohort.update({ where: { id: cohortId }, data: { incidents: ['aws-s3-2017-02-28'] } });
   expect((await read(ChoosePage)).text).toContain('20 points. To earn them, you need timed analyses of two incidents');
   expect((await read(AnalysisPage)).text).toMatch(
-    /20 points\..*earns no points in .your course.*Reviewed, but earns no points/,
+    /20 points\..*earns no points in .your course.*“solved”, but no points/,
   );
   const { id } = await startClock(learner, kata, 'timed');
   await database().attempt.update({ where: { id }, data: { incident } });

@@ -142,5 +142,5 @@ it('an open timed analysis keeps a learner from starting another', async () => {
   );
   expect(other.targetsOf('View details')).toEqual([`/writings/${id}`]);
   expect(other.targetsOf('Continue attempt')).toEqual(desk);
-  expect((await readIncident(learner, roblox)).text).toMatch(/Timed, second attempt.*left of 60:00.*End/);
+  expect((await readIncident(learner, roblox)).text).toMatch(/Timed, second attempt.*left of 60:00.*Submit/);
 });
