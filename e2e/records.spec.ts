@@ -100,13 +100,13 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
     await takeScreenshots(page, 'home-two-counts', expectAccessible);
     await page.getByRole('link', { name: 'Read feedback', exact: true }).click();
     await expect(page.getByText('Say why two leaders are impossible.')).toBeVisible();
-    await expect(page.getByText('Your self-assessment still counts')).toBeVisible();
+    await expect(page.getByText('your check still stands')).toBeVisible();
     await takeScreenshots(page, 'sentence-returned-self-assessed');
-    const field = page.getByRole('textbox', { name: 'New explanation' });
+    const field = page.getByRole('textbox', { name: 'Your sentence' });
     await expect(field).toBeEditable();
     await field.fill(sentence);
-    await page.getByRole('button', { name: /Resubmit/ }).click();
-    await page.waitForURL(/\/writings\//);
+    await page.getByRole('button', { name: 'Submit sentence' }).click();
+    await expect(page.locator('#sentence .stands')).toHaveAttribute('data-state', 'waiting');
 
     await reader.reload();
     await expect(reader.locator('[data-check=holds]')).toHaveCount(10);
