@@ -34,7 +34,7 @@ test('a learner who joined before sharing existed is asked once, and sees what i
   await expect(question.getByRole('status')).toBeFocused();
   await expect(question.getByRole('button')).toHaveCount(0);
   await page.reload();
-  await expect(page.getByRole('region', { name: 'Standing' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Raft leader election' }).first()).toBeVisible();
   await expect(question).toHaveCount(0);
   await page.goto('/settings');
   await expect(settings).toContainText('every submission: its code');
