@@ -11,7 +11,7 @@ import type { Actor } from '../session/actor.ts';
 import { someActor, withServerDatabase } from '../testing/database.ts';
 import { findLevel } from './queries.ts';
 import { answerPosition, answerLevel, answerWin } from './requests.ts';
-import { claim, post, startClock, withPass } from './testing/player.ts';
+import { claim, post, withPass } from './testing/player.ts';
 
 withServerDatabase();
 

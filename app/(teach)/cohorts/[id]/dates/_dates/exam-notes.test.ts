@@ -10,7 +10,8 @@ import { partialCreditOf } from './partial-notes.ts';
 const kata = findKata('logical-clocks')!;
 const clocks = listedKata(kata, partialCreditOf(kata));
 const exam = { ...firstTermsOf(kata), opens: '2027-03-01T10:00', due: '2027-03-01T11:00', examMinutes: 30 };
-const fields = (terms: KataTerms) => fieldsOf({ zone: 'UTC', languages: [], katas: { [kata.slug]: terms } });
+const fields = (terms: KataTerms) =>
+  fieldsOf({ zone: 'UTC', languages: [], closedUntilPass: true, katas: { [kata.slug]: terms } });
 
 const typed = (terms: Partial<KataTerms>): Surroundings => ({
   edits: { values: fields({ ...exam, ...terms }), dirty: true, change() {}, isContested: () => false },
