@@ -140,7 +140,7 @@ test('offline work outlives its attempt and can enter the next, unless that has 
   await dialog.getByRole('button', { name: 'Close' }).click();
 
   await kept.getByRole('button', { name: 'Reuse' }).click();
-  await expect(kept).toContainText('will open with this text');
+  await expect(kept).toContainText('A new practice attempt will open with this text');
   await takeScreenshots(page, 'attempt-kept', expectAccessible);
   await workbench.begin('timed');
   await expect(workbench.text).toContainText('class Process');
