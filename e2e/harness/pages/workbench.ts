@@ -119,7 +119,7 @@ export class Workbench {
       .getByRole('dialog')
       .getByRole('button', { name: /^(Submit and end|End anyway)$/ })
       .click();
-    await expect(this.start).toContainText('You ended the attempt');
+    await expect(this.start).toContainText(/You ended the attempt|Ended without a submission/);
   }
 
   /** Finishes an attempt that has passed, which leads to the page after a pass. */
