@@ -12,7 +12,7 @@ export type Standpoint = {
   writerInCohort: boolean;
   /** The actor instructs one of those cohorts. */
   instructs: boolean;
-  /** The writer has an open attempt on the text's subject, in which the key would help. */
+  /** The writer has a clock running on the text's subject, in which the key would help. */
   attemptOpen: boolean;
 };
 
@@ -65,7 +65,7 @@ export function maySelfAssess(
 
 /**
  * Readers of other people's work always see the key. The writer sees it after acceptance, when it can no longer help
- * them resubmit, or if they need it to assess themselves. They never see it during another attempt on the same subject.
+ * them resubmit, or if they need it to assess themselves. They never see it during a timed attempt on the same subject.
  */
 export function maySeeKey(
   actor: Actor,

@@ -147,6 +147,15 @@ describe('the key of an analysis', () => {
     expect(await keyOf(learner, id)).not.toBeNull();
   });
 
+  it('a writer can check their analysis while practice on the same incident is open', async () => {
+    const learner = await someActor();
+    const id = await analysed(learner.id);
+    const attempt = await sits(learner.id, 1, incident);
+    const practice = { mode: 'practice', limitSeconds: null, deadlineAt: null } as const;
+    await database().attempt.update({ where: { id: attempt.id }, data: practice });
+    expect(await keyOf(learner, id)).not.toBeNull();
+  });
+
   it('a self-assessing writer gets the key back only once their new attempt is over', async () => {
     const learner = await someActor();
     const id = await analysed(learner.id);

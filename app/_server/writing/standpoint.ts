@@ -28,6 +28,10 @@ export async function standpointOf(
   return { writerInCohort: cohorts.length > 0, instructs: cohorts.some(({ taught }) => taught), attemptOpen, cohorts };
 }
 
-/** An explanation's key helps no attempt. As in `listHidings`, an attempt is open until its row says otherwise. */
+/**
+ * An explanation's key helps no attempt, and practice hides nothing, because it has no end. As in `listHidings`, an
+ * attempt is open until its row says otherwise.
+ */
 const isAttemptOpen = async ({ kind, accountId, kata, incident }: Judged, from: Source): Promise<boolean> =>
-  kind !== 'explanation' && (await from.attempt.count({ where: { accountId, kata, incident, endedAt: null } })) > 0;
+  kind !== 'explanation' &&
+  (await from.attempt.count({ where: { accountId, kata, incident, mode: { not: 'practice' }, endedAt: null } })) > 0;
