@@ -73,6 +73,22 @@ test('completion offers the names of the contract @full', async ({ workbench }) 
     await expect(offered.filter({ hasText: name }).first()).toBeVisible();
 });
 
+test('the contract’s comments don’t follow a learner from practice into an attempt from memory', async ({
+  workbench,
+}) => {
+  const { page } = workbench;
+  const hoverOverVector = async () => {
+    await workbench.type("const stamp: import('./logical-clocks').Stamp = { lamport: 1 };\nstamp.vector;");
+    await workbench.untilTyped('TypeScript ready, 1 problem');
+    await workbench.text.getByText('vector').hover();
+    return page.locator('.monaco-hover', { hasText: 'number[]' }).innerText();
+  };
+  expect(await hoverOverVector()).toContain('Indexed by process');
+  await workbench.toAbout();
+  await workbench.begin('from-memory');
+  expect(await hoverOverVector()).not.toContain('Indexed by process');
+});
+
 const fromMemory = [
   { language: 'typescript', begun: "declare const m: import('./logical-clocks').Message;\nm.", depth: '' },
   {

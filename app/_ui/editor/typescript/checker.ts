@@ -75,6 +75,10 @@ function teachContract(language: Language, { slug, api }: KataContract): void {
   const { defaults, compilerOptions } = serviceOf(language);
   defaults.setCompilerOptions(compilerOptions);
   defaults.setEagerModelSync(true);
+  // Monaco opens the contract as a model if an error points into it. The service would then prefer that text, whose
+  // comments an attempt from memory must not get.
+  const opened = monaco.editor.getModel(monaco.Uri.parse(contractPath(language, slug)));
+  if (opened && opened.getValue() !== api) opened.dispose();
   defaults.setExtraLibs([
     { content: api, filePath: contractPath(language, slug) },
     { content: sandboxGlobals, filePath: globalsPath(language) },
