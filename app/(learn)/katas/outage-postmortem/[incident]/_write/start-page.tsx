@@ -76,7 +76,7 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
         <p className="note mt-4 flex-wrap items-center">
           <span className="grow">
             <b>Your analysis of {incidentInSentence(elsewhere.incident, page.titles)} is still open.</b>{' '}
-            {mayStart(page) && 'You can start here anyway: its text is kept for when you go back.'}
+            {mayStart(page) && 'Starting here ends that practice, and keeps its text.'}
           </span>
           <Link className={buttonClass()} href={`/katas/${kata.slug}/${elsewhere.incident}`}>
             Continue attempt

@@ -11,7 +11,9 @@ import type { AnalysisState } from './use-analysis-attempt.ts';
 
 export function useAnalysisStart(page: AnalysisDeskProps, { controls, work }: AnalysisState) {
   const router = useRouter();
-  const start = useStart(page.account, page.attempts, controls, { compareCopy, postStart });
+  // Open practice recovers its own unsaved text, so none of that is left behind.
+  const earlier = page.attempts.filter(({ id }) => !page.about || id !== page.attempt?.id);
+  const start = useStart(page.account, earlier, controls, { compareCopy, postStart });
   const [savingFor, setSavingFor] = useState<Mode | null>(null);
   const begin = async (mode: Mode) => {
     if (page.about && mode !== 'practice') {
