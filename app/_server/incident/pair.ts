@@ -2,9 +2,9 @@
  * Makes one link count once, although a learner has it both as a personal incident and as another: one that their cohort
  * set later, or that of a cohort which they have left.
  *
- * A pair is made only when an attempt starts on an incident without an analysis, and is never undone. So neither a pair
- * nor an instructor's edit moves anybody's standing or points. Each incident joins at most one pair, because a cohort may
- * set several outages from one page.
+ * A pair is made only when an attempt starts on an incident without an analysis, and is final once the other incident has
+ * one. So neither a pair nor an instructor's edit moves anybody's standing or points. Each incident joins at most one
+ * pair, because a cohort may set several outages from one page.
  */
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { ownIdOf, ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
@@ -21,10 +21,15 @@ export async function pairIncident(
   // Waits for a correction of the link. A later one then finds this attempt, and is refused.
   await holdPersonal(transaction, accountId);
   const personal = await transaction.ownIncident.findMany({ where: { accountId }, orderBy: { id: 'asc' } });
-  if (personal.length === 0 || (await transaction.writing.count({ where: { accountId, incident } })) > 0) return;
+  if (personal.length === 0) return;
+  const writings = await transaction.writing.groupBy({ by: ['incident'], where: { accountId } });
+  const isAnalysed = (slug: string) => writings.some((writing) => writing.incident === slug);
+  if (isAnalysed(incident)) return;
 
   const attempts = await transaction.attempt.groupBy({ by: ['incident'], where: { accountId } });
-  const paired = new Set(personal.flatMap(({ id, sameAs }) => (sameAs === null ? [] : [personalSlug(id), sameAs])));
+  const paired = new Set(
+    personal.flatMap(({ id, sameAs }) => (sameAs && isAnalysed(sameAs) ? [personalSlug(id), sameAs] : [])),
+  );
   const unpaired = attempts.flatMap((attempt) => attempt.incident ?? []).filter((slug) => !paired.has(slug));
   const others = await readLinked(transaction, unpaired);
   for (const { id, url } of personal.filter((one) => unpaired.includes(personalSlug(one.id)))) {

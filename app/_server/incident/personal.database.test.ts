@@ -122,6 +122,18 @@ it.each([true, false])(
   },
 );
 
+it('a link counts once although the learner only looked at the cohort’s first copy of it', async () => {
+  const { learner, place, analyse, score } = await setUp({ personal: true });
+  await analyse(await chosen(learner));
+  await drafted(learner, (await added(place)).slug);
+  await database().attempt.updateMany({
+    where: { accountId: learner.id, endedAt: null },
+    data: { endedAt: now(), end: 'abandoned' },
+  });
+  await analyse((await added(place, { title: 'Added again' })).slug);
+  expect(await score()).toEqual({ analyses: 1, points: 0 });
+});
+
 it('a link counts once for a learner who has left the cohort that set it', async () => {
   const { learner, analyse, score } = await setUp({ personal: true });
   const former = await someCohort(learner);

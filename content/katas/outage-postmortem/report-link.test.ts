@@ -22,6 +22,15 @@ test.each([
   'https://web.archive.org/web/2019/https://[.%zz/%',
 ])('%s is another', (link) => expect(hasLink(link)(report)).toBe(false));
 
+test.each([
+  ['/message/41926/', '/message/41926/?nc1=h_ls', true],
+  ['/', '/?p=7', false],
+  ['/#/incident/1', '/#/incident/2', false],
+  ['/#/incident/1', '/#!/incident/1/', true],
+])('%s and %s are one report: %s', (one, other, same) => {
+  expect(hasLink(`https://example.test${one}`)({ links: [`https://example.test${other}`] })).toBe(same);
+});
+
 test('each link in the catalogue belongs to one incident', () => {
   const all = incidents.map(linkedOf);
   for (const incident of all) for (const link of incident.links) expect(all.filter(hasLink(link))).toEqual([incident]);

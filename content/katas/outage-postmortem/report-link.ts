@@ -13,7 +13,7 @@ const hostOf = ({ host }: URL): string => host.replace(/^www\./, '').replace(/\.
 
 function unwrapped(url: URL): URL {
   const inner = archived.exec(`${hostOf(url)}${url.pathname}`)?.[1];
-  const original = inner && URL.parse(`https://${inner}${url.search}`);
+  const original = inner && URL.parse(`https://${inner}${url.search}${url.hash}`);
   return original ? unwrapped(original) : url;
 }
 
@@ -24,13 +24,27 @@ const unescaped = (path: string): string =>
     return /[\w.~-]/.test(character) ? character : escape.toUpperCase();
   });
 
-function normalised(link: string): string {
+interface Address {
+  host: string;
+  path: string;
+  query: string;
+}
+
+function normalised(link: string): Address {
   const url = unwrapped(new URL(link));
-  const path = unescaped(url.pathname).split('/').filter(Boolean).join('/');
+  // A single-page site names its pages in the fragment.
+  const route = /^#[/!]/.test(url.hash) ? url.hash.slice(2) : '';
+  const path = unescaped(`${url.pathname}/${route}`).split('/').filter(Boolean).join('/');
   const query = new URLSearchParams([...url.searchParams].filter(([name]) => !tracking.test(name)));
   query.sort();
   // Archives often spell out the port of plain HTTP.
-  return `${hostOf(url).replace(/:80$/, '')}/${path}?${query.toString()}`;
+  return { host: hostOf(url).replace(/:80$/, ''), path, query: query.toString() };
+}
+
+function isSame(one: Address, other: Address): boolean {
+  // If a path alone leads to a report, no parameter makes it another.
+  const pathSuffices = one.path !== '' && (one.query === '' || other.query === '');
+  return one.host === other.host && one.path === other.path && (pathSuffices || one.query === other.query);
 }
 
 /** An incident of any kind, with the addresses of its report. */
@@ -47,5 +61,5 @@ export const linkedOf = ({ slug, url, sources }: Incident): Linked => ({
 /** Matches the incidents that have this link. Throws unless all links are valid URLs. */
 export function hasLink(link: string): (incident: Pick<Linked, 'links'>) => boolean {
   const wanted = normalised(link);
-  return ({ links }) => links.some((other) => normalised(other) === wanted);
+  return ({ links }) => links.some((other) => isSame(normalised(other), wanted));
 }
