@@ -37,7 +37,7 @@ export interface SubmissionItem {
   part: string | null;
   /** Set if nothing is wrong but stages that are not started. Pages show it in place of `outcome`. */
   unfinished?: Exclude<ShownOutcome, Verdict['kind']>;
-  /** "2 of 5 stages hold", which pages show in place of "Failed". */
+  /** "2 of 5 stages passed", which pages show in place of "Failed". */
   headway?: string;
   /** How many of today's stages held, up to the first that did not. Absent if it passed, or none did. */
   held?: number;

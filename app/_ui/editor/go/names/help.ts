@@ -66,9 +66,9 @@ function afterDot(operand: readonly Token[], scope: Scope): Completion[] {
   }
   if (typeIn(meaning)) return selectable(meaning, scope);
   // Enter accepts a guess, which would rewrite a right name from a package that is not imported yet.
-  const isHidden = ![...scope.packages.values()].some(({ path }) => path.startsWith('dojo/'));
+  const lacksContract = ![...scope.packages.values()].some(({ path }) => path.startsWith('dojo/'));
   const isUndeclared = operand.length === 1 && !scope.names.has(operand[0]!.text);
-  return isHidden || isUndeclared ? [] : everyMember(scope);
+  return lacksContract || isUndeclared ? [] : everyMember(scope);
 }
 
 /** For a value whose type is unknown: the fields and methods of the solution's and the contract's types. */
