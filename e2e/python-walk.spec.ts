@@ -115,7 +115,7 @@ test('home leads a learner who met the standard to Python, and on to Fluent @ful
 
   for (const kata of ['raft-election', 'idempotent-payments']) {
     await page.goto('/');
-    const repeat = page.getByRole('region', { name: 'Next step' });
+    const repeat = page.getByRole('region').filter({ hasText: 'Fluent means' });
     await expect(repeat).toContainText(/ in Python.*Fluent means/);
     await takeScreenshots(page, 'python-repeat');
     await repeat.getByRole('link').click();
