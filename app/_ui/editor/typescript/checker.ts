@@ -12,7 +12,7 @@ import {
 } from '../checks/contract.ts';
 import type { TypeState } from '../checks/type-state.ts';
 import type { Checker, CheckerTask } from '../monaco/language-support.ts';
-import { editedAs, typescript, type monaco, type ServedId } from '../monaco/monaco.ts';
+import { editedAs, monaco, typescript, type ServedId } from '../monaco/monaco.ts';
 
 interface KataContract {
   slug: string;
