@@ -118,11 +118,17 @@ describe('the key of an analysis', () => {
     const { id } = await database().writing.create({ data: { ...about, accountId, text, createdAt: minute(2) } });
     return id;
   };
-  const sits = (accountId: string, number: number, of: string) =>
+  const sits = (accountId: string, number: number, of: string, mode: 'timed' | 'practice' = 'timed') =>
     database().attempt.create({
       data: {
-        ...{ accountId, number, incident: of, kata: 'outage-postmortem', mode: 'practice' },
-        ...{ startedAt: minute(3), contentHash: '' },
+        accountId,
+        number,
+        incident: of,
+        kata: 'outage-postmortem',
+        mode,
+        startedAt: minute(3),
+        contentHash: '',
+        ...(mode === 'timed' && { limitSeconds: 3600, deadlineAt: minute(63) }),
       },
     });
   const over = (id: string) =>
@@ -150,9 +156,7 @@ describe('the key of an analysis', () => {
   it('a writer can check their analysis while practice on the same incident is open', async () => {
     const learner = await someActor();
     const id = await analysed(learner.id);
-    const attempt = await sits(learner.id, 1, incident);
-    const practice = { mode: 'practice', limitSeconds: null, deadlineAt: null } as const;
-    await database().attempt.update({ where: { id: attempt.id }, data: practice });
+    await sits(learner.id, 1, incident, 'practice');
     expect(await keyOf(learner, id)).not.toBeNull();
   });
 
