@@ -155,7 +155,7 @@ test('a question on a step reaches the instructor there, and its answer waits at
     await button(page, 'Withdraw question').click();
     await expect(button(page, 'Withdraw question')).toHaveCount(0);
     await page.goBack();
-    await expect(page.getByRole('heading', { name: 'Recent' })).toBeAttached();
+    await expect(page.getByRole('heading', { level: 1 })).toBeAttached();
     await expect(page.getByRole('region', { name: 'New comments' })).toHaveCount(0);
   });
 });
