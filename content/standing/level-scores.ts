@@ -25,7 +25,7 @@ export function distinctionForWins({ kata, name, levels }: KataScores): Distinct
   const won = countWon(levels);
   return {
     id: `break-it-${kata}`,
-    title: `${name} breaker`,
+    title: `${name}: every level`,
     text: `${won} of ${levels.length} levels won in Break it.`,
     state: won === levels.length ? { kind: 'earned', submission: null } : { kind: 'open' },
   };

@@ -46,7 +46,7 @@ it.each(levelSets)('winning every level of $name earns a distinction, and meets 
     expect(await earned()).toEqual([]);
     expect((await claim(actor, set.kata, index + 1, moves)).status).toBe(200);
   }
-  expect(await earned()).toMatchObject([{ title: `${set.name} breaker` }]);
+  expect(await earned()).toMatchObject([{ title: `${set.name}: every level` }]);
   expect(await selectStanding(actor)).toEqual(before);
 });
 

@@ -22,7 +22,7 @@ export type OpenPoints = 'none' | 'whole' | 'shares' | 'from-memory' | 'exam';
 type OfferedKata = Pick<Kata, 'fromMemory' | 'required' | 'variantOf'>;
 
 export function codingOffers(kata: OfferedKata, points: OpenPoints): Offer[] {
-  const bare = 'The types and completion, but no task or hints.';
+  const bare = 'The types, but no task or hints.';
   return [
     { mode: 'practice', line: `With the task and hints. Leave and come back at any time. ${practiceLine(points)}` },
     { mode: 'timed', line: `A fresh file, with the task and hints. ${clockWorth(kata, 'timed', points)}` },

@@ -15,14 +15,14 @@ const explanation: Rubric = {
     },
     {
       id: 'unknown',
-      text: 'If the outcome is unknown, the charge is retried under the same downstream key, never a fresh one.',
-      lookFor: ['a lost answer is not a failure', 'the processor’s own key is derived from ours'],
+      text: 'If the outcome is unknown, any further charge uses the same downstream key, never a fresh one.',
+      lookFor: ['a lost answer is not a failure', 'the client’s key is passed on to the processor'],
     },
   ],
   model:
-    'The first request claims the client’s key in one atomic insert, charges under a key derived from it and stores the answer there, so every retry either waits for or replays that answer.',
+    'The first request claims the client’s key in one atomic insert, passes that key on with the charge and stores the answer under it, so every retry either waits for or replays that answer.',
   traps: [
-    'Exactly-once delivery.',
+    'The network delivers each request exactly once.',
     'Check whether the key exists, then insert it.',
     'A lock alone, without a stored answer.',
   ],
@@ -33,8 +33,8 @@ const argument: Rubric = {
   lines: [
     {
       id: 'delivery',
-      text: 'Delivery is at least once: the client retries, and a missing answer doesn’t tell it whether it was charged.',
-      lookFor: ['no claim that delivery is exactly once', 'the ambiguity of a lost reply'],
+      text: 'A request may arrive more than once: the client retries, and a missing answer doesn’t tell it whether it was charged.',
+      lookFor: ['no claim that a request arrives exactly once', 'the ambiguity of a lost reply'],
     },
     {
       id: 'claim',
@@ -43,13 +43,13 @@ const argument: Rubric = {
     },
     {
       id: 'downstream',
-      text: 'A timeout or crash cannot cause a second charge: the processor deduplicates by a key derived from the client’s, or the handler never charges again.',
-      lookFor: ['a timeout may have moved the money', 'the same derived key on every retry, or no retry'],
+      text: 'A timeout or crash cannot cause a second charge: the processor recognises a repeat by its downstream key, or the handler never charges again.',
+      lookFor: ['a timeout may have moved the money', 'the same downstream key on every retry, or no retry'],
     },
     {
       id: 'replay',
       text: 'A final outcome never changes and is replayed on retries; a retry with a different body is refused.',
-      lookFor: ['completed never goes back to in progress', 'the fingerprint of the body'],
+      lookFor: ['completed never goes back to in progress', 'the stored hash of the body'],
     },
     {
       id: 'crash',

@@ -4,7 +4,7 @@ export const kata: Kata = {
   slug: 'logical-clocks',
   title: 'Lamport and vector clocks',
   shortTitle: 'Clocks',
-  summary: 'Order events by cause, and tell “before” from “at the same time”.',
+  summary: 'Work out what caused what, on computers whose clocks disagree.',
   invitation: 'Start with logical clocks',
   limitMinutes: 20,
   stages: ['process', 'simulate', 'concurrent-pairs', 'verify'],
@@ -15,7 +15,7 @@ export const kata: Kata = {
   fromMemory: { part: 'process', asks: 'only the first stage, `Process`' },
   concepts: ['happens-before', 'vector-clocks'],
   explanation: {
-    question: 'How can counters put events in causal order without a wall clock?',
+    question: 'How can counters order events by cause, without knowing the time of day?',
     reader: 'a programmer who has never heard of Lamport.',
   },
   required: true,

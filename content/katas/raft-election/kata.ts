@@ -4,7 +4,7 @@ export const kata: Kata = {
   slug: 'raft-election',
   title: 'Raft leader election',
   shortTitle: 'Raft',
-  summary: 'Elect one leader per term, despite crashes, partitions and duplicates.',
+  summary: 'Make servers agree on who is in charge, despite crashes and lost messages.',
   limitMinutes: 60,
   stages: ['calm-election', 'crashed-leader', 'bad-network', 'restarts', 'logs'],
   languages: ['typescript', 'javascript', 'python', 'go'],

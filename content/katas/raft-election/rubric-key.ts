@@ -25,9 +25,9 @@ const explanation: Rubric = {
   model:
     'A leader needs the votes of a majority, any two majorities share a node, and no node votes twice in a term, even across a crash, because its vote is on disk before it is sent.',
   traps: [
-    'Timeouts guarantee it: randomised timers only make split votes rare.',
+    'Timeouts guarantee it: randomised timers only make tied elections rare.',
     'The old leader notices that it was replaced.',
-    'A partition cannot have two leaders: it can, in different terms.',
+    'A partition cannot have two leaders: it can, if a cut-off leader has not yet heard of the newer term.',
   ],
 };
 

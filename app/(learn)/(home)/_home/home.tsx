@@ -58,8 +58,8 @@ export async function Home() {
         <KataLists home={home} />
         <p className="mt-3 max-w-[100ch] text-13 text-ink-3">
           Solve a kata at your own pace, then within its time limit, then without the instructions. Another way means a
-          second language, service or outage. The next step above leads you to the standard, which is what it takes to
-          complete the katas.
+          second language, an optional kata or a second outage. The finish line is called the standard: Progress lists
+          its requirements, and the blue button leads you there.
         </p>
         <StandardLine standing={home.standing} stricter={home.stricter} />
       </main>

@@ -132,5 +132,5 @@ const isElsewhere = (target: EventTarget | null): boolean =>
 
 function leftWords({ again, due, unmet }: Extract<SpottingNow, { kind: 'question' }>): string {
   const left = [due > 0 && `${due} to repeat`, unmet > 0 && `${unmet} new`].filter(Boolean).join(', ');
-  return again ? `${left}. You’ve seen this one before.` : `${left}.`;
+  return again ? `Stories left: ${left}. You’ve seen this one before.` : `Stories left: ${left}.`;
 }

@@ -54,7 +54,7 @@ export function Result({ result, headingRef, onNext, pending }: ResultProps) {
         </Button>
         {againAt !== null && (
           <span className="text-13 text-ink-3">
-            Due again <DueMoment ms={againAt} />
+            You’ll see it again <DueMoment ms={againAt} />
           </span>
         )}
       </p>

@@ -114,7 +114,8 @@ function AnalysisRow({ evidence, titles }: { evidence: AnalysisEvidence; titles:
       <td className="detail">
         {judged ? (
           <>
-            <Moment ms={writing.at.getTime()} />, {reasonWords(evidence)}
+            <Moment ms={writing.at.getTime()} />, {writing.review.kind === 'accepted' && 'accepted, '}
+            {reasonWords(evidence)}
           </>
         ) : (
           <Reviewed writing={writing} />

@@ -28,6 +28,7 @@ export function StandingSide({ standing, scores }: { standing: Standing; scores:
         <h2 id="distinctions" className="border-b border-line-strong pb-1.5 text-14">
           Bonuses
         </h2>
+        <p className="mt-2 text-13 text-ink-2">A kata’s bonus needs a pass in time.</p>
         <ul className="lines">
           {distinctions.map((distinction) => (
             <DistinctionLine key={distinction.id} distinction={distinction} />

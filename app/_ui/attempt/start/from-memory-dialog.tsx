@@ -22,7 +22,7 @@ export function FromMemoryDialog({ kata, limitMinutes, warning, onStart, onClose
       <div className="p-5">
         <h2 id={id}>From memory, {limitMinutes} minutes</h2>
         <p className="mt-2 text-ink-2">
-          <WithCode>{memoryTask(kata)}</WithCode> You get the types, with completion. The task, hints and your earlier
+          <WithCode>{memoryTask(kata)}</WithCode> You get the types, with autocomplete. The task, hints and your earlier
           work are hidden, and you can paste only your own text from this attempt.
         </p>
         <p className="mt-2 empty:hidden">{warning}</p>

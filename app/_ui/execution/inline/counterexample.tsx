@@ -107,7 +107,7 @@ function Events({ name, rule, counterexample, trimming, active, setActive }: Inl
       <p className="text-12 text-ink-3">
         {counted(trace.events.length, 'event')}
         {missing > 0 && `, ${missing.toLocaleString('en-US')} more omitted`}
-        {shrunkFrom > counterexample.trace.events.length && `, shrunk from ${counted(shrunkFrom, 'event')}`}
+        {shrunkFrom > counterexample.trace.events.length && `, cut down from ${counted(shrunkFrom, 'event')}`}
         {after + idle > 0 && (
           <>
             {', '}

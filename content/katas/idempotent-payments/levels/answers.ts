@@ -11,7 +11,7 @@ export const answerLevels: readonly Level[] = [
     excerpt: {
       from: '// Null means',
       lines: 14,
-      note: 'Each payment has a unique key. A request claims it by inserting it into the store (a database), has the processor charge the card, and saves its response. A retry repeats the request with the same key, so its `insert` returns false.',
+      note: 'Each payment has a unique key. A request claims it by inserting it into the store (a database), has the processor charge the card, and saves its response. A retry repeats the request with the same key, so its `insert` returns false. Ignore `takeOver`, which replaces only a claim that is minutes old.',
     },
     hints: [
       'What does a retry answer if the key is claimed, but no response is saved yet?',

@@ -6,7 +6,7 @@ export const key: Key = {
   questions: [
     {
       answer: `“The network is reliable” was violated first: for 43 seconds the network hub in the East could not reach the primary East Coast
-data centre. It triggered the outage but does not explain why it lasted a day. “Latency is zero” does: once the primaries were in the
+data centre. It triggered the outage but does not explain why it lasted a day. “Latency is zero” does: once the primaries, the databases that take writes, were in the
 West, applications in the East paid a round trip across the country for every write, and could not work that way.`,
       lookFor: [
         'Names a fallacy and quotes the line that shows it.',
@@ -46,7 +46,7 @@ decision needed: a failover across the country costs hours, and the cut was over
       acceptable: ['“Too aggressive”, with the reason that it did not wait out a blip of 43 seconds.'],
     },
     {
-      answer: `Yes. Orchestrator’s nodes agree through Raft; those in the West and in the public cloud in the East formed a quorum and
+      answer: `Yes. Orchestrator’s nodes agree through Raft; those in the West and in the public cloud in the East formed a majority, or quorum, and
 promoted primaries in the West. That was as designed, and as configured. Raft never covered the rows in MySQL: agreeing on who leads is
 not agreeing on what has been written.`,
       lookFor: [
@@ -66,7 +66,7 @@ replication). Decide beforehand what to give up while split (partitions). Test t
     },
   ],
   traps: [
-    '“Raft split-brained”: one quorum elected once. The data diverged, not the election.',
+    '“Raft elected two leaders”: one quorum elected once. The data diverged, not the election.',
     '“The link from coast to coast was cut”: the cut was between a hub and a data centre, both in the East.',
     '“Git data was corrupted”: it was the metadata in MySQL.',
     '“User data was lost”: the report says that ultimately none was.',

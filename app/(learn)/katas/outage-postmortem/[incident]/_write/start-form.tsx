@@ -18,11 +18,11 @@ export const mayStart = ({ elsewhere, lock, closed }: AnalysisDeskProps): boolea
 const offersFor = (points: OpenPoints): Offer[] => [
   {
     mode: 'practice',
-    line: `Leave and come back at any time. An accepted analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
+    line: `Leave and come back at any time. A good analysis earns the step “solved”${points === 'none' ? '' : ', but no points'}.`,
   },
   {
     mode: 'timed',
-    line: 'Starts with empty answers. An accepted analysis also earns “in time”, which the completion standard needs.',
+    line: 'Starts with empty answers. A good analysis also earns “in time”, which the standard needs.',
   },
 ];
 
