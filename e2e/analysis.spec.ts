@@ -50,6 +50,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
   });
 
   await test.step('the learner looks a concept up, and sees what is missing', async () => {
+    await page.getByRole('radio', { name: /^Timed/ }).check();
     await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
     const first = answersOf(page).first();
     await expect(first).toBeEditable();

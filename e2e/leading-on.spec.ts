@@ -99,6 +99,7 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
     await follow(page, 'Choose an incident', /\/katas\/outage-postmortem$/);
     await page.getByRole('region', { name: 'Choose an incident' }).locator('summary').first().click();
     await page.locator(`main a[href$="/${analysis.incident}"]`).first().click();
+    await page.getByRole('radio', { name: /^Timed/ }).check();
     await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
     await expect(answersOf(page).first()).toBeEditable();
     await writeAnalysis(page, analysis);

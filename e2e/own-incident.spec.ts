@@ -119,6 +119,7 @@ test('a learner analyses an outage of their own choice, and their instructor rea
     await takeScreenshots(page, 'personal-incident-start', expectAccessible);
   });
 
+  await page.getByRole('radio', { name: /^Timed/ }).check();
   await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
   await expect(answersOf(page).first()).toBeEditable();
   await writeAnalysis(page, goodGithubAnalysis);

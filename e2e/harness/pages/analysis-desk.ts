@@ -21,7 +21,7 @@ export const expectMarkable = (page: Page): Promise<void> =>
 
 /** Starts the clock and waits for the sheet. */
 export async function startAnalysis(page: Page, incident: string): Promise<void> {
-  await page.goto(`/katas/outage-postmortem/${incident}`);
+  await page.goto(`/katas/outage-postmortem/${incident}?start=timed`);
   await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
   await expect(answersOf(page).first()).toBeEditable();
 }

@@ -11,16 +11,16 @@ const titled = ({ groups }: Arranged) =>
 
 test('a beginner gets one suggestion, also in a cohort that has changed nothing', () => {
   const alone = incidentGroups(published, [], []);
-  expect(alone).toMatchObject({ suggested: { slug: 'aws-s3-2017-02-28' }, groups: [], others: published });
+  expect(alone).toMatchObject({ suggested: { slug: 'github-2018-10-21' }, groups: [], others: published });
   expect(incidentGroups(published, [{ name: 'Autumn', ticked: [], own: [] }], [])).toEqual(alone);
 });
 
 test('started and personal incidents stay in view, and the suggestion moves on', () => {
   const rows = published.map((row) =>
-    row.slug === 'aws-s3-2017-02-28' ? { ...row, far: { kind: 'accepted', id: '1' } as const } : row,
+    row.slug === 'github-2018-10-21' ? { ...row, far: { kind: 'accepted', id: '1' } as const } : row,
   );
   const arranged = incidentGroups(rows, [], [personalRow('mine', 'Mine', none)]);
-  expect(arranged.suggested?.slug).toBe('github-2018-10-21');
+  expect(arranged.suggested?.slug).toBe('aws-s3-2017-02-28');
   expect(titled(arranged)).toEqual([['Your incidents', 2, false]]);
   expect(arranged.others).toHaveLength(incidents.length - 1);
 });

@@ -21,8 +21,8 @@ export interface Arranged {
   others: IncidentRow[];
 }
 
-/** Each report tells one story from start to end, and the two are enough for the requirement. */
-const forBeginners = ['aws-s3-2017-02-28', 'github-2018-10-21'];
+/** Each report tells one story from start to end. GitHub's comes first, because it uses what the other katas teach. */
+const forBeginners = ['github-2018-10-21', 'aws-s3-2017-02-28'];
 
 const isNew = ({ far }: IncidentRow): boolean => far.kind === 'none';
 

@@ -43,8 +43,10 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
   const offers = offersFor(points);
   const last = page.attempts[0]?.state;
   const wasLeft = last?.kind === 'ended' && last.end === 'abandoned';
-  // Unlike code, an analysis is written once: an hour of practice would have to be repeated for the standard.
-  const first = offers.find(({ mode }) => mode === page.asked)?.mode ?? (about || wasLeft ? 'practice' : 'timed');
+  // An hour of practice must be repeated for points or the standard, so only a first analysis without points begins there.
+  const firstTime = last === undefined && points === 'none';
+  const first =
+    offers.find(({ mode }) => mode === page.asked)?.mode ?? (firstTime || about || wasLeft ? 'practice' : 'timed');
   const limitMinutes = kata.limitMinutes + extraMinutes;
   return (
     <StartChoice
@@ -52,6 +54,7 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
       kata={kata}
       offers={offers}
       first={first}
+      firstTime={firstTime}
       continues={about}
       limitMinutes={limitMinutes}
       points={points}
