@@ -4,6 +4,7 @@ import { goodResolverAnalysis } from '#content/katas/outage-postmortem/samples/g
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
+import { expectPlainWords } from './harness/browser/plainness.ts';
 import { argument, sentences } from './harness/data/completion.ts';
 import { correct, correctElection, correctPayments } from './harness/data/sources.ts';
 import { onTheClock, passedVerdict, storeEnd, storeJudged } from './harness/data/stored-work.ts';
@@ -15,12 +16,14 @@ import { expect, test } from './harness/test.ts';
 async function follow(page: Page, act: string, to: RegExp): Promise<void> {
   const filled = page.locator('.btn-primary:visible');
   await expect(filled).toContainText(act);
+  await expectPlainWords(page);
   await filled.click();
   await page.waitForURL(to);
 }
 
 async function assess(page: Page): Promise<void> {
   await expectMarkable(page);
+  await expectPlainWords(page);
   const marked = page.getByText(/^\d of \d checked/);
   const lines = Number(/of (\d)/.exec(await marked.innerText())![1]);
   for (let line = 1; line <= lines; line += 1) {
@@ -88,10 +91,12 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
   const workbench = new Workbench(page);
   const pass = async (kata: string, source: string) => {
     await follow(page, 'Open kata', new RegExp(`/katas/${kata}\\?`));
+    await expectPlainWords(page);
     await workbench.begin('timed');
     await workbench.judge(source, 'passed');
   };
   const end = async (greeting: string) => {
+    await expectPlainWords(page);
     await workbench.endPassed();
     await expect(page.getByRole('main')).toContainText(greeting);
   };
@@ -100,8 +105,10 @@ test('the main button leads a lone learner from a first pass to “5 of 5” and
     await page.getByRole('region', { name: 'Choose an incident' }).locator('summary').first().click();
     await page.locator(`main a[href$="/${analysis.incident}"]`).first().click();
     await page.getByRole('radio', { name: /^Timed/ }).check();
+    await expectPlainWords(page);
     await page.getByRole('button', { name: 'Start the 60-minute clock' }).click();
     await expect(answersOf(page).first()).toBeEditable();
+    await expectPlainWords(page);
     await writeAnalysis(page, analysis);
     await submitAnalysis(page);
     await assess(page);
