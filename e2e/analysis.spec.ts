@@ -45,7 +45,7 @@ test('a learner chooses an outage, analyses it, and marks the analysis against t
     const link = page.getByRole('link', { name: 'Read on github.blog' });
     await expect(link).toHaveAttribute('rel', 'noopener noreferrer');
     await expect(page.getByRole('region', { name: 'Task' })).toContainText('Answer the six questions');
-    await expect(page.getByRole('radio', { name: /^Timed/ })).toBeChecked();
+    await expect(page.getByRole('radio', { name: /^Practice/ })).toBeChecked();
     await takeScreenshots(page, 'analysis-start', expectAccessible);
   });
 

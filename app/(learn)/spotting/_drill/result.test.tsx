@@ -30,7 +30,7 @@ it.each<[heading: string, picked: SpottingResult['picked']]>([
   const view = read(<Result result={result} headingRef={null} onNext={() => undefined} pending={false} />);
   expect(view.each('h2')).toEqual([heading]);
   expect(view.text.includes('(you missed vector clocks)')).toBe(heading === 'Partly correct');
-  expect(view.text).not.toMatch(/already answered|Due again/);
+  expect(view.text).not.toMatch(/already answered|see it again/);
 });
 
 it('a learner can go on past the day’s limit of new stories', () => {

@@ -93,7 +93,7 @@ export const youngClaimLeftAlone = defineRule<History>({
 
 export const staleClaimRecovered = defineRule<History>({
   id: 'stale-claim-recovered',
-  title: 'An abandoned claim is taken over',
+  title: 'A retry takes over the claim of a server that died',
   headline: 'An abandoned claim still blocked the payment',
   explanation:
     'A dead server never releases its claim. Unless a retry takes it over, one crash keeps the customer from paying for a day.',

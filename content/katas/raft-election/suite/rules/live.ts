@@ -30,7 +30,7 @@ export const leaderStays = {
 
 export const partitionMajorityElects = {
   id: 'partition-majority-elects',
-  title: 'In a 2–3 partition, the majority side elects a leader',
+  title: 'If five nodes split into two and three, the three elect a leader',
   headline: 'The majority side had no lasting leader',
   explanation:
     'Three of five nodes are a majority, no matter which side the old leader is on. The other two cannot elect a leader and must not disrupt the majority.',
