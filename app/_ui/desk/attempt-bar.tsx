@@ -48,7 +48,7 @@ export function AttemptBar({ title, href, active, buttons }: AttemptBarProps) {
           )}
           <span className="tag max-wide:hidden">{name}</span>
         </nav>
-        <SavedState draft={active.draft} />
+        <SavedState draft={active.draft} timed={active.attempt.mode !== 'practice'} />
         <Timer attempt={active.attempt} clock={active.clock} drafted={active.draft.sync.known.revision > 0} />
         {buttons && <span className="contents max-wide:hidden">{buttons}</span>}
         <ExamMenu />

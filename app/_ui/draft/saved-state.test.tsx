@@ -11,9 +11,11 @@ const theirs = { revision: 4, savedAt: 0, tab: 'b', content: { language: null, s
 const saving = { kind: 'saving', known, sent: unsaved, changed: null, tries: 0, trouble: null } as const;
 const offline = { kind: 'offline', known, unsaved, trouble: { kind: 'unreachable' }, tries: 1, retryAt: 0 } as const;
 
-function shown(sync: DraftSync, inBrowser = true, standalone?: StandaloneEnd) {
+function shown(sync: DraftSync, inBrowser = true, standalone?: StandaloneEnd, timed = false) {
   const draft = { sync, inBrowser } as DraftState;
-  const spans = pageTextOf(renderToStaticMarkup(<SavedState draft={draft} standalone={standalone} />)).each('span');
+  const spans = pageTextOf(
+    renderToStaticMarkup(<SavedState draft={draft} standalone={standalone} timed={timed} />),
+  ).each('span');
   return { label: spans[1], aloud: spans.at(-1) };
 }
 
@@ -43,7 +45,9 @@ test('the editor warns of a browser without a copy only while work is at risk', 
   expect(shown({ kind: 'saved', known }, false).label).toBe('Saved');
 });
 
-test('an offline editor mentions the clock only in an attempt', () => {
-  expect(shown(offline).aloud).toBe('Offline. Your work is kept in this browser. The clock is still running.');
-  expect(shown(offline, true, 'submitted').aloud).toBe('Offline. Your work is kept in this browser.');
+test('an offline editor mentions the clock only if there is one', () => {
+  expect(shown(offline, true, undefined, true).aloud).toBe(
+    'Offline. Your work is kept in this browser. The clock is still running.',
+  );
+  expect(shown(offline).aloud).toBe('Offline. Your work is kept in this browser.');
 });

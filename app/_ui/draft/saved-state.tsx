@@ -23,9 +23,15 @@ interface Look {
 /** How a standalone text ends: prose is submitted; a judgement is sent, or there is nothing left to judge. */
 export type StandaloneEnd = 'submitted' | 'closed';
 
-/** `standalone` says how the text ends if it is outside an attempt, with no clock running. */
-export function SavedState({ draft, standalone }: { draft: DraftState; standalone?: StandaloneEnd }) {
-  const { tone, glyph, word, more, aloud } = lookOf(draft, standalone);
+interface SavedStateProps {
+  draft: DraftState;
+  /** How the text ends, if it is outside an attempt. */
+  standalone?: StandaloneEnd;
+  timed?: boolean;
+}
+
+export function SavedState({ draft, standalone, timed = false }: SavedStateProps) {
+  const { tone, glyph, word, more, aloud } = lookOf(draft, standalone, timed);
   const { revision, savedAt } = draft.sync.known;
   return (
     <span className="saved" data-saved={draft.sync.kind} data-revision={revision} title={more}>
@@ -40,7 +46,7 @@ export function SavedState({ draft, standalone }: { draft: DraftState; standalon
   );
 }
 
-function lookOf({ sync, inBrowser }: DraftState, standalone: StandaloneEnd | undefined): Look {
+function lookOf({ sync, inBrowser }: DraftState, standalone: StandaloneEnd | undefined, timed: boolean): Look {
   if (!inBrowser && isUnsaved(sync) && sync.kind !== 'saving')
     return trouble(
       TriangleAlert,
@@ -57,9 +63,9 @@ function lookOf({ sync, inBrowser }: DraftState, standalone: StandaloneEnd | und
     case 'dirty':
       return trouble(CircleDashed, 'Unsaved');
     case 'saving':
-      return sync.trouble ? notSaved(sync.trouble, standalone) : trouble(CircleDashed, 'Saving');
+      return sync.trouble ? notSaved(sync.trouble, timed) : trouble(CircleDashed, 'Saving');
     case 'offline':
-      return notSaved(sync.trouble, standalone);
+      return notSaved(sync.trouble, timed);
     case 'diverged':
       return trouble(GitCompareArrows, 'Changed elsewhere', 'choose a version', 'Your work was changed elsewhere.');
     case 'too-large':
@@ -78,13 +84,13 @@ function lookOf({ sync, inBrowser }: DraftState, standalone: StandaloneEnd | und
 
 const endWords = { submitted: 'Submitted', closed: 'Closed', ended: 'Ended' } as const;
 
-function notSaved(what: Trouble, standalone: StandaloneEnd | undefined): Look {
+function notSaved(what: Trouble, timed: boolean): Look {
   if (what.kind === 'refused') return trouble(TriangleAlert, 'Not saved', 'kept in this browser', what.message);
   return trouble(
     WifiOff,
     'Offline',
     'kept in this browser',
-    `Offline. Your work is kept in this browser.${standalone ? '' : ' The clock is still running.'}`,
+    `Offline. Your work is kept in this browser.${timed ? ' The clock is still running.' : ''}`,
   );
 }
 
