@@ -115,8 +115,8 @@ test('home leads a learner who met the standard to Python, and on to Fluent @ful
 
   for (const kata of ['raft-election', 'idempotent-payments']) {
     await page.goto('/');
-    const repeat = page.getByRole('region').filter({ hasText: 'Fluent means' });
-    await expect(repeat).toContainText(/ in Python.*Fluent means/);
+    const repeat = page.getByRole('region').filter({ hasText: 'To become Fluent' });
+    await expect(repeat).toContainText(/ in Python.*To become Fluent/);
     await takeScreenshots(page, 'python-repeat');
     await repeat.getByRole('link').click();
     await expect(page).toHaveURL(new RegExp(`/katas/${kata}`));
