@@ -24,7 +24,7 @@ export async function askForLevel(account: { id: string }, kata: string, number:
 export function whyClosed(kata: string, access: Exclude<AskedAccess, { kind: 'shown' }>): string {
   switch (access.kind) {
     case 'not-passed':
-      return `Your cohort keeps the levels closed until you pass ${findKata(kata)!.title}, in practice or against the clock.`;
+      return `A cohort that you joined keeps the levels closed until you pass ${findKata(kata)!.title}, in practice or against the clock.`;
     case 'attempt-open':
       return `The levels are closed during your attempt at ${findKata(access.attempt.kata)!.title}. End it first.`;
     case 'exam':

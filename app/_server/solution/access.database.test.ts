@@ -53,9 +53,14 @@ test.each<[CohortKind[], SolutionAccess['kind']]>([
   await expectAccess(await withPass(learner, raft.slug), 'shown');
 });
 
-test('a cohort closes nothing for a learner who has left it', async () => {
+test('leaving a cohort opens nothing until it is archived', async () => {
   const learner = await learnerIn(await someCohort('strict'));
   await database().membership.updateMany({ where: { accountId: learner.id }, data: { leftAt: new Date() } });
+  await expectAccess(learner, 'not-passed');
+  await database().cohort.updateMany({
+    where: { memberships: { some: { accountId: learner.id } } },
+    data: { archivedAt: new Date() },
+  });
   await expectAccess(learner, 'on-request');
 });
 

@@ -43,7 +43,7 @@ function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | '
     case 'not-passed':
       return {
         title: 'Solutions open after a pass',
-        text: `Your cohort keeps them closed until you pass ${kata.title}, in practice or against the clock.`,
+        text: `A cohort that you joined keeps them closed until you pass ${kata.title}, in practice or against the clock.`,
         act: 'Open kata',
         to: kata.slug,
       };
