@@ -72,7 +72,7 @@ const selfAssessmentSchema = z.object({
   marks: marksSchema,
   revision: revisionField,
 });
-export type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
+type SelfAssessmentGiven = z.infer<typeof selfAssessmentSchema>;
 
 /**
  * Records the marks of a writer who has no instructor. The marks determine the outcome: the writer cannot choose it.

@@ -12,7 +12,7 @@ export function UntilExam({ children }: { children: ReactNode }) {
       <div className="mx-auto mt-[16vh] max-w-[30rem]">
         <h1 className="text-20 tracking-normal">This page closed for your exam</h1>
         <p className="mt-2 mb-4 text-ink-2">
-          Your drafts are kept. Reload to go to your exam, or to get this page back once the exam has ended.
+          Your work is kept. Reload to go to your exam, or to get this page back once the exam has ended.
         </p>
         <button type="button" className="btn btn-primary" onClick={() => location.reload()}>
           Reload
