@@ -129,7 +129,7 @@ test('the browser’s copy opens while the server is silent, and newer work foll
     await page.goBack();
     await workbench.untilReady();
     await workbench.typeLine('// typed meanwhile');
-    await expect(page.getByRole('dialog')).toContainText('This draft was changed elsewhere');
+    await expect(page.getByRole('dialog')).toContainText('Your code was changed elsewhere');
   });
 });
 

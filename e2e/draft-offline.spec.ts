@@ -15,7 +15,7 @@ test('work written offline in two languages is kept, saved once online, and foun
     await context.setOffline(true);
     await workbench.typeLine('// in TypeScript');
     await workbench.expectSaved('offline');
-    await expect(page.getByText('Offline. Your work is kept in this browser.', { exact: true })).toBeVisible();
+    await expect(page.locator('.offline-bar')).toHaveText('Offline. Your work is kept in this browser.');
     await takeScreenshots(page, 'attempt-offline', expectAccessible);
     await workbench.prompt.getByRole('tab', { name: /Hints/ }).click();
     await workbench.prompt.getByRole('button', { name: 'Show hint 1 of' }).click();

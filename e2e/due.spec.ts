@@ -123,7 +123,7 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await save();
   await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
   await expect(page.getByText('2 katas set').locator('..')).toHaveText('2 katas set 100 points in all');
-  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(3);
+  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(4);
   await expect(page.getByLabel('Idempotent payments API: Kind')).toHaveValue('locked');
 
   await page.goto('/robots.txt');

@@ -163,7 +163,7 @@ test('in an attempt the viewer keeps the clock, Esc returns to the code, and one
     await page.unrouteAll();
     await passMinutes(database, id, (deadlineAt!.getTime() - Date.now() - 2000) / 60_000);
     await tellOf(database, id);
-    await expect(page.getByRole('timer')).toContainText('last draft submitted', { timeout: 60_000 });
+    await expect(page.getByRole('timer')).toContainText('saved work submitted', { timeout: 60_000 });
     const last = await database.submission.findFirstOrThrow({ where: { attemptId: id, by: 'deadline' } });
     expect(Buffer.from(last.source).toString()).toContain('// last words');
     await keyboard.press('Escape');

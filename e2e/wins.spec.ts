@@ -30,7 +30,7 @@ test('in a cohort a pass opens the levels, and wins show in the list, the standi
 
   await test.step('before a pass, a level leads to the list, which tells no secret', async () => {
     const html = await (await page.goto(`/break-it/${kata}/1`))!.text();
-    await expect(section).toContainText('Your cohort keeps the levels closed');
+    await expect(section).toContainText('keeps the levels closed');
     await expect(section.getByRole('link')).toHaveText([/^Open kata/]);
     const secrets = levels.flatMap(({ id, bug, hints }) => [id, bug, ...hints]);
     expect(secrets.filter((secret) => html.includes(secret))).toEqual([]);

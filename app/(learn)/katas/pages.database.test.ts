@@ -78,15 +78,16 @@ it('a timed attempt shows its clock with the added minutes, and offers Finish on
   expect(after.text).not.toContain('Ask for help');
 });
 
-it('a from-memory attempt shows no prompt, contract, hints or glossary', async () => {
+it('a from-memory attempt shows the types, but no task, hints or glossary', async () => {
   const learner = await someActor();
   await startClock(learner, clocks, 'from_memory');
   const { text } = await readKata(learner);
   expect(text).toContain('You write only the first stage, Process.');
-  expect(text).not.toMatch(/Contract|Hints|Concepts/);
+  expect(text).toContain('export interface Stamp { lamport: number; vector: number[]; }');
+  expect(text).not.toMatch(/Hints|Concepts/);
 });
 
-it('practice has no timer, and links only an instructor to the solutions', async () => {
+it('practice has no timer, and in a cohort links only an instructor to the solutions', async () => {
   const instructor = await someActor();
   const learner = await learnerIn(await cohortOf(instructor));
   await judged(await someAttempt(database(), learner.id), 5, failure);
@@ -94,9 +95,9 @@ it('practice has no timer, and links only an instructor to the solutions', async
   expect(page.each('button')).toContain('Ask for help');
   expect(page.each('button')).not.toContain('End');
   expect(page.targetsOf('Lamport and vector clocks')).toEqual(['/katas/logical-clocks?about']);
-  expect(page.text).not.toMatch(/left of|Solutions/);
+  expect(page.text).not.toMatch(/left of|See the solutions/);
   await someAttempt(database(), instructor.id);
-  expect((await readKata(instructor)).targetsOf('Solutions')).toEqual(['/katas/logical-clocks/passed']);
+  expect((await readKata(instructor)).targetsOf('See the solutions')).toEqual(['/katas/logical-clocks/passed']);
 });
 
 it('under a clock the workbench shows no earlier submission, even if the address names one', async () => {

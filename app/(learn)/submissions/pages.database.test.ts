@@ -63,7 +63,7 @@ it('a submission shows its time, the hints opened before it, its verdict and its
     Language: 'JavaScript',
     'Time used': '12:00 of 20:00',
     'Hints used': '2',
-    Schedules: '1,000',
+    Executions: '1,000',
     Events: '9,000',
     'Rules broken': '1 of 1',
   });
@@ -81,7 +81,7 @@ it('a submission says if the deadline sent it, or if it came too late', async ()
   expect(automatic.each('dt')).toContain('Auto-submitted at the deadline');
   expect(automatic.facts()['Time used']).toBe('20:00 of 20:00');
   const late = await read(learner, await judged(attempt, 25, pass));
-  expect(late.facts()['Time used']).toMatch(/^25:00 of 20:00 ?overtime, not counted$/);
+  expect(late.facts()['Time used']).toMatch(/^25:00 of 20:00 ?overtime$/);
 });
 
 it('a learner compares a submission with the previous one, but not with another kata’s', async () => {

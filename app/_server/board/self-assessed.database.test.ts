@@ -133,7 +133,7 @@ describe('work that a learner assessed before joining', () => {
     for (const id of [argument, ...analyses, ...sentences]) await cohort.review(id, 'accepted');
     expect(await selectOptionalPulse(cohort.instructor, cohort.id)).not.toBe(pulse);
     expect([(await cohort.work()).met, await cohort.queue()]).toEqual([4, []]);
-    expect((await selectNextStep(learner)).kind).toBe('complete');
+    expect((await selectNextStep(learner)).title).toBe('Lamport and vector clocks in Python');
     expect((await readRecord(await issue(learner))).by).toEqual(Array(6).fill('Somebody'));
   });
 
