@@ -4,7 +4,7 @@ export const blastRadius: Concept = {
   id: 'blast-radius',
   name: 'Blast radius and static stability',
   definition:
-    'How much one fault can take down. You limit it with independent cells, staged rollouts that stop when the first stage goes wrong, and repair tools that don’t depend on what they repair. A part is statically stable if it keeps running on its last known good state when its controller is gone, so the data plane survives the loss of its control plane.',
+    'How much one fault can take down. You limit it with independent parts (cells), staged rollouts that stop when the first stage goes wrong, and repair tools that don’t depend on what they repair. A part is statically stable if it keeps running on its last known good state when its controller is gone, so the part that serves users (the data plane) survives the loss of the part that configures it (the control plane).',
   atWorkWhere: 'one change, or one shared part, takes down everything at once, including the means of repair',
   goesWrong:
     'A chain of gyms opens its doors with an app that asks the head office for permission on every visit. The head office sends a new permission list to all 90 gyms in the same minute; it has a missing comma, the door units reject it, and having thrown the old list away they stay shut. Technicians need a badge to enter the server room, and the badge reader is a door unit. Three decisions turned one comma into 90 closed gyms: no gym received the list first, no unit kept yesterday’s, and the fix depended on the very thing that was broken.',

@@ -4,7 +4,7 @@ export const overload: Concept = {
   id: 'overload',
   name: 'Timeouts, retries, overload',
   definition:
-    'A system that is asked for more than it can do gets slower, its callers give up and ask again, and the repeated work makes it slower still. Backoff, jitter and retry budgets keep callers from marching in step; limits, shedding and short queues keep the work that is accepted worth finishing. A failure is metastable when this loop keeps it going after its trigger has gone, so that only less load ends it.',
+    'A system that is asked for more than it can do gets slower, its callers give up and ask again, and the repeated work makes it slower still. Growing waits (backoff), random waits (jitter) and limits on retries keep callers from marching in step; refusing excess work (shedding) and short queues keep the work that is accepted worth finishing. A failure is metastable when this loop keeps it going after its trigger has gone, so that only less load ends it.',
   atWorkWhere: 'work that is repeated, synchronised or already abandoned takes the capacity that useful work needs',
   goesWrong:
     'A theatre’s ticket site hangs for ten seconds at noon while its database is moved. Four thousand browsers wait three seconds each and reload. When the database is back, it answers in order of arrival: first the requests of people who have already reloaded twice. Each answer goes to nobody, each takes its full time, and the people still waiting give up before their turn comes. By one o’clock there are fewer visitors than on a quiet day, and still not one ticket is sold. It ends when the site turns everyone away for two minutes. Nothing was fixed: the queue was emptied.',

@@ -4,7 +4,7 @@ export const partitions: Concept = {
   id: 'partitions',
   name: 'Partitions and CAP',
   definition:
-    'A partition splits nodes into groups that work but cannot reach each other. While it lasts, a node that is asked must either answer from what its side knows, or refuse: no system gives linearizable answers and an answer from every node (Gilbert and Lynch’s form of CAP). When nothing is split the same trade-off remains in milder form, between latency and consistency: a node that answers without asking the remote copy is faster but may be wrong.',
+    'A partition splits nodes into groups that work but cannot reach each other. While it lasts, a node that is asked must either answer from what its side knows, or refuse: no system answers as a single copy would (consistency) and from every node (availability) during a partition, which is the CAP theorem. When nothing is split the same trade-off remains in milder form, between speed and consistency: a node that answers without asking the remote copy is faster but may be wrong.',
   atWorkWhere: 'a node must choose between answering now from local data and waiting for nodes it can’t reach',
   goesWrong:
     'An airline books seats at two sites, each with the full seating plan. A digger cuts the cable between them for an afternoon. Both sites keep selling, because management has promised that a customer is never turned away, and 61 seats are sold twice. The next afternoon’s post-mortem asks for a better cable. A better cable makes the choice rarer but does not remove it: with the other site out of reach, a site can refuse the sale, sell from its own allocation, or sell twice and settle later. The airline had chosen the third, without knowing that it had chosen.',

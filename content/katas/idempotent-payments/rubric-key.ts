@@ -20,7 +20,7 @@ const explanation: Rubric = {
     },
   ],
   model:
-    'The first request claims the client’s key in one atomic insert, passes that key on with the charge and stores the answer under it, so every retry either waits for or replays that answer.',
+    'The first request claims the client’s key in one atomic insert, passes that key on with the charge and stores the answer under it, so every retry gets that answer or is told to come back.',
   traps: [
     'The network delivers each request exactly once.',
     'Check whether the key exists, then insert it.',

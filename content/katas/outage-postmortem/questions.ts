@@ -44,7 +44,7 @@ explain why it isn’t one.`,
     id: 'detector',
     question: 'Was a failure detector involved? Too aggressive, too slow, or correct but unhelpful?',
     terms: `A failure detector decides that something has failed: a health check, a timeout, an alarm, a person at a screen. It is too
-aggressive if it gives up on a part that still works.`,
+aggressive if it gives up on a part that still works, and correct but unhelpful if it is right, yet acting on it does no good.`,
     guidance: `Say which one you mean, what it concluded and when, and who acted on it. Then weigh it up, using a figure. If there are several, choose the one
 that mattered most. If none was at fault, say how fast detection was.`,
     words: { from: 40, to: 150 },
@@ -62,7 +62,7 @@ one: say so, and say who decided instead.`,
   {
     id: 'prevention',
     question: 'Which of the 15 concepts would you cite in a runbook to prevent a recurrence?',
-    terms: `A runbook lists the steps that a team follows to run and repair a system. The concepts are the textbook’s names for common
+    terms: `A runbook lists the steps that a team follows to run and repair a system. The concepts are the usual names for common
 problems and remedies.`,
     guidance: `Name two or more from the list “The 15 concepts”, below the checks. For each, give the one step it adds to the runbook: who does
 what, when, and how you would notice if it were skipped. Leave out any step that wouldn’t have changed this outage, however sensible it is.`,

@@ -29,7 +29,7 @@ so there was no safe way back.`,
     },
     {
       answer: `No clock caused it. Order did: after 22:52 there were two histories of the same data, the East’s last seconds and the
-West’s minutes, and neither happened before the other. Wall-clock times could have sorted the rows, but not said which write knew of
+West’s minutes, and neither happened before the other. Times of day could have sorted the rows, but not said which write knew of
 which.`,
       lookFor: [
         'Clocks were not a cause.',
@@ -38,9 +38,9 @@ which.`,
     },
     {
       answer: `Yes, and it was correct but unhelpful. The East really could not be reached. But “can I reach it?” is not what the
-decision needed: a failover across the country costs hours, and the cut was over in 43 seconds.`,
+decision needed: switching to databases across the country costs hours, and the cut was over in 43 seconds.`,
       lookFor: [
-        'A detector was involved: it led to the promotion in the West.',
+        'A detector was involved: it led to the switch to the West.',
         'Classifies it as correct but unhelpful, and says what the decision would have needed.',
       ],
       acceptable: ['“Too aggressive”, with the reason that it did not wait out a blip of 43 seconds.'],
@@ -56,7 +56,7 @@ not agreeing on what has been written.`,
     },
     {
       answer: `Keep promotions inside a region, or ask how long the primary has been unreachable (failure detectors, leader election). Refuse
-writes at the old primary from the moment that a new one is chosen, and know the lag of the promoted replica (leader election,
+writes at the old primary from the moment that a new one is chosen, and know how far the new one lags behind (leader election,
 replication). Decide beforehand what to give up while split (partitions). Test the applications with a primary that is far away
 (fallacies).`,
       lookFor: [
