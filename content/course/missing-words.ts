@@ -8,8 +8,8 @@ const phrases = {
   analyses: 'timed analyses of two incidents',
   'second-analysis': 'a timed analysis of another incident',
   'new-analysis': 'a revised analysis',
-  sentence: 'the idea in one sentence',
-  'new-sentence': 'a revised sentence',
+  sentence: 'the one-sentence explanation',
+  'new-sentence': 'a revised explanation',
   review: 'an instructor’s review',
 } as const;
 
@@ -17,5 +17,5 @@ export type Missing = keyof typeof phrases;
 
 const withAnd = new Intl.ListFormat('en-GB');
 
-/** "a timed pass and the idea in one sentence". */
+/** "a timed pass and the one-sentence explanation". */
 export const missingWords = (missing: readonly Missing[]): string => withAnd.format(missing.map((one) => phrases[one]));

@@ -92,7 +92,9 @@ it('the home page lists a course’s katas first, with their points and dates', 
     /Your cohort: \u2068Autumn\u2069 .*Your course 3 of 43 points .*Not part of your course .*Outage postmortem/,
   );
   expect(home.rowOf(clocks)).toMatch(/10 points to earn Late ?was due/);
-  expect(home.rowOf('Raft')).toMatch(/0 of 25 points Still missing: the idea in one sentence.*etcd .*3 of 3 points/);
+  expect(home.rowOf('Raft')).toMatch(
+    /0 of 25 points Still missing: the one-sentence explanation.*etcd .*3 of 3 points/,
+  );
   expect(home.rowOf('Idempotent payments API')).toContain('5 points to earn Locked until');
   expect(home.text).not.toMatch(/Share your work|In a cohort/);
   expect(home.rowOf('Raft')).toContain('Optional: the same problem on ZooKeeper');

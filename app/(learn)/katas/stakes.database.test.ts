@@ -72,7 +72,7 @@ it('the page after a pass gives the points instead of the standard, and leads to
   );
 
   await judged(await pastAttempt(learner, { kata: raft }), 5, pass);
-  const missing = '0 of 20 points. Still missing: the idea in one sentence.';
+  const missing = '0 of 20 points. Still missing: the one-sentence explanation.';
   const passed = await read(PassedPage);
   expect(passed.text).toContain(missing);
   expect(passed.text).not.toContain('requirements met');
