@@ -189,7 +189,9 @@ function begin(standing: RequirementStanding, katas: readonly Kata[]): NextBestS
     ? `${missing} You can practise first, but practice earns no points.`
     : 'Read the idea, then write the code at your own pace. Practice has no time limit.';
   const text = mode === 'practice' ? practice : missing;
-  return [{ ...about, text, ...wayInto(kata, mode) }];
+  // Straight after a pass, the bare title would look like a loop.
+  const title = mode === 'practice' ? kata.title : `${kata.title}, ${mode === 'timed' ? 'timed' : 'from memory'}`;
+  return [{ ...about, title, text, ...wayInto(kata, mode) }];
 }
 
 /** A link that opens a kata with a mode selected. It starts no clock, so its label must not say “start”. */

@@ -32,7 +32,7 @@ export function ArgumentEditor({ value, pasteGuard, readOnly, onChange, ref }: A
         each part guarantees and where that guarantee ends. Write at least {argumentLeastWords} words in Markdown.{' '}
         {inExam
           ? 'The exam’s points don’t need it. Only the standard does.'
-          : 'Afterwards it is compared with a model answer.'}
+          : 'Afterwards it is compared with a checklist.'}
       </p>
       {preview ? (
         <div className="pane-body" tabIndex={0} role="region" aria-label="Argument preview">

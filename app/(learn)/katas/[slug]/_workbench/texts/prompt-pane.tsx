@@ -80,7 +80,7 @@ export function PromptPane(props: PromptPaneProps) {
         ]}
         foot={
           <p className="pane-foot">
-            <span className="truncate">{kata.source}</span>
+            <span className="truncate">Source: {kata.source}</span>
           </p>
         }
       />
