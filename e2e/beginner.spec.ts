@@ -53,6 +53,16 @@ test('a beginner plays Raft, then writes it, among few controls and terms', asyn
     await look('failed');
   });
 
+  await test.step('the hints lead to the solutions, which show only on request', async () => {
+    await workbench.prompt.getByRole('tab', { name: /^Hints/ }).click();
+    await page.getByRole('link', { name: 'See the solutions' }).click();
+    await page.getByRole('link', { name: 'Show solutions' }).click();
+    await expect(page.getByRole('main')).toContainText('Roles as objects');
+    await look('solutions');
+    await page.getByRole('link', { name: 'Back to practice' }).click();
+    await workbench.untilReady();
+  });
+
   await test.step('a pass in practice is a step, and folds the opening', async () => {
     await workbench.judge(correctElection, 'passed');
     await expectPlainWords(page);

@@ -131,5 +131,5 @@ test('from memory, marks and completions know Go’s contract @go @full', async 
   await workbench.untilTyped('Go ready, 1 problem');
   await page.keyboard.insertText('var _ = payments.');
   await page.keyboard.press('Control+Space');
-  await expect(offeredIn(page).filter({ hasText: 'Charge' }).first()).toBeVisible();
+  await expect(offeredIn(page).filter({ hasText: 'KeyTTL' }).first()).toBeVisible();
 });

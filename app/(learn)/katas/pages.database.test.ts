@@ -87,7 +87,7 @@ it('a from-memory attempt shows the types, but no task, hints or glossary', asyn
   expect(text).not.toMatch(/Hints|Concepts/);
 });
 
-it('practice has no timer, and in a cohort links only an instructor to the solutions', async () => {
+it('practice has no timer, and leads back to the kata’s page', async () => {
   const instructor = await someActor();
   const learner = await learnerIn(await cohortOf(instructor));
   await judged(await someAttempt(database(), learner.id), 5, failure);
@@ -95,9 +95,7 @@ it('practice has no timer, and in a cohort links only an instructor to the solut
   expect(page.each('button')).toContain('Ask for help');
   expect(page.each('button')).not.toContain('End');
   expect(page.targetsOf('Lamport and vector clocks')).toEqual(['/katas/logical-clocks?about']);
-  expect(page.text).not.toMatch(/left of|See the solutions/);
-  await someAttempt(database(), instructor.id);
-  expect((await readKata(instructor)).targetsOf('See the solutions')).toEqual(['/katas/logical-clocks/passed']);
+  expect(page.text).not.toContain('left of');
 });
 
 it('under a clock the workbench shows no earlier submission, even if the address names one', async () => {

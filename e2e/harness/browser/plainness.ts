@@ -13,7 +13,7 @@ export const listControls = (page: Page): Promise<string[]> =>
 
 /** Our terms that a lone learner must not meet. A word that the field also uses stands here in our phrases. */
 const keptBack = [
-  'drafts?',
+  '(?<!IETF )drafts?',
   'starters?',
   'variants?',
   'prompts?',

@@ -92,7 +92,7 @@ export const tours: readonly Tour[] = [
   {
     as: 'newcomer',
     stops: {
-      opening: (page) => openAtStep(page, 'raft-election', 7),
+      opening: (page) => openAtStep(page, 'raft-election', 6),
       async viewer(page) {
         await press(page, 'Start practice');
         await paste(page, requestFor('wrong').source);
