@@ -50,7 +50,7 @@ test('a learner steps through a failover on Redis, and their pass counts for Flu
   await expect(failed).toContainText(/failover/i);
   await takeScreenshots(page, 'redis-failed', expectAccessible);
   await failed.getByRole('link', { name: 'Step through' }).first().click();
-  await expect(page.getByRole('region', { name: 'Execution events' })).toContainText('Redis fails over');
+  await expect(page.getByRole('region', { name: 'Execution events' })).toContainText('Fails over');
   await page.keyboard.press('Escape');
   await expect(workbench.editor).toBeVisible();
 

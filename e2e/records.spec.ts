@@ -106,7 +106,7 @@ test('a learner completes the standard, creates a record, shows it to a visitor 
     await expect(field).toBeEditable();
     await field.fill(sentence);
     await page.getByRole('button', { name: 'Submit sentence' }).click();
-    await expect(page.locator('#sentence .stands')).toHaveAttribute('data-state', 'waiting');
+    await expect(page.locator('#sentence .stands').first()).toHaveAttribute('data-state', 'waiting');
 
     await reader.reload();
     await expect(reader.locator('[data-check=holds]')).toHaveCount(10);
