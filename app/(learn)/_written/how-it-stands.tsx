@@ -128,7 +128,8 @@ function HowToCheck({ writing: { rubric, incident } }: { writing: WritingDetail 
       {general && 'You have no model answer for this incident, so the lines are general. '}
       For each numbered line, decide whether your text makes that point.{' '}
       <span className="pointer-coarse:hidden">
-        Click your choice, or press <kbd translate="no">1</kbd> <kbd translate="no">2</kbd> <kbd translate="no">3</kbd>.
+        Click your choice, or press <kbd translate="no">1</kbd> for Met, <kbd translate="no">2</kbd> for Partly and{' '}
+        <kbd translate="no">3</kbd> for Missing.
       </span>
     </>
   );
