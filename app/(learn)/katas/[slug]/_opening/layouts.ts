@@ -18,6 +18,7 @@ const layoutAt = ({ trace, steps }: Opening, width: number): SpaceTimeLayout =>
   layoutSpaceTime(trace, {
     size: width > 400 ? 'full' : 'mini',
     width,
-    fill: 380, tight: true,
+    fill: 380,
+    tight: true,
     causes: steps.map(({ event }) => event),
   });
