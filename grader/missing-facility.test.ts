@@ -204,9 +204,9 @@ $&
 async def pay(request, environment):`);
 
 test.each([
-  ['async with asyncio.timeout(5): pass', 'has no timeout. Use asyncio.wait_for'],
-  ['from asyncio import Event', 'has no Event'],
-  ['asyncio.create_task(asyncio.sleep(0)).get_name()', 'have no get_name'],
+  ['async with asyncio.Semaphore(5): pass', 'has no Semaphore. Use asyncio.Lock'],
+  ['from asyncio import Condition', 'has no Condition'],
+  ['asyncio.create_task(asyncio.sleep(0)).get_stack()', 'have no get_stack'],
   ['contextlib.redirect_stdout(None)', 'here, so do without it'],
   ['datetime.datetime.now()', 'now() is not available'],
   ['sys.getsizeof(1)', 'has no getsizeof'],
@@ -220,9 +220,9 @@ test.each([
 });
 
 test('a right Python program may do without what is missing, and a run remarks on it', async () => {
-  const request = inPython('asyncio.timeout', 'pass');
+  const request = inPython('asyncio.Semaphore', 'pass');
   expect(await judge.grade(request)).toMatchObject({ kind: 'passed' });
-  const remarks = [{ message: expect.stringContaining('has no timeout') as string, line: lineIn(request) }];
+  const remarks = [{ message: expect.stringContaining('has no Semaphore') as string, line: lineIn(request) }];
   expect(await judge.run(request)).toMatchObject({ kind: 'ran', remarks });
 });
 
@@ -235,16 +235,16 @@ const triesAtLoad = (statement: string) =>
   );
 
 test.each([
-  ['hasattr', inPython('assert hasattr(asyncio, "timeout")')],
+  ['hasattr', inPython('assert hasattr(asyncio, "Semaphore")')],
   ['getattr', inPython('assert getattr(contextlib, "redirect_stdout", None)')],
   ['an import at load', triesAtLoad('import uuid')],
-  ['an import of a name at load', triesAtLoad('from asyncio import timeout')],
+  ['an import of a name at load', triesAtLoad('from asyncio import Semaphore')],
   ['a call at load', triesAtLoad('id(1)')],
 ])('a wrong Python program that asks what exists with %s hears of its own mistake', async (_, request) => {
   expect(await judge.grade(request)).toMatchObject({ kind: 'failed' });
 });
 
 test('a verdict names what an endless loop in Python keeps missing @full', async () => {
-  const request = inPython('asyncio.timeout', 'continue');
-  expectMissing(await judge.grade(request), request, 'has no timeout');
+  const request = inPython('asyncio.Semaphore', 'continue');
+  expectMissing(await judge.grade(request), request, 'has no Semaphore');
 });

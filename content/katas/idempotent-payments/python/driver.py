@@ -2,7 +2,6 @@
 
 from _json import encode_basestring_ascii, make_encoder, make_scanner
 from collections.abc import Awaitable, Callable
-from functools import partial
 from json import JSONDecoder
 from math import isfinite
 from types import CoroutineType
@@ -13,10 +12,10 @@ import salted_hash
 import small_asyncio
 import tasks
 import wire
+from async_life import AsyncLife
 from failure import failed
 from idempotent_payments import Charge, FailureMode, IdempotencyRecord, Request, Response
-from life import Life
-from tasks import Future, Loop, Task
+from tasks import Future, Task
 from unawaited import unawaited_calls
 from values import foreign, real
 from wire import DONE, Frame, call
@@ -40,8 +39,6 @@ ERRORS: dict[str | None, type[Exception]] = {
     None: TypeError,
 }
 FIELDS = {"request_hash": "requestHash", "status": "status", "created_at": "createdAt", "response": "response"}
-FOR_EVER_MS = 10**12
-"""Stands for an infinite wait, which JSON cannot hold."""
 
 
 def refuse(value: object) -> NoReturn:
@@ -159,16 +156,7 @@ class Environment(contract.Environment):
         return float(wire.life.epoch_ms + wire.life.now)
 
     async def sleep(self, milliseconds: float) -> None:
-        await sleep(milliseconds)
-
-
-def sleep(milliseconds: float) -> Future:
-    if not isinstance(milliseconds, (int, float)):
-        raise TypeError(f"sleep takes a number, not {foreign(milliseconds).description}")
-    life: Driver = wire.life
-    future = Future(life.loop)
-    life.set_timer(min(float(milliseconds), FOR_EVER_MS), partial(future._settle, None))
-    return future
+        await wire.life.sleep(milliseconds)
 
 
 async def answer(handler: Callable[[Request, Environment], object], request: Request) -> None:
@@ -179,12 +167,15 @@ async def answer(handler: Callable[[Request, Environment], object], request: Req
     call(("respond", listed_response(response)))
 
 
-class Driver(Life):
-    __slots__ = ("charges", "handler", "last_call", "loop", "pending", "store")
+class Driver(AsyncLife):
+    __slots__ = ("charges", "handler", "last_call", "pending", "store")
+
+    # Released programs may count on both: `sleep(0)` takes time, and a call that lasts as long as its timeout succeeds.
+    YIELDS_MAX = 0
+    WAIT_FOR_STARTS_A_TASK = True
 
     def __init__(self) -> None:
         super().__init__()
-        self.loop = Loop(sleep)
         self.pending: dict[int, Future] = {}
         self.last_call = 0
 
@@ -217,10 +208,11 @@ class Driver(Life):
         return self.awaits.get(id(awaited)) if issubclass(type(awaited), tasks.Work) else None
 
     def report(self) -> Frame:
-        self.loop.run()
+        last = super().report()
         error = self.handler._error
         if error is None:
-            return DONE
+            return last
+        self.handler._retrieve()
         if type(error) is NotImplementedError:
             call(("unwritten",))
         return failed(error)

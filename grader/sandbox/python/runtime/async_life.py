@@ -2,8 +2,9 @@
 
 from functools import partial
 
+from forgotten import Unretrieved
+from futures import Future, Loop, Sleep
 from life import Life
-from tasks import Future, Loop
 from values import foreign
 from wire import DONE, Frame
 
@@ -12,23 +13,32 @@ FOR_EVER_MS = 10**12
 
 
 class AsyncLife(Life):
-    __slots__ = ("loop",)
+    __slots__ = ("loop", "unretrieved")
 
     FAILS_ON_FORGOTTEN_ERROR = False
     """Whether an error in a forgotten task ends the life. Otherwise it becomes a remark."""
+    YIELDS_MAX = 200
+    """How often in one event `asyncio.sleep(0)` only lets other tasks run. After that it sets a timer."""
+    WAIT_FOR_STARTS_A_TASK = False
+    """Whether `wait_for` gives its coroutine a task, as CPython 3.11 did, and sets its timer after that task's call."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.loop = Loop(self.sleep)
+        self.loop = Loop()
+        self.unretrieved = Unretrieved()
 
     def sleep(self, milliseconds: float) -> Future:
-        if not isinstance(milliseconds, (int, float)):
-            raise TypeError(f"sleep takes a number, not {foreign(milliseconds).description}")
-        future = Future(self.loop)
-        self.set_timer(min(float(milliseconds), FOR_EVER_MS), partial(future._settle, None))
+        """Cancelling the future clears the timer."""
+        if type(milliseconds) is not int or not 0 <= milliseconds < FOR_EVER_MS:
+            if not isinstance(milliseconds, (int, float)):
+                raise TypeError(f"sleep takes a number, not {foreign(milliseconds).description}")
+            milliseconds = min(float(milliseconds), FOR_EVER_MS)
+        future = Sleep(self.loop)
+        future._timer_id = self.set_timer(milliseconds, partial(future._settle, None))
         return future
 
     def report(self) -> Frame:
         """Runs every task until it waits for the judge."""
         self.loop.run()
-        return DONE
+        errors = self.unretrieved
+        return errors.review(fails=self.FAILS_ON_FORGOTTEN_ERROR) if errors.fresh or errors.overdue else DONE

@@ -10,6 +10,10 @@ from wire import SOLUTION, Frame
 _MESSAGE_LENGTH_MAX = 400
 _FRAMES_MAX = 5
 
+# A learner's exception can override the attributes, but not these.
+_traceback_of = vars(BaseException)["__traceback__"].__get__
+_members_of = vars(BaseExceptionGroup)["exceptions"].__get__
+
 
 def failed(error: BaseException) -> Frame:
     """The call that reports it."""
@@ -18,7 +22,13 @@ def failed(error: BaseException) -> Frame:
 
 def described(error: BaseException) -> tuple[str, int | None]:
     """The text lists the innermost frame first."""
-    steps = _steps(BaseException.__traceback__.__get__(error))  # pyright: ignore[reportAttributeAccessIssue, reportOptionalMemberAccess]
+    steps = _steps(error)
+    note = ""
+    # A TaskGroup's own message says only how many errors it holds.
+    while issubclass(type(error), BaseExceptionGroup):
+        error = _members_of(error)[0]
+        steps = _steps(error) + steps
+        note = " (inside an ExceptionGroup)"
     passed = [(step.tb_lineno, step.tb_frame.f_code.co_name) for step in steps]
     if type(error) is RecursionError:
         # The stack ran out in whichever call came last. The fault is in the calls that repeat.
@@ -26,10 +36,11 @@ def described(error: BaseException) -> tuple[str, int | None]:
         passed = [*dropwhile(lambda place: counts[place] == 1, passed)] or passed
     places = [place for place, _ in groupby(passed)]
     lines = [f"  line {line}, in {name[:40]}" for line, name in places[:_FRAMES_MAX]]
-    return "\n".join((_headline(error, steps), *lines)), places[0][0] if places else None
+    return "\n".join((_headline(error, steps) + note, *lines)), places[0][0] if places else None
 
 
-def _steps(step: TracebackType | None) -> list[TracebackType]:
+def _steps(error: BaseException) -> list[TracebackType]:
+    step: TracebackType | None = _traceback_of(error)
     steps: list[TracebackType] = []
     while step is not None:
         if step.tb_frame.f_code.co_filename == SOLUTION:

@@ -1,180 +1,107 @@
-"""Runs one life's coroutines as asyncio's event loop would, but in virtual time. Knows no kata.
+"""Runs one life's coroutines as asyncio's tasks would. Knows no kata.
 
-A driver makes one `Loop` per life. In each event it settles a `Future` or starts a `Task`, then calls `run`. To kill
-the life, it drops the loop: the guard has removed the finalisers that would run a coroutine's `finally`.
+In each event a driver settles a `Future` or starts a `Task`, then runs the life's `Loop`.
 """
 
-from collections import deque
-from collections.abc import Callable, Coroutine, Generator
+from collections.abc import Awaitable, Coroutine, Generator
 from types import CoroutineType
 from typing import Any, NoReturn
 
 import wire
-from missing import lacking
-
-PENDING, FINISHED, CANCELLED = range(3)
-
-
-class CancelledError(BaseException):
-    """The task was cancelled."""
-
-
-class InvalidStateError(Exception):
-    """The task has no result yet."""
-
-
-def _cancellation(reason: object) -> CancelledError:
-    return CancelledError() if reason is None else CancelledError(reason)
-
-
-class Loop:
-    __slots__ = ("ready", "sleep")
-
-    def __init__(self, sleep: Callable[[float], Future]) -> None:
-        self.sleep = sleep
-        """Starts a wait of so many virtual milliseconds."""
-        self.ready: deque[tuple[Callable[[Any], object], Any]] = deque()
-
-    def run(self) -> None:
-        """Returns once every task has finished or waits for the judge."""
-        global _running
-        _running, ready = self, self.ready
-        try:
-            while ready:
-                callback, argument = ready.popleft()
-                callback(argument)
-        finally:
-            _running = None
-
-
-_running: Loop | None = None
-
-
-def running_loop() -> Loop:
-    if _running is None:
-        raise RuntimeError("no running event loop. Use asyncio inside an async function")
-    return _running
-
-
-class Future:
-    """A result that is still to come. Only the runtime and drivers use the names with an underscore."""
-
-    __slots__ = ("_callbacks", "_error", "_loop", "_state", "_value")
-
-    def __init__(self, loop: Loop) -> None:
-        self._loop = loop
-        self._state = PENDING
-        self._value: Any = None
-        self._error: BaseException | None = None
-        self._callbacks: list[Callable[[Any], object]] = []
-
-    def __class_getitem__(cls, _item: object) -> type:
-        return cls
-
-    def __repr__(self) -> str:
-        return f"<{type(self).__name__} {('pending', 'finished', 'cancelled')[self._state]}>"
-
-    def __await__(self) -> Generator[Future, None, Any]:
-        if self._state == PENDING:
-            yield self
-        if self._error is not None:
-            raise self._error
-        return self._value
-
-    def done(self) -> bool:
-        return self._state != PENDING
-
-    def cancelled(self) -> bool:
-        return self._state == CANCELLED
-
-    def result(self) -> Any:
-        if self._state == PENDING:
-            raise InvalidStateError("Result is not set.")
-        if self._error is not None:
-            raise self._error
-        return self._value
-
-    def exception(self) -> BaseException | None:
-        if self._state != FINISHED:
-            self.result()
-        return self._error
-
-    def cancel(self, msg: object = None) -> bool:
-        return self._settle(None, _cancellation(msg), CANCELLED)
-
-    def add_done_callback(self, callback: Callable[[Any], object]) -> None:
-        if self._state == PENDING:
-            self._callbacks.append(callback)
-        else:
-            self._loop.ready.append((callback, self))
-
-    def _settle(self, value: Any, error: BaseException | None = None, state: int = FINISHED) -> bool:
-        """Only the first outcome counts: a call that was cancelled still gets its answer."""
-        if self._state != PENDING:
-            return False
-        self._value, self._error, self._state = value, error, state
-        for callback in self._callbacks:
-            self._loop.ready.append((callback, self))
-        self._callbacks.clear()
-        return True
-
-
-def _absent(name: str) -> property:
-    """A `__getattr__` would slow down every other attribute."""
-
-    def refuse(_: object) -> NoReturn:
-        others = "add_done_callback, cancel, cancelled, done, exception and result"
-        raise lacking(AttributeError, f"The judge’s tasks have no {name}. They have only {others}")
-
-    return property(refuse)
-
-
-for _name in (
-    *("cancelling", "get_context", "get_coro", "get_loop", "get_name", "get_stack", "print_stack"),
-    *("remove_done_callback", "set_exception", "set_name", "set_result", "uncancel"),
-):
-    setattr(Future, _name, _absent(_name))
+from futures import CANCELLED, PENDING, CancelledError, Future, Loop, Sleep, absent, cancellation, running_loop
 
 
 class Work(Future):
-    """A result that depends on the learner's own coroutines, and so may never come."""
+    """A result that depends on the learner's own coroutines. It may never come, and its error may be forgotten."""
 
-    __slots__ = ()
+    __slots__ = ("__weakref__", "_start_line")
+
+    def __init__(self, loop: object = None) -> None:
+        super().__init__(loop)
+        self._start_line: int | None = None
+        """Stands in for the line of an error that passes through none of the learner's functions."""
 
     def __await__(self) -> Generator[Future, None, Any]:
         if wire.watched:
             wire.life.awaits[id(self)] = (wire.current_line(), wire.life.now)
         return super().__await__()
 
+    def _settle_unseen(self, error: BaseException) -> None:
+        if self._state == PENDING and not isinstance(error, CancelledError):
+            wire.life.unretrieved.note(self, error, self._start_line)
+        self._settle(None, error)
+
+    def _retrieve(self) -> None:
+        if self._error is not None:
+            wire.life.unretrieved.excuse(self)
+
 
 class Task(Work):
     """A coroutine that runs beside the others."""
 
-    __slots__ = ("_awaited", "_coroutine", "_must_cancel", "_reason")
+    __slots__ = ("_awaited", "_cancel_requests", "_coroutine", "_must_cancel", "_reason", "_task_name")
 
-    def __init__(self, coroutine: Coroutine[Any, Any, Any]) -> None:
-        if type(coroutine) is not CoroutineType:
-            raise TypeError(f"a coroutine was expected, got {type(coroutine).__name__}")
-        loop = running_loop()
+    get_context = absent("tasks", "get_context")
+    get_coro = absent("tasks", "get_coro")
+    get_stack = absent("tasks", "get_stack")
+    print_stack = absent("tasks", "print_stack")
+
+    def __init__(self, coro: Coroutine[Any, Any, Any], *, loop: object = None, name: object = None) -> None:
+        if type(coro) is not CoroutineType:
+            raise TypeError(f"a coroutine was expected, got {type(coro).__name__}")
         super().__init__(loop)
+        own: Loop = wire.life.loop
+        own.tasks_made += 1
+        self._task_name = own.tasks_made if name is None else str(name)
         self._awaited: Future | None = None
         self._must_cancel = False
-        self._coroutine = coroutine
-        loop.ready.append((self._step, None))
+        self._cancel_requests = 0
+        self._coroutine = coro
+        if coro.cr_code.co_filename != wire.SOLUTION:
+            self._start_line = wire.current_line()
+        own.ready.append((self._step, None))
+
+    def get_name(self) -> str:
+        name = self._task_name
+        return name if isinstance(name, str) else f"Task-{name}"
+
+    def set_name(self, value: object) -> None:
+        self._task_name = str(value)
+
+    def set_result(self, result: Any) -> NoReturn:
+        raise RuntimeError("Task does not support set_result operation")
+
+    def set_exception(self, exception: object) -> NoReturn:
+        raise RuntimeError("Task does not support set_exception operation")
 
     def cancel(self, msg: object = None) -> bool:
         if self._state != PENDING:
-            return False
+            return super().cancel(msg)
+        self._cancel_requests += 1
         if self._awaited is None or not self._awaited.cancel(msg):
-            self._must_cancel, self._reason = True, msg
+            self._must_cancel = True
+            self._reason = msg
         return True
+
+    def cancelling(self) -> int:
+        return self._cancel_requests
+
+    def uncancel(self) -> int:
+        if self._cancel_requests == 1:
+            self._must_cancel = False
+        self._cancel_requests = max(self._cancel_requests - 1, 0)
+        return self._cancel_requests
 
     def _step(self, cause: Any) -> None:
         """`cause` is the future that it waited for, an exception to throw into it, or None."""
         coroutine = self._coroutine
-        if self._must_cancel:
-            cause, self._must_cancel = _cancellation(self._reason), False
         awaited_before, self._awaited = self._awaited, None
+        if self._must_cancel:
+            self._must_cancel = False
+            if awaited_before is None or not awaited_before.cancelled():
+                cause = cancellation(self._reason)
+        loop = wire.life.loop
+        loop.task = self
         try:
             awaited = coroutine.send(None) if cause is None or cause is awaited_before else coroutine.throw(cause)
         except StopIteration as end:
@@ -184,14 +111,16 @@ class Task(Work):
         except CancelledError as error:
             self._settle(None, error, CANCELLED)
         except BaseException as error:
-            self._settle(None, error)
+            self._settle_unseen(error)
         else:
-            if type(awaited) is Future and awaited._state == PENDING and not self._must_cancel:
+            kind = type(awaited)
+            if (kind is Sleep or kind is Future) and awaited._state == PENDING and not self._must_cancel:
                 # The usual case, without two calls.
                 self._awaited = awaited
                 awaited._callbacks.append(self._step)
             else:
                 self._wait_for(awaited)
+        loop.task = None
 
     def _wait_for(self, awaited: object) -> None:
         if isinstance(awaited, Future) and awaited is not self:
@@ -201,14 +130,31 @@ class Task(Work):
                 self._must_cancel = False
         else:
             error = None if awaited is None else RuntimeError(f"A task cannot wait for {awaited!r}")
-            self._loop.ready.append((self._step, error))
+            wire.life.loop.ready.append((self._step, error))
 
 
 def start(loop: Loop, coroutine: Coroutine[Any, Any, Any]) -> Task:
     """Makes a task from outside the loop. It begins at the next `run`."""
-    global _running
-    before, _running = _running, loop
-    try:
-        return Task(coroutine)
-    finally:
-        _running = before
+    return Task(coroutine, loop=loop)
+
+
+def create_task(coro: Coroutine[Any, Any, Any], *, name: object = None) -> Task:
+    return Task(coro, name=name)
+
+
+def current_task(loop: object = None) -> Task | None:
+    return running_loop().task
+
+
+def ensure_future(coro_or_future: Awaitable[Any], *, loop: object = None) -> Future:
+    if isinstance(coro_or_future, Future):
+        return coro_or_future
+    if isinstance(coro_or_future, CoroutineType):
+        return Task(coro_or_future)
+    if not isinstance(coro_or_future, Awaitable):
+        raise TypeError(f"a coroutine or a task is required, got {type(coro_or_future).__name__}")
+    return Task(_awaiting(coro_or_future))
+
+
+async def _awaiting(awaitable: Awaitable[Any]) -> Any:
+    return await awaitable

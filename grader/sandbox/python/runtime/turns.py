@@ -9,6 +9,7 @@ from typing import Any
 
 import endless
 import exports
+import forgotten
 import guard
 import identity
 import missing
@@ -95,7 +96,7 @@ def command() -> None:
         if wait := life.wait():
             calls.append(("done", wait[0], life.now - wait[1]))
     elif name == "remarks":
-        calls.extend(("remark", *remark) for remark in identity.remarks())
+        calls.extend(("remark", *remark) for remark in (*forgotten.remarks(), *identity.remarks()))
     elif name in ("sampler", "try"):
         calls.append(("done", id(endless.sample) if name == "sampler" else trials.succeeds(*arguments)))
     elif refusal := _load(*arguments):

@@ -1,4 +1,4 @@
-"""Seals a plain interpreter around a small kata, and runs programs in it for runtime.test.ts."""
+"""Seals a plain interpreter around a small kata, and runs programs in it for the tests beside this folder."""
 
 import gc
 import sys
@@ -12,6 +12,7 @@ import guard_modules
 import guard_shared
 import namespaces
 import own_logging
+import small_asyncio
 import small_sys
 import wire
 
@@ -137,7 +138,7 @@ def _make_immutable(cls: type) -> None:
 alive: list[dict[str, object]] = []
 kata = ModuleType("kata")
 vars(kata).update(Ping=Ping, Body=Body, Environment=Environment)
-offered = {"kata": kata, "logging": own_logging.module(), "sys": small_sys.module()}
+offered = {"kata": kata, "asyncio": small_asyncio, "logging": own_logging.module(), "sys": small_sys.module()}
 guard.seal(offered, {"print": lambda *_, **__: None}, _make_immutable)
 # The judge's interpreter has no files either.
 sys.meta_path[:] = [finder for finder in sys.meta_path if getattr(finder, "__name__", "") == "BuiltinImporter"]
