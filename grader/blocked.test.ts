@@ -118,6 +118,13 @@ test('a verdict says where a Python handler awaits an endless task', timeout, ()
   expectBlocked('', inPython('await asyncio.create_task(renew())'), 'awaiting a task that never finished'),
 );
 
+test.each([
+  'await asyncio.wait([asyncio.create_task(renew())])',
+  'async with asyncio.TaskGroup() as group: group.create_task(renew())',
+])('a verdict says that a Python handler is blocked in “%s” @full', timeout, (code) =>
+  expectBlocked('', inPython(code), 'awaiting a task that never finished'),
+);
+
 test('a verdict does not accuse a Python handler whose tasks finish @full', timeout, () =>
   expectIdle('', inPython('while True: await asyncio.gather(asyncio.sleep(20))')),
 );

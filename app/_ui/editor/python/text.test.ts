@@ -18,6 +18,7 @@ test('the editor allows the standard modules that the judge allows', () => {
 
 test('only a kata with coroutines offers asyncio', () => {
   expect(importableModules('kata', contractOf('idempotent-payments'))).toContain('asyncio');
+  expect(importableModules('kata', 'class Elector:\n    async def start(self) -> None: ...')).toContain('asyncio');
   expect(importableModules('kata', contractOf('raft-election'))).not.toContain('asyncio');
 });
 

@@ -5,10 +5,10 @@ export const standardModules = `__future__ abc bisect collections collections.ab
   enum functools graphlib hashlib heapq http itertools json logging math operator random re string sys textwrap types
   typing`.split(/\s+/);
 
-/** Only a kata with coroutines offers asyncio. */
+/** Only a kata with coroutines, as functions or as methods, offers asyncio. */
 export const importableModules = (kataModule: string, contract: string): string[] => [
   kataModule,
-  ...(/^async def /m.test(contract) ? ['asyncio'] : []),
+  ...(/^ *async def /m.test(contract) ? ['asyncio'] : []),
   ...standardModules,
 ];
 

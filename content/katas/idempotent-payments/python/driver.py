@@ -26,7 +26,7 @@ OFFERED = {"asyncio": small_asyncio}
 BUILTINS = {"hash": salted_hash.hash}
 COROUTINES = (
     *("store.insert", "store.get", "store.update", "store.delete", "charges.create"),
-    *("environment.sleep", "env.sleep", "asyncio.sleep", "asyncio.wait_for"),
+    *("environment.sleep", "env.sleep", "asyncio.sleep", "asyncio.wait", "asyncio.wait_for"),
 )
 """The calls that do nothing without `await`."""
 

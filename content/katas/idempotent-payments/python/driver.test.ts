@@ -62,6 +62,50 @@ test('a violation has the line of its call, even if a task makes the call', time
   });
 });
 
+describe('an error in a task that no one awaits', timeout, () => {
+  const forgotten = 'asyncio.create_task(asyncio.wait_for(asyncio.Event().wait(), 0))';
+  const forgetting: Edit = ['found = await store.get(key)', [forgotten, 'found = await store.get(key)']];
+  const remarksOn = ({ source }: { source: string }) => [
+    { message: 'TimeoutError (in a task that no one awaited).', line: lineOf(source, forgotten) },
+  ];
+
+  test('a right handler that forgets an error still passes, and a run remarks on it', async () => {
+    const request = requestOf(withAsyncio, forgetting);
+    expect(await judge.grade({ ...request, schedules: 40 })).toMatchObject({ kind: 'passed' });
+    expect(await judge.run(request)).toMatchObject({ kind: 'ran', complaints: [], remarks: remarksOn(request) });
+  });
+
+  test('a failed verdict remarks on a forgotten error, but not on the handler’s own', async () => {
+    const request = requestOf(withAsyncio, forgetting, ['return found.response', 'return found.answer']);
+    const verdict = await judge.grade({ ...request, schedules: 40 });
+    expect(verdict).toMatchObject({ kind: 'failed', remarks: remarksOn(request) });
+  });
+});
+
+test('a module’s Lock, which each request takes and keeps, blocks no other request', timeout, async () => {
+  const request = requestOf(
+    ['DAY_MS = 86_400_000', ['import asyncio', 'DAY_MS = 86_400_000', 'lock = asyncio.Lock()']],
+    ['found = await store.get(key)', ['await lock.acquire()', 'found = await store.get(key)']],
+  );
+  expect(await judge.grade({ ...request, schedules: 40 })).toMatchObject({ kind: 'passed' });
+});
+
+test(
+  'as released, sleep(0) takes a timer, and a wait that lasts as long as its timeout succeeds',
+  timeout,
+  async () => {
+    const probe = [
+      'events = []',
+      'asyncio.get_running_loop().call_later(0, events.append, "timer")',
+      'await asyncio.sleep(0)',
+      'print(events, await asyncio.wait_for(asyncio.sleep(1, "in time"), 1))',
+      'found = await store.get(key)',
+    ];
+    const report = await judge.run(requestOf(withAsyncio, ['found = await store.get(key)', probe]));
+    expect(JSON.stringify(report)).toContain("['timer'] in time");
+  },
+);
+
 test('a killed handler runs no except block, even when it is freed', timeout, async () => {
   const endless = ['except GeneratorExit:', '    while True:', '        pass', 'except CardDeclined:'];
   // The directed schedules come first, and kill it at every step.
