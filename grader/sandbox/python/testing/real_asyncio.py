@@ -1,6 +1,7 @@
 """Runs a program on CPython's own asyncio, in virtual time, for asyncio.test.ts to compare."""
 
 import asyncio
+import asyncio.taskgroups
 from collections.abc import Callable
 from typing import Any
 
@@ -34,6 +35,18 @@ class VirtualLoop(asyncio.BaseEventLoop):
     def _process_events(self, _: object) -> None: ...
 
     def call_exception_handler(self, context: object) -> None: ...
+
+
+class OrderedSet(dict[object, None]):
+    def add(self, member: object) -> None:
+        self[member] = None
+
+    def discard(self, member: object) -> None:
+        self.pop(member, None)
+
+
+# CPython's TaskGroup cancels its tasks in the order of their addresses. The judge's takes the oldest first.
+vars(asyncio.taskgroups)["set"] = OrderedSet
 
 
 def on_cpython(source: str) -> str:
