@@ -46,7 +46,7 @@ class OrderedSet(dict[object, None]):
 
 
 # CPython's TaskGroup cancels its tasks in the order of their addresses. The judge's takes the oldest first.
-vars(asyncio.taskgroups)["set"] = OrderedSet
+asyncio.taskgroups.__dict__["set"] = OrderedSet
 
 
 def on_cpython(source: str) -> str:
