@@ -92,7 +92,7 @@ export default {
     may(check, contract),
     may(kit, contract, sim, check),
     may(facadeKit, contract),
-    may(facade, contract, facadeKit, `${kata}[^/]+[.]d[.]ts$`),
+    may(facade, contract, facadeKit, '^content/families/[^/]+/facade/', `${kata}[^/]+[.]d[.]ts$`),
     may(sandbox, contract),
     packages(sandbox, 'isolated-vm', 'esbuild', 'es-module-lexer', 'acorn', 'acorn-walk', 'zod'),
     may(browser, contract, sandbox),

@@ -128,6 +128,8 @@ export interface Program extends ProgramRealm {
    * `locate`. Unless the suite sets `hearsRejections`, such a rejection ends the job instead.
    */
   escaped?(): { error: string; thrown: unknown } | undefined;
+  /** The node or request that got this environment has crashed, so a program behind a facade can free it. */
+  release?(environment: object): void;
   /** What the program has found missing since `reseed`, even if it caught the error after its module had loaded. */
   missed?(): Missed[];
   /**

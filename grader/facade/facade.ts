@@ -1,5 +1,5 @@
 /** Makes a program in any language look to a suite like a JavaScript module. */
-import type { Position } from '#contract/judge/judge-session.ts';
+import type { CrashSite, Position } from '#contract/judge/judge-session.ts';
 import type { Facade } from '#contract/judge/program-protocol.ts';
 import { Fault, type Followed, type Host, Life, type Watch } from './life.ts';
 
@@ -8,17 +8,32 @@ export interface FacadeModule {
   instantiate(): Record<string, unknown>;
   /** Called before each execution. Every life has ended by then. */
   restart?(): void;
+  /** See `Program.release`. */
+  release?(environment: object): void;
 }
 
-/** `open` is called once per submission. `launch` starts a life. */
-export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModule): Facade => ({
+/** Starts a life. */
+export type Launch = (host: Host) => Life;
+/** Reports a failure that no caller can be given. It counts as JavaScript's unhandled rejection does. */
+export type Escape = (thrown: unknown) => void;
+
+/** `open` is called once per submission. */
+export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeModule): Facade => ({
   programOf(transport, realm, watchAll) {
     const watch: Watch = { isRun: watchAll, on: watchAll, line: undefined, lines: new WeakMap(), followed: undefined };
-    const module = open((host) => new Life(transport, watch, host));
+    let escaped: { thrown: unknown } | undefined;
+    const module = open(
+      (host) => new Life(transport, watch, host),
+      (thrown) => void (escaped ??= { thrown }),
+    );
     const positionOf = (seen: unknown): Position | undefined => {
       const line = seen instanceof Fault ? seen.line : watch.lines.get(seen as object);
       return line === undefined ? undefined : { line, column: 1 };
     };
+    const describe = (thrown: unknown): CrashSite => ({
+      error: thrown instanceof Fault ? thrown.message : realm.describe(thrown).error,
+      ...positionOf(thrown),
+    });
     return {
       ...realm,
       promising: false,
@@ -28,10 +43,13 @@ export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModul
         if (watch.line !== undefined) watch.lines.set(this, watch.line);
         if (watch.followed?.latest) watch.followed.lives.set(this, watch.followed.latest);
       } as unknown as ErrorConstructor,
-      describe: (thrown) => ({
-        error: thrown instanceof Fault ? thrown.message : realm.describe(thrown).error,
-        ...positionOf(thrown),
-      }),
+      describe,
+      escaped() {
+        const found = escaped;
+        escaped = undefined;
+        return found && { error: describe(found.thrown).error, thrown: found.thrown };
+      },
+      release: (environment) => module.release?.(environment),
       locate: (seen) =>
         typeof seen === 'function' && seen.name !== ''
           ? { line: 1, column: 1, ...positionOf(seen), within: seen.name }
@@ -46,6 +64,7 @@ export const defineFacade = (open: (launch: (host: Host) => Life) => FacadeModul
         realm.listen(on);
       },
       reseed(seed) {
+        escaped = undefined;
         transport.restart(seed);
         module.restart?.();
         realm.reseed(seed);

@@ -47,8 +47,10 @@ export interface Subject extends ProgramRealm {
   /** Null except in the one execution that looks for the source of too many events. */
   census: Census | null;
   readonly meter: Meter;
-  /** See `Program.escaped`. */
+  /** See `Program.escaped`. Throws a `Crash` if the suite does not hear rejections. */
   escaped: NonNullable<Program['escaped']>;
+  /** See `Program.release`. */
+  release(environment: object): void;
   /** The program's output since the last call. Always '' unless `sights` is set. */
   printed(): string;
 }
@@ -66,6 +68,7 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
       throw crash(thrown);
     }
   };
+  const escaped: Subject['escaped'] = () => program.escaped?.();
   return {
     load: () => touch(() => program.instantiate()),
     handOver: program.handOver,
@@ -89,7 +92,8 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
     sights: null,
     census: null,
     meter: meterOf(program, executionCeiling),
-    escaped: () => program.escaped?.(),
+    escaped: () => touch(escaped),
+    release: (environment) => program.release?.(environment),
     printed: () => program.printed(),
   };
 }

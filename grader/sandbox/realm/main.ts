@@ -64,7 +64,10 @@ export function openRealm(
     escaped() {
       const site = escaped;
       escaped = undefined;
-      return site && { error: site.error, thrown: errors.standIn(site) };
+      if (site) return { error: site.error, thrown: errors.standIn(site) };
+      const behindFacade = counted.escaped?.();
+      if (behindFacade && !suite.hearsRejections) throw behindFacade.thrown;
+      return behindFacade;
     },
     reseed(seed) {
       escaped = undefined;

@@ -15,6 +15,8 @@ interface Candidate {
 
 export interface Node {
   process: Process<ElectionTypes>;
+  /** Both are set in its first turn. */
+  environment?: object;
   candidate: Candidate | undefined;
   /** While it leads. */
   token: number | undefined;
@@ -62,7 +64,7 @@ export class Nodes {
   start(client: number): void {
     const process = this.#world.start(client, () => {
       const own = this.#coordination.equip(this.#world, process, this.#schedule);
-      const environment = environmentOf(process, this.#schedule.seed, own);
+      const environment = (node.environment = environmentOf(process, this.#schedule.seed, own));
       const Candidate = this.#subject.load()['Candidate'] as new (environment: object) => Candidate;
       this.#await(
         node,
@@ -85,7 +87,10 @@ export class Nodes {
     if (blow.kind === 'stop') this.#stop(node);
     else if (blow.kind === 'cut') world.cut(client, blow.direction, blow.ms, blow.noticeMs);
     else if (blow.kind === 'pause') world.pause(client, blow.ms, () => this.#resumed(node));
-    else if (world.crash(client) && blow.ms !== undefined) world.at(world.now + blow.ms, () => this.start(client));
+    else if (world.crash(client)) {
+      if (node.environment) this.#subject.release(node.environment);
+      if (blow.ms !== undefined) world.at(world.now + blow.ms, () => this.start(client));
+    }
   }
 
   afterTurn({ life, deeds, at }: Turn<ElectionTypes>): void {

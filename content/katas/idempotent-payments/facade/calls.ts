@@ -7,6 +7,7 @@
  * values in turn. A response lists its status and its body's JSON, and a charge its id, amount and currency.
  */
 import { descriptionOf, foreignInJson, type Frame, type Value } from '#contract/judge/program-protocol.ts';
+import { jsonIn } from '#grader/facade/json.ts';
 import { unknownCall } from '#grader/facade/life.ts';
 import type { Environment, IdempotencyRecord } from '../api.d.ts';
 
@@ -51,14 +52,6 @@ const listed = ({ requestHash, status, createdAt, response }: IdempotencyRecord)
 /** Its type fits everywhere, because the suite is what checks it. */
 const valueIn = (value: Given): never =>
   (typeof value === 'symbol' ? foreignInJson(descriptionOf(value) ?? '') : value) as never;
-
-export function jsonIn(text: Given): unknown {
-  try {
-    return JSON.parse(text as string);
-  } catch {
-    throw unknownCall();
-  }
-}
 
 export const responseIn = (response: Given): unknown =>
   Array.isArray(response)

@@ -7,25 +7,16 @@
  * Headers and body are lists of names with their values. A row lists its fields in the contract's order.
  */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
-import { defineFacade } from '#grader/facade/facade.ts';
-import { Fault, type Host, type Life, unknownCall } from '#grader/facade/life.ts';
+import { defineFacade, type Escape, type Launch } from '#grader/facade/facade.ts';
+import { jsonIn } from '#grader/facade/json.ts';
+import { Fault, unknownCall } from '#grader/facade/life.ts';
+import { type Timer, timersOf } from '#grader/facade/sleep-timers.ts';
 import type { Environment, Request } from '../api.d.ts';
-import { carryOut, jsonIn, responseIn } from './calls.ts';
-import { type Timer, timersOf } from './timers.ts';
+import { carryOut, responseIn } from './calls.ts';
 
-type Launch = (host: Host) => Life;
-
-/** A goroutine can panic after the response, when the promise can no longer reject. The suite looks here for that. */
-interface Afterwards {
-  failure?: unknown;
-}
-
-export default defineFacade((launch) => {
-  const handlePayment = (request: Request, environment: Environment): Promise<unknown> => {
-    const afterwards: Afterwards = {};
-    const response = new Promise((respond, fail) => handle(launch, request, environment, respond, fail, afterwards));
-    return Object.assign(response, { afterwards });
-  };
+export default defineFacade((launch, escape) => {
+  const handlePayment = (request: Request, environment: Environment): Promise<unknown> =>
+    new Promise((respond, fail) => handle(launch, request, environment, respond, fail, escape));
   let exports: Record<string, unknown> | undefined;
   return { instantiate: () => (exports ??= { handlePayment, ...describe(launch) }) };
 });
@@ -37,7 +28,7 @@ function handle(
   environment: Environment,
   respond: (response: unknown) => void,
   fail: (reason: unknown) => void,
-  afterwards: Afterwards,
+  escape: Escape,
 ): void {
   const epochMs = environment.now();
   const now = (): number => environment.now() - epochMs;
@@ -51,7 +42,8 @@ function handle(
       if (!hasFailed) enter();
     } catch (thrown) {
       hasFailed = true;
-      if (hasResponded) afterwards.failure = thrown;
+      // A goroutine can panic after the response, when the promise can no longer reject.
+      if (hasResponded) escape(thrown);
       else fail(thrown);
     }
   };

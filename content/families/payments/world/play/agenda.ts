@@ -22,8 +22,8 @@ export interface Invocation {
   run: Run;
   /** The outcome of the handler's promise, recorded when it settles. */
   said: Run['end'] | null;
-  /** What the handler returned. Hostile. */
-  returned?: unknown;
+  /** Set in its first turn. */
+  environment?: object;
 }
 
 /**

@@ -51,20 +51,7 @@ export function listen(subject: Subject, returned: unknown, invocation: Invocati
       if (Error.isError(reason)) subject.sights?.set(invocation.run, reason);
     }
   };
-  invocation.returned = returned;
   subject.touch(() => void Promise.resolve(returned).then(answered, rejected));
-}
-
-/**
- * Throws a `Crash` if the facade says that the program failed after its response. In JavaScript, an unhandled rejection
- * has the same effect.
- */
-export function requireAlive(subject: Subject, { returned }: Invocation): void {
-  if (subject.promising) return;
-  subject.touch(() => {
-    const failure = (returned as { afterwards?: { failure?: unknown } } | undefined)?.afterwards?.failure;
-    if (Error.isError(failure)) throw failure;
-  });
 }
 
 const messages: Record<string, string> = {

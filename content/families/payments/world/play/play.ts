@@ -11,7 +11,6 @@ import type { Store } from '../store.ts';
 import { choose, deadlineOf, nextArrival } from './agenda.ts';
 import { type BackEnd, backEndOf } from './back-end.ts';
 import { Books } from './books.ts';
-import { requireAlive } from './crossing.ts';
 import type { Deeds, Pace } from './deeds.ts';
 import { hasPolled } from './durations.ts';
 import { callsMax } from './environment.ts';
@@ -88,7 +87,6 @@ export function* playAt(
 
   planNext();
   yield* world.run();
-  for (const invocation of servers.invocations) requireAlive(subject, invocation);
   if (books.history.loss) log.reached('Failovers');
   return books.close();
 }

@@ -45,13 +45,14 @@ export class Servers {
     const deeds = this.#deeds;
     const { world, books } = deeds;
     const { call, asked } = next;
-    const { process, run } = this.invocations[call.request]!;
+    const { process, run, environment } = this.invocations[call.request]!;
     if (this.pending.at(-1) === next) this.pending.pop();
     else this.pending.splice(this.pending.indexOf(next), 1);
     const killed = troubleWith(deeds, call, 'killed');
     if (killed) {
       if (killed.applied) carryOut(deeds, call);
       this.#close(run);
+      this.#subject.release(environment!);
       books.kill(run, call, !killed.applied);
       this.#log.event(3, call.request, world.now);
       this.#log.reached('Handlers killed');
@@ -100,6 +101,7 @@ export class Servers {
       const handlePayment = subject.load().handlePayment as (request: unknown, environment: unknown) => unknown;
       subject.sights?.set(run, handlePayment);
       const environment = environmentFor(process, run, this.#deeds.store, (asked) => this.#issue(run, asked));
+      invocation.environment = environment;
       const returned = subject.touch(() => handlePayment(requestOf(run.plan), environment));
       listen(subject, returned, invocation);
     } catch (error) {

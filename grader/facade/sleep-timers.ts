@@ -1,5 +1,9 @@
-/** A request's timers, made of the suite's sleeps. */
-import type { Environment } from '../api.d.ts';
+/** Timers for an environment that can only sleep. */
+
+export interface Sleeper {
+  now(): number;
+  sleep(milliseconds: number): Promise<void>;
+}
 
 export interface Timer {
   /** In hundredths of a millisecond, which is coarser than the clock's rounding. */
@@ -12,7 +16,7 @@ export interface Timer {
  * A sleep cannot be cancelled, so a timer that is set again for the same time takes its old sleep. Go's timers share one,
  * which goes back to a context's deadline after every tick of a poll. A new sleep each time would count as a call.
  */
-export function timersOf(environment: Environment) {
+export function timersOf(environment: Sleeper) {
   const cleared = new Map<number, Timer>();
   return {
     set(milliseconds: number, fire: () => void): Timer {

@@ -1,0 +1,1 @@
+export { default } from '#content/families/payments/facade/index.ts';

@@ -1,0 +1,45 @@
+/** Makes a life's clock, timers and random numbers from the members that environments have in common. */
+import type { Value } from '#contract/judge/program-protocol.ts';
+import type { Host } from '../life.ts';
+import { type Sleeper, type Timer, timersOf } from '../sleep-timers.ts';
+
+/** A kata may have any of these. */
+export interface Environment extends Partial<Sleeper> {
+  readonly id?: unknown;
+  random?(): number;
+  setTimer?(milliseconds: Value | undefined, callback: () => void): unknown;
+  clearTimer?(timer: unknown): void;
+}
+
+const dayMs = 86_400_000;
+const firstDayMs = 1_735_689_600_000;
+
+/** `startMs` is the environment's `now()`. `inMicrotask` runs a step whose failure cannot be thrown to the suite. */
+export function hostOf(
+  environment: Environment,
+  startMs: number,
+  inMicrotask: (step: () => void) => void,
+): Omit<Host, 'hear'> {
+  const { id, now, random = Math.random } = environment;
+  return {
+    ...(typeof id === 'number' && { node: id }),
+    now: now ? () => now() - startMs : () => 0,
+    // If `now()` counts from a node's start, nodes' wall clocks differ. Otherwise the time would serve as a token.
+    epochMs: startMs || firstDayMs + Math.floor(Math.random() * dayMs),
+    random,
+    ...timersFor(environment, inMicrotask),
+  };
+}
+
+function timersFor(
+  { now, sleep, setTimer, clearTimer }: Environment,
+  inMicrotask: (step: () => void) => void,
+): Pick<Host, 'setTimer' | 'clearTimer'> {
+  if (setTimer && clearTimer) return { setTimer, clearTimer };
+  if (!now || !sleep) return {};
+  const timers = timersOf({ now, sleep });
+  return {
+    setTimer: (milliseconds, fire) => timers.set(milliseconds as number, () => inMicrotask(fire)),
+    clearTimer: (timer) => timers.clear(timer as Timer),
+  };
+}
