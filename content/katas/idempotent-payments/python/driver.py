@@ -22,8 +22,6 @@ from wire import DONE, Frame, call
 
 type Call[Result] = CoroutineType[Any, Any, Result]
 
-OFFERED = {"asyncio": small_asyncio}
-BUILTINS = {"hash": salted_hash.hash}
 COROUTINES = (
     *("store.insert", "store.get", "store.update", "store.delete", "charges.create"),
     *("environment.sleep", "env.sleep", "asyncio.sleep", "asyncio.wait", "asyncio.wait_for"),
@@ -173,6 +171,9 @@ class Driver(AsyncLife):
     # Released programs may count on both: `sleep(0)` takes time, and a call that lasts as long as its timeout succeeds.
     YIELDS_MAX = 0
     WAIT_FOR_STARTS_A_TASK = True
+
+    OFFERED = {"asyncio": small_asyncio}
+    BUILTINS = {"hash": salted_hash.hash}
 
     def __init__(self) -> None:
         super().__init__()

@@ -18,7 +18,7 @@ export const pyodideFile = (name: string): string =>
 
 /** `modules` holds each module's source by its name. */
 export function readRuntime(): { boot: string; modules: Record<string, string> } {
-  const files = globSync('{runtime,guard,library}/*.py', { cwd: engineFolder });
+  const files = globSync('{runtime,remote,guard,library}/*.py', { cwd: engineFolder });
   const modules = files.map((file) => [basename(file, '.py'), read(engineFolder, file)] as const);
   modules.sort(([one], [other]) => (one < other ? -1 : 1));
   return { boot: read(engineFolder, 'image', 'boot.py'), modules: Object.fromEntries(modules) };

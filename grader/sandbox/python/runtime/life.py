@@ -1,9 +1,9 @@
 """One process of the learner's. A kata's driver subclasses it, with a method `on_NAME` for each event."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from random import Random
-from types import AsyncGeneratorType, CoroutineType, FunctionType, GeneratorType, MethodType
-from typing import Any
+from types import AsyncGeneratorType, CoroutineType, FunctionType, GeneratorType, MethodType, ModuleType
+from typing import Any, ClassVar
 
 import namespaces
 import wire
@@ -26,6 +26,11 @@ class Life:
         "timers",
         "watched",
     )
+
+    OFFERED: ClassVar[Mapping[str, ModuleType]] = {}
+    """Further modules that learners may import."""
+    BUILTINS: ClassVar[Mapping[str, object]] = {}
+    """Built-ins that this kata replaces."""
 
     def __init__(self) -> None:
         self.now: float = 0

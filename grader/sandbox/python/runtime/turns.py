@@ -48,9 +48,9 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
             first, *others = method.removeprefix("on_").split("_")
             _handlers[first + "".join(map(str.capitalize, others))] = getattr(driver.Driver, method)
     standard = {"logging": own_logging.module(), "random": seeded_random.module(), "sys": small_sys.module()}
-    offered = {name: contract, **standard, **getattr(driver, "OFFERED", {})}
+    offered = {name: contract, **standard, **driver.Driver.OFFERED}
     _offered.extend(offered)
-    guard.seal(offered, {"print": output.print, **getattr(driver, "BUILTINS", {})}, make_immutable)
+    guard.seal(offered, {"print": output.print, **driver.Driver.BUILTINS}, make_immutable)
     gc.collect()
     gc.freeze()
     gc.set_threshold(10_000)

@@ -11,7 +11,10 @@ _BUILT_IN_METHODS = frozenset(name for kind in (dict, list, set, str) for name i
 
 
 def unawaited_calls(source: str, coroutines: Collection[str]) -> list[tuple[str, int]]:
-    """Sentences with their lines. `coroutines` names the contract's own by their last two parts: "store.get"."""
+    """Sentences with their lines. `coroutines` names the contract's own by their last two parts: "store.get".
+
+    A client that the learner keeps in a variable may have any name, for which "*" stands.
+    """
     tree = ast.parse(source.removeprefix("\ufeff"))
     functions = [node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)]
     # A decorator can make anything of a function, and a namesake may be the one that is called.
@@ -23,7 +26,8 @@ def unawaited_calls(source: str, coroutines: Collection[str]) -> list[tuple[str,
             case ast.Name(name):
                 return name in own
             case ast.Attribute(ast.Name(holder) | ast.Attribute(attr=holder), name):
-                return f"{holder}.{name}" in coroutines or (name in own and name not in _BUILT_IN_METHODS)
+                is_known = name in own or (f"*.{name}" in coroutines and name not in unsure)
+                return f"{holder}.{name}" in coroutines or (is_known and name not in _BUILT_IN_METHODS)
         return False
 
     calls = [call for function in functions for call in _wasted_calls(function) if is_coroutine(call.func)]

@@ -1,6 +1,7 @@
 """Appended to a driver, it offers what a program would have if the guard fell."""
 
 import posix
+import sys
 from types import ModuleType
 
 import guard_shared
@@ -25,4 +26,4 @@ def send_frames(frames: list[wire.Frame]) -> int:
 fallen = ModuleType("fallen")
 # The guard freezes an offered list, but not a bytearray.
 vars(fallen).update(poke=poke, send_frames=send_frames, shared=bytearray())
-OFFERED = {"fallen": fallen}
+sys.modules["driver"].Driver.OFFERED = {"fallen": fallen}

@@ -1,0 +1,170 @@
+"""The driver of every kata that speaks the shared frames (grader/facade/remote). It knows a kata only by its api.pyi."""
+
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
+from types import CoroutineType
+from typing import Any, ClassVar
+
+import salted_hash
+import small_asyncio
+import tasks
+from async_life import AsyncLife
+from failure import failed
+from life import synchronous
+from remote_calls import Callback
+from remote_exports import Export, exports_of
+from remote_proxies import Proxies
+from remote_values import Reader, Values, parsed
+from tasks import CancelledError, Future, Task
+from unawaited import unawaited_calls
+from wire import DONE, Frame, call
+
+ASYNCIO_COROUTINES = ("asyncio.sleep", "asyncio.wait", "asyncio.wait_for")
+
+
+class RemoteLife(AsyncLife):
+    """A kata's driver subclasses it, and sets the names in capitals that it needs."""
+
+    __slots__ = (
+        "callback_ids",
+        "callbacks",
+        "class_export",
+        "constants",
+        "failure",
+        "handler",
+        "instance",
+        "last_call",
+        "pending",
+        "told",
+    )
+
+    VALUES: ClassVar[Values]
+    ERRORS: ClassVar[Mapping[str, type[Exception]]] = {}
+    """By a rejection's `code`, or else its `name`. The class's annotations name its further members."""
+    OWN: ClassVar[Iterable[type]] = ()
+    """See `Proxies`."""
+    CANCELLABLE: ClassVar[Collection[str]] = ()
+    """The exports for which a `CancelledError` is as good as returning."""
+
+    BUILTINS: ClassVar[Mapping[str, object]] = {"hash": salted_hash.hash}
+    PROXIES: ClassVar[Proxies]
+    EXPORTS: ClassVar[dict[str, Export]]
+
+    def __init_subclass__(cls) -> None:
+        cls.PROXIES = Proxies(cls.VALUES, cls.OWN)
+        cls.EXPORTS = exports_of(cls.PROXIES)
+        awaits = any(export.is_awaited for export in cls.EXPORTS.values())
+        cls.OFFERED = {"asyncio": small_asyncio} if awaits else {}
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.last_call = 0
+        self.pending: dict[int, tuple[Future, str]] = {}
+        self.callbacks: list[Callback] = []
+        self.callback_ids: dict[object, int] = {}
+        self.instance: Any = None
+        self.class_export: Export | None = None
+        self.told: dict[str, str] = {}
+        """The fields' JSON, as the judge heard it last."""
+        self.handler: Task | None = None
+        self.failure: Frame | None = None
+
+    def on_invoke(self, number: int, name: str, text: str) -> Frame:
+        export, values = self.EXPORTS[name], parsed(text)
+        given = _read_all(export.readers, values)
+        if export.starts_life:
+            self.constants: dict[str, Any] = values[-1]
+            given.append(self.PROXIES.environment(None))
+        function = self.namespace[export.name] if export.starts_life else getattr(self.instance, export.name)
+        if export.is_awaited:
+            self.handler = tasks.start(self.loop, self.finish(number, export, function, given))
+        else:
+            # Within the loop, even a constructor can create tasks.
+            self.loop.ready.append((lambda _: self.keep(number, export, function(*given)), None))
+        return self.report()
+
+    def on_resolved(self, number: int, text: str) -> Frame:
+        self.pending.pop(number)[0]._settle(text)
+        return self.report()
+
+    def on_rejected(self, number: int, text: str) -> Frame:
+        future, name = self.pending.pop(number)
+        told = parsed(text)
+        code = told.get("code", told["name"])
+        message = told["message"].removeprefix(f"{code}: ").replace(name, self.PROXIES.python_names.get(name, name))
+        kind = self.ERRORS.get(code, TypeError)
+        error = kind(message)
+        for member in getattr(kind, "__annotations__", ()):
+            setattr(error, member, told.get(member))
+        future._settle(None, error)
+        return self.report()
+
+    def on_callback(self, number: int, text: str) -> Frame:
+        callback = self.callbacks[number]
+        self.soon(callback.function, *_read_all(callback.readers, parsed(text)))
+        return self.report()
+
+    def soon(self, callback: Callable[..., object], *given: object) -> None:
+        self.loop.ready.append((lambda _: self.follow(callback(*given)), None))
+
+    def follow(self, returned: object) -> None:
+        """A callback may be an `async def`, as in JavaScript."""
+        if self.OFFERED and type(returned) is CoroutineType:
+            Task(returned)
+        else:
+            synchronous(returned, "A callback")
+
+    def keep(self, number: int, export: Export, result: object) -> None:
+        if export.methods:
+            self.instance, self.class_export = result, export
+            for method in export.methods:
+                if not callable(getattr(result, method, None)):
+                    raise TypeError(f"{export.name} has no {method}() method")
+        elif result is not None:
+            synchronous(result, f"{export.name}()")
+            if export.has_result:
+                call(("returned", number, self.VALUES.json_of(result)))
+
+    async def finish(self, number: int, export: Export, function: Callable[..., object], given: list[object]) -> None:
+        try:
+            result = None
+            try:
+                result = function(*given)
+                # As in JavaScript, a plain function may return the result itself.
+                if type(result) is CoroutineType or isinstance(result, Awaitable):
+                    result = await result
+            except CancelledError:
+                if export.name not in self.CANCELLABLE:
+                    raise
+            call(("returned", number, self.VALUES.json_of(result) if export.has_result else "null"))
+        except BaseException as error:
+            self.failure = self.failure or failed(error)
+
+    def report(self) -> Frame:
+        last = super().report()
+        if self.failure or last is not DONE:
+            return self.failure or last
+        return self.report_fields(self.class_export) if self.class_export and self.class_export.fields else DONE
+
+    def report_fields(self, export: Export) -> Frame:
+        now = {key: self.VALUES.json_of(getattr(self.instance, name)) for name, key in export.fields}
+        changed = [f'"{key}":{text}' for key, text in now.items() if self.told.get(key) != text]
+        self.told = now
+        return ("done", f"{{{','.join(changed)}}}") if changed else DONE
+
+    def remarks(self, source: str) -> list[tuple[str, int]]:
+        return unawaited_calls(source, (*self.PROXIES.coroutines, *ASYNCIO_COROUTINES)) if self.OFFERED else []
+
+    def wait(self) -> tuple[int | None, float] | None:
+        awaited = self.handler and self.handler._awaited
+        # Unlike `isinstance`, this cannot run the learner's code.
+        return self.awaits.get(id(awaited)) if issubclass(type(awaited), tasks.Work) else None
+
+    def end(self) -> None:
+        super().end()
+        self.pending.clear()
+        self.callbacks.clear()
+        self.instance = self.handler = None
+
+
+def _read_all(readers: Iterable[Reader], values: list[Any]) -> list[object]:
+    return [read(value) if read else value for read, value in zip(readers, values, strict=False)]

@@ -1,0 +1,69 @@
+"""The shared frames' calls, made for whichever life is running. A kata's driver may use them where its contract's
+function differs from api.d.ts in more than spelling.
+"""
+
+from collections.abc import Callable, Iterable
+from types import CoroutineType, MethodType
+from typing import Any
+
+import wire
+from remote_values import Reader, parsed
+from tasks import Future
+from wire import Frame
+
+type Holder = str | int | None
+"""None for the environment, the name of one of its members, or the number of the call that returned a handle."""
+type Call[Result] = CoroutineType[Any, Any, Result]
+
+
+class Callback:
+    """An argument that the judge may call. `readers` are for its own arguments."""
+
+    __slots__ = ("function", "readers")
+
+    def __init__(self, function: Callable[..., object], readers: Iterable[Reader] = (None,)) -> None:
+        self.function = function
+        self.readers = readers
+
+
+def ask(holder: Holder, name: str, given: Iterable[object] = (), read: Reader = None) -> Any:
+    """Reads a property, or calls a function that answers at once."""
+    return parsed(wire.ask(("ask", holder, name, *map(_argument, given))), read)
+
+
+def tell(holder: Holder, name: str, given: Iterable[object] = ()) -> int:
+    """Calls a function that returns nothing or a handle. Returns the call's number."""
+    arguments = [*map(_argument, given)]
+    wire.life.last_call = number = wire.life.last_call + 1
+    wire.call(("call", number, holder, name, *arguments))
+    return number
+
+
+def later(holder: Holder, name: str, given: Iterable[object] = (), read: Reader = None) -> Call[Any]:
+    """Returns a coroutine that makes the call, and waits for its outcome."""
+    # A task would make the call without any of the learner's frames, so this notes the line now.
+    return _outcome((holder, name, *map(_argument, given)), read, wire.current_line() if wire.watched else None)
+
+
+async def _outcome(frame: Frame, read: Reader, line: int | None) -> Any:
+    life = wire.life
+    life.last_call = number = life.last_call + 1
+    future = Future(life.loop)
+    life.pending[number] = (future, frame[1])
+    if line is not None:
+        wire.calls.append(("line", line))
+    wire.calls.append(("call", number, *frame))
+    return parsed(await future, read)
+
+
+def _argument(value: object) -> str | int:
+    life = wire.life
+    if type(value) is not Callback:
+        return life.VALUES.json_of(value)
+    # One function always has one id. Each `self.method` makes a new object, though.
+    function = value.function
+    identity = (id(function.__func__), id(function.__self__)) if type(function) is MethodType else id(function)
+    if identity not in life.callback_ids:
+        life.callback_ids[identity] = len(life.callbacks)
+        life.callbacks.append(value)
+    return life.callback_ids[identity]

@@ -1,0 +1,112 @@
+"""Turns a contract's values into the shared frames' JSON and back, as its annotations say. Knows no kata."""
+
+import dataclasses
+import re
+from _json import encode_basestring_ascii, make_encoder, make_scanner
+from collections.abc import Callable, Mapping
+from json import JSONDecoder
+from types import ModuleType
+from typing import Any, Literal, Union, get_args, get_origin
+
+from missing import lacking
+from values import foreign
+
+type Reader = Callable[[Any], Any] | None
+"""Makes the contract's value from JSON's. None if JSON's own serves."""
+
+# `json.loads` and `json.dumps` spend most of their time on the way to the scanner and the encoder.
+_scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
+
+
+def parsed(text: str, read: Reader = None) -> Any:
+    value = _scan(text, 0)[0]
+    return value if read is None else read(value)
+
+
+class Values:
+    """A dataclass travels as an object, whose members are its fields in camelCase."""
+
+    def __init__(
+        self,
+        contract: ModuleType,
+        *,
+        spelling: Mapping[str, str] | None = None,
+        tags: Mapping[type, str] | None = None,
+        writers: Mapping[type, Callable[[Any], object]] | None = None,
+    ) -> None:
+        """`spelling` has the names that differ otherwise in api.d.ts, perhaps after their class: "Lease.id". `tags` has
+        the `type` of each dataclass in a union. `writers` turn objects of other classes into JSON's values.
+        """
+        self.contract = contract
+        self.spelling = spelling or {}
+        self.tags = tags or {}
+        records = [one for one in vars(contract).values() if isinstance(one, type) and dataclasses.is_dataclass(one)]
+        self.writers = {kind: self.writer_of(kind) for kind in records} | dict(writers or {})
+        self.encode = make_encoder(None, self.written, encode_basestring_ascii, None, ":", ",", False, False, False)
+
+    def spelt(self, owner: type | None, name: str) -> str:
+        own = self.spelling.get(f"{owner.__name__}.{name}" if owner else name) or self.spelling.get(name)
+        return own or re.sub("_([a-z])", lambda found: found[1].upper(), name)
+
+    def json_of(self, value: object) -> str:
+        if type(value) is str:
+            return encode_basestring_ascii(value)
+        try:
+            return "".join(self.encode(value, 0))
+        except ValueError as error:
+            raise lacking(ValueError, f"The judge takes only finite numbers. {error}") from None
+
+    def written(self, value: object) -> object:
+        for kind in type(value).__mro__:
+            if write := self.writers.get(kind):
+                return write(value)
+        advice = "Convert it with dataclasses.asdict" if dataclasses.is_dataclass(value) else "Use the contract’s types"
+        # The verdict names this mistake even if the program catches the error.
+        raise lacking(TypeError, f"JSON cannot hold {foreign(value).description}. {advice}")
+
+    def writer_of(self, kind: type) -> Callable[[Any], object]:
+        """A field that is None is left out, unless the class requires it."""
+        tag = {"type": self.tags[kind]} if kind in self.tags else {}
+        parts = [
+            (field.name, self.spelt(kind, field.name), self.literals_of(field.type), field.default is None)
+            for field in dataclasses.fields(kind)
+        ]
+
+        def write(record: object) -> object:
+            members: dict[str, object] = tag.copy()
+            for name, key, literals, is_optional in parts:
+                value = getattr(record, name)
+                if value is not None or not is_optional:
+                    members[key] = literals.get(value, value) if literals and isinstance(value, str) else value
+            return members
+
+        return write
+
+    def literals_of(self, kind: object) -> dict[str, str]:
+        """A literal may name a field, and is then spelt as that is."""
+        return {one: self.spelt(None, one) for one in get_args(kind)} if get_origin(kind) is Literal else {}
+
+    def reader_of(self, kind: Any) -> Reader:
+        origin, inner = get_origin(kind), get_args(kind)
+        if origin is Union:
+            return self.union_reader(inner)
+        if origin in (list, tuple):
+            read = self.reader_of(inner[0])
+            return (lambda items: origin(map(read, items))) if read else tuple if origin is tuple else None
+        return self.record_reader(kind) if isinstance(kind, type) and dataclasses.is_dataclass(kind) else None
+
+    def union_reader(self, kinds: tuple[Any, ...]) -> Reader:
+        readers = {self.tags.get(kind): read for kind in kinds if (read := self.reader_of(kind))}
+        if None in readers:
+            return lambda value: None if value is None else readers[None](value)
+        return (lambda value: value and readers[value["type"]](value)) if readers else None
+
+    def record_reader(self, kind: type) -> Callable[[Any], Any]:
+        """A missing member leaves its field's default."""
+        parts = [(one.name, self.spelt(kind, one.name), self.reader_of(one.type)) for one in dataclasses.fields(kind)]
+
+        def read_record(members: dict[str, Any]) -> object:
+            found = {name: read(members[key]) if read else members[key] for name, key, read in parts if key in members}
+            return kind(**found)
+
+        return read_record
