@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { GoKata } from '#contract/judge/judged-kata.ts';
 import { goVersion, hooked, hooks, requireVersion, UnfitGo, unfitRuntime } from './hooks.ts';
-import { kataSources, ownSources, type Sources } from './sources.ts';
+import { kataSources, ownPackages, ownSources, type Sources } from './sources.ts';
 
 export interface GoModule {
   /** Such as `go1.26.3`. */
@@ -55,9 +55,7 @@ export async function layOutModule(
   await writeAll(folder, {
     'go.mod': `module dojo\n\ngo ${goVersion}\n`,
     'overlay.json': JSON.stringify({ Replace: Object.fromEntries(replaced) }),
-    ...ownSources('wire'),
-    ...ownSources('builder'),
-    ...Object.fromEntries(katas.flatMap((kata) => Object.entries(kataSources(kata)))),
+    ...Object.fromEntries([...ownPackages.map(ownSources), ...katas.map(kataSources)].flatMap(Object.entries)),
   });
 
   // A service's user may have no home, and so no cache.

@@ -18,7 +18,11 @@ const goFilesIn = (folder: string, prefix: string): Sources =>
       .map((name) => [`${prefix}/${name}`, readFileSync(join(folder, name), 'utf8')]),
   );
 
-export const ownSources = (part: 'builder' | 'runtime' | 'wire'): Sources => goFilesIn(join(engineFolder, part), part);
+/** Our packages in the module. The folder `runtime` joins Go's own package instead. */
+export const ownPackages = ['builder', 'remote', 'wire'] as const;
+
+export const ownSources = (part: (typeof ownPackages)[number] | 'runtime'): Sources =>
+  goFilesIn(join(engineFolder, part), part);
 
 export const contractPathOf = ({ name }: GoKata): string => `dojo/${name}`;
 export const driverPathOf = ({ name }: GoKata): string => `dojo/drivers/${name}`;
@@ -36,7 +40,7 @@ let common: string | undefined;
 export const commonHash = (): string =>
   (common ??= hashOf([
     importable,
-    ...(['builder', 'runtime', 'wire'] as const).map(ownSources),
+    ...([...ownPackages, 'runtime'] as const).map(ownSources),
     ...['hooks.ts', 'module.ts', 'build-toolchain.ts'].map((file) =>
       readFileSync(join(import.meta.dirname, file), 'utf8'),
     ),

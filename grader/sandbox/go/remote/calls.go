@@ -1,0 +1,160 @@
+package remote
+
+import (
+	"context"
+	"errors"
+
+	"dojo/wire"
+)
+
+var call, ask = wire.NewWord("call"), wire.NewWord("ask")
+
+// A Holder is one of the judge's objects: the environment, one of its members, or a handle that a call returned.
+type Holder struct {
+	member string
+	handle int
+}
+
+// Environment is the object that the judge passes to a constructor or a function.
+var Environment Holder
+
+// Member returns the environment's member of that name.
+func Member(name string) Holder { return Holder{member: name} }
+
+// A Callback is an argument that the judge may call.
+type Callback int
+
+var callbacks []func(Arguments)
+
+// Listen returns a callback that passes its argument to hear, which must not block.
+func Listen[T any](hear func(T)) Callback {
+	callbacks = append(callbacks, func(given Arguments) {
+		var value T
+		given.Into(&value)
+		hear(value)
+	})
+	return Callback(len(callbacks) - 1)
+}
+
+// A Rejection is a call's error, as api.d.ts describes it.
+type Rejection struct {
+	// Code is the error's code, or else its name.
+	Code string
+	// JSON holds all its members.
+	JSON string
+}
+
+// ErrorOf returns the contract's error for a rejection, or nil if it has none.
+var ErrorOf = func(Rejection) error { return nil }
+
+// ByCode returns an ErrorOf that looks errors up.
+func ByCode(known map[string]error) func(Rejection) error {
+	return func(rejection Rejection) error { return known[rejection.Code] }
+}
+
+type outcome struct {
+	text string
+	err  error
+}
+
+var (
+	pending  = map[int]chan outcome{}
+	lastCall int
+)
+
+// Tell calls a function that returns nothing or a handle, and returns that handle.
+func Tell(holder Holder, name string, given ...any) Holder {
+	texts := textsOf(given)
+	wire.Here()
+	wire.Begin(call)
+	lastCall++
+	number := lastCall
+	wire.PutInt(number)
+	put(holder, name, given, texts)
+	wire.End()
+	return Holder{handle: number}
+}
+
+// Ask reads a property, or calls a function that answers at once.
+func Ask[T any](holder Holder, name string, given ...any) T {
+	texts := textsOf(given)
+	wire.Here()
+	wire.Begin(ask)
+	put(holder, name, given, texts)
+	return Decode[T](wire.Ask(wire.ReadText))
+}
+
+// Await calls a function that returns a promise, and blocks until it settles or ctx is done. It makes no call if ctx is
+// done already.
+func Await[T any](ctx context.Context, holder Holder, name string, given ...any) (value T, err error) {
+	if err := ctx.Err(); err != nil {
+		return value, err
+	}
+	settled := make(chan outcome, 1)
+	pending[Tell(holder, name, given...).handle] = settled
+	select {
+	case found := <-settled:
+		if found.err == nil {
+			value = Decode[T](found.text)
+		}
+		return value, found.err
+	case <-ctx.Done():
+		return value, ctx.Err()
+	}
+}
+
+// Do is Await for a function without a result.
+func Do(ctx context.Context, holder Holder, name string, given ...any) error {
+	_, err := Await[any](ctx, holder, name, given...)
+	return err
+}
+
+func settle(number int, isResolved bool, text string) {
+	settled := pending[number]
+	delete(pending, number)
+	if isResolved {
+		settled <- outcome{text: text}
+	} else {
+		settled <- outcome{err: errorIn(text)}
+	}
+}
+
+type rejected struct{ Code, Name, Message string }
+
+func errorIn(text string) error {
+	told := Decode[rejected](text)
+	if told.Code == "" {
+		told.Code = told.Name
+	}
+	if err := ErrorOf(Rejection{Code: told.Code, JSON: text}); err != nil {
+		return err
+	}
+	return errors.New(told.Message)
+}
+
+// textsOf may run a MarshalJSON of the learner's, so it must come before wire.Begin.
+func textsOf(given []any) []string {
+	texts := make([]string, len(given))
+	for at, value := range given {
+		if _, isCallback := value.(Callback); !isCallback {
+			texts[at] = marshal(value)
+		}
+	}
+	return texts
+}
+
+func put(holder Holder, name string, given []any, texts []string) {
+	if holder.member != "" {
+		wire.PutText(holder.member)
+	} else {
+		wire.PutIntUnless(holder.handle, 0)
+	}
+	wire.PutText(name)
+	for at, value := range given {
+		if callback, isCallback := value.(Callback); isCallback {
+			wire.PutInt(int(callback))
+		} else {
+			wire.PutText(texts[at])
+		}
+	}
+}

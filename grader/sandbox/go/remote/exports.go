@@ -1,0 +1,120 @@
+// Package remote is Go's side of the shared frames (grader/facade/remote), and knows no kata. A kata's driver names the
+// learner's declarations with the functions of this file, and implements its contract with those of calls.go.
+package remote
+
+import (
+	"context"
+	"runtime"
+	"strings"
+
+	"dojo/wire"
+)
+
+var (
+	onInvoke, onCallback   = wire.NewWord("invoke"), wire.NewWord("callback")
+	onResolved, onRejected = wire.NewWord("resolved"), wire.NewWord("rejected")
+	returned               = wire.NewWord("returned")
+)
+
+// By the judge's names for them.
+var exports = map[string]func(number int, given Arguments){}
+
+func init() {
+	wire.Handle, wire.Observe, wire.Report = handle, observe, report
+	wire.HasTimers = true
+}
+
+func handle(event wire.Word) {
+	number := wire.ReadInt()
+	switch event {
+	case onInvoke:
+		export := exports[wire.ReadText()]
+		export(number, Arguments(wire.ReadText()))
+	case onCallback:
+		callbacks[number](Arguments(wire.ReadText()))
+	default:
+		settle(number, event == onResolved, wire.ReadText())
+	}
+}
+
+// Synchronous exports a constructor or a method that returns within its event. A result of nil is none.
+func Synchronous(name string, run func(Arguments) any) {
+	doing := capitalised(name)
+	exports[name] = func(number int, given Arguments) {
+		wire.Doing(doing)
+		if result := run(given); result != nil {
+			answer(number, result)
+		}
+	}
+}
+
+// Awaited exports a function that answers a request. It may block, but not for ever.
+func Awaited(name string, run func(Arguments) any) {
+	doing := capitalised(name)
+	exports[name] = func(number int, given Arguments) {
+		go func() {
+			wire.Awaited = runtime.DojoSelf()
+			wire.Doing(doing)
+			result := run(given)
+			wire.Awaited = nil
+			answer(number, result)
+		}()
+	}
+}
+
+// UntilCancelled exports a class with the methods start and stop, which in Go is one function with a context. Stopping
+// cancels the context, and lasts until the function has returned. Env's fields get the environment's constants.
+func UntilCancelled[Env any](class string, run func(context.Context, Env)) {
+	var env Env
+	ctx, cancel := context.WithCancel(context.Background())
+	over := make(chan struct{})
+	exports[class] = func(_ int, given Arguments) { given.Into(&env) }
+	exports["start"] = func(number int, _ Arguments) {
+		go func() {
+			run(ctx, env)
+			answer(number, nil)
+			close(over)
+		}()
+	}
+	exports["stop"] = func(number int, _ Arguments) {
+		go func() {
+			cancel()
+			<-over
+			answer(number, nil)
+		}()
+	}
+}
+
+func answer(number int, result any) {
+	text := marshal(result)
+	wire.Begin(returned)
+	wire.PutInt(number)
+	wire.PutText(text)
+	wire.End()
+}
+
+var (
+	readFields   func() any
+	fields, told string
+)
+
+// Fields has the judge read a struct or a map after this event and every later one. Call it once the object exists.
+func Fields(read func() any) { readFields = read }
+
+func observe() {
+	if wire.Awaited != nil && len(pending) == 0 && len(callbacks) == 0 && !wire.IsAlarmSet() {
+		runtime.DojoDeadlock(wire.Awaited)
+	}
+	if readFields != nil {
+		fields = marshal(readFields())
+	}
+}
+
+func report() {
+	if fields != told {
+		wire.PutText(fields)
+		told = fields
+	}
+}
+
+func capitalised(name string) string { return strings.ToUpper(name[:1]) + name[1:] }

@@ -1,0 +1,63 @@
+package remote
+
+import (
+	"encoding/json"
+	"reflect"
+)
+
+// Arguments are those of an export or a callback, as a JSON list.
+type Arguments string
+
+// Into stores each argument where its pointer says. A struct needs no tags for this, because case does not matter.
+func (a Arguments) Into(pointers ...any) { unmarshal(string(a), &pointers) }
+
+// Decode reads JSON that the judge wrote.
+func Decode[T any](text string) (value T) {
+	unmarshal(text, &value)
+	return value
+}
+
+// An Object is a call's options, or any other JSON object.
+type Object = map[string]any
+
+// Prepare fills encoding/json's caches for the types of these values. Call it while the driver is initialised: that is
+// before the snapshot, so no life pays for it again.
+func Prepare(values ...any) {
+	for _, value := range values {
+		prepare(reflect.TypeOf(value), map[reflect.Type]bool{})
+	}
+}
+
+func prepare(kind reflect.Type, seen map[reflect.Type]bool) {
+	if seen[kind] {
+		return
+	}
+	seen[kind] = true
+	// Errors do not matter here, such as the one for a field that is a function.
+	_, _ = json.Marshal(reflect.Zero(kind).Interface())
+	_ = json.Unmarshal([]byte("{}"), reflect.New(kind).Interface())
+	switch kind.Kind() {
+	case reflect.Pointer, reflect.Slice:
+		prepare(kind.Elem(), seen)
+	case reflect.Struct:
+		for field := range kind.Fields() {
+			prepare(field.Type, seen)
+		}
+	}
+}
+
+func init() { Prepare("", 0, int64(0), 0.0, false, Object{}, map[string]string{}, []any{}, json.RawMessage{}, rejected{}) }
+
+func unmarshal(text string, pointer any) {
+	if err := json.Unmarshal([]byte(text), pointer); err != nil {
+		panic(err)
+	}
+}
+
+func marshal(value any) string {
+	text, err := json.Marshal(value)
+	if err != nil {
+		panic(err)
+	}
+	return string(text)
+}
