@@ -8,6 +8,8 @@ import type { Vocabulary, Wording } from '#contract/language/vocabulary.ts';
 const entries = z.record(z.string().min(1), z.string()).default({});
 
 const tableSchema = z.strictObject({
+  /** A folder in content/families, whose table this one adds to. */
+  extends: z.string().optional(),
   /** The contract's names. They apply everywhere. */
   names: entries,
   /** Phrases of the prompt and the hints that a name alone cannot mend. */
@@ -29,10 +31,13 @@ export function readTable(folder: string, language: Dialect): Table {
   return tableSchema.parse(existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {});
 }
 
-/** Adds the kata's own table to the one in content/words, which all katas share. */
-export function readVocabulary(folder: string, language: Dialect, use: Exclude<keyof Table, 'names'>): Vocabulary {
-  const [shared, own] = [readTable(join(folder, '..', '..'), language), readTable(folder, language)];
-  return { ...shared.names, ...shared[use], ...own.names, ...own[use] };
+/** Adds the kata's own table to its family's, and both to the one in content/words, which all katas share. */
+export function readVocabulary(folder: string, language: Dialect, use: 'texts' | 'verdicts' | 'viewer'): Vocabulary {
+  const content = join(folder, '..', '..');
+  const own = readTable(folder, language);
+  const family = own.extends === undefined ? [] : [readTable(join(content, 'families', own.extends), language)];
+  const tables = [readTable(content, language), ...family, own];
+  return Object.fromEntries(tables.flatMap((table) => Object.entries({ ...table.names, ...table[use] })));
 }
 
 /** Undefined for a language that needs no rewording. */

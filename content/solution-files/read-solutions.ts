@@ -24,6 +24,8 @@ const listSchema = z.array(
     yours: z.array(z.string().min(1)),
     /** The solution in another language that this one follows call by call. Tests demand the same trace hash. */
     twinOf: z.string().optional(),
+    /** The same, if it keeps that solution's design but follows its own language's habits. */
+    portOf: z.string().optional(),
   }),
 );
 

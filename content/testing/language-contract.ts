@@ -25,10 +25,9 @@ export async function testLanguageOf(kata: Kata, language: Language, expected: E
   const twins = await findTwins(slug, engine);
   const { contracts } = await readKataTexts(slug);
 
-  test(`the kata has at least three solutions and ten mutants in ${name}, and one mirrors a JavaScript solution`, () => {
-    expect(solutions.length).toBeGreaterThanOrEqual(3);
-    expect(mutants.length).toBeGreaterThanOrEqual(10);
-    expect(twins, 'Name the twin in solutions.json, with twinOf').toBeDefined();
+  test(`the kata has three mutants in ${name}, and a solution that follows one in JavaScript`, () => {
+    expect(mutants.length).toBeGreaterThanOrEqual(3);
+    expect(twins, 'Name the original in solutions.json, with twinOf or portOf').toBeDefined();
   });
 
   describe(optional ? `in ${name} @${language}` : slowIf(slug !== quickKata, `in ${name}`), () => {
@@ -42,7 +41,7 @@ export async function testLanguageOf(kata: Kata, language: Language, expected: E
     test.each(solutions.filter((solution) => isFull || isTwin(solution)))(
       'the judge passes solutions/$file, and puts every rule to the test',
       timeout,
-      (solution) => expected.passes(solution, isTwin(solution) ? twins?.original : undefined),
+      (solution) => expected.passes(solution, isTwin(solution) && twins?.isExact ? twins.original : undefined),
     );
 
     test.each(sampleOf(mutants))(

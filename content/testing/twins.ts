@@ -1,4 +1,7 @@
-/** A twin is a solution that makes the same calls as one in JavaScript, and so must get the same trace hash. */
+/**
+ * A twin is a solution with the design of one in JavaScript, which the benchmark compares it with. An exact twin also
+ * makes the same calls, and so must get the same trace hash.
+ */
 import { readList } from '../solution-files/read-solutions.ts';
 import { type EngineKind, type Program, solutionsOf } from './solutions.ts';
 
@@ -6,13 +9,16 @@ export interface Twins {
   twin: Program;
   /** In JavaScript or TypeScript. */
   original: Program;
+  isExact: boolean;
 }
 
-/** The engine's first pair in solutions.json. Undefined if it names none, or a file that does not exist. */
+/** The engine's first pair in solutions.json. Undefined if it names none that exists. */
 export async function findTwins(slug: string, engine: EngineKind): Promise<Twins | undefined> {
   const list = await readList(slug);
-  const originalOf = ({ file }: Program) => list.find((entry) => entry.file === file)?.twinOf;
-  const twin = solutionsOf(slug, engine).find(originalOf);
-  const original = twin && solutionsOf(slug).find(({ file }) => file === originalOf(twin));
-  return original && { twin, original };
+  for (const twin of solutionsOf(slug, engine)) {
+    const { twinOf, portOf = twinOf } = list.find(({ file }) => file === twin.file) ?? {};
+    const original = solutionsOf(slug).find(({ file }) => file === portOf);
+    if (original) return { twin, original, isExact: twinOf !== undefined };
+  }
+  return undefined;
 }
