@@ -8,7 +8,7 @@ export const kata: Kata = {
   summary: 'Lead while you hold a lease, and step down before it runs out.',
   limitMinutes: 30,
   stages: ['leader', 'hand-over', 'departures', 'outages', 'anything'],
-  languages: ['typescript', 'javascript'],
+  languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'etcd’s API reference: leases, transactions and watches',
   schedules: 736,
