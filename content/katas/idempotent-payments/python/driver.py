@@ -15,7 +15,7 @@ import wire
 from async_life import AsyncLife
 from failure import failed
 from idempotent_payments import Charge, FailureMode, IdempotencyRecord, Request, Response
-from tasks import Future, Task
+from tasks import Future
 from unawaited import unawaited_calls
 from values import foreign, real
 from wire import DONE, Frame, call
@@ -166,7 +166,7 @@ async def answer(handler: Callable[[Request, Environment], object], request: Req
 
 
 class Driver(AsyncLife):
-    __slots__ = ("charges", "handler", "last_call", "pending", "store")
+    __slots__ = ("charges", "last_call", "pending", "store")
 
     # Released programs may count on both: `sleep(0)` takes time, and a call that lasts as long as its timeout succeeds.
     YIELDS_MAX = 0
@@ -189,7 +189,7 @@ class Driver(AsyncLife):
         self.store, self.charges = IdempotencyStore(), ChargeApi()
         members: Any = dict(body)
         request = Request(dict(headers), members)
-        self.handler: Task = tasks.start(self.loop, answer(self.namespace["handle_payment"], request))
+        self.handler = tasks.start(self.loop, answer(self.namespace["handle_payment"], request))
         return self.report()
 
     def on_resolved(self, number: int, value: object) -> Frame:
@@ -203,17 +203,12 @@ class Driver(AsyncLife):
     def remarks(self, source: str) -> list[tuple[str, int]]:
         return unawaited_calls(source, COROUTINES)
 
-    def wait(self) -> tuple[int | None, float] | None:
-        awaited = self.handler._awaited if hasattr(self, "handler") else None
-        # Unlike `isinstance`, this cannot run the learner's code.
-        return self.awaits.get(id(awaited)) if issubclass(type(awaited), tasks.Work) else None
-
     def report(self) -> Frame:
         last = super().report()
-        error = self.handler._error
-        if error is None:
+        handler = self.handler
+        if handler is None or (error := handler._error) is None:
             return last
-        self.handler._retrieve()
+        handler._retrieve()
         if type(error) is NotImplementedError:
             call(("unwritten",))
         return failed(error)

@@ -46,7 +46,9 @@ func prepare(kind reflect.Type, seen map[reflect.Type]bool) {
 	}
 }
 
-func init() { Prepare("", 0, int64(0), 0.0, false, Object{}, map[string]string{}, []any{}, json.RawMessage{}, rejected{}) }
+func init() {
+	Prepare("", 0, int64(0), 0.0, false, Object{}, map[string]string{}, []any{}, json.RawMessage{}, rejected{})
+}
 
 func unmarshal(text string, pointer any) {
 	if err := json.Unmarshal([]byte(text), pointer); err != nil {

@@ -1,4 +1,4 @@
-"""The driver of every kata that speaks the shared frames (grader/facade/remote). It knows a kata only by its api.pyi."""
+"""The driver for the shared frames (grader/facade/remote). It knows a kata only by its api.pyi."""
 
 from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
 from types import CoroutineType
@@ -30,7 +30,6 @@ class RemoteLife(AsyncLife):
         "class_export",
         "constants",
         "failure",
-        "handler",
         "instance",
         "last_call",
         "pending",
@@ -65,7 +64,6 @@ class RemoteLife(AsyncLife):
         self.class_export: Export | None = None
         self.told: dict[str, str] = {}
         """The fields' JSON, as the judge heard it last."""
-        self.handler: Task | None = None
         self.failure: Frame | None = None
 
     def on_invoke(self, number: int, name: str, text: str) -> Frame:
@@ -153,11 +151,6 @@ class RemoteLife(AsyncLife):
 
     def remarks(self, source: str) -> list[tuple[str, int]]:
         return unawaited_calls(source, (*self.PROXIES.coroutines, *ASYNCIO_COROUTINES)) if self.OFFERED else []
-
-    def wait(self) -> tuple[int | None, float] | None:
-        awaited = self.handler and self.handler._awaited
-        # Unlike `isinstance`, this cannot run the learner's code.
-        return self.awaits.get(id(awaited)) if issubclass(type(awaited), tasks.Work) else None
 
     def end(self) -> None:
         super().end()

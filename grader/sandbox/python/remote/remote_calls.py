@@ -61,8 +61,8 @@ def _argument(value: object) -> str | int:
     if type(value) is not Callback:
         return life.VALUES.json_of(value)
     # One function always has one id. Each `self.method` makes a new object, though.
-    function = value.function
-    identity = (id(function.__func__), id(function.__self__)) if type(function) is MethodType else id(function)
+    function: Any = value.function
+    identity = (id(function.__func__), id(function.__self__)) if isinstance(function, MethodType) else id(function)
     if identity not in life.callback_ids:
         life.callback_ids[identity] = len(life.callbacks)
         life.callbacks.append(value)

@@ -49,7 +49,7 @@ class Proxies:
         is_ours = isinstance(kind, type) and kind.__module__ == self.values.contract.__name__
         return is_ours and not dataclasses.is_dataclass(kind) and not issubclass(kind, dict)
 
-    def proxy_of(self, kind: type, variable: str) -> Callable[[Holder], Any]:
+    def proxy_of(self, kind: type, variable: str) -> Callable[..., Any]:
         """`variable` is what a learner calls its objects."""
 
         def __init__(proxy: Any, holder: Holder) -> None:

@@ -66,14 +66,14 @@ class Values:
 
     def writer_of(self, kind: type) -> Callable[[Any], object]:
         """A field that is None is left out, unless the class requires it."""
-        tag = {"type": self.tags[kind]} if kind in self.tags else {}
+        tag: dict[str, object] = {"type": self.tags[kind]} if kind in self.tags else {}
         parts = [
             (field.name, self.spelt(kind, field.name), self.literals_of(field.type), field.default is None)
             for field in dataclasses.fields(kind)
         ]
 
         def write(record: object) -> object:
-            members: dict[str, object] = tag.copy()
+            members = tag.copy()
             for name, key, literals, is_optional in parts:
                 value = getattr(record, name)
                 if value is not None or not is_optional:

@@ -5,6 +5,7 @@ from functools import partial
 from forgotten import Unretrieved
 from futures import Future, Loop, Sleep
 from life import Life
+from tasks import Task, Work
 from values import foreign
 from wire import DONE, Frame
 
@@ -13,7 +14,7 @@ FOR_EVER_MS = 10**12
 
 
 class AsyncLife(Life):
-    __slots__ = ("loop", "unretrieved")
+    __slots__ = ("handler", "loop", "unretrieved")
 
     FAILS_ON_FORGOTTEN_ERROR = False
     """Whether an error in a forgotten task ends the life. Otherwise it becomes a remark."""
@@ -26,6 +27,8 @@ class AsyncLife(Life):
         super().__init__()
         self.loop = Loop()
         self.unretrieved = Unretrieved()
+        self.handler: Task | None = None
+        """The task that owes the judge an answer."""
 
     def sleep(self, milliseconds: float) -> Future:
         """Cancelling the future clears the timer."""
@@ -36,6 +39,11 @@ class AsyncLife(Life):
         future = Sleep(self.loop)
         future._timer_id = self.set_timer(milliseconds, partial(future._settle, None))
         return future
+
+    def wait(self) -> tuple[int | None, float] | None:
+        awaited = self.handler and self.handler._awaited
+        # Unlike `isinstance`, this cannot run the learner's code.
+        return self.awaits.get(id(awaited)) if issubclass(type(awaited), Work) else None
 
     def report(self) -> Frame:
         """Runs every task until it waits for the judge."""
