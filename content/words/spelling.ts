@@ -15,9 +15,9 @@ export const sentenceIn = ({ spelling }: Trace, text: string): string =>
 export const valueInLine = (trace: Trace, value: unknown, most: number): string =>
   value === null || typeof value === 'boolean' ? spelt(trace, String(value)) : inLine(value, most);
 
-/** A message's type, which may be a call, an error code, or a call with its result: "insert → true". */
+/** A message's type: an error code, or a call, perhaps with more words or its result, as in "insert → true". */
 export const typeInLine = (trace: Trace, type: string, most: number): string =>
   inLine(
-    type.replace(/(?<=^| → )\w+(?=$| → )/g, (word) => spelt(trace, word)),
+    type.replace(/(?<=^| → )\w+/g, (word) => spelt(trace, word)),
     most,
   );

@@ -5,6 +5,7 @@ import { foldedPolls } from '#content/words/polls.ts';
 import { capitalised, inLine, member } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { lapsesOf } from '#content/words/spans.ts';
+import { spelt } from '#content/words/spelling.ts';
 import type { TraceTable } from '#content/words/tables.ts';
 import type { Breaches, KataTelling } from '#content/words/telling.ts';
 import { duration } from '#content/words/time.ts';
@@ -13,6 +14,7 @@ import { brokenElections, type Moment } from './broken.ts';
 import { eventWords } from './events.ts';
 import { causeOf, deedsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';
 import { electionPolling, spansInUse } from './polling.ts';
+import { speltTelling } from './spelt-telling.ts';
 import { electionState } from './state.ts';
 
 interface Variant extends Nouns {
@@ -29,7 +31,7 @@ export function electionWords(variant: Variant): KataWords {
     time: 'durations',
     recognises: ({ lanes }) => lanes?.at(-2) === service,
     tell: (scene) => tellingOf(scene, variant),
-    state: (scene) => electionState(scene, variant, revision),
+    state: (scene) => electionState(scene, variant, spelt(scene.trace, revision)),
     table: (scene) => tableOf(scene, variant),
     tableNote: () =>
       `Routine renewals and repeated calls are left out. A bar beside a node is its ${hold}: solid while the node can count on it, with a notch for each renewal.`,
@@ -75,7 +77,7 @@ function otherLeaders(trace: Trace, broken: number): number[] {
 function tellingOf(scene: Scene, variant: Variant): KataTelling {
   const { events } = scene.trace;
   const breaches = { ...brokenElections, ...variant.broken };
-  return {
+  return speltTelling(scene.trace, {
     event: (index) => eventWords(scene, variant, index),
     // The resource's own label names the token.
     message: ({ type, body }) =>
@@ -85,7 +87,7 @@ function tellingOf(scene: Scene, variant: Variant): KataTelling {
     breach: (rule, index) =>
       Object.hasOwn(breaches, rule) ? breaches[rule]!({ ...variant, event: events[index]! }) : null,
     remarks: lapsesIn(scene, variant),
-  };
+  });
 }
 
 /** Tells each lapse at the next event that no fold hides. */

@@ -1,6 +1,7 @@
 /** What repeats in an election: a candidate's tries, and the leases or sessions that they leave behind. */
 import type { Polling } from '#content/words/polls.ts';
 import { inLine, member } from '#content/words/reading.ts';
+import { spelt } from '#content/words/spelling.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Span, Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { causeOf, deedsOf, listIn, serviceLane } from './facts.ts';
@@ -8,7 +9,7 @@ import { causeOf, deedsOf, listIn, serviceLane } from './facts.ts';
 /** `hold` is "lease" or "session". */
 export const electionPolling = (hold: string): Polling => ({
   isClient: (trace, lane) => lane < serviceLane(trace),
-  nameOf: (_, { type, body }) => inLine(member(body, 'brief') ?? type, 18),
+  nameOf: (trace, { type, body }) => spelt(trace, inLine(member(body, 'brief') ?? type, 18)),
   gistOf: (round) => (round.some(isNews) || changesTheContest(round) ? null : JSON.stringify(round.map(gistOf))),
   leftovers: {
     among: unusedExpiries,
