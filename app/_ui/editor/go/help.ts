@@ -13,11 +13,11 @@ const kinds: Record<Completion['kind'], keyof typeof monaco.languages.Completion
   keyword: 'Keyword',
 };
 
-/** A doc comment is plain text, in which `[Env.Save]` names something. */
+/** A doc comment is plain text, in which `[Env.Save]` names something, and a tab begins a line of code. */
 const markdownOf = (doc: string | undefined): monaco.IMarkdownString | undefined =>
   doc
     ? {
-        value: doc.replace(/(?<!\w)\[(\p{L}[\w.]*)\]|[\\`*_<>[\]]/gu, (sign, name?: string) =>
+        value: doc.replace(/(?<!^\t.*)(?:(?<!\w)\[(\p{L}[\w.]*)\]|[\\`*_<>[\]])/gmu, (sign, name?: string) =>
           name ? `\`${name}\`` : `\\${sign}`,
         ),
       }

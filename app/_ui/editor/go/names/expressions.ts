@@ -3,7 +3,7 @@ import type { Package } from './declarations.ts';
 import { isVisible, membersOf, solutionName, underlying, type Packages } from './members.ts';
 import { basicTypes } from './predeclared.ts';
 import { isName, split, type Token } from './token-tree.ts';
-import { readType, type Name, type Type } from './types.ts';
+import { parametersIn, readType, type Name, type Type } from './types.ts';
 
 export interface Scope {
   solution: Package;
@@ -95,8 +95,10 @@ function applied(meaning: Meaning, brackets: Token, scope: Scope): Meaning {
   if (meaning.kind === 'type') return brackets.text === '[' ? meaning : value(meaning.type);
   const type = underlying(typeIn(meaning), scope.packages);
   if (brackets.text === '[') {
-    const keepsType = type?.kind === 'function' || brackets.inside!.some(({ text }) => text === ':');
-    return keepsType ? meaning : value(elementOf(meaning, scope), basic('bool'));
+    if (type?.kind === 'function') return value(instantiated(type, brackets, scope));
+    return brackets.inside!.some(({ text }) => text === ':')
+      ? meaning
+      : value(elementOf(meaning, scope), basic('bool'));
   }
   if (brackets.text !== '(' || type?.kind !== 'function') return value();
   // A single letter is a type parameter. The first argument says what it is, as in `slices.Clone`.
@@ -104,6 +106,14 @@ function applied(meaning: Meaning, brackets: Token, scope: Scope): Meaning {
   if (result?.length === 1)
     return value(parameter?.endsWith(` ${result}`) ? typesOf(brackets.inside!, scope)[0] : undefined);
   return value(...type.results.map((one) => one.type));
+}
+
+/** A result that is a type parameter takes the first type argument, as in `errors.AsType[*T]`. */
+function instantiated(generic: Type & { kind: 'function' }, brackets: Token, { solution }: Scope): Type {
+  const [first] = split(brackets.inside, ',');
+  const [argument] = parametersIn(first, solution);
+  const results = generic.results.map((one) => (one.text.length === 1 && argument ? argument : one));
+  return { ...generic, results };
 }
 
 /** The operand that `tokens` end in, such as `n.env.Load()` in `saved := n.env.Load()`. */

@@ -1,15 +1,27 @@
 /** The parts of Go's library that solutions use most, by import path. The compiler knows the rest. */
 export const standardLibrary: Readonly<Record<string, string>> = {
   context: `
-    type Context interface { Done() <-chan struct{}; Err() error }
+    type Context interface { Done() <-chan struct{}; Err() error; Deadline() (deadline time.Time, ok bool) }
     type CancelFunc func()
+    type CancelCauseFunc func(cause error)
+    var Canceled, DeadlineExceeded error
+    func AfterFunc(ctx Context, f func()) (stop func() bool)
     func Background() Context
+    func Cause(c Context) error
+    func TODO() Context
     func WithCancel(parent Context) (Context, CancelFunc)
-    func WithTimeout(parent Context, timeout time.Duration) (Context, CancelFunc)`,
+    func WithCancelCause(parent Context) (Context, CancelCauseFunc)
+    func WithDeadline(parent Context, d time.Time) (Context, CancelFunc)
+    func WithTimeout(parent Context, timeout time.Duration) (Context, CancelFunc)
+    func WithoutCancel(parent Context) Context`,
+  'encoding/json': `
+    func Marshal(v any) ([]byte, error)
+    func Unmarshal(data []byte, v any) error`,
   errors: `
     func New(text string) error
     func Is(err, target error) bool
     func As(err error, target any) bool
+    func AsType[E error](err error) (E, bool)
     func Join(errs ...error) error`,
   fmt: `
     func Errorf(format string, a ...any) error
@@ -29,6 +41,11 @@ export const standardLibrary: Readonly<Record<string, string>> = {
     func Min[S ~[]E, E cmp.Ordered](x S) E
     func Sort[S ~[]E, E cmp.Ordered](x S)
     func SortFunc[S ~[]E, E any](x S, cmp func(a, b E) int)`,
+  strconv: `
+    func Atoi(s string) (int, error)
+    func FormatInt(i int64, base int) string
+    func Itoa(i int) string
+    func ParseInt(s string, base int, bitSize int) (i int64, err error)`,
   sync: `
     type Mutex struct{}
     func (m *Mutex) Lock()
@@ -58,6 +75,7 @@ export const standardLibrary: Readonly<Record<string, string>> = {
     func (t Time) Equal(u Time) bool
     func (t Time) IsZero() bool
     func (t Time) Sub(u Time) Duration
+    func (t Time) Unix() int64
     func (t Time) UnixMilli() int64
     type Timer struct{ C <-chan Time }
     func (t *Timer) Reset(d Duration) bool

@@ -116,6 +116,7 @@ function membersIn(line: readonly Token[], of: 'struct' | 'interface', file: Fil
     return type?.kind === 'named' ? [{ name: type.name, kind: 'field', type, text, doc, embedded: true }] : [];
   }
   const { names, rest } = readNames(line);
-  const { type } = readType(rest, file);
-  return names.map((name) => ({ name, kind: 'field', type, text: `${name} ${textOf(rest, file)}`, doc }));
+  const { type, rest: tag } = readType(rest, file);
+  const written = textOf(rest.slice(0, rest.length - tag.length), file);
+  return names.map((name) => ({ name, kind: 'field', type, text: `${name} ${written}`, doc }));
 }
