@@ -39,7 +39,7 @@ const forLearners = {
   },
   live: {
     takes: 'KATA FILE',
-    does: 'runs a file on a real etcd, ZooKeeper, PostgreSQL or Redis, without a sandbox',
+    does: 'runs TypeScript or JavaScript on a real etcd, ZooKeeper, PostgreSQL or Redis, without a sandbox',
     options: { '--keep': 'keeps a payments service running after the result', ...json },
     exits: verdictExits,
   },

@@ -28,8 +28,8 @@ describe('the live command', () => {
     ],
     [['payments-on-dynamodb', file], 'DynamoDB runs only at Amazon. Choose one of'],
     [['election-on-etcd', file, '--keep'], 'Leave out --keep.'],
-    [['idempotent-payments', 'mine.py'], 'Cannot run mine.py: live runs only TypeScript and JavaScript.'],
-    [['idempotent-payments', 'mine.go'], 'Cannot run mine.go: live runs only TypeScript and JavaScript.'],
+    [['payments-on-redis', 'mine.py'], 'Cannot run mine.py: live runs only TypeScript and JavaScript.'],
+    [['election-on-etcd', 'mine.go'], 'Cannot run mine.go: live runs only TypeScript and JavaScript.'],
     [['election-on-etcd', 'mine.txt'], 'Cannot run mine.txt. Use one of these extensions: .ts'],
     [['election-on-etcd', 'missing.ts'], 'Cannot read missing.ts: no such file (ENOENT).'],
   ])('live refuses %j', async (args, words) => {

@@ -122,7 +122,9 @@ it('the page of the last sentence announces the standard, and a later pass does 
 it('a pass mentions live, and says if it cannot run the learner’s language', async () => {
   const learner = await someActor();
   await judged(await pastAttempt(learner, { kata: payments }), 5, pass, { language: 'python' });
-  expect((await readPassed(learner, payments)).text).toMatch(/real PostgreSQL This can’t run Python\./);
+  expect((await readPassed(learner, payments)).text).toMatch(
+    /PostgreSQL The command runs only TypeScript and JavaScript, not Python\./,
+  );
   const id = await judged(await pastAttempt(learner, { kata: payments }), 5, pass);
   const page = await readPassed(learner, payments);
   expect(page.each('code')).toContain('npm run live -- idempotent-payments FILE');

@@ -62,7 +62,7 @@ function Live({ pass }: Pick<Passed, 'pass'>) {
           Download your code
         </a>
       ) : (
-        `This can’t run ${name}. Solve the kata in TypeScript or JavaScript`
+        `The command runs only TypeScript and JavaScript, not ${name}. Solve the kata in one of them`
       )}
       , then give the file to a copy of Quorum Dojo on your own machine:
       <code className="mt-1 block wrap-anywhere text-ink" translate="no">
