@@ -116,7 +116,7 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await page.getByLabel('Idempotent payments API: Kind').selectOption('Locked');
   await page.getByLabel('Leader election on etcd: Due', { exact: true }).fill('2098-03-08');
   await save();
-  await expect(page.getByText('Leader election on etcd needs TypeScript or JavaScript.')).toHaveCount(2);
+  await expect(page.getByText('Idempotent payments API is locked, but has no opening date.')).toHaveCount(2);
   await takeScreenshots(page, 'course-refused', expectAccessible);
   await tick('Leader election on etcd').uncheck();
   await page.getByLabel('Idempotent payments API: Opens', { exact: true }).fill('2098-03-01');

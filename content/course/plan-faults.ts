@@ -1,5 +1,4 @@
 /** Why a plan cannot be saved. Pure: the form shows a fault at once, and the server refuses with the same words. */
-import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { examMinutesMax, isRoomCode, roomCodeLengthMax, roomCodeLengthMin } from './exam-fields.ts';
 import type { KataDates, KataTerms, Plan } from './plan.ts';
@@ -24,7 +23,7 @@ export interface Fault {
 
 /** In the order of the form. */
 export function faultsOf(plan: Omit<Plan, 'zone'>, katas: readonly PlannedKata[]): Fault[] {
-  const faults = katas.flatMap((kata) => faultsOfKata(kata, plan.katas[kata.slug]!, plan.languages));
+  const faults = katas.flatMap((kata) => faultsOfKata(kata, plan.katas[kata.slug]!));
   if (plan.languages.length === 0)
     faults.unshift({ field: 'languages', kata: null, message: 'No language earns points. Tick at least one.' });
   if (!Object.values(plan.katas).some(({ isSet }) => isSet))
@@ -35,16 +34,10 @@ export function faultsOf(plan: Omit<Plan, 'zone'>, katas: readonly PlannedKata[]
 /** Dates in this format sort correctly as strings. */
 const isOutOfOrder = ({ opens, due }: KataDates): boolean => opens !== null && due !== null && due <= opens;
 
-function faultsOfKata(kata: PlannedKata, terms: KataTerms, earning: readonly Language[]): Fault[] {
-  const { slug, title, languages } = kata;
+function faultsOfKata(kata: PlannedKata, terms: KataTerms): Fault[] {
+  const { slug, title } = kata;
   const faults: Fault[] = [];
   const add = (field: string, message: string) => faults.push({ field: `${field}:${slug}`, kata: slug, message });
-  if (terms.isSet && languages.length > 0 && earning.length > 0 && !languages.some((one) => earning.includes(one))) {
-    const names = new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(
-      languages.map((one) => languageTraits[one].name),
-    );
-    add('set', `${title} needs ${names}. Tick such a language, or untick the kata.`);
-  }
   if (Number.isNaN(terms.points))
     add('points', `${title}: enter points as a whole number from 0 to 1,000, without decimals.`);
   if (terms.partial && !kata.stages?.length) add('partial', `${title} has no stages, so it can’t give partial credit.`);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Mode } from '#contract/attempt/attempt.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { staleClaimRecovered } from '../families/payments/suite/rules/takeovers.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { partitionMajorityElects } from '../katas/raft-election/suite/rules/live.ts';
@@ -59,10 +60,14 @@ describe('Fluent', () => {
     expect(ways([...everyKataTwice, pass('election-on-etcd')])).toBeUndefined();
   });
   const etcd = (...how: [Mode, Partial<AttemptItem>?]) => submission(attempt('election-on-etcd', ...how));
+  const etcdIn = (language: Language) => pass('election-on-etcd', { language });
   it.each([
     ['Raft and etcd in one language', 'earned', [pass('raft-election'), etcd('timed')]],
     ['Raft and etcd from memory', 'earned', [pass('raft-election'), etcd('from-memory')]],
     ['Raft and ZooKeeper', 'earned', [pass('raft-election', { language: 'python' }), pass('election-on-zookeeper')]],
+    ['Raft and etcd, both in Go', 'earned', [pass('raft-election', { language: 'go' }), etcdIn('go')]],
+    ['Raft, and etcd in Python', 'earned', [pass('raft-election'), etcdIn('python')]],
+    ['etcd in two languages without Raft', 'open', [etcdIn('go'), etcdIn('python')]],
     ['both variants without Raft', 'open', [etcd('timed'), pass('election-on-zookeeper')]],
     ['Raft, and etcd in practice', 'open', [pass('raft-election'), etcd('practice')]],
     ['Raft, and etcd given up', 'open', [pass('raft-election'), etcd('timed', { end: 'abandoned' })]],

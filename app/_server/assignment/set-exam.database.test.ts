@@ -124,13 +124,13 @@ it('no change to the course or the cohort cuts a running sitting short', async (
   await storeSitting(instructor, cohort, { sitting: null, sessionId: null });
   expect((await read()).uses.get(kata)).toEqual({ writing: 1, started: 1, otherWindows: 0 });
 
-  for (const tick of ['exam', 'set', 'language:javascript'])
+  for (const tick of ['exam', 'set', 'language:javascript', 'language:python'])
     expect(await save({ [tick]: 'off' })).toContain('because 1 learner is sitting');
   expect(await archiveCohort(instructor, cohort, true)).toMatchObject({ message: expect.stringContaining('running') });
   expect(await appointInstructor(instructor, cohort, learner.email)).toMatchObject({
     message: expect.stringContaining('is sitting an exam'),
   });
-  expect(await save({ minutes: '5', hints: 'on', 'language:python': 'off' })).toBe('Saved.');
+  expect(await save({ minutes: '5', hints: 'on' })).toBe('Saved.');
   expect(await dismissMember(instructor, cohort, learner.id)).toEqual({ kind: 'done' });
   expect(await database().attempt.findUnique({ where })).toEqual(sitting);
   expect((await inBrowser(learner)).seat).toMatchObject({ attempt: sitting.id });

@@ -152,7 +152,6 @@ describe('the form', () => {
       [{ 'partial:outage-postmortem': 'on' }, 'Outage postmortem has no stages'],
       [{ [`locked:${raft}`]: 'on' }, 'Raft leader election is locked, but has no opening date.'],
       [{ [`opens-day:${raft}`]: '2027-02-12', [`due-day:${raft}`]: '2027-02-11' }, 'is due before it opens.'],
-      [{ [`set:${etcd}`]: 'on', ...unticked('language', 'typescript', 'javascript') }, 'TypeScript or JavaScript.'],
       ...['', '-1', '2.5', '7,5', '1001', '1e2', 'ten'].map((text): [Record<string, string>, string] => [
         { [`points:${raft}`]: text },
         'a whole number from 0 to 1,000, without decimals.',
@@ -166,8 +165,15 @@ describe('the form', () => {
   it('the course form refuses changes that a colleague’s changes make invalid', async () => {
     const { save, saved } = await someForm();
     const seen = await saved();
-    await save({ [`set:${etcd}`]: 'on' });
-    expect(await save(unticked('language', 'typescript', 'javascript'), seen)).toMatch(/^Someone else.*etcd needs/);
+    await save(unticked('language', 'python'));
+    expect(await save(unticked('language', 'typescript', 'javascript'), seen)).toMatch(/^Someone else.*No language/);
+  });
+
+  it('an instructor sets Redis in a course that requires Python', async () => {
+    const { save, stored } = await someForm();
+    const kata = 'payments-on-redis';
+    expect(await save({ [`set:${kata}`]: 'on', ...unticked('language', 'typescript', 'javascript') })).toBe('Saved.');
+    expect(await stored()).toMatchObject({ languages: ['python'], assignments: [{ kata, isSet: true }] });
   });
 
   it('an older version’s course form sets a variant by its date, and changes nothing else', async () => {

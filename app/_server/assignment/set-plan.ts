@@ -50,15 +50,15 @@ function harmToExams(
   { seen, current, plan }: { seen: PartialPlan; current: Plan; plan: Plan },
   writing: ReadonlyMap<string, number>,
 ): string | null {
-  const dropped = current.languages.filter((one) => !plan.languages.includes(one));
-  for (const { slug, title, languages } of plannedKatas.filter((kata) => isSetExam(current.katas[kata.slug]!))) {
+  const dropsLanguage = current.languages.some((one) => !plan.languages.includes(one));
+  for (const { slug, title } of plannedKatas.filter((kata) => isSetExam(current.katas[kata.slug]!))) {
     const stays = isSetExam(plan.katas[slug]!);
     if (!stays && !seen.katas[slug]?.examMinutes)
       return `Nothing was saved, because ${title} has become an exam. Reload the page before you untick it.`;
     if (!writing.has(slug)) continue;
     const reason = `Nothing was saved, because ${counted(writing.get(slug)!, 'learner is', 'learners are')} sitting ${title}.`;
     if (!stays) return `${reason} It must stay set as an exam until they finish.`;
-    if (languages.some((one) => dropped.includes(one))) return `${reason} Its languages must stay until they finish.`;
+    if (dropsLanguage) return `${reason} Its languages must stay until they finish.`;
   }
   return null;
 }

@@ -34,7 +34,9 @@ it('the start page offers the language last used for this kata, or else for any 
   });
   expect(await lastFor('idempotent-payments')).toBe('python');
   expect(await lastFor('logical-clocks')).toBe('javascript');
-  // A variant has no Python.
-  expect(await lastFor('election-on-etcd')).toBe('javascript');
+  expect(await lastFor('election-on-etcd')).toBe('python');
+  expect(await selectLastLanguage(actor, { ...findKata('election-on-etcd')!, languages: ['javascript'] })).toBe(
+    'javascript',
+  );
   expect(await lastFor('logical-clocks', await someActor())).toBeNull();
 });

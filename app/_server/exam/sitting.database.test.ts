@@ -115,6 +115,20 @@ it('an exam offers and accepts only the course’s languages', async () => {
   expect(await submittedIn(id)).toEqual(['in Python']);
 });
 
+it('an exam on etcd in Go starts only while the site offers Go, and then accepts Go to its end', async () => {
+  const { ada, cohort } = await dueExam({ kata: 'election-on-etcd' });
+  await database().cohort.update({ where: { id: cohort }, data: { languages: ['go'] } });
+  const inGo = { language: 'go' };
+  expect(await ada.start(0, inGo)).toEqual(refusal('Go isn’t available'));
+  await database().addedLanguage.create({ data: inGo });
+  const { id, ...attempt } = await ada.sit(0, inGo);
+  await database().addedLanguage.deleteMany();
+  expect(attempt).toMatchObject({ work: inGo, exam: { languages: ['go'] } });
+  expect(await ada.submit(1, id, 'in Python', { language: 'python' })).toMatchObject(refusal('doesn’t accept Python'));
+  await ada.submit(2, id, 'in Go', inGo);
+  expect(await submittedIn(id)).toEqual(['in Go']);
+});
+
 it.each(['', 'Too short.'])(
   'a learner cannot give up an exam, but finishes with the argument “%s”',
   async (argument) => {

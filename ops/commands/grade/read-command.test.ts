@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempDisposableSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { findKata } from '#content/catalogue.ts';
 import { UsageError } from './exit-code.ts';
 import { readCommand } from './read-command.ts';
 
@@ -20,7 +21,6 @@ test.each([
   ['an unknown kata', ['paxos', 'x.ts'], 'Cannot grade kata "paxos"'],
   ['a missing file', ['logical-clocks', 'nowhere.ts'], 'Cannot read nowhere.ts: no such file (ENOENT).'],
   ['an unknown language', ['logical-clocks', 'solution.rb'], 'Cannot detect the language of solution.rb'],
-  ['a language that the kata lacks', ['election-on-etcd', 'solution.go'], 'Cannot grade election-on-etcd in Go.'],
   ['a bad seed', ['logical-clocks', source, '--seed', '-1'], '--seed'],
   [
     'a seed beyond 32 bits',
@@ -35,6 +35,13 @@ test.each([
   const refusal = await refusalOf(args);
   expect(refusal).toContain(words);
   expect(refusal).not.toContain('\n');
+});
+
+test('grade refuses a language that a new kata does not offer yet', async () => {
+  using _languages = vi.spyOn(findKata('logical-clocks')!, 'languages', 'get').mockReturnValue(['javascript']);
+  expect(await refusalOf(['logical-clocks', 'solution.go'])).toBe(
+    'Cannot grade logical-clocks in Go. Write it in JavaScript.',
+  );
 });
 
 test('grade refuses a pipe or a device, which may never end', async () => {
