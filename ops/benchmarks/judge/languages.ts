@@ -16,8 +16,9 @@ import type { FurtherLanguage, MeasuredKata } from './katas.ts';
 import { withProcessorTime } from './processor-time.ts';
 
 const seeds = [1, 2, 3, 4, 5];
-const pythonTimesMax = 3;
-/** Each request of the payments kata is a process, and a process costs Go the most. */
+/** A verdict in Python with its replays, and one in Go with its build, relative to JavaScript's. */
+const timesMax = { python: 4, go: 6 };
+/** These katas' frames are their own. A request of payments is a process, and a process costs Go the most. */
 const goTimesMax: Readonly<Record<string, number>> = {
   'logical-clocks': 3.5,
   'raft-election': 4,
@@ -43,7 +44,8 @@ export async function measureLanguage(
   return figuresOf(kata.slug, await rows);
 }
 
-async function measurePython(kata: MeasuredKata, { twin, original }: Twins, options: JudgeOptions): Promise<Row[]> {
+async function measurePython(kata: MeasuredKata, twins: Twins, options: JudgeOptions): Promise<Row[]> {
+  const { twin, original } = twins;
   const [bare, whole] = [createJudge({ ...options, limits: { isolatedReplays: 0 } }), createJudge(options)];
   try {
     for (const judge of [bare, whole]) await judge.warm();
@@ -53,14 +55,14 @@ async function measurePython(kata: MeasuredKata, { twin, original }: Twins, opti
     const rounds = [];
     for (const seed of seeds) {
       const javascript = await timed(bare, kata, original, seed);
-      const further = await timed(bare, kata, twin, seed);
-      rounds.push({ javascript, further, replayed: await timed(whole, kata, twin, seed) });
+      const unreplayed = await timed(bare, kata, twin, seed);
+      rounds.push({ javascript, unreplayed, further: await timed(whole, kata, twin, seed) });
     }
     return [
-      ...compared(twin, 'without its replays', rounds, pythonTimesMax),
+      ...compared(twins, 'with its replays', rounds, timesMax.python),
       [
         'CPU time, Python’s replays',
-        median(rounds.map(({ further, replayed }) => replayed.cpuMs - further.cpuMs)),
+        median(rounds.map(({ further, unreplayed }) => further.cpuMs - unreplayed.cpuMs)),
         'ms',
       ],
       ['CPU time, a process’s first Python verdict, without its replays', cold.cpuMs, 'ms'],
@@ -73,9 +75,10 @@ async function measurePython(kata: MeasuredKata, { twin, original }: Twins, opti
 async function measureGo(
   kata: MeasuredKata,
   go: FurtherLanguage,
-  { twin, original }: Twins,
+  twins: Twins,
   options: JudgeOptions,
 ): Promise<Row[]> {
+  const { twin, original } = twins;
   const judge = createJudge(options);
   const builds: { cpuMs: number; wallMs: number }[] = [];
   /** The compiler is no sandbox process, so its time is added. */
@@ -92,13 +95,13 @@ async function measureGo(
     for (const seed of seeds)
       rounds.push({ javascript: await timed(judge, kata, original, seed), further: await timedWithBuild(twin, seed) });
     const each: Row[] = [];
-    for (const solution of go.solutions) {
+    for (const solution of go.solutions.filter(({ file }) => file !== twin.file)) {
       const times = [];
       for (const seed of seeds.slice(0, 3)) times.push((await timedWithBuild(solution, seed)).cpuMs);
       each.push([`CPU time, ${solution.file}`, median(times), 'ms', atMost(10_000)]);
     }
     return [
-      ...compared(twin, 'with its build', rounds, goTimesMax[kata.slug]),
+      ...compared(twins, 'with its build', rounds, goTimesMax[kata.slug] ?? timesMax.go),
       ['a Go build, CPU time', median(builds.map(({ cpuMs }) => cpuMs)), 'ms', atMost(400)],
       ['a Go build, wall time', median(builds.map(({ wallMs }) => wallMs)), 'ms', atMost(400)],
       ...each,
@@ -126,14 +129,15 @@ async function timed(judge: Judge, kata: MeasuredKata, program: Program, seed: n
 }
 
 function compared(
-  twin: Program,
+  { twin, isExact }: Twins,
   how: string,
   rounds: Record<'javascript' | 'further', Timing>[],
-  timesMax?: number,
+  ratioMax: number,
 ): Row[] {
   const { name } = languageTraits[twin.language];
   const ratio = median(rounds.map(({ javascript, further }) => further.cpuMs / javascript.cpuMs));
   const differing = rounds.filter(({ javascript, further }) => javascript.traceHash !== further.traceHash).length;
+  const hashes: Row = [`${name} trace hashes that differ`, differing, `of ${seeds.length}`, atMost(0)];
   return [
     [
       `CPU time, JavaScript beside ${name}, in a fresh isolate`,
@@ -141,7 +145,7 @@ function compared(
       'ms',
     ],
     [`CPU time, ${name} ${how}`, median(rounds.map(({ further }) => further.cpuMs)), 'ms'],
-    [`${name} relative to JavaScript`, ratio, 'times', timesMax === undefined ? undefined : atMost(timesMax)],
-    [`${name} trace hashes that differ`, differing, `of ${seeds.length}`, atMost(0)],
+    [`${name} relative to JavaScript`, ratio, 'times', atMost(ratioMax)],
+    ...(isExact ? [hashes] : []),
   ];
 }
