@@ -72,12 +72,7 @@ async function measurePython(kata: MeasuredKata, twins: Twins, options: JudgeOpt
   }
 }
 
-async function measureGo(
-  kata: MeasuredKata,
-  go: FurtherLanguage,
-  twins: Twins,
-  options: JudgeOptions,
-): Promise<Row[]> {
+async function measureGo(kata: MeasuredKata, go: FurtherLanguage, twins: Twins, options: JudgeOptions): Promise<Row[]> {
   const { twin, original } = twins;
   const judge = createJudge(options);
   const builds: { cpuMs: number; wallMs: number }[] = [];

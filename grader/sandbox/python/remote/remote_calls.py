@@ -2,6 +2,7 @@
 function differs from api.d.ts in more than spelling.
 """
 
+from _json import encode_basestring_ascii
 from collections.abc import Callable, Iterable
 from types import CoroutineType, MethodType
 from typing import Any
@@ -9,7 +10,6 @@ from typing import Any
 import wire
 from remote_values import Reader, parsed
 from tasks import Future
-from wire import Frame
 
 type Holder = str | int | None
 """None for the environment, the name of one of its members, or the number of the call that returned a handle."""
@@ -28,13 +28,14 @@ class Callback:
 
 def ask(holder: Holder, name: str, given: Iterable[object] = (), read: Reader = None) -> Any:
     """Reads a property, or calls a function that answers at once."""
-    return parsed(wire.ask(("ask", holder, name, *map(_argument, given))), read)
+    return parsed(wire.ask(("ask", holder, name, *_arguments(given))), read)
 
 
 def tell(holder: Holder, name: str, given: Iterable[object] = ()) -> int:
     """Calls a function that returns nothing or a handle. Returns the call's number."""
-    arguments = [*map(_argument, given)]
-    wire.life.last_call = number = wire.life.last_call + 1
+    arguments = _arguments(given)
+    life = wire.life
+    life.last_call = number = life.last_call + 1
     wire.call(("call", number, holder, name, *arguments))
     return number
 
@@ -42,18 +43,23 @@ def tell(holder: Holder, name: str, given: Iterable[object] = ()) -> int:
 def later(holder: Holder, name: str, given: Iterable[object] = (), read: Reader = None) -> Call[Any]:
     """Returns a coroutine that makes the call, and waits for its outcome."""
     # A task would make the call without any of the learner's frames, so this notes the line now.
-    return _outcome((holder, name, *map(_argument, given)), read, wire.current_line() if wire.watched else None)
+    return _outcome(holder, name, _arguments(given), read, wire.current_line() if wire.watched else None)
 
 
-async def _outcome(frame: Frame, read: Reader, line: int | None) -> Any:
+async def _outcome(holder: Holder, name: str, arguments: list[str | int], read: Reader, line: int | None) -> Any:
     life = wire.life
     life.last_call = number = life.last_call + 1
     future = Future(life.loop)
-    life.pending[number] = (future, frame[1])
+    life.pending[number] = (future, name)
     if line is not None:
         wire.calls.append(("line", line))
-    wire.calls.append(("call", number, *frame))
+    wire.calls.append(("call", number, holder, name, *arguments))
     return parsed(await future, read)
+
+
+def _arguments(given: Iterable[object]) -> list[str | int]:
+    # Most are texts, for which a call into Python code would cost more than the encoding.
+    return [encode_basestring_ascii(one) if type(one) is str else _argument(one) for one in given]
 
 
 def _argument(value: object) -> str | int:

@@ -82,9 +82,13 @@ class Proxies:
         options = {one.name: self.values.spelt(owner, one.name) for one in parameters if one.kind is one.KEYWORD_ONLY}
         positional = [one for one in parameters if one.name not in options]
         callbacks = [(at, found) for at, one in enumerate(positional) if (found := self.readers_for(one.annotation))]
-        send = self.sender_of(self.values.spelt(owner, stub.__name__), stub, signature.return_annotation)
+        plain_count = None if options or callbacks else len(positional)
+        name, read = self.values.spelt(owner, stub.__name__), self.values.reader_of(signature.return_annotation)
+        send = later if inspect.iscoroutinefunction(stub) else self.sender_of(signature.return_annotation)
 
         def forward(proxy: Any, /, *given: object, **keywords: object) -> Any:
+            if len(given) == plain_count and not keywords:
+                return send(proxy._holder, name, given, read)
             # The stub does nothing, but raises Python's own TypeError if the arguments do not fit.
             stub(proxy, *given, **keywords)
             arguments = [*given]
@@ -94,20 +98,19 @@ class Proxies:
                 if callable(function := arguments[at]):
                     arguments[at] = Callback(function, readers)
             if options:
-                arguments.append({options[name]: value for name, value in keywords.items() if value is not None})
-            return send(proxy._holder, arguments)
+                arguments.append({options[key]: value for key, value in keywords.items() if value is not None})
+            return send(proxy._holder, name, arguments, read)
 
-        forward.__name__, forward.__qualname__ = stub.__name__, stub.__qualname__
+        forward.__name__ = stub.__name__
+        forward.__qualname__ = stub.__qualname__
         return forward
 
-    def sender_of(self, name: str, stub: FunctionType, result: Any) -> Callable[[Holder, list[object]], Any]:
-        read = self.values.reader_of(result)
-        if inspect.iscoroutinefunction(stub):
-            return lambda holder, arguments: later(holder, name, arguments, read)
+    def sender_of(self, result: Any) -> Callable[[Holder, str, Iterable[object], Reader], Any]:
+        """For a function that is not awaited."""
         if result is not None and not self.is_holder(result):
-            return lambda holder, arguments: ask(holder, name, arguments, read)
+            return ask
         make = self.proxy_of(result, "*") if result else lambda _: None
-        return lambda holder, arguments: make(tell(holder, name, arguments))
+        return lambda holder, name, given, _: make(tell(holder, name, given))
 
     def readers_for(self, kind: Any) -> list[Reader] | None:
         """For a callback's arguments. None unless the annotation allows a callback."""

@@ -49,8 +49,8 @@ class Values:
         return own or re.sub("_([a-z])", lambda found: found[1].upper(), name)
 
     def json_of(self, value: object) -> str:
-        if type(value) is str:
-            return encode_basestring_ascii(value)
+        if type(value) is int:
+            return str(value)
         try:
             return "".join(self.encode(value, 0))
         except ValueError as error:
@@ -103,10 +103,18 @@ class Values:
 
     def record_reader(self, kind: type) -> Callable[[Any], Any]:
         """A missing member leaves its field's default."""
-        parts = [(one.name, self.spelt(kind, one.name), self.reader_of(one.type)) for one in dataclasses.fields(kind)]
+        parts = [(self.spelt(kind, one.name), self.reader_of(one.type), one) for one in dataclasses.fields(kind)]
 
         def read_record(members: dict[str, Any]) -> object:
-            found = {name: read(members[key]) if read else members[key] for name, key, read in parts if key in members}
-            return kind(**found)
+            # Passing the fields by position is several times as fast as by name.
+            found = [
+                (read(members[key]) if read else members[key]) if key in members else _default_of(field)
+                for key, read, field in parts
+            ]
+            return kind(*found)
 
         return read_record
+
+
+def _default_of(field: dataclasses.Field[Any]) -> object:
+    return field.default if field.default_factory is dataclasses.MISSING else field.default_factory()

@@ -7,6 +7,7 @@ from types import coroutine
 from typing import Any
 
 import wire
+from async_life import FOR_EVER_MS
 from futures import Future, running_loop
 from missing import lacking_attribute
 from tasks import Task
@@ -18,11 +19,14 @@ _SHORTEST_MS = 0.001
 def _milliseconds(seconds: float) -> float:
     """Drops the noise that floats add, because a timer may round up: 1.1 * 1000 is 1100.0000000000002."""
     milliseconds = seconds * 1000
+    if milliseconds > FOR_EVER_MS:
+        return FOR_EVER_MS
     if milliseconds % 1 == 0:
         return int(milliseconds)
     if isnan(milliseconds):
         raise ValueError("Invalid delay: NaN (not a number)")
-    return max(round(milliseconds, 6), _SHORTEST_MS)
+    # `round` with a number of digits would go through text.
+    return max((milliseconds * 1e6 + 0.5) // 1 / 1e6, _SHORTEST_MS)
 
 
 async def sleep(delay: float, result: Any = None) -> Any:
@@ -52,17 +56,14 @@ def time() -> float:
 class Handle:
     """A callback that the loop is going to call."""
 
-    __slots__ = ("_alarm", "_planned")
+    __slots__ = ("_planned",)
 
     def __init__(self, callback: Callable[..., object], arguments: tuple[object, ...]) -> None:
         running_loop()
         self._planned: Callable[[], object] | None = partial(callback, *arguments)
-        self._alarm: Future | None = None
 
     def cancel(self) -> None:
         self._planned = None
-        if self._alarm is not None:
-            self._alarm.cancel()
 
     def cancelled(self) -> bool:
         return self._planned is None
@@ -73,17 +74,24 @@ class Handle:
 
 
 class TimerHandle(Handle):
-    __slots__ = ("_due_at",)
+    __slots__ = ("_due_at", "_timer_id")
 
     def __init__(self, when: float, callback: Callable[..., object], arguments: tuple[object, ...]) -> None:
         super().__init__(callback, arguments)
         self._due_at = when
-        left = when - time()
-        self._alarm = alarm = wire.life.sleep(0 if left <= 0 else _milliseconds(left))
-        alarm.add_done_callback(self._call_back)
+        life = wire.life
+        left = when - life.now / 1000
+        self._timer_id = life.set_timer(0 if left <= 0 else _milliseconds(left), self._fall_due)
+
+    def cancel(self) -> None:
+        self._planned = None
+        wire.life.clear_timer(self._timer_id)
 
     def when(self) -> float:
         return self._due_at
+
+    def _fall_due(self) -> None:
+        wire.life.loop.ready.append((self._call_back, None))
 
 
 class AbstractEventLoop:
@@ -97,7 +105,7 @@ class AbstractEventLoop:
 
     def time(self) -> float:
         running_loop()
-        return time()
+        return wire.life.now / 1000
 
     def create_future(self) -> Future:
         return Future()

@@ -4,7 +4,7 @@ from collections.abc import Awaitable
 from typing import Any, Literal, Self
 
 import wire
-from async_clock import Handle, get_running_loop, time
+from async_clock import Handle, TimerHandle, get_running_loop, time
 from async_waiting import wait
 from futures import CancelledError, Future, running_loop
 from tasks import Task, current_task, ensure_future
@@ -32,8 +32,10 @@ class Timeout:
         self._call_off()
         self._due_at = when
         if when is not None:
-            loop = get_running_loop()
-            self._expiry = loop.call_soon(self._run_out) if when <= time() else loop.call_at(when, self._run_out)
+            is_over = when <= time()
+            self._expiry = (
+                get_running_loop().call_soon(self._run_out) if is_over else TimerHandle(when, self._run_out, ())
+            )
 
     async def __aenter__(self) -> Self:
         task = current_task()

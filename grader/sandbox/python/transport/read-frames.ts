@@ -16,6 +16,8 @@ const depthMax = 12;
 const unitsMax = 2 ** 21;
 /** Texts up to this length are mostly the names of calls, so each is decoded once. */
 const nameLengthMax = 20;
+/** Far below the number of arguments that a call can take. */
+const oneCallLengthMax = 1_000;
 
 /** By a hash of length, first and last character. */
 const names: string[] = Array.from({ length: 256 }, () => '');
@@ -111,6 +113,9 @@ function readName(start: number, length: number): string {
 /** Each code point takes `width` bytes. Damaged bytes become some other text, and never an error. */
 function decode(start: number, length: number, width: number): string {
   const { bytes } = memory;
+  // One call makes a flat string, which `JSON.parse` needs anyway.
+  if (width === 1 && length <= oneCallLengthMax)
+    return Reflect.apply(String.fromCharCode, null, bytes.subarray(start, start + length)) as string;
   let text = '';
   for (let index = 0, at = start; index < length; index++, at += width) {
     let point = bytes[at]! | 0;
