@@ -35,6 +35,50 @@ export const tickers: readonly Ticker[] = [
   },
   { kata: 'election-on-etcd', file: 'ticker.ts', fastestMs: 25, edits: (ms) => [['TICK_MS = 100', `TICK_MS = ${ms}`]] },
   {
+    kata: 'election-on-etcd',
+    file: 'session-task.py',
+    fastestMs: 25,
+    edits: (ms) => [
+      [
+        'self.task = asyncio.create_task(self.run())',
+        [
+          'self.task = asyncio.create_task(self.run())',
+          'while not self.task.done():',
+          `    await asyncio.sleep(${ms / 1_000})`,
+          '    if clock() >= self.deadline:',
+          '        self.env.follow()',
+        ],
+      ],
+    ],
+  },
+  {
+    kata: 'election-on-etcd',
+    file: 'session-context.go',
+    fastestMs: 25,
+    edits: (ms) => [
+      ['s.campaign(ctx)', ['go s.ticker(ctx)', 's.campaign(ctx)']],
+      [
+        'func sleep(',
+        [
+          'func (s *session) ticker(ctx context.Context) {',
+          `\tticks := time.NewTicker(${ms} * time.Millisecond)`,
+          '\tdefer ticks.Stop()',
+          '\tfor time.Now().Before(s.deadline) {',
+          '\t\tselect {',
+          '\t\tcase <-ticks.C:',
+          '\t\tcase <-ctx.Done():',
+          '\t\t\treturn',
+          '\t\t}',
+          '\t}',
+          '\ts.env.Follow()',
+          '}',
+          '',
+          'func sleep(',
+        ],
+      ],
+    ],
+  },
+  {
     kata: 'election-on-zookeeper',
     file: 'polls-one-lock.js',
     fastestMs: 25,
