@@ -29,7 +29,9 @@ export class Fault extends Error {
   }
 }
 
-export const unknownCall = (): Fault => new Fault('Your program made a call that this kata does not have.');
+/** `advice` is for the author of a local program, who writes frames by hand. It is one or two sentences. */
+export const unknownCall = (advice?: string): Fault & { advice: string | undefined } =>
+  Object.assign(new Fault('Your program made a call that this kata does not have.'), { advice });
 
 /** What all of a submission's lives share. */
 export interface Watch {

@@ -6,11 +6,14 @@ const isObject = (value: unknown): value is Record<string, unknown> => typeof va
 const isFunction = (value: unknown): boolean => typeof value === 'function';
 
 /** An object with functions cannot travel as JSON, so the program refers to it. */
-const isHolder = (value: unknown): value is object => isObject(value) && Object.values(value).some(isFunction);
+export const isHolder = (value: unknown): value is object => isObject(value) && Object.values(value).some(isFunction);
 
 /** The environment's members that can travel as JSON, such as a node's id. */
 export const constantsOf = (environment: object): object =>
   Object.fromEntries(Object.entries(environment).filter(([, value]) => !isFunction(value) && !isHolder(value)));
+
+const noHolder =
+  'A holder is `null` for the environment, the name of one of its objects, or the number of a `call` that made a handle.';
 
 export class Holders {
   readonly #environment: object;
@@ -27,13 +30,14 @@ export class Holders {
    */
   use(holder: Value | undefined, name: Value | undefined, given: readonly unknown[]): unknown {
     const found = this.#find(holder);
+    if (!isObject(found)) throw unknownCall(noHolder);
     const member = ownMember(found, name);
+    if (member === undefined) throw unknownCall(`Its holder has only these members: ${Object.keys(found).join(', ')}.`);
     return typeof member === 'function' ? Reflect.apply(member, found, given) : member;
   }
 
-  /** Keeps a call's result, if it is a handle. */
-  keep(number: number, result: unknown): void {
-    if (isHolder(result)) this.#handles.set(number, result);
+  keep(number: number, handle: object): void {
+    this.#handles.set(number, handle);
   }
 
   clear(): void {
@@ -47,7 +51,5 @@ export class Holders {
 }
 
 /** An inherited member, such as `constructor`, would lead out of the contract. */
-function ownMember(holder: unknown, name: Value | undefined): unknown {
-  if (!isObject(holder) || typeof name !== 'string' || !Object.hasOwn(holder, name)) throw unknownCall();
-  return holder[name];
-}
+const ownMember = (holder: object, name: Value | undefined): unknown =>
+  typeof name === 'string' && Object.hasOwn(holder, name) ? Reflect.get(holder, name) : undefined;

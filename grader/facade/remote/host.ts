@@ -1,6 +1,6 @@
 /** Makes a life's clock, timers and random numbers from the members that environments have in common. */
 import type { Value } from '#contract/judge/program-protocol.ts';
-import type { Host } from '../life.ts';
+import { type Host, unknownCall } from '../life.ts';
 import { type Sleeper, type Timer, timersOf } from '../sleep-timers.ts';
 
 /** A kata may have any of these. */
@@ -39,7 +39,10 @@ function timersFor(
   if (!now || !sleep) return {};
   const timers = timersOf({ now, sleep });
   return {
-    setTimer: (milliseconds, fire) => timers.set(milliseconds as number, () => inMicrotask(fire)),
+    setTimer(milliseconds, fire) {
+      if (typeof milliseconds !== 'number') throw unknownCall('A timer’s delay is a bare number.');
+      return timers.set(milliseconds, () => inMicrotask(fire));
+    },
     clearTimer: (timer) => timers.clear(timer as Timer),
   };
 }

@@ -5,11 +5,11 @@
  * Calls: `call` (number, holder, name, …arguments), the question `ask` (holder, name, …arguments), `returned` (number,
  * value), and `done` (fields). Values are JSON in a string. An argument of the program's may also be a callback's id.
  */
-import type { Frame, Value } from '#contract/judge/program-protocol.ts';
+import { foreignInJson, type Frame, type Value } from '#contract/judge/program-protocol.ts';
 import type { Escape, Launch } from '../facade.ts';
 import { jsonIn, jsonOf } from '../json.ts';
 import { type Life, unknownCall } from '../life.ts';
-import { constantsOf, Holders } from './holders.ts';
+import { constantsOf, Holders, isHolder } from './holders.ts';
 import { type Environment, hostOf } from './host.ts';
 
 /** No contract's function takes more. */
@@ -19,10 +19,8 @@ type Invocation = Pick<PromiseWithResolvers<unknown>, 'resolve' | 'reject'>;
 
 const ignore = (): void => undefined;
 
-function numberIn(value: Value | undefined): number {
-  if (!Number.isSafeInteger(value)) throw unknownCall();
-  return value as number;
-}
+/** A suite that keeps arguments as JSON would otherwise take a misplaced callback for a missing argument. */
+const inJson = { toJSON: () => foreignInJson('a callback') };
 
 export class RemoteLife {
   /** What the program has last reported of its object's fields. */
@@ -35,8 +33,9 @@ export class RemoteLife {
   readonly #escape: Escape;
   readonly #callbacks = new Map<number, (...values: unknown[]) => void>();
   /** Those that have not returned, by their numbers. */
-  readonly #invocations = new Map<number, Invocation>();
+  readonly #invocations = new Map<Value | undefined, Invocation>();
   #lastInvocation = 0;
+  #lastCall = 0;
   /** It has failed or crashed, and gets no further event. */
   #isOver = false;
 
@@ -99,16 +98,23 @@ export class RemoteLife {
 
   #hear(call: Frame): Value | undefined {
     if (call[0] === 'ask') return this.#answer(this.#use(call, 1));
-    if (call[0] === 'call') this.#follow(numberIn(call[1]), this.#use(call, 2));
-    else if (call[0] === 'returned') this.#return(numberIn(call[1]), jsonIn(call[2]));
+    if (call[0] === 'call') this.#follow(this.#numbered(call[1]), this.#use(call, 2));
+    else if (call[0] === 'returned') this.#return(call[1], jsonIn(call[2]));
     else if (call[0] === 'done') this.#report(jsonIn(call[1]));
     else throw unknownCall();
     return undefined;
   }
 
+  /** A number that came twice would stand for two outcomes or two handles. */
+  #numbered(number: Value | undefined): number {
+    if (!Number.isSafeInteger(number) || (number as number) <= this.#lastCall)
+      throw unknownCall(`A \`call\` starts with its number, which must now be an integer above ${this.#lastCall}.`);
+    return (this.#lastCall = number as number);
+  }
+
   /** The holder stands at index `at`, before the name and the arguments. */
   #use(call: Frame, at: number): unknown {
-    if (call.length > at + 2 + argumentsMax) throw unknownCall();
+    if (call.length > at + 2 + argumentsMax) throw unknownCall(`Pass at most ${argumentsMax} arguments.`);
     const given = call.slice(at + 2).map((argument) => this.#argumentIn(argument));
     return this.#holders.use(call[at], call[at + 1], given);
   }
@@ -116,22 +122,29 @@ export class RemoteLife {
   /** One id is always one function, because ZooKeeper calls a watcher only once even if it was set twice. */
   #argumentIn(argument: Value): unknown {
     if (argument === null) return undefined;
-    if (typeof argument !== 'number') return jsonIn(argument);
-    const id = numberIn(argument);
-    if (!this.#callbacks.has(id))
-      this.#callbacks.set(id, (...values) => this.#send(['callback', this.#now(), id, jsonOf(values)]));
+    if (!Number.isSafeInteger(argument)) return jsonIn(argument);
+    const id = argument as number;
+    if (!this.#callbacks.has(id)) {
+      const callback = (...values: unknown[]): void => this.#send(['callback', this.#now(), id, jsonOf(values)]);
+      this.#callbacks.set(id, Object.assign(callback, inJson));
+    }
     return this.#callbacks.get(id);
   }
 
   #answer(result: unknown): string {
-    if (!(result instanceof Promise)) return jsonOf(result);
-    result.catch(ignore);
-    throw unknownCall();
+    if (result instanceof Promise) result.catch(ignore);
+    else if (!isHolder(result)) return jsonOf(result);
+    throw unknownCall('That member gives a promise or a handle, so use `call`.');
   }
 
   #follow(number: number, result: unknown): void {
-    if (!(result instanceof Promise)) return this.#holders.keep(number, result);
-    result.then(
+    if (result instanceof Promise) this.#await(number, result);
+    else if (isHolder(result)) this.#holders.keep(number, result);
+    else if (result !== undefined) throw unknownCall('That member gives a value at once, so use `ask`.');
+  }
+
+  #await(number: number, outcome: Promise<unknown>): void {
+    outcome.then(
       (value) => this.#inMicrotask(() => this.#send(['resolved', this.#now(), number, jsonOf(value)])),
       (error: Error) => {
         const told = { ...error, name: error.name, message: error.message };
@@ -140,15 +153,16 @@ export class RemoteLife {
     );
   }
 
-  #return(number: number, value: unknown): void {
+  #return(number: Value | undefined, value: unknown): void {
     const invocation = this.#invocations.get(number);
-    if (!invocation) throw unknownCall();
+    if (!invocation) throw unknownCall('Send `returned` once per `invoke`, with that event’s number.');
     this.#invocations.delete(number);
     invocation.resolve(value);
   }
 
   #report(fields: unknown): void {
-    if (typeof fields !== 'object' || fields === null || Array.isArray(fields)) throw unknownCall();
+    if (typeof fields !== 'object' || fields === null || Array.isArray(fields))
+      throw unknownCall('The only value that `done` takes is an object with the fields.');
     for (const [name, value] of Object.entries(fields)) this.fields.set(name, value);
   }
 }
