@@ -3,21 +3,25 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
-import { captures, sectionOf, tableOf, textOf } from '#ops/checks/manual/testing/pages.ts';
+import { captures, codeIn, sectionOf, tableOf, textOf } from '#ops/checks/manual/testing/pages.ts';
+import { jsonDepthMax } from '../facade/json.ts';
+import { argumentsMax } from '../facade/remote/remote-life.ts';
 import { defaultTimeouts, lineUnitsMax, linesMax, protocolVersion, questions } from './protocol.ts';
 import { kataFile, wrapping } from './testing/commands.ts';
-import { example, framesUnder, headings, page } from './testing/page.ts';
+import { exampleOn, framesUnder, headings, misfits, ownPage, page, sharingKatas } from './testing/page.ts';
 
 const codeOf = (pattern: string): string =>
   globSync(pattern)
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
-const eventsIn = (code: string) => captures(code, /(?:\[\s*'(?=\w+',\s+(?:0|(?:host\.)?now))|pairsOf\(')(\w+)/g);
+const eventsIn = (code: string) =>
+  captures(code, /(?:\[\s*'(?=\w+',\s+(?:0|(?:host\.|this\.#)?now))|pairsOf\(')(\w+)/g);
 const callsIn = (code: string) => captures(code, /(?:call\[0\] [!=]== |case )'([a-z]\w*)'/g);
 
-test('the protocol’s page has a section for every kata with a facade', () => {
-  const katas = suiteFiles().filter(({ facadeFile }) => facadeFile);
-  expect(new Set(katas.map(({ slug }) => slug))).toEqual(new Set(Object.keys(headings)));
+test('every code kata has a facade, and the protocol’s page says which frames it uses', () => {
+  expect(suiteFiles().filter(({ facadeFile }) => !facadeFile)).toEqual([]);
+  const listed = tableOf(page, 'Any language').map(([katas]) => new Set(codeIn(katas)));
+  expect(listed).toEqual([new Set(sharingKatas), new Set(Object.keys(headings))]);
 });
 
 test('the protocol’s page lists the common frames and the transport’s', () => {
@@ -28,7 +32,31 @@ test('the protocol’s page lists the common frames and the transport’s', () =
   expect(new Set(framesUnder('Common frames', 'your program').keys())).toEqual(new Set(callsIn(code)));
 });
 
-test.each(Object.entries(headings))('the protocol’s page lists every frame for %s', (kata, heading) => {
+test('the protocol’s page lists the shared frames', () => {
+  const code = codeOf(join(import.meta.dirname, '../facade/remote/remote-life.ts'));
+  expect(new Set(framesUnder('Shared frames', 'the judge').keys())).toEqual(new Set(eventsIn(code)));
+  expect(new Set([...framesUnder('Shared frames', 'your program').keys(), 'done'])).toEqual(new Set(callsIn(code)));
+});
+
+/** Each function of a contract's interfaces, with what it gives. */
+function functionsOf(kata: string): [name: string, gives: string][] {
+  const contract = readFileSync(kataFile(kata, 'api.d.ts'), 'utf8').replace(/\/\*[^]*?\*\//g, '');
+  const interfaces = contract.slice(0, contract.indexOf('export declare'));
+  return Array.from(interfaces.matchAll(/^ {2}(\w+)\([^]*?\): (\{|\w+)/gm), ([, name, type]) => [
+    name!,
+    { Promise: 'a promise', void: 'nothing', string: 'a value', number: 'a value' }[type!] ?? 'a handle',
+  ]);
+}
+
+test.each(sharingKatas)('the protocol’s page says what each function of %s gives', (kata) => {
+  const rows = tableOf(page, 'Holders and members');
+  const said = (name: string) => rows.find(([, members]) => codeIn(members).includes(name))?.[0] ?? 'a promise';
+  const functions = functionsOf(kata).filter(([name]) => !framesUnder('Common frames', 'your program').has(name));
+  expect(functions.length).toBeGreaterThan(8);
+  expect(functions.map(([name]) => [name, said(name)])).toEqual(functions);
+});
+
+test.each(Object.entries(headings))('the page of own frames lists every frame for %s', (kata, heading) => {
   const code = codeOf(kataFile(kata, 'facade/*.ts'));
   expect(new Set(framesUnder(heading, 'the judge').keys())).toEqual(new Set(eventsIn(code)));
   // A handler that answers 503 without a call is not started either, so the page spares payments `unwritten`.
@@ -38,25 +66,32 @@ test.each(Object.entries(headings))('the protocol’s page lists every frame for
   );
 });
 
-test('the protocol’s page names every payments fault and error code', () => {
+test('the page of own frames names every payments fault and error code', () => {
   const contract = readFileSync(kataFile('idempotent-payments', 'api.d.ts'), 'utf8');
   const names = [...captures(contract, /^ {2}\| '(.+)'/gm), ...captures(contract, /'([A-Z]+_[A-Z]+)'/g)];
   expect(names.length).toBeGreaterThan(10);
-  expect(names.filter((name) => !sectionOf(page, 'Payments').includes(`"${name}"`))).toEqual([]);
+  expect(names.filter((name) => !sectionOf(ownPage, 'Payments').includes(`"${name}"`))).toEqual([]);
 });
 
 test('the protocol’s page states the judge’s version, questions and limits', () => {
   expect(textOf(page)).toContain(`specifies version ${protocolVersion} of the protocol`);
-  expect(captures(textOf(page), /^\| `\["(\w+)".*\| a question/gm)).toEqual(questions);
+  expect(captures(textOf(page) + textOf(ownPage), /^\| `\["(\w+)".*\| a question/gm)).toEqual(questions);
   expect(tableOf(page, 'Limits and checks').map(([, value]) => Number(value.replace(/\D/g, '')))).toEqual([
     defaultTimeouts.startMs / 1_000,
     defaultTimeouts.eventMs / 1_000,
     lineUnitsMax,
     linesMax,
+    argumentsMax,
+    jsonDepthMax,
   ]);
 });
 
-test('a right node answers the page’s example as the page says', () => {
-  const command = wrapping('raft-election', kataFile('raft-election', 'solutions/plain.js'));
-  expect(execSync(command, { input: example.judge, encoding: 'utf8' })).toBe(example.program);
+test.each([
+  [page, 'election-on-zookeeper', 'callbacks.js'],
+  [ownPage, 'raft-election', 'plain.js'],
+])('a right node answers the example in %s as the page says', (file, kata, solution) => {
+  const { judge, program } = exampleOn(file);
+  const command = wrapping(kata, kataFile(kata, `solutions/${solution}`));
+  expect(execSync(command, { input: judge, encoding: 'utf8' })).toBe(program);
+  expect(misfits(kata, 'the judge', judge)).toEqual([]);
 });

@@ -6,7 +6,7 @@ export const protocolVersion = 1;
 export const helloOf = (kata: string): string => JSON.stringify(['hello', protocolVersion, kata]);
 
 /** The calls that wait for an `answer`. */
-export const questions: readonly unknown[] = ['random', 'draws', 'hash'];
+export const questions: readonly unknown[] = ['random', 'ask', 'draws', 'hash'];
 
 export const lineUnitsMax = 1_000_000;
 /** In one event. */
@@ -23,7 +23,8 @@ export const defaultTimeouts: Timeouts = { startMs: 60_000, eventMs: 10_000 };
 /** Why a program cannot be judged. `event` is the judge's line that it was handling, and `line` is one of its own. */
 export type Trouble = { event: string } & (
   | Stop
-  | { kind: 'not-a-frame' | 'object' | 'unknown-call' | 'huge' | 'endless' | 'extra' | 'wrong-hello'; line: string }
+  | { kind: 'not-a-frame' | 'object' | 'huge' | 'endless' | 'extra' | 'wrong-hello'; line: string }
+  | { kind: 'unknown-call'; line: string; advice: string | undefined }
   /** Two executions of one life had the same events, but not the same calls. Undefined stands for no call at all. */
   | { kind: 'unsteady' | 'sharing'; line: string | undefined; other: string | undefined }
 );

@@ -28,9 +28,9 @@ export function troubleText({ trouble, remains }: Found, timeouts: Timeouts): st
     case 'not-a-frame':
       return `Your program answered ${event} with ${quote(trouble.line)}, which is not a JSON array on one line. Standard output is only for frames: print everything else to standard error, and silence any build tool.`;
     case 'object':
-      return `Your program answered ${event} with ${quote(trouble.line)}, but no frame holds a JSON object. List the values in the protocol’s order, and put a body’s JSON inside a string.`;
+      return `Your program answered ${event} with ${quote(trouble.line)}, but no frame holds a JSON object. List the values in the protocol’s order, and put an object’s JSON inside a string.`;
     case 'unknown-call':
-      return `Your program answered ${event} with ${quote(trouble.line)}, which is no call that it can make there. Check the name, the values and any JSON inside a string against the protocol.`;
+      return `Your program answered ${event} with ${quote(trouble.line)}, which is no call that it can make there. ${trouble.advice ?? 'Check the name, the values and any JSON inside a string against the protocol.'}`;
     case 'huge':
       return `Your program answered ${event} with a line of over ${lineUnitsMax.toLocaleString('en')} characters: ${quote(trouble.line)}. End each frame with a line break.`;
     case 'endless':

@@ -1,20 +1,27 @@
-/** Reads the frames of docs/protocol.md. */
+/** Reads the frames of docs/protocol.md and docs/own-frames.md. */
+import { judgedKatas } from '#content/catalogue.ts';
 import { captures, codeIn, sectionOf, textOf } from '#ops/checks/manual/testing/pages.ts';
 
 export const page = 'docs/protocol.md';
+export const ownPage = 'docs/own-frames.md';
 
+/** Of the katas that have frames of their own. */
 export const headings: Readonly<Record<string, string>> = {
   'raft-election': 'Raft',
   'logical-clocks': 'Logical clocks',
   'idempotent-payments': 'Payments',
 };
 
+export const sharingKatas = judgedKatas.map(({ slug }) => slug).filter((slug) => !(slug in headings));
+
 /** For each frame's name, the names of its values. One that starts with … stands for several. */
 type Frames = Map<string, string[]>;
 
 /** The frames in the first column of a section's tables. */
 export function framesUnder(heading: string, from: 'the judge' | 'your program'): Frames {
-  const tables = sectionOf(page, heading).match(/(?:^\|.*\n)+/gm)!;
+  const tables = sectionOf(Object.values(headings).includes(heading) ? ownPage : page, heading).match(
+    /(?:^\|.*\n)+/gm,
+  )!;
   const cells = tables
     .filter((table) => table.startsWith(`| From ${from} `))
     .flatMap((table) => captures(table, /^\| (.+?) \|/gm));
@@ -24,7 +31,8 @@ export function framesUnder(heading: string, from: 'the judge' | 'your program')
 
 /** The lines that fit none of the kata's frames, by name and length. */
 export function misfits(kata: string, from: 'the judge' | 'your program', lines: string): string[] {
-  const frames = new Map([...framesUnder('Common frames', from), ...framesUnder(headings[kata]!, from)]);
+  const heading = headings[kata] ?? 'Shared frames';
+  const frames = new Map([...framesUnder('Common frames', from), ...framesUnder(heading, from)]);
   return [...new Set(lines.trim().split('\n'))].filter((line) => {
     const [name, ...values] = JSON.parse(line) as [string, ...unknown[]];
     const named = frames.get(name);
@@ -33,8 +41,8 @@ export function misfits(kata: string, from: 'the judge' | 'your program', lines:
   });
 }
 
-/** The page's example, as each side's text. */
-export const example = {
-  judge: `${captures(textOf(page), /^> (\[.*)$/gm).join('\n')}\n`,
-  program: `${captures(textOf(page), /^< (\[.*)$/gm).join('\n')}\n`,
-};
+/** A page's example, as each side's text. */
+export const exampleOn = (file: string): { judge: string; program: string } => ({
+  judge: `${captures(textOf(file), /^> (\[.*)$/gm).join('\n')}\n`,
+  program: `${captures(textOf(file), /^< (\[.*)$/gm).join('\n')}\n`,
+});

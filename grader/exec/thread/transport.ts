@@ -51,8 +51,8 @@ export function createTransport(wire: Wire, transcript: Transcript): LineTranspo
       try {
         if (!error || isQuestion) answer = listener(call);
       } catch (thrown) {
-        if (isQuestion || (thrown as Error).message === unknown)
-          throw new Troubled({ kind: 'unknown-call', event, line });
+        const { message, advice } = thrown as ReturnType<typeof unknownCall>;
+        if (isQuestion || message === unknown) throw new Troubled({ kind: 'unknown-call', event, line, advice });
         error = { thrown };
       }
       if (call[0] === 'done' || call[0] === 'failed') return error;

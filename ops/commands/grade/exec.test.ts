@@ -8,7 +8,7 @@ import { byDepth } from '#contract/testing/depth.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { isAlive, scratchFile, withChild } from '#grader/exec/testing/grading.ts';
 import { root } from '#ops/build/root.ts';
-import { gradeExec, shellWord } from './exec.ts';
+import { shellWord } from './exec.ts';
 import { readCommand } from './read-command.ts';
 
 const cli = join(root, 'ops/commands/grade.ts');
@@ -62,12 +62,6 @@ test.each([
   [['raft-election', '--exec', 'true', '--part', 'process'], 'has no part'],
 ])('grade --exec refuses %j', async (args, words) => {
   await expect(readCommand(args)).rejects.toThrow(words);
-});
-
-test('grade --exec refuses a kata that it does not support', async () => {
-  await expect(gradeExec({ kata: 'election-on-etcd', command: 'true' }, [])).rejects.toThrow(
-    /Choose one of: logical-clocks/,
-  );
 });
 
 test('a shell reads each quoted word as it was', () => {

@@ -24,13 +24,9 @@ export async function gradeExec(request: ExecRequest, args: string[]): Promise<{
   }
 }
 
+/** `readCommand` has checked the kata. */
 export function programRequestOf(request: ExecRequest): ProgramRequest {
-  const katas = suiteFiles().filter(({ facadeFile }) => facadeFile !== undefined);
-  const kata = katas.find(({ slug }) => slug === request.kata);
-  if (!kata)
-    throw new UsageError(
-      `--exec cannot judge ${request.kata}. Choose one of: ${katas.map(({ slug }) => slug).join(', ')}.`,
-    );
+  const kata = suiteFiles().find(({ slug }) => slug === request.kata)!;
   const wording = readWording(join(root, 'content/katas', kata.slug), 'protocol')!;
   return { ...request, kata, wording };
 }

@@ -8,6 +8,7 @@ export const guides = {
   python: 'Python',
   go: 'Go',
   protocol: 'Any language',
+  'own-frames': 'Frames for Raft, clocks and payments',
   executions: 'Executions',
   'break-it': 'Break it',
   judge: 'The judge',
@@ -27,7 +28,8 @@ export type Guide = keyof typeof guides;
 export const isGuide = (name: string): name is Guide => Object.hasOwn(guides, name);
 
 /** An attempt from memory hides such a page. */
-export const quotesRules = (guide: Guide): boolean => ['tutorial', 'break-it', 'judge', 'protocol'].includes(guide);
+export const quotesRules = (guide: Guide): boolean =>
+  ['tutorial', 'break-it', 'judge', 'protocol', 'own-frames'].includes(guide);
 
 export const addressOf = (guide: Guide): string => (guide === 'learning' ? '/help' : `/help/${guide}`);
 

@@ -1,7 +1,8 @@
 /** `node idempotent-payments.ts SOLUTION` speaks the protocol for a JavaScript solution. */
 import { setImmediate } from 'node:timers/promises';
 import type * as contract from '#content/katas/idempotent-payments/api.d.ts';
-import { ask, call, type Common, type Handlers, serve, solution } from './serve.ts';
+import { ask, call } from './lines.ts';
+import { type Common, type Handlers, serve, solution } from './serve.ts';
 
 type Response = [status: number, body: string];
 type Stored = [

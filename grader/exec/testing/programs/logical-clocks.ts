@@ -1,6 +1,7 @@
 /** `node logical-clocks.ts SOLUTION` speaks the protocol for a JavaScript solution. */
 import type * as contract from '#content/katas/logical-clocks/api.d.ts';
-import { ask, call, serve, solution } from './serve.ts';
+import { ask, call } from './lines.ts';
+import { serve, solution } from './serve.ts';
 
 type Row = [
   process: number,

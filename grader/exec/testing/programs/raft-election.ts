@@ -1,6 +1,7 @@
 /** `node raft-election.ts SOLUTION` speaks the protocol for a JavaScript solution. */
 import type * as contract from '#content/katas/raft-election/api.d.ts';
-import { ask, call, serve, solution } from './serve.ts';
+import { ask, call } from './lines.ts';
+import { serve, solution } from './serve.ts';
 
 type Disk = [currentTerm: number, votedFor: number | null, log: number[]];
 

@@ -1,7 +1,6 @@
-/** The part of docs/protocol.md that all katas share, for a Node.js program that wraps a JavaScript solution. */
-import { readSync, writeSync } from 'node:fs';
-import { StringDecoder } from 'node:string_decoder';
+/** The part of docs/protocol.md that the katas with frames of their own share, for a Node.js program that wraps a JavaScript solution. */
 import { pathToFileURL } from 'node:url';
+import { call, read } from './lines.ts';
 
 /** What every life has. */
 export interface Common {
@@ -16,31 +15,6 @@ export type Handlers = Record<string, (...values: never[]) => unknown[] | void>;
 
 /** The module that the command line names. */
 export const solution: unknown = await import(pathToFileURL(process.argv[2]!).href);
-
-let output = '';
-export const call = (...frame: unknown[]): void => void (output += `${JSON.stringify(frame)}\n`);
-
-export function ask<Answer>(...frame: unknown[]): Answer {
-  call(...frame);
-  return read()[1] as Answer;
-}
-
-const [bytes, decoder] = [Buffer.alloc(65_536), new StringDecoder()];
-let input = '';
-
-/** Flushes only when it must wait. */
-function read(): unknown[] {
-  while (!input.includes('\n')) {
-    if (output !== '') writeSync(1, output);
-    output = '';
-    const length = readSync(0, bytes);
-    if (length === 0) process.exit();
-    input += decoder.write(bytes.subarray(0, length));
-  }
-  const line = input.slice(0, input.indexOf('\n'));
-  input = input.slice(line.length + 1);
-  return JSON.parse(line) as unknown[];
-}
 
 function lifeOf(epoch: number, open: (common: Common) => Handlers): { common: Common; handlers: Handlers } {
   const timers = new Map<number, () => void>();

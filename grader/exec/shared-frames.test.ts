@@ -1,0 +1,88 @@
+// @slow
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { mutantOf } from '#content/testing/mutants.ts';
+import { solutionsOf } from '#content/testing/solutions.ts';
+import { byDepth, sample } from '#contract/testing/depth.ts';
+import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { shellWord } from '#ops/commands/grade/exec.ts';
+import { judge } from '../sandbox/testing/shared-judge.ts';
+import { kataFile, wrapping } from './testing/commands.ts';
+import { grade, scratchFile } from './testing/grading.ts';
+import { misfits, sharingKatas } from './testing/page.ts';
+
+const timeout = { timeout: 600_000 };
+
+const solutions = sharingKatas.flatMap((kata) => solutionsOf(kata).map((solution) => ({ kata, ...solution })));
+const onePerFamily = ['election-on-zookeeper/callbacks.js', 'payments-on-dynamodb/plain.js'];
+
+test.each(sample(solutions, onePerFamily, ({ kata, file }) => `${kata}/${file}`))(
+  '$file for $kata keeps its verdict and trace hash as a program, and uses only documented frames',
+  timeout,
+  async ({ kata, file, source, language }) => {
+    const schedules = byDepth(6, undefined);
+    const input = scratchFile('input');
+    const output = scratchFile('output');
+    const program = wrapping(kata, kataFile(kata, `solutions/${file}`));
+    const command = `tee -a ${shellWord(input)} | ${program} | tee -a ${shellWord(output)}`;
+    const [{ verdict }, { suite, events, traceHash, ...javascript }] = await Promise.all([
+      grade({ kata, command, schedules }),
+      judge.grade({ kata, source, language, seed: 7, schedules }),
+    ]);
+    expect(verdict).toMatchObject({ kind: 'passed', suite, schedules: javascript.schedules, events, traceHash });
+    expect(misfits(kata, 'the judge', readFileSync(input, 'utf8'))).toEqual([]);
+    expect(misfits(kata, 'your program', readFileSync(output, 'utf8'))).toEqual([]);
+  },
+);
+
+const rulesBrokenIn = (verdict: Verdict): string[] => violationsOf(verdict).map(({ invariant }) => invariant);
+
+test.each([
+  ['election-on-etcd', 'timer-callback-rejects'],
+  ['election-on-zookeeper', 'orphan-after-lost-create'],
+  ['payments-on-redis', 'withdrawal-may-reject'],
+  ['payments-on-dynamodb', 'owner-is-the-time'],
+])('%s’s mutant %s breaks the same rules as a program @full', timeout, async (kata, name) => {
+  const { source, language, killedBy } = await mutantOf(kata, name);
+  const [{ verdict }, javascript] = await Promise.all([
+    grade({ kata, command: wrapping(kata, scratchFile('mutant', source)) }),
+    judge.grade({ kata, source, language, seed: 7 }),
+  ]);
+  expect(rulesBrokenIn(verdict)).toContain(killedBy);
+  expect(rulesBrokenIn(verdict)).toEqual(rulesBrokenIn(javascript));
+});
+
+/** Answers `hello` and `start`, and then the first `invoke` with these lines. */
+function answering(lines: string): string {
+  return `while read -r line; do
+    case $line in
+      '["hello"'*) printf '%s\\n' "$line" ;;
+      '["end"'*) ;;
+      '["invoke",'*',1,"'*) printf '%s\\n' ${lines.split(' ').map(shellWord).join(' ')} '["done"]' ;;
+      *) echo '["done"]' ;;
+    esac
+  done`;
+}
+
+const mistakes: [kata: string, lines: string, words: RegExp][] = [
+  [
+    'election-on-etcd',
+    '["call",1,"etcd","get","jobs"]',
+    /with `\["call",1,"etcd","get","jobs"\]`.*JSON inside a string/,
+  ],
+  ['election-on-etcd', '["call",1,"etcd","constructor"]', /only these members: leaseGrant, .*watch\./],
+  ['election-on-zookeeper', '["call",1,5,"close"]', /A holder is `null`/],
+  ['election-on-zookeeper', '["ask",null,"connect",1]', /so use `call`/],
+  ['payments-on-redis', '["call",1,null,"uuid"]', /so use `ask`/],
+  ['payments-on-redis', '["call",1,null,"sleep","5"] ["call",1,null,"sleep","5"]', /an integer above 1\./],
+  ['payments-on-dynamodb', '["returned",1,"null"] ["returned",1,"null"]', /once per `invoke`/],
+  ['payments-on-dynamodb', '["returned",1,{"status":400}]', /no frame holds a JSON object/],
+];
+
+test.each(sample(mistakes, [mistakes[0]![1], mistakes[4]![1]], ([, lines]) => lines))(
+  'the verdict on %s explains the mistake in %s',
+  async (kata, lines, words) => {
+    const { verdict } = await grade({ kata, command: answering(lines), schedules: 1 });
+    expect(verdict).toMatchObject({ kind: 'crashed', error: expect.stringMatching(words) });
+  },
+);
