@@ -118,6 +118,7 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   await save();
   await expect(page.getByText('Idempotent payments API is locked, but has no opening date.')).toHaveCount(2);
   await takeScreenshots(page, 'course-refused', expectAccessible);
+  await expect(tick('Leader election on etcd')).toBeChecked();
   await tick('Leader election on etcd').uncheck();
   await page.getByLabel('Idempotent payments API: Opens', { exact: true }).fill('2098-03-01');
   await save();
