@@ -4,6 +4,7 @@ import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { promptParts } from '#app/(learn)/katas/_prompt/prompt.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
+import { flowingContract } from '#content/source/flowing-contract.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { SeenTexts } from '#server/attempt/queries.ts';
 import type { FamilyTexts, RenderedTexts, TextsByLanguage } from './workbench-props.ts';
@@ -21,7 +22,9 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
   const starters = shown && !fromMemory ? shown.starters : seen.signatures;
   const textsOf = (family: readonly Language[], first = family[0]!): FamilyTexts => {
     const contract = seen.contracts[first] ?? '';
-    const listing = <Markdown text={`~~~~${languageTraits[first].grammar}\n${contract}\n~~~~`} />;
+    const listing = (
+      <Markdown text={`~~~~${languageTraits[first].grammar}\n${flowingContract(first, contract)}\n~~~~`} />
+    );
     return {
       rendered: shown && render(textsIn(first, kata.slug, shown), listing),
       listing,
