@@ -106,8 +106,8 @@ describe('completions after a dot', () => {
 
   test('a value of an unknown type gets every member, and an unknown package none', () => {
     expect(offered(inNode('mystery().‸'))).toEqual(expect.arrayContaining(['VoteGranted', 'Send', 'persist']));
-    expect(offered('package solution\nimport "strings"\nvar x = strings.‸')).toEqual([]);
-    expect(offered(inNode('strings.‸'))).toEqual([]);
+    expect(offered('package solution\nimport "bytes"\nvar x = bytes.‸')).toEqual([]);
+    expect(offered(inNode('bytes.‸'))).toEqual([]);
   });
 
   test('a value from an unknown package gets none of the learner’s own members', () => {

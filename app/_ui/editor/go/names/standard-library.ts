@@ -1,5 +1,9 @@
 /** The parts of Go's library that solutions use most, by import path. The compiler knows the rest. */
 export const standardLibrary: Readonly<Record<string, string>> = {
+  cmp: `
+    func Compare[T Ordered](x, y T) int
+    func Less[T Ordered](x, y T) bool
+    func Or[T comparable](vals ...T) T`,
   context: `
     type Context interface { Done() <-chan struct{}; Err() error; Deadline() (deadline time.Time, ok bool) }
     type CancelFunc func()
@@ -15,6 +19,7 @@ export const standardLibrary: Readonly<Record<string, string>> = {
     func WithTimeout(parent Context, timeout time.Duration) (Context, CancelFunc)
     func WithoutCancel(parent Context) Context`,
   'encoding/json': `
+    type RawMessage []byte
     func Marshal(v any) ([]byte, error)
     func Unmarshal(data []byte, v any) error`,
   errors: `
@@ -46,6 +51,19 @@ export const standardLibrary: Readonly<Record<string, string>> = {
     func FormatInt(i int64, base int) string
     func Itoa(i int) string
     func ParseInt(s string, base int, bitSize int) (i int64, err error)`,
+  strings: `
+    func Compare(a, b string) int
+    func Contains(s, substr string) bool
+    func Cut(s, sep string) (before, after string, found bool)
+    func CutPrefix(s, prefix string) (after string, found bool)
+    func HasPrefix(s, prefix string) bool
+    func HasSuffix(s, suffix string) bool
+    func Index(s, substr string) int
+    func Join(elems []string, sep string) string
+    func LastIndex(s, substr string) int
+    func Split(s, sep string) []string
+    func TrimPrefix(s, prefix string) string
+    func TrimSuffix(s, suffix string) string`,
   sync: `
     type Mutex struct{}
     func (m *Mutex) Lock()
