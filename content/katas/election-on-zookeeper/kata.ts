@@ -8,7 +8,7 @@ export const kata: Kata = {
   summary: 'Queue up to lead, and step down before you lose your place.',
   limitMinutes: 30,
   stages: ['leader', 'hand-over', 'departures', 'outages', 'anything'],
-  languages: ['typescript', 'javascript'],
+  languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'ZooKeeper’s programmer’s guide and its election recipe',
   schedules: 673,

@@ -1,0 +1,10 @@
+package solution
+
+import (
+	"context"
+
+	"dojo/zk"
+)
+
+func Campaign(ctx context.Context, env zk.Env) {
+}
