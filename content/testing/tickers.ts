@@ -90,6 +90,44 @@ export const tickers: readonly Ticker[] = [
     ],
   },
   {
+    kata: 'election-on-zookeeper',
+    file: 'async-listener.py',
+    fastestMs: 25,
+    edits: (ms) => [
+      ['from contextlib', ['import asyncio', 'from contextlib']],
+      [
+        ['async def start(self) -> None:', '    self.zk = self.env.connect(self.on_state)'],
+        [
+          'async def start(self) -> None:',
+          '    self.zk = self.env.connect(self.on_state)',
+          '    while not self.stopped:',
+          `        await asyncio.sleep(${ms / 1_000})`,
+        ],
+      ],
+    ],
+  },
+  {
+    kata: 'election-on-zookeeper',
+    file: 'one-select.go',
+    fastestMs: 25,
+    edits: (ms) => [
+      ['"strings"', ['"strings"', '"time"']],
+      ['for ctx.Err() == nil {', ['go ticker(ctx)', 'for ctx.Err() == nil {']],
+      [
+        'func numberOf(',
+        [
+          'func ticker(ctx context.Context) {',
+          '\tfor ctx.Err() == nil {',
+          `\t\ttime.Sleep(${ms} * time.Millisecond)`,
+          '\t}',
+          '}',
+          '',
+          'func numberOf(',
+        ],
+      ],
+    ],
+  },
+  {
     // It counts its polls, so the judge plays its long waits a second time, on a store that does not slow down.
     kata: 'idempotent-payments',
     file: 'waits-with-sleep.ts',
