@@ -99,6 +99,7 @@ const (
 	StateExpired State = "EXPIRED"
 
 	// StateClosed is the zero value, which you read from a closed channel.
+	// That channel is always ready, so a loop that goes on reading it spins.
 	StateClosed State = ""
 )
 
