@@ -21,7 +21,6 @@ var exports = map[string]func(number int, given Arguments){}
 
 func init() {
 	wire.Handle, wire.Observe, wire.Report = handle, observe, report
-	wire.HasTimers = true
 }
 
 func handle(event wire.Word) {
@@ -37,9 +36,13 @@ func handle(event wire.Word) {
 	}
 }
 
-// Synchronous exports a constructor or a method that returns within its event. A result of nil is none.
+// Synchronous exports a constructor or a method that returns within its event. A result of nil is none. No time passes
+// in a kata with only such exports, unless its driver sets wire.HasTimers.
 func Synchronous(name string, run func(Arguments) any) {
 	doing := capitalised(name)
+	if doing == name {
+		doing = "New" + name
+	}
 	exports[name] = func(number int, given Arguments) {
 		wire.Doing(doing)
 		if result := run(given); result != nil {
@@ -50,6 +53,7 @@ func Synchronous(name string, run func(Arguments) any) {
 
 // Awaited exports a function that answers a request. It may block, but not for ever.
 func Awaited(name string, run func(Arguments) any) {
+	wire.HasTimers = true
 	doing := capitalised(name)
 	exports[name] = func(number int, given Arguments) {
 		go func() {
@@ -65,6 +69,7 @@ func Awaited(name string, run func(Arguments) any) {
 // UntilCancelled exports a class with the methods start and stop, which in Go is one function with a context. Stopping
 // cancels the context, and lasts until the function has returned. Env's fields get the environment's constants.
 func UntilCancelled[Env any](class string, run func(context.Context, Env)) {
+	wire.HasTimers = true
 	var env Env
 	ctx, cancel := context.WithCancel(context.Background())
 	over := make(chan struct{})
@@ -106,7 +111,7 @@ func observe() {
 		runtime.DojoDeadlock(wire.Awaited)
 	}
 	if readFields != nil {
-		fields = marshal(readFields())
+		fields = marshal(Record(readFields()))
 	}
 }
 
