@@ -51,8 +51,8 @@ class RemoteLife(AsyncLife):
     def __init_subclass__(cls) -> None:
         cls.PROXIES = Proxies(cls.VALUES, cls.OWN)
         cls.EXPORTS = exports_of(cls.PROXIES)
-        awaits = any(export.is_awaited for export in cls.EXPORTS.values())
-        cls.OFFERED = {"asyncio": small_asyncio} if awaits else {}
+        if any(export.is_awaited for export in cls.EXPORTS.values()):
+            cls.OFFERED = {"asyncio": small_asyncio, **cls.OFFERED}
 
     def __init__(self) -> None:
         super().__init__()
@@ -106,7 +106,7 @@ class RemoteLife(AsyncLife):
 
     def follow(self, returned: object) -> None:
         """A callback may be an `async def`, as in JavaScript."""
-        if self.OFFERED and type(returned) is CoroutineType:
+        if "asyncio" in self.OFFERED and type(returned) is CoroutineType:
             Task(returned)
         else:
             synchronous(returned, "A callback")
@@ -150,7 +150,9 @@ class RemoteLife(AsyncLife):
         return ("done", f"{{{','.join(changed)}}}") if changed else DONE
 
     def remarks(self, source: str) -> list[tuple[str, int]]:
-        return unawaited_calls(source, (*self.PROXIES.coroutines, *ASYNCIO_COROUTINES)) if self.OFFERED else []
+        if "asyncio" not in self.OFFERED:
+            return []
+        return unawaited_calls(source, (*self.PROXIES.coroutines, *ASYNCIO_COROUTINES))
 
     def end(self) -> None:
         super().end()
