@@ -38,7 +38,7 @@ function writeStubs(): void {
   const stubs = join(root, 'content/generated/python');
   rmSync(stubs, { recursive: true, force: true });
   mkdirSync(stubs, { recursive: true });
-  for (const contract of globSync('content/{katas,examples}/*/api.pyi', { cwd: root }))
+  for (const contract of globSync('content/{katas,examples,testing}/*/api.pyi', { cwd: root }))
     copyFileSync(join(root, contract), join(stubs, `${pythonModuleOf(basename(dirname(contract)))}.pyi`));
 }
 

@@ -4,7 +4,7 @@ import { RemoteEnvironment, type Send } from './remote-environment.ts';
 type Callable = ((...given: unknown[]) => unknown) & (new (...given: unknown[]) => object);
 
 /** The fields that a judge reads, by their class. */
-const fieldsOf: Readonly<Record<string, string[]>> = { Replica: ['currentTerm', 'state', 'log'] };
+const fieldsOf: Readonly<Record<string, string[]>> = { Replica: ['currentTerm', 'state', 'log', 'commitIndex'] };
 
 export class RemoteSolution {
   readonly #exports: Readonly<Record<string, unknown>>;
