@@ -40,7 +40,6 @@ package zk
 
 import (
 	"context"
-	"errors"
 	"time"
 )
 
@@ -103,25 +102,30 @@ const (
 	StateClosed State = ""
 )
 
+// An Error is one of ZooKeeper's error codes.
+type Error string
+
+func (e Error) Error() string { return "zk: " + string(e) }
+
 // The errors that a [Conn] returns, besides those of its context. Test for them
 // with errors.Is.
-var (
+const (
 	// ErrConnectionLoss means that a write has either taken effect already or
 	// never will, and you cannot tell which. That is this kata's simplification:
 	// real ZooKeeper may still apply it afterwards. Every call soon fails like
 	// this while the client is not connected, also before it first connects.
-	ErrConnectionLoss = errors.New("zk: connection lost")
+	ErrConnectionLoss Error = "CONNECTION_LOSS"
 
 	// ErrSessionExpired comes from every call after [StateExpired] or Close.
-	ErrSessionExpired = errors.New("zk: session has expired or was closed")
+	ErrSessionExpired Error = "SESSION_EXPIRED"
 
 	// ErrNoNode means that the znode, or the parent of a new one, is missing.
-	ErrNoNode = errors.New("zk: znode does not exist")
+	ErrNoNode Error = "NO_NODE"
 
-	ErrNodeExists              = errors.New("zk: znode exists already")
-	ErrNotEmpty                = errors.New("zk: znode has children")
-	ErrBadVersion              = errors.New("zk: znode has another version")
-	ErrNoChildrenForEphemerals = errors.New("zk: parent is ephemeral")
+	ErrNodeExists              Error = "NODE_EXISTS"
+	ErrNotEmpty                Error = "NOT_EMPTY"
+	ErrBadVersion              Error = "BAD_VERSION"
+	ErrNoChildrenForEphemerals Error = "NO_CHILDREN_FOR_EPHEMERALS"
 )
 
 // A Conn is the client of one session, which it keeps alive with pings.
@@ -158,11 +162,11 @@ type Conn interface {
 	// for its creation.
 	ExistsW(ctx context.Context, path string) (bool, *Stat, <-chan Event, error)
 
-	// Get returns a znode's data, or [ErrNoNode].
-	Get(ctx context.Context, path string) (string, *Stat, error)
+	// Get reads a znode, or returns [ErrNoNode].
+	Get(ctx context.Context, path string) (Znode, error)
 
 	// GetW sets no watch if the znode is missing.
-	GetW(ctx context.Context, path string) (string, *Stat, <-chan Event, error)
+	GetW(ctx context.Context, path string) (Znode, <-chan Event, error)
 
 	// Children returns names, not paths, in no order.
 	Children(ctx context.Context, path string) ([]string, error)
@@ -195,6 +199,27 @@ const (
 	// has ever been given before, by anybody and under any name.
 	FlagSequence Flags = 2
 )
+
+// String returns ZooKeeper's name for that kind of znode.
+func (f Flags) String() string {
+	switch f {
+	case FlagPersistent:
+		return "PERSISTENT"
+	case FlagEphemeral:
+		return "EPHEMERAL"
+	case FlagSequence:
+		return "PERSISTENT_SEQUENTIAL"
+	case FlagEphemeral | FlagSequence:
+		return "EPHEMERAL_SEQUENTIAL"
+	}
+	return "unknown flags"
+}
+
+// A Znode is what Get reads.
+type Znode struct {
+	Data string
+	Stat Stat
+}
 
 // A Stat describes a znode.
 type Stat struct {

@@ -50,10 +50,10 @@ exists, stat, _ = conn.Exists(ctx, both)
 show(both, exists, stat.EphemeralOwner == conn.SessionID())
 show(conn.Get(ctx, "/a"))
 show(conn.Delete(ctx, "/a", -1))
-_, _, deleted, _ := conn.GetW(ctx, "/a/e")
+_, deleted, _ := conn.GetW(ctx, "/a/e")
 show(conn.Delete(ctx, "/a/e", 1))
 show(conn.Delete(ctx, "/a/e", 0), <-deleted)
-_, _, quiet, _ := conn.GetW(ctx, "/a")
+_, quiet, _ := conn.GetW(ctx, "/a")
 env.Lead(1)
 show(<-states, len(quiet), <-states, <-states == zk.StateClosed, <-quiet == zk.Event{})
 env.Follow()
@@ -75,24 +75,24 @@ show(conn.Close(ctx), <-states == zk.StateClosed, <-quiet == zk.Event{})`);
   expect(report).toMatchObject({ kind: 'ran', complaints: [] });
   expect(report.console.trim().split(/\s*\n\s*/)).toEqual([
     '/jobs 3s true',
-    'false <nil> zk: connection lost',
+    'false <nil> zk: CONNECTION_LOSS',
     'CONNECTED',
-    '<nil> <nil> zk: znode does not exist',
+    '{ {0 0 0  0}} <nil> zk: NO_NODE',
     'false <nil> <nil>',
     '/a <nil>',
     '1 {NODE_CREATED /a} true',
-    'zk: znode exists already',
+    'zk: NODE_EXISTS',
     '/a/e <nil>',
     '[] {NODE_CHILDREN_CHANGED /a} <nil>',
-    'zk: parent is ephemeral',
+    'zk: NO_CHILDREN_FOR_EPHEMERALS',
     '/a/s0000000001 <nil>',
     '/a/b0000000002 true true',
-    'data &{42 42 0 0 3} <nil>',
-    'zk: znode has children',
-    'zk: znode has another version',
+    '{data {42 42 0 0 3}} <nil>',
+    'zk: NOT_EMPTY',
+    'zk: BAD_VERSION',
     '<nil> {NODE_DELETED /a/e}',
     'DISCONNECTED 0 EXPIRED true true',
-    '[] zk: session has expired or was closed',
+    '[] zk: SESSION_EXPIRED',
     'CONNECTED',
     'context canceled',
     '[s0000000001] <nil>',
@@ -103,7 +103,7 @@ show(conn.Close(ctx), <-states == zk.StateClosed, <-quiet == zk.Event{})`);
 test('a misuse in Go is reported with Go’s names and the learner’s line @go', timeout, async () => {
   expect(await run('conn.Create(ctx, "/jobs", "", 4)')).toMatchObject({
     kind: 'crashed',
-    error: expect.stringContaining('Create takes flags such as FlagEphemeral|FlagSequence, not 4.'),
+    error: expect.stringContaining('Create takes flags such as FlagEphemeral|FlagSequence, not "unknown flags".'),
     line: 19,
   });
 });
