@@ -52,6 +52,8 @@ export const quoted = new RegExp(
     /(?<=threw: ).*/,
     /(?<=^|with )(?!Error: |TypeError: The [\w.]+ is )[A-Z]\w*: .*/, // an exception, after its class
     /(?<=^|with )(?:panic|fatal error|deadlock): .*/, // Go's report
+    // The error that ended a node of an election.
+    /(?<=its process\. (?:It came from .*\. )?| ended node \w+ at [\d.,]+ m?s\. |not catch |^escaped )(?:[A-Z]\w*|panic|fatal error): .*/,
     /\n {2}line \d.*/, // a traceback
     /(?<=with the body )(?!null\b)(?:"(?:[^"\\]|\\.)*"?|\S)*/, // JSON, unless there is no body
   ]

@@ -142,7 +142,7 @@ function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
  */
 function deedsText(trace: Trace, state: TraceEvent['state'], deeds: unknown): string {
   const done = (Array.isArray(deeds) ? deeds : []).map((deed) =>
-    [member(deed, 'kind'), member(deed, 'what')].join(' ').trim(),
+    sentenceIn(trace, [member(deed, 'kind'), member(deed, 'what')].join(' ').trim()),
   );
   const facts = Object.entries(state).filter(([, value]) => !Array.isArray(value));
   return [cut(shown(done.join(', ')), ledgerUnitsMax), factsText(trace, facts, stateUnitsMax)]

@@ -90,6 +90,7 @@ test.each([
 
 test.each([
   ['a wrong keyword', 'await etcd.get("jobs", prefixed=True)', 'unexpected keyword argument'],
+  ['JavaScript’s name for a call', 'await etcd.leaseGrant(3)', "no attribute 'leaseGrant'"],
   ['a timer’s error', 'env.set_timer(5, lambda: 1 / 0)', 'ZeroDivisionError'],
   [
     'an error in a task that is kept',
