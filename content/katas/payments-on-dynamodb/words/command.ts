@@ -2,10 +2,11 @@
 import { valueInShort } from '#content/families/payments/words/own-format/entries.ts';
 import type { CallWords } from '#content/families/payments/words/store-words.ts';
 import { clip, inLine, member } from '#content/words/reading.ts';
-import type { TraceMessage } from '#contract/verdict/trace.ts';
+import { spelt } from '#content/words/spelling.ts';
+import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 
-export function command({ type = 'a call', body }: TraceMessage): CallWords {
-  const name = inLine(type, 10);
+export function command({ type = 'a call', body }: TraceMessage, trace: Trace): CallWords {
+  const name = spelt(trace, inLine(type, 10));
   const names = { name, listed: name, brief: name };
   const options = member(body, 'options');
   if (type === 'getItem')

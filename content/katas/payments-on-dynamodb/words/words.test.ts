@@ -50,7 +50,8 @@ test.each([
 test('a nested condition keeps its brackets', () => {
   const either: Condition = { or: [{ attributeExists: 'a' }, { attribute: 'b', is: '<>', value: '1' }] };
   const options: { condition: Condition } = { condition: { and: [{ attributeNotExists: 'pk' }, { not: either }] } };
-  expect(command({ id: 0, from: 0, to: 1, type: 'putItem', body: { options } })).toMatchObject({
+  const message = { id: 0, from: 0, to: 1, type: 'putItem', body: { options } };
+  expect(command(message, { nodes: 2, events: [] })).toMatchObject({
     label: 'putItem if no pk and …',
     detail: 'if no pk and not (has a or b <> "1")',
   });

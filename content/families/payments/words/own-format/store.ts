@@ -3,6 +3,7 @@
  * world/trace/own-format-ledger.ts writes.
  */
 import { textIn } from '#content/words/reading.ts';
+import { spelt } from '#content/words/spelling.ts';
 import { breach, type Breaches } from '#content/words/telling.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
 import { unfounded, yetAnswers } from '../broken-answers.ts';
@@ -18,13 +19,16 @@ import { notesAfter, remarksOn } from './notes.ts';
 
 interface Product extends Pick<StoreTelling, 'lane' | 'failures' | 'breaches'> {
   /** A call in the product's own terms, without its key. */
-  command: (message: TraceMessage) => CallWords;
+  command: (message: TraceMessage, trace: Trace) => CallWords;
 }
 
 export const ownFormatStore = ({ lane, command, failures, breaches }: Product): StoreTelling => ({
   lane,
-  call: (trace, message) => inContext(trace, message, command(message)),
-  result: (_, answer) => ({ label: resultOf(answer), brief: resultOf(answer).replace(/^\w+’s /, '') }),
+  call: (trace, message) => inContext(trace, message, command(message, trace)),
+  result(trace, answer) {
+    const label = spelt(trace, resultOf(answer));
+    return { label, brief: label.replace(/^\w+’s /, '') };
+  },
   refuses: (trace, answer) => effectOf(trace, answer)?.ledger?.refused === true,
   failures,
   event: storeEvent,
