@@ -13,6 +13,8 @@ const javaScript =
   /\b(?:[a-z]+[A-Z]\w*|[A-Z]+_[A-Z]+|null|undefined|arrays?|promises|Math|Node\.js|Prettier|exports?|constructor|resolve[sd] to)\b|(?<!-)\breject(?:s|ing)?\b|`(?:true|false|from|to)`/g;
 /** The words of those that another language has too. */
 const shared: Partial<Record<Language, string[]>> = { go: ['`true`', '`false`', '`from`', '`to`'] };
+/** DynamoDB's time to live is an attribute, which is data and keeps its spelling in every language. */
+const attribute = '`expiresAt`';
 
 describe.each(
   judgedKatas.flatMap((kata) => furtherLanguagesOf(kata).map((language) => ({ slug: kata.slug, language }))),
@@ -22,7 +24,7 @@ describe.each(
   const worded = textsIn(language, slug, texts);
   const rules = (await readRules())[slug]!;
   const javaScriptIn = (text: string) =>
-    (text.match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
+    (text.replaceAll(attribute, '').match(javaScript) ?? []).filter((word) => !shared[language]?.includes(word));
 
   test('the prompt and the hints use no JavaScript terms', () => {
     expect(javaScriptIn([worded.prompt, ...worded.hints].join('\n'))).toEqual([]);
@@ -47,7 +49,9 @@ describe.each(
 
   test('the contract declares every name in the language’s vocabulary', () => {
     const declared = texts.contracts[language]!.match(/\w+/g);
-    for (const name of Object.values(readTable(folder, language).names))
+    const own = readTable(folder, language);
+    const family = own.extends === undefined ? own : readTable(join(folder, '../../families', own.extends), language);
+    for (const name of Object.values({ ...family.names, ...own.names }))
       expect(declared).toEqual(expect.arrayContaining(name.match(/\w+/g)!));
   });
 

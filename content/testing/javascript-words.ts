@@ -15,6 +15,9 @@ import { ofKata, wordsOf } from '../find-words.ts';
 const javaScript =
   /\b(?:[a-z]+[A-Z]\w*|[A-Z]+_[A-Z]+|null|arrays?|a promise|Math|threw|resolve[sd] to|returned to|handler reject\w+)\b/;
 
+/** Stored attributes keep their spelling in every language: DynamoDB's time to live, and one that solutions chose. */
+const attributes = /\b(?:expiresAt|claimedAt)\b/g;
+
 const textsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : value && typeof value === 'object' ? Object.values(value).flatMap(textsIn) : [];
 
@@ -39,5 +42,5 @@ export function javaScriptIn(verdict: Verdict, wording: Wording | undefined): st
       if (counterexample.schedule.length === 0) return [message];
       return [message, ...viewerWords(trace, { rule, violatedAt, causes }).split('\n')];
     })
-    .filter((text) => javaScript.test(text.replace(new RegExp(quoted, 'gs'), '')));
+    .filter((text) => javaScript.test(text.replace(new RegExp(quoted, 'gs'), '').replace(attributes, '')));
 }
