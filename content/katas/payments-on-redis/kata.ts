@@ -8,7 +8,7 @@ export const kata: Kata = {
   summary: 'Move money once, even if a failover loses your claim.',
   limitMinutes: 30,
   stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler'],
-  languages: ['typescript', 'javascript'],
+  languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'Redis’s documentation: SET, DELEX and replication',
   schedules: 1500,

@@ -1,0 +1,183 @@
+"""Payments on Redis: what you define, and what your handler gets.
+
+A call does nothing until you await it or give it to a task. `asyncio` runs in
+virtual time and counts in seconds. It has tasks, futures, sleep, gather, wait,
+wait_for, timeout, shield, TaskGroup, Event, Queue and Lock, which reach only
+one request's own tasks. Cancelling a call, as `wait_for` does, only stops you
+waiting: it may still take effect. A killed handler's tasks stop too, and no
+`except`, `finally` or `__aexit__` runs.
+
+The only other modules are abc, bisect, collections, contextlib, copy,
+dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http,
+itertools, json, logging, math, operator, random, re, string, sys, textwrap,
+types and typing. `datetime` has no clock, and `sys` little more than stdout and
+stderr. To debug, print or log.
+"""
+
+from dataclasses import dataclass
+from typing import Any, TypedDict
+
+class Body(TypedDict):
+    amount: int
+    """In cents."""
+    currency: str
+    card_token: str
+
+@dataclass(slots=True)
+class Request:
+    headers: dict[str, str]
+    """Names are lower case: "idempotency-key". A header may be absent."""
+    body: Body
+
+@dataclass(slots=True)
+class Response:
+    status: int
+    body: Any = None
+    """Anything that `json.dumps` accepts, except NaN and infinity."""
+
+class RedisError(Exception):
+    """The base of the two errors that Redis raises."""
+
+class Unavailable(RedisError):
+    """Any call may raise this. A write has then taken effect already or never
+    will. That is this kata's simplification: it may still reach real Redis
+    afterwards.
+    """
+
+class OutOfMemory(RedisError):
+    """Only `set` raises this: memory is full, and nothing changed."""
+
+class Redis:
+    """One Redis 8.4 primary, which evicts nothing. Its client follows
+    redis.asyncio, with `decode_responses`: keys and values are `str`.
+
+    Every call is atomic. Calls in flight keep no order, as with a pool of
+    connections: a later one may take effect first.
+
+    A failover may silently undo the writes of the last second, even
+    acknowledged ones: values, deletions and times to live. It happens at most
+    once per payment.
+    """
+
+    async def set(
+        self,
+        key: str,
+        value: str,
+        *,
+        nx: bool = False,
+        xx: bool = False,
+        ifeq: str | None = None,
+        px: int | None = None,
+        keepttl: bool = False,
+        get: bool = False,
+    ) -> Any:
+        """Returns True, or None if the condition did not hold. With `get`, it
+        returns the old value or None instead, whether or not it set the key.
+
+        Give at most one condition:
+        - `nx`: the key is missing;
+        - `xx`: the key exists;
+        - `ifeq`: the key exists and has exactly this value.
+
+        Give at most one of these. With neither, the key never expires:
+        - `px`: the key is gone after this many whole milliseconds, at least 1;
+        - `keepttl`: the key keeps its time to live, if it has one.
+        """
+
+    async def get(self, key: str) -> str | None: ...
+    async def delete(self, key: str) -> int:
+        """Returns how many keys it deleted: 0 or 1."""
+
+    async def delex(self, key: str, *, ifeq: str) -> int:
+        """Like `delete`, but only if the key has exactly this value."""
+
+    async def pexpire(self, key: str, milliseconds: int) -> int:
+        """Sets the time to live. Zero or less deletes the key. Returns 1, or 0
+        if the key is missing.
+        """
+
+    async def pttl(self, key: str) -> int:
+        """The milliseconds left. -1 if the key never expires, and -2 if it is
+        missing.
+        """
+
+@dataclass(slots=True)
+class Charge:
+    id: str
+    amount: int
+    currency: str
+
+class ChargeError(Exception):
+    """The base of the four errors that `create` raises."""
+
+class CardDeclined(ChargeError):
+    """Final; no money moved."""
+
+class ChargeUnavailable(ChargeError):
+    """No money moved."""
+
+class ChargeTimeout(ChargeError):
+    """The money has moved already or never will. That is this kata's
+    simplification: a real processor may still charge afterwards.
+
+    Not a `TimeoutError`.
+    """
+
+class KeyReused(ChargeError):
+    """The key was used with another amount, currency or card."""
+
+class ChargeApi:
+    """The downstream processor."""
+
+    async def create(
+        self,
+        *,
+        amount: int,
+        currency: str,
+        card_token: str,
+        idempotency_key: str | None = None,
+    ) -> Charge:
+        """For 24 hours, a repeat with the same `idempotency_key` gets the
+        first charge or decline, and moves no money. May raise a `ChargeError`.
+        """
+
+class Environment:
+    @property
+    def redis(self) -> Redis: ...
+    @property
+    def charges(self) -> ChargeApi: ...
+    def hash(self, value: object) -> str:
+        """SHA-256 of the JSON, as 64 hex digits. Key order does not matter."""
+
+    def uuid(self) -> str:
+        """A new id on every call."""
+
+    def now(self) -> int:
+        """Whole virtual milliseconds since the epoch. All servers agree."""
+
+    async def sleep(self, milliseconds: float) -> None:
+        """Waits at least that long."""
+
+# What you define
+
+async def handle_payment(
+    request: Request, environment: Environment
+) -> Response: ...
+
+__all__ = [
+    "Body",
+    "CardDeclined",
+    "Charge",
+    "ChargeApi",
+    "ChargeError",
+    "ChargeTimeout",
+    "ChargeUnavailable",
+    "Environment",
+    "KeyReused",
+    "OutOfMemory",
+    "Redis",
+    "RedisError",
+    "Request",
+    "Response",
+    "Unavailable",
+]
