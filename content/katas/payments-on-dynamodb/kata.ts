@@ -8,7 +8,7 @@ export const kata: Kata = {
   summary: 'Move money once, despite stale reads and writes that arrive twice.',
   limitMinutes: 30,
   stages: ['one-payment', 'retries', 'duplicates', 'failures', 'handler'],
-  languages: ['typescript', 'javascript'],
+  languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'DynamoDB’s developer guide: conditions, reads and time to live',
   schedules: 1500,

@@ -1,0 +1,253 @@
+"""Payments on DynamoDB: what you define, and what your handler gets.
+
+A call does nothing until you await it or give it to a task. `asyncio` runs in
+virtual time and counts in seconds. It has tasks, futures, sleep, gather, wait,
+wait_for, timeout, shield, TaskGroup, Event, Queue and Lock, which reach only
+one request's own tasks. Cancelling a call, as `wait_for` does, only stops you
+waiting: it may still take effect. A killed handler's tasks stop too, and no
+`except`, `finally` or `__aexit__` runs.
+
+The only other modules are abc, bisect, collections, contextlib, copy,
+dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http,
+itertools, json, logging, math, operator, random, re, string, sys, textwrap,
+types and typing. `datetime` has no clock, and `sys` little more than stdout and
+stderr. To debug, print or log.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any, NoReturn, TypeAlias, TypedDict
+
+class Body(TypedDict):
+    amount: int
+    """In cents."""
+    currency: str
+    card_token: str
+
+@dataclass(slots=True)
+class Request:
+    headers: dict[str, str]
+    """Names are lower case: "idempotency-key". A header may be absent."""
+    body: Body
+
+@dataclass(slots=True)
+class Response:
+    status: int
+    body: Any = None
+    """Anything that `json.dumps` accepts, except NaN and infinity."""
+
+AttributeValue: TypeAlias = str | int | float | bool
+"""Store anything else, None included, as JSON in a string. A number is only as
+exact as a float.
+"""
+
+Item: TypeAlias = dict[str, Any]
+"""Each value is an `AttributeValue`. "pk" is the table's key: any str of 1 to
+2,048 bytes.
+"""
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    """A condition expression. Make one with `Attr`, and combine them with `&`,
+    `|` and `~`:
+
+        Attr("pk").not_exists() | Attr("version").lt(3)
+    """
+
+    _members: dict[str, object]
+
+    def __and__(self, other: Condition) -> Condition:
+        return Condition({"and": [self, other]})
+
+    def __or__(self, other: Condition) -> Condition:
+        return Condition({"or": [self, other]})
+
+    def __invert__(self) -> Condition:
+        return Condition({"not": self})
+
+    def __bool__(self) -> NoReturn:
+        """Only the table can tell whether a condition holds, so `and`, `or`,
+        `not` and `if` raise a `TypeError`.
+        """
+
+@dataclass(frozen=True, slots=True)
+class Attr:
+    """An attribute in a condition. If it is missing or has another type, `ne`
+    holds and every other comparison fails.
+    """
+
+    name: str
+
+    def exists(self) -> Condition:
+        return Condition({"attributeExists": self.name})
+
+    def not_exists(self) -> Condition:
+        return Condition({"attributeNotExists": self.name})
+
+    def eq(self, value: AttributeValue) -> Condition:
+        return self._is("=", value)
+
+    def ne(self, value: AttributeValue) -> Condition:
+        return self._is("<>", value)
+
+    def lt(self, value: AttributeValue) -> Condition:
+        return self._is("<", value)
+
+    def lte(self, value: AttributeValue) -> Condition:
+        return self._is("<=", value)
+
+    def gt(self, value: AttributeValue) -> Condition:
+        return self._is(">", value)
+
+    def gte(self, value: AttributeValue) -> Condition:
+        return self._is(">=", value)
+
+    def _is(self, sign: str, value: AttributeValue) -> Condition:
+        return Condition({"attribute": self.name, "is": sign, "value": value})
+
+class TableError(Exception):
+    """The base of the three errors that the table raises."""
+
+class ConditionalCheckFailed(TableError):
+    """The condition did not hold, and this attempt changed nothing."""
+
+    item: Item | None
+    """The current item, if there is one."""
+
+class Throttled(TableError):
+    """The table is overloaded, and nothing changed."""
+
+class TableTimeout(TableError):
+    """No answer came. A write has taken effect already or never will. That is
+    this kata's simplification: it may still reach real DynamoDB afterwards.
+
+    Not a `TimeoutError`.
+    """
+
+class Table:
+    """Follows boto3's Table, but with plainer arguments and results.
+
+    The table's time to live is the attribute `expiresAt`, in seconds since the
+    epoch. An item is deleted up to 48 hours after that time. Until then, reads
+    and conditions still see it. Without a number there, it stays for ever.
+    Real DynamoDB also ignores a time over five years ago; this table does not.
+
+    If the SDK hears nothing, it may send a write again by itself. You get
+    only the last attempt's answer, so your own write can fail your condition.
+
+    Calls in flight keep no order: a later one may take effect first.
+    """
+
+    async def get_item(
+        self, pk: str, *, consistent_read: bool = False
+    ) -> Item | None:
+        """Without `consistent_read`, it may miss the last 2 seconds' writes."""
+
+    async def put_item(
+        self, item: Item, *, condition: Condition | None = None
+    ) -> None:
+        """Creates the item, or replaces all of it."""
+
+    async def update_item(
+        self,
+        pk: str,
+        *,
+        set: dict[str, Any] | None = None,
+        remove: Sequence[str] = (),
+        condition: Condition | None = None,
+    ) -> Item:
+        """Sets and removes attributes other than "pk", and returns the new
+        item. If the item is missing and the condition holds, it creates one
+        with only these attributes.
+        """
+
+    async def delete_item(
+        self, pk: str, *, condition: Condition | None = None
+    ) -> None:
+        """A missing item is no error, unless the condition needs one."""
+
+@dataclass(slots=True)
+class Charge:
+    id: str
+    amount: int
+    currency: str
+
+class ChargeError(Exception):
+    """The base of the four errors that `create` raises."""
+
+class CardDeclined(ChargeError):
+    """Final; no money moved."""
+
+class ChargeUnavailable(ChargeError):
+    """No money moved."""
+
+class ChargeTimeout(ChargeError):
+    """The money has moved already or never will. That is this kata's
+    simplification: a real processor may still charge afterwards.
+
+    Not a `TimeoutError`.
+    """
+
+class KeyReused(ChargeError):
+    """The key was used with another amount, currency or card."""
+
+class ChargeApi:
+    """The downstream processor."""
+
+    async def create(
+        self,
+        *,
+        amount: int,
+        currency: str,
+        card_token: str,
+        idempotency_key: str | None = None,
+    ) -> Charge:
+        """For 24 hours, a repeat with the same `idempotency_key` gets the
+        first charge or decline, and moves no money. May raise a `ChargeError`.
+        """
+
+class Environment:
+    @property
+    def table(self) -> Table: ...
+    @property
+    def charges(self) -> ChargeApi: ...
+    def hash(self, value: object) -> str:
+        """SHA-256 of the JSON, as 64 hex digits. Key order does not matter."""
+
+    def uuid(self) -> str:
+        """A new id on every call."""
+
+    def now(self) -> int:
+        """Whole virtual milliseconds since the epoch. All servers agree."""
+
+    async def sleep(self, milliseconds: float) -> None:
+        """Waits at least that long."""
+
+# What you define
+
+async def handle_payment(
+    request: Request, environment: Environment
+) -> Response: ...
+
+__all__ = [
+    "Attr",
+    "AttributeValue",
+    "Body",
+    "CardDeclined",
+    "Charge",
+    "ChargeApi",
+    "ChargeError",
+    "ChargeTimeout",
+    "ChargeUnavailable",
+    "Condition",
+    "ConditionalCheckFailed",
+    "Environment",
+    "Item",
+    "KeyReused",
+    "Request",
+    "Response",
+    "Table",
+    "TableError",
+    "TableTimeout",
+    "Throttled",
+]
