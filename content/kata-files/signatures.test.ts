@@ -7,7 +7,7 @@ import { judgedKatas as katas } from '../catalogue.ts';
 import { type EngineKind, engineOf, isFurtherLanguage } from '../testing/solutions.ts';
 import { typeProblems } from '../testing/type-problems.ts';
 import { readKataTexts } from './read-kata.ts';
-import { readTable } from './read-vocabulary.ts';
+import { readVocabulary } from './read-vocabulary.ts';
 
 /** Each match's first group that is set is an exported name. */
 const exportIn: Record<EngineKind, RegExp> = {
@@ -36,7 +36,7 @@ test.each(katas)(
     const part = fromMemory && (await import(`../katas/${slug}/suite/parts/${fromMemory.part}.ts`));
     const asked = part ? Object.keys(part.default.exports).sort() : namesIn('typescript', contracts.typescript);
     for (const language of languages) {
-      const { names } = readTable(join(import.meta.dirname, '../katas', slug), language);
+      const names = readVocabulary(join(import.meta.dirname, '../katas', slug), language, 'texts');
       const defined = namesIn(language, signatures[language]);
       // A function of Go's stands for a class, under another name. The content contract has the judge check which.
       if (language === 'go') expect(defined).toHaveLength(asked.length);
