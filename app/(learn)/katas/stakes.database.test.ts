@@ -46,6 +46,20 @@ it('a beginner starts in practice, and hears before and during it that it earns 
   expect((await read()).text).toContain('Only a timed pass earns them. Practice earns no points.');
 });
 
+it('a course in Python opens Redis in Python, and gives its points for no other language', async () => {
+  const { cohortId, learner, read } = await setKata(redis);
+  await database().cohort.update({ where: { id: cohortId }, data: { languages: ['python'] } });
+  const start = await read();
+  expect(start.checked()).toContain('python');
+  expect(start.text).toContain('The code must be in Python.');
+  const stakeAfter = async (language: string) => {
+    await judged(await pastAttempt(learner, { kata: redis }), 5, pass, { language });
+    return listStakes(learner, redis);
+  };
+  expect(await stakeAfter('typescript')).toMatchObject([{ points: 0 }]);
+  expect(await stakeAfter('python')).toMatchObject([{ points: 20 }]);
+});
+
 it('near the due time the start page selects the clock, and warns that it would run past', async () => {
   const { learner, read } = await setKata(redis, { due: inMinutes(20) });
   const start = await read();
