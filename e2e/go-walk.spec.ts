@@ -18,6 +18,16 @@ const walks: Walk[] = [
     told: 'HandlePayment',
     signed: 'HandlePayment',
   },
+  { kata: 'election-on-etcd', minutes: 30, solution: 'session-context.go', told: 'KeepAliveOnce', signed: 'etcd.Env' },
+  { kata: 'election-on-zookeeper', minutes: 30, solution: 'one-select.go', told: 'Campaign', signed: 'zk.Env' },
+  { kata: 'payments-on-redis', minutes: 30, solution: 'set-and-get.go', told: 'HandlePayment', signed: 'redis.Env' },
+  {
+    kata: 'payments-on-dynamodb',
+    minutes: 30,
+    solution: 'conditional-put.go',
+    told: 'HandlePayment',
+    signed: 'dynamodb.Env',
+  },
 ];
 
 for (const walk of walks)

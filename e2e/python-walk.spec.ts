@@ -26,6 +26,34 @@ const katas: Walk[] = [
     told: 'handle_payment',
     signed: 'handle_payment',
   },
+  {
+    kata: 'election-on-etcd',
+    minutes: 30,
+    solution: 'session-task.py',
+    told: 'lease_keep_alive',
+    signed: 'election_on_etcd',
+  },
+  {
+    kata: 'election-on-zookeeper',
+    minutes: 30,
+    solution: 'async-listener.py',
+    told: 'get_children',
+    signed: 'election_on_zookeeper',
+  },
+  {
+    kata: 'payments-on-redis',
+    minutes: 30,
+    solution: 'claim-or-withdraw.py',
+    told: 'handle_payment',
+    signed: 'payments_on_redis',
+  },
+  {
+    kata: 'payments-on-dynamodb',
+    minutes: 30,
+    solution: 'claim-or-withdraw.py',
+    told: 'handle_payment',
+    signed: 'payments_on_dynamodb',
+  },
 ];
 
 const solutionOf = (kata: string): string =>

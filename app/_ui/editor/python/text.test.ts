@@ -8,6 +8,10 @@ test('the editor finds the names that each kata’s Python contract requires', (
   expect(requiredNames(contractOf('logical-clocks'))).toEqual(['Process', 'simulate', 'concurrent_pairs', 'verify']);
   expect(requiredNames(contractOf('raft-election'))).toEqual(['Node']);
   expect(requiredNames(contractOf('idempotent-payments'))).toEqual(['handle_payment', 'schema', 'failure_modes']);
+  for (const slug of ['election-on-etcd', 'election-on-zookeeper'])
+    expect(requiredNames(contractOf(slug))).toEqual(['Candidate']);
+  for (const slug of ['payments-on-redis', 'payments-on-dynamodb'])
+    expect(requiredNames(contractOf(slug))).toEqual(['handle_payment']);
 });
 
 test('the editor allows the standard modules that the judge allows', () => {
@@ -18,7 +22,7 @@ test('the editor allows the standard modules that the judge allows', () => {
 
 test('only a kata with coroutines offers asyncio', () => {
   expect(importableModules('kata', contractOf('idempotent-payments'))).toContain('asyncio');
-  expect(importableModules('kata', 'class Elector:\n    async def start(self) -> None: ...')).toContain('asyncio');
+  expect(importableModules('kata', contractOf('election-on-etcd'))).toContain('asyncio');
   expect(importableModules('kata', contractOf('raft-election'))).not.toContain('asyncio');
 });
 

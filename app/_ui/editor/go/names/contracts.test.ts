@@ -10,9 +10,9 @@ const libraryOf = (kata: string) => libraryWith(readFileSync(`content/katas/${ka
 const etcd = libraryOf('election-on-etcd');
 
 /** `‸` marks the caret. */
-function inCampaign(body: string) {
-  const marked = `package solution\n\nfunc Campaign(ctx context.Context, env etcd.Env) {\n${body}\n}\n`;
-  return [marked.replace('‸', ''), marked.indexOf('‸'), etcd] as const;
+function inFunction(body: string, library = etcd) {
+  const marked = `package solution\n\nfunc run(ctx context.Context, env ${library[0]!.home}.Env) {\n${body}\n}\n`;
+  return [marked.replace('‸', ''), marked.indexOf('‸'), library] as const;
 }
 
 const txn = ['If', 'Then', 'Else', 'Commit'];
@@ -34,18 +34,31 @@ test.each([
   ['context.WithoutCancel(ctx).‸', context],
   ['if lease, ok := errors.AsType[*etcd.Lease](nil); ok {\nlease.‸\n}', ['ID', 'TTL']],
 ])('the editor offers etcd’s members after %j', (body, names) => {
-  expect(completionsAt(...inCampaign(body)).map(({ name }) => name)).toEqual(names);
+  expect(completionsAt(...inFunction(body)).map(({ name }) => name)).toEqual(names);
+});
+
+test.each([
+  ['election-on-zookeeper', 'conn, _ := env.Connect()\n_, changed, err := conn.GetW(ctx, "/a")\n(<-changed).‸', 'Path'],
+  ['payments-on-redis', 'env.Redis.‸', 'Get'],
+  ['payments-on-dynamodb', 'dynamodb.Name("pk").AttributeExists().And().‸', 'Not'],
+  ['payments-on-dynamodb', 'env.Table.GetItem(ctx, &dynamodb.GetItemInput{Key: "a", ‸})', 'ConsistentRead'],
+])('in %s, the editor follows %j to its type', (kata, body, member) => {
+  const names = completionsAt(...inFunction(body, libraryOf(kata))).map(({ name }) => name);
+  expect(names).toContain(member);
+  // A value of an unknown type would get the members of every type.
+  expect(names).not.toContain('Processor');
+  expect(names).not.toContain('Lead');
 });
 
 test('a field that holds a function has a signature', () => {
-  expect(signatureAt(...inCampaign('env.Lead(‸)'))).toMatchObject({
+  expect(signatureAt(...inFunction('env.Lead(‸)'))).toMatchObject({
     parameters: ['token int64'],
     doc: expect.stringMatching(/^Lead says/),
   });
 });
 
 test('every option of a call belongs to its last parameter', () => {
-  expect(signatureAt(...inCampaign('env.Etcd.Watch(ctx, "a", etcd.WithPrefix(), ‸)'))).toMatchObject({
+  expect(signatureAt(...inFunction('env.Etcd.Watch(ctx, "a", etcd.WithPrefix(), ‸)'))).toMatchObject({
     parameters: ['ctx context.Context', 'key string', 'opts ...Option'],
     results: ['<-chan WatchResponse'],
     active: 2,
@@ -53,8 +66,8 @@ test('every option of a call belongs to its last parameter', () => {
 });
 
 test('a hover shows a field without its tag, and an error with its own comment', () => {
-  expect(hoverAt(...inCampaign('_ = etcd.OpGet("a").‸Prefix'))?.text).toBe('Prefix bool');
-  expect(hoverAt(...inCampaign('_ = etcd.‸ErrLeaseNotFound'))?.doc).toMatch(/^ErrLeaseNotFound means/);
+  expect(hoverAt(...inFunction('_ = etcd.OpGet("a").‸Prefix'))?.text).toBe('Prefix bool');
+  expect(hoverAt(...inFunction('_ = etcd.‸ErrLeaseNotFound'))?.doc).toMatch(/^ErrLeaseNotFound means/);
 });
 
 const programs = catalogue
