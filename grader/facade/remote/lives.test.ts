@@ -75,6 +75,8 @@ test('the facade forgets a released life’s handles and callbacks', async () =>
   };
   setFlagsFromString('--expose-gc');
   const collectGarbage = runInNewContext('gc') as () => void;
+  // Test files share a process, and the judge's realm refuses a context that has `gc`.
+  setFlagsFromString('--no-expose-gc');
   async function kept(): Promise<number> {
     // A weak reference holds until the current job ends.
     await setImmediate();
