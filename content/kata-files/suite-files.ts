@@ -31,10 +31,12 @@ export const suiteFiles = (): JudgedKata[] =>
 
 function goKataIn(home: string): GoKata {
   const [contractFile, driverFolder] = [join(home, 'api.go'), join(home, 'go')];
+  const family = /"dojo\/families\/(\w+)"/.exec(readFileSync(join(driverFolder, 'driver.go'), 'utf8'))?.[1];
   return {
     name: /^package (\w+)/m.exec(readFileSync(contractFile, 'utf8'))![1]!,
     contractFile,
     driverFolder,
+    ...(family && { family: { name: family, folder: join(import.meta.dirname, '../families', family, 'go') } }),
     exports: JSON.parse(readFileSync(join(driverFolder, 'exports.json'), 'utf8')) as GoKata['exports'],
   };
 }

@@ -34,6 +34,8 @@ export interface GoKata {
   name: string;
   contractFile: string;
   driverFolder: string;
+  /** The code that the drivers of its family share, which they import as `dojo/families/NAME`. */
+  family?: { name: string; folder: string };
   /** How Go declares each of the suite's exports: `func Start(env raft.Env) raft.Node`. */
   exports: Readonly<Record<string, string>>;
 }

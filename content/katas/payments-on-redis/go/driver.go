@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"dojo/families/payments"
 	"dojo/redis"
 	"dojo/remote"
 )
@@ -28,24 +29,8 @@ func init() {
 
 // HandlePayment takes the learner's function of that name.
 func HandlePayment(handle func(context.Context, redis.Env, redis.Request) redis.Response) {
-	env := redis.Env{Redis: client{}, Processor: processor{}}
-	env.Hash = func(v any) string { return remote.Ask[string](remote.Environment, "hash", v) }
-	env.UUID = func() string { return remote.Ask[string](remote.Environment, "uuid") }
-	remote.Awaited("handlePayment", func(given remote.Arguments) any {
-		var request redis.Request
-		given.Into(&request)
-		return handle(context.Background(), env, request)
-	})
-}
-
-type processor struct{}
-
-func (processor) Charge(ctx context.Context, p redis.Payment, idempotencyKey string) (redis.Charge, error) {
-	charge := remote.Object{"amount": p.Amount, "currency": p.Currency, "cardToken": p.CardToken}
-	if idempotencyKey != "" {
-		charge["idempotencyKey"] = idempotencyKey
-	}
-	return remote.Await[redis.Charge](ctx, remote.Member("charges"), "create", charge)
+	processor := payments.Processor[redis.Payment, redis.Charge]{}
+	payments.Export(handle, redis.Env{Redis: client{}, Processor: processor, Hash: payments.Hash, UUID: payments.UUID})
 }
 
 type client struct{}
@@ -62,15 +47,10 @@ func (c client) SetNX(ctx context.Context, key, value string, ttl time.Duration)
 	return err == nil, err
 }
 func (client) SetArgs(ctx context.Context, key, value string, a redis.SetArgs) (string, error) {
-	options := remote.Object{"GET": a.Get, "KEEPTTL": a.KeepTTL || a.TTL == redis.KeepTTL}
-	if a.Mode != "" {
-		options[strings.ToUpper(a.Mode)] = true
-	}
-	if a.IfEq != "" {
-		options["IFEQ"] = a.IfEq
-	}
-	if a.TTL != 0 && a.TTL != redis.KeepTTL {
-		options["PX"] = millis(a.TTL)
+	options := remote.Object{"GET": a.Get, "IFEQ": remote.IfSet(a.IfEq), "KEEPTTL": a.KeepTTL || a.TTL == redis.KeepTTL}
+	options[strings.ToUpper(a.Mode)] = remote.IfSet(a.Mode != "")
+	if a.TTL != redis.KeepTTL {
+		options["PX"] = remote.IfSet(millis(a.TTL))
 	}
 	return orNil(remote.Await[*string](ctx, service, "set", key, value, options))
 }

@@ -57,6 +57,7 @@ func Awaited(name string, run func(Arguments) any) {
 	doing := capitalised(name)
 	exports[name] = func(number int, given Arguments) {
 		go func() {
+			growStack()
 			wire.Awaited = runtime.DojoSelf()
 			wire.Doing(doing)
 			result := run(given)
@@ -88,6 +89,14 @@ func UntilCancelled[Env any](class string, run func(context.Context, Env)) {
 			answer(number, nil)
 		}()
 	}
+}
+
+// growStack makes room for encoding/json while the stack is still short. Each later doubling would copy every frame.
+//
+//go:noinline
+func growStack() {
+	var room [20 << 10]byte
+	runtime.KeepAlive(&room)
 }
 
 func answer(number int, result any) {

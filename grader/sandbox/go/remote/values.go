@@ -13,12 +13,14 @@ func (a Arguments) Into(pointers ...any) { unmarshal(string(a), &pointers) }
 
 // Decode reads JSON that the judge wrote.
 func Decode[T any](text string) (value T) {
-	unmarshal(text, &value)
+	// Most answers are a plain text or nothing, and need no parser.
+	if into, isText := any(&value).(*string); isText && text[0] == '"' && isPlain(text[1:len(text)-1]) {
+		*into = text[1 : len(text)-1]
+	} else if text != "null" {
+		unmarshal(text, &value)
+	}
 	return value
 }
-
-// An Object is a call's options, or any other JSON object.
-type Object = map[string]any
 
 // Prepare fills encoding/json's caches for the types of these values. Call it while the driver is initialised: that is
 // before the snapshot, so no life pays for it again.
@@ -47,19 +49,11 @@ func prepare(kind reflect.Type, seen map[reflect.Type]bool) {
 }
 
 func init() {
-	Prepare("", 0, int64(0), 0.0, false, Object{}, map[string]string{}, []any{}, json.RawMessage{}, rejected{})
+	Prepare("", 0, int64(0), 0.0, false, map[string]any{}, map[string]string{}, []any{}, json.RawMessage{}, rejected{})
 }
 
 func unmarshal(text string, pointer any) {
 	if err := json.Unmarshal([]byte(text), pointer); err != nil {
 		panic(err)
 	}
-}
-
-func marshal(value any) string {
-	text, err := json.Marshal(value)
-	if err != nil {
-		panic(err)
-	}
-	return string(text)
 }

@@ -27,9 +27,10 @@ export const ownSources = (part: (typeof ownPackages)[number] | 'runtime'): Sour
 export const contractPathOf = ({ name }: GoKata): string => `dojo/${name}`;
 export const driverPathOf = ({ name }: GoKata): string => `dojo/drivers/${name}`;
 
-export const kataSources = ({ name, contractFile, driverFolder }: GoKata): Sources => ({
+export const kataSources = ({ name, contractFile, driverFolder, family }: GoKata): Sources => ({
   [`${name}/${name}.go`]: readFileSync(contractFile, 'utf8'),
   ...goFilesIn(driverFolder, `drivers/${name}`),
+  ...(family && goFilesIn(family.folder, `families/${family.name}`)),
 });
 
 export const hashOf = (inputs: unknown): string =>
