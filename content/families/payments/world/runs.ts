@@ -76,7 +76,8 @@ export interface FinalAnswer {
 export type End =
   | { kind: 'answered'; response: StoredResponse }
   | { kind: 'misanswered'; words: string }
-  | { kind: 'rejected'; error: string }
+  /** `isLocated`: the error names a line of the program's. In JavaScript, a call's error has none. */
+  | { kind: 'rejected'; error: string; isLocated?: boolean }
   | { kind: 'killed' }
   | { kind: 'unanswered' };
 

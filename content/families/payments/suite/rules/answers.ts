@@ -36,7 +36,7 @@ export const neverRejects = defineRule<History>({
       return finding`${Name(run)}${keyless} got no response: its handler rejected ${ended(run)} with ${errorText(run.end.error)}.`;
     // If the handler let a call's error escape, blame that call: it is the one to catch.
     const hasFailed = last.outcome?.kind !== 'answered';
-    const by = hasFailed ? last : run;
+    const by = hasFailed && !run.end.isLocated ? last : run;
     return finding`${Name(run)}${keyless} got no response: after ${last.name} ${hasFailed ? 'had failed' : 'had resolved'} ${done(last)}, its handler rejected ${when(run.endedIn, run.endedAt, by)} with ${errorText(run.end.error)}.`;
   }),
 });

@@ -46,7 +46,8 @@ export function listen(subject: Subject, returned: unknown, invocation: Invocati
         throw reason;
       });
     } catch (crash) {
-      invocation.said = { kind: 'rejected', error: crash instanceof Crash ? crash.message : 'something' };
+      const { message = 'something', line } = crash instanceof Crash ? crash : {};
+      invocation.said = { kind: 'rejected', error: message, isLocated: line !== undefined };
       // An Error carries the location where it was thrown.
       if (Error.isError(reason)) subject.sights?.set(invocation.run, reason);
     }
