@@ -1,5 +1,5 @@
 // Package etcd is the contract of leader election on etcd: what you declare,
-// and what the judge passes to each node. Its client follows etcd's clientv3.
+// and what the judge passes to each node. Its client resembles clientv3.
 //
 // Write one file in package solution that imports "dojo/etcd" and declares
 //
@@ -92,7 +92,8 @@ var (
 // come before or after any answer. Reads are linearizable.
 //
 // A call returns ctx.Err() as soon as its context is done. If that was before
-// the call, nothing is sent. Otherwise the request may still take effect.
+// the call, nothing is sent. Otherwise the request may still take effect. So to
+// clean up after the judge has cancelled ctx, use context.WithoutCancel.
 //
 // A Revision counts the changes to the whole store, up to and including its
 // call. Other users of the store raise it too, and etcd may drop (compact) its

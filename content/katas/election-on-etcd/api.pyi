@@ -7,10 +7,14 @@ none of its code runs, and what arrives meanwhile comes in order when it
 resumes. So an answer may come before an overdue timer or timeout.
 
 A call does nothing until you await it or give it to a task. Cancelling it only
-stops you waiting: it may still take effect. `asyncio` has tasks, TaskGroup,
-Event, Queue, Lock, gather, shield, sleep, wait, wait_for and timeout. It counts
-in seconds, but the environment counts in milliseconds. An exception that leaves
-a task has escaped, unless you await or cancel that task within 10 s.
+stops you waiting: it may still take effect.
+
+`asyncio` has tasks, futures, TaskGroup, Event, Queue, Lock, gather, shield,
+sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
+counts in seconds, but the environment counts in milliseconds. Your tasks run
+until they all wait before the next answer, event or timer comes. An exception
+that leaves a task has escaped, unless you await or cancel that task within 10
+s.
 
 These calls are misuses, which end the job even inside a `try`:
 - an argument of the wrong type, such as an int or None as a lease to revoke;
@@ -21,11 +25,11 @@ These calls are misuses, which end the job even inside a `try`:
 - a branch that puts a key twice, or both puts and deletes it;
 - a token that is not a finite number, or NaN as a delay.
 
-The only other modules are abc, bisect, collections, contextlib, copy,
-dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http,
-itertools, json, logging, math, operator, random, re, string, sys, textwrap,
-types and typing. `datetime` has no clock, and `sys` little more than stdout and
-stderr. To debug, print or log.
+Import these names from `election_on_etcd`. The only other modules are abc,
+bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
+graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
+random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
+and `sys` little more than stdout and stderr. To debug, print or log.
 """
 
 from collections.abc import Callable, Sequence

@@ -1,5 +1,5 @@
 // Package zk is the contract of leader election on ZooKeeper: what you declare,
-// and what the judge passes to each node. Its client follows go-zookeeper.
+// and what the judge passes to each node. Its client resembles go-zookeeper.
 // ZooKeeper keeps a tree of small entries called znodes. T stands for
 // [Env.SessionTimeout].
 //
@@ -149,7 +149,8 @@ const (
 // [StateExpired] or Close, but stays open while the client is disconnected. If
 // the call fails, the channel is nil.
 type Conn interface {
-	// SessionID is "" until the first [StateConnected].
+	// SessionID is "" until the first [StateConnected]. Ids are random, such as
+	// "0x109ae2275e0fd". A verdict writes A1 for node A's first.
 	SessionID() string
 
 	// Create makes a znode, and returns its path. Its parent must exist.

@@ -11,10 +11,12 @@ At any await, a node may be:
 A call does nothing until you await it or give it to a task. Cancelling it only
 stops you waiting: it may still take effect. A listener, a watcher or a timer's
 callback may be an `async def`, which then runs as a new task each time.
-`asyncio` has tasks, TaskGroup, Event, Queue, Lock, gather, shield, sleep, wait,
-wait_for and timeout. It counts in seconds, but the environment counts in
-milliseconds. An exception that leaves a task has escaped, unless you await or
-cancel that task within 10 s.
+`asyncio` has tasks, futures, TaskGroup, Event, Queue, Lock, gather, shield,
+sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
+counts in seconds, but the environment counts in milliseconds. Your tasks run
+until they all wait before the next answer, event or timer comes. An exception
+that leaves a task has escaped, unless you await or cancel that task within 10
+s.
 
 These calls are misuses, which end the job even inside a `try`:
 - an argument of the wrong type, such as bytes as data;
@@ -24,11 +26,11 @@ These calls are misuses, which end the job even inside a `try`:
 - data of more than 1,000 characters;
 - `connect` while 20 of the node's clients are neither closed nor EXPIRED.
 
-The only other modules are abc, bisect, collections, contextlib, copy,
-dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http,
-itertools, json, logging, math, operator, random, re, string, sys, textwrap,
-types and typing. `datetime` has no clock, and `sys` little more than stdout and
-stderr. To debug, print or log.
+Import these names from `election_on_zookeeper`. The only other modules are abc,
+bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
+graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
+random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
+and `sys` little more than stdout and stderr. To debug, print or log.
 """
 
 from collections.abc import Callable
@@ -117,7 +119,9 @@ class ZooKeeper:
 
     @property
     def session_id(self) -> str | None:
-        """None until the first CONNECTED."""
+        """None until the first CONNECTED. Ids are random, such as
+        "0x109ae2275e0fd". A verdict writes A1 for node A's first.
+        """
 
     async def create(
         self,

@@ -7,11 +7,11 @@ one request's own tasks. Cancelling a call, as `wait_for` does, only stops you
 waiting: it may still take effect. A killed handler's tasks stop too, and no
 `except`, `finally` or `__aexit__` runs.
 
-The only other modules are abc, bisect, collections, contextlib, copy,
-dataclasses, datetime, enum, functools, graphlib, hashlib, heapq, http,
-itertools, json, logging, math, operator, random, re, string, sys, textwrap,
-types and typing. `datetime` has no clock, and `sys` little more than stdout and
-stderr. To debug, print or log.
+Import these names from `payments_on_dynamodb`. The only other modules are abc,
+bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,
+graphlib, hashlib, heapq, http, itertools, json, logging, math, operator,
+random, re, string, sys, textwrap, types and typing. `datetime` has no clock,
+and `sys` little more than stdout and stderr. To debug, print or log.
 """
 
 from collections.abc import Sequence

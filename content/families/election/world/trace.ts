@@ -5,6 +5,7 @@
 import type { Cut, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { Applied, Happening, Message, Turn } from '#grader/sim/service/history.ts';
 import { outsider } from '#grader/sim/service/service.ts';
+import { errorWithin } from '#grader/kit/world/error-text.ts';
 import { changesBetween } from './changes.ts';
 import type { ElectionTypes, Holdings, Phrase, Write } from './coordination.ts';
 import type { Election } from './election.ts';
@@ -116,7 +117,7 @@ class Tracer {
         if (standing.role !== 'leader') node.standing = { role: 'stopped' };
         done.push({ kind });
       } else if (kind === 'rejected') done.push({ kind, what: `${deed.request.name} ${deed.code}` });
-      else done.push({ kind, what: kind === 'told' ? deed.what : deed.error.slice(0, 200) });
+      else done.push({ kind, what: kind === 'told' ? deed.what : errorText(deed.error) });
     }
     node.requests = node.requests.filter((one) => at - one < limits.paceWindowMs);
     const kind = message ? 'receive' : restarts ? 'restart' : cause === 'start' || cause === 'timer' ? cause : 'local';
@@ -219,3 +220,6 @@ class Tracer {
     return phrases.answer(message.answer, message.to.call, this.holds);
   }
 }
+
+/** The error that ended a node. */
+export const errorText = (error: string): string => errorWithin(error, (headline) => headline.slice(0, 200));

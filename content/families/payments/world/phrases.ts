@@ -1,5 +1,6 @@
 /** How findings and traces refer to requests, calls and times. */
 import { Citation, type Finding } from '#grader/check/finding.ts';
+import { errorWithin } from '#grader/kit/world/error-text.ts';
 import type { Call, Run } from './runs.ts';
 import { bodies, dayMs, letter, type RequestPlan } from './schedule.ts';
 
@@ -109,8 +110,4 @@ export function answerText(run: Run): string {
 /** Fits a text into a sentence: cuts it after 120 characters, or drops its final full stop. */
 export const clip = (text: string): string => (text.length > 120 ? `${text.slice(0, 120)}…` : text.replace(/\.$/, ''));
 
-/** An error within a sentence. Of a traceback, only the innermost place fits. */
-export function errorText(error: string, shortened: (headline: string) => string = clip): string {
-  const [headline, place] = error.split('\n  line ');
-  return place === undefined ? shortened(error) : `${shortened(headline!)} (line ${place})`;
-}
+export const errorText = (error: string, shortened = clip): string => errorWithin(error, shortened);

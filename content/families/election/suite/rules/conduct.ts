@@ -4,6 +4,7 @@ import { outsider } from '#grader/sim/service/service.ts';
 import type { Words } from '../../world/coordination.ts';
 import { limits } from '../../world/limits.ts';
 import { electionNames } from '../../world/schedule.ts';
+import { errorText } from '../../world/trace.ts';
 import type { Books, Moment, Run, Step } from '../books/book-entries.ts';
 import { dealingsOf } from '../books/looking-back.ts';
 import { trespassIn } from '../books/trespass.ts';
@@ -69,7 +70,7 @@ export const handlesErrors: ElectionRule = {
     const origin = call
       ? ` It came from ${callText(books, call)}${run.stopping ? ', after `stop` was called' : ''}.`
       : '';
-    return finding`${Name(run)} did not catch an error ${when(escaped)}, which ended its process.${origin} ${error.slice(0, 200)}`;
+    return finding`${Name(run)} did not catch an error ${when(escaped)}, which ended its process.${origin} ${errorText(error)}`;
   },
 };
 

@@ -47,8 +47,7 @@ export function nobodyLed(
     lost && slownessTold(books, run, lost.gone!, late),
     placeTold(books, run, own, late, call),
     call,
-    mayHideAnError(books, run, late) &&
-      finding`Check what your code does after that call, and that no \`catch\` hides an error.`,
+    mayHideAnError(books, run, late) && finding`Check what your code does next, and that no \`catch\` hides an error.`,
   );
   const cause = (): Cause => {
     if (own.length > 1) return because('no-litter', litterOf(books, run, own[1]!.made.at, due));
