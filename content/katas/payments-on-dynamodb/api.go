@@ -19,6 +19,8 @@
 // A call blocks for up to 30 seconds, but returns ctx.Err() as soon as its
 // context is done. If that was before the call, nothing is sent. Otherwise the
 // call may still take effect. The judge never cancels HandlePayment's context.
+// A slow call has not failed, so a deadline of your own must leave each call
+// more than its 30 seconds.
 //
 // The only other packages are bytes, cmp, container/heap, container/list,
 // container/ring, context, crypto/sha256, encoding/base64, encoding/binary,
@@ -129,7 +131,9 @@ var (
 //	var failed *dynamodb.ConditionalCheckFailedException
 //	if errors.As(err, &failed) { … }
 type ConditionalCheckFailedException struct {
-	Item Item // the current item, or nil if there is none
+	// Item is the current item, or nil if there is none. Real DynamoDB sends it
+	// only on request.
+	Item Item
 }
 
 func (*ConditionalCheckFailedException) Error() string {

@@ -19,6 +19,8 @@
 // A call blocks for up to 30 seconds, but returns ctx.Err() as soon as its
 // context is done. If that was before the call, nothing is sent. Otherwise the
 // call may still take effect. The judge never cancels HandlePayment's context.
+// A slow call has not failed, so a deadline of your own must leave each call
+// more than its 30 seconds.
 //
 // The only other packages are bytes, cmp, container/heap, container/list,
 // container/ring, context, crypto/sha256, encoding/base64, encoding/binary,
@@ -153,7 +155,7 @@ type SetArgs struct {
 	KeepTTL bool
 
 	// Get returns the old value, whether or not the key was set. If the key was
-	// missing, the error is [Nil].
+	// missing, the error is [Nil]. With Mode "NX", that means that you set it.
 	Get bool
 }
 
