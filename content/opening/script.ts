@@ -22,6 +22,8 @@ export interface Script extends Pick<Opening, 'paragraphs' | 'concepts' | 'capti
   schedule: ScheduleEntry[];
   /** Message types, or the names of an election's calls, that would only crowd the picture. */
   omits?: string[];
+  /** Readers of every language share an opening, so this gives the service's own words for JavaScript's. */
+  spelling?: Record<string, string>;
   /** Each step is about the next event that matches `event`, which should state every fact that the sentence does. */
   steps: { event: Pattern; sentence: string }[];
 }

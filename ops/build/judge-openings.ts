@@ -30,8 +30,9 @@ export async function judgeOpening(judge: Grader, kata: string): Promise<Opening
     replay: { seed: firstScheduleSeed, schedule: script.schedule, invariant: script.rule },
   });
   const { steps, events } = narrate(script, trace.events);
-  const { paragraphs, concepts, caption } = script;
-  return openingSchema.parse({ paragraphs, concepts, caption, steps, trace: withEvents(trace, events) });
+  const { paragraphs, concepts, caption, spelling } = script;
+  const drawn = { ...withEvents(trace, events), ...(spelling && { spelling }) };
+  return openingSchema.parse({ paragraphs, concepts, caption, steps, trace: drawn });
 }
 
 /** JSON with one line per paragraph, step and event, so that a diff shows which of them changed. */

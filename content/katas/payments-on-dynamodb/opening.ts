@@ -21,6 +21,7 @@ export const script: Script = {
     { kind: 'slow', request: 0, on: 'charge', nth: 0, ms: 8 },
     { kind: 'sent-twice', request: 0, nth: 0, ms: 8 },
   ],
+  spelling: { putItem: 'PutItem' },
   steps: [
     {
       event: { node: table, sent: [{ arrives: [] }], ledger: { record: { key: 'order-81', by: 'A' } } },

@@ -22,6 +22,7 @@ export const script: Script = {
     { kind: 'slow', request: 1, on: 'charge', nth: 0, ms: 8 },
     { kind: 'failover', request: 0, on: 'store', nth: 1, writes: 2 },
   ],
+  spelling: { null: 'nil' },
   steps: [
     {
       event: {
