@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { bareContracts } from '#content/source/bare-contract.ts';
+import { flowingContract } from '#content/source/flowing-contract.ts';
 import { fileNameIn, languageOfFile, languageTraits } from '#contract/language/languages.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { expectAccessible, takeScreenshots } from './browser/looks.ts';
@@ -27,8 +28,9 @@ export interface Walk {
 export const readKataFile = (kata: string, file: string): string =>
   readFileSync(join(import.meta.dirname, '../../content/katas', kata, file), 'utf8');
 
-/** Names in camelCase, and words that mean nothing in the other languages. */
-const javaScript = /\b(?:[a-z]+[A-Z]\w*|null|undefined|arrays?|thr[eo]w[sn]?|Prettier|Node\.js|to export)\b/;
+/** Names in camelCase, except DynamoDB's stored `expiresAt`, and words that mean nothing in the other languages. */
+const javaScript =
+  /\b(?:(?!expiresAt)[a-z]+[A-Z]\w*|null|undefined|arrays?|thr[eo]w[sn]?|Prettier|Node\.js|to export)\b/;
 const squeezed = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
 /** Lines of `code` are exempt, because Go's private names are in camelCase too. A name on its own is not. */
@@ -50,7 +52,7 @@ export async function walkEveryMode(walk: Walk, page: Page, account: TestAccount
   const workbench = new Workbench(page);
   const { request } = page.context();
   const main = page.getByRole('main');
-  const code = [read(contract), solution, starter, signatures].join('\n');
+  const code = [flowingContract(language, read(contract)), solution, starter, signatures].join('\n');
   const expectOwnWords = (shown: Locator) => expectNoJavaScript(shown, code);
 
   async function draft() {
