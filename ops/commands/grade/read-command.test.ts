@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempDisposableSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { UsageError } from './exit-code.ts';
 import { readCommand } from './read-command.ts';
@@ -38,7 +38,8 @@ test.each([
 });
 
 test('grade refuses a language that a new kata does not offer yet', async () => {
-  using _languages = vi.spyOn(findKata('logical-clocks')!, 'languages', 'get').mockReturnValue(['javascript']);
+  const languages = vi.spyOn(findKata('logical-clocks')!, 'languages', 'get').mockReturnValue(['javascript']);
+  onTestFinished(() => languages.mockRestore());
   expect(await refusalOf(['logical-clocks', 'solution.go'])).toBe(
     'Cannot grade logical-clocks in Go. Write it in JavaScript.',
   );
