@@ -107,3 +107,14 @@ test('a misuse in Python is reported with Python’s name and the learner’s li
     line: 21,
   });
 });
+
+test('a function that is both a listener and a watcher gets each kind of value', timeout, async () => {
+  const report = await run(`
+inbox = asyncio.Queue()
+zk = env.connect(inbox.put_nowait)
+print(await inbox.get())
+await zk.exists("/a", inbox.put_nowait)
+await zk.create("/a")
+print(await inbox.get())`);
+  expect(report.console).toBe("CONNECTED\nWatchedEvent(type='CREATED', path='/a')");
+});

@@ -66,9 +66,11 @@ def _argument(value: object) -> str | int:
     life = wire.life
     if type(value) is not Callback:
         return life.VALUES.json_of(value)
-    # One function always has one id. Each `self.method` makes a new object, though.
-    function: Any = value.function
-    identity = (id(function.__func__), id(function.__self__)) if isinstance(function, MethodType) else id(function)
+    # One function has one id for each kind of callback that it serves as. Each `self.method` is a new object, though.
+    function = value.function
+    method: Any = function
+    parts = (method.__func__, method.__self__) if type(function) is MethodType else (function,)
+    identity = (id(value.readers), *map(id, parts))
     if identity not in life.callback_ids:
         life.callback_ids[identity] = len(life.callbacks)
         life.callbacks.append(value)

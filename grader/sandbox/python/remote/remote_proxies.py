@@ -43,6 +43,8 @@ class Proxies:
         """The calls that do nothing without `await`, as unawaited.py names them."""
         self.python_names: dict[str, str] = {}
         """Each forwarded function's name, by the judge's name for it."""
+        self.callback_readers: dict[object, list[Reader]] = {}
+        """By annotation, so that a watcher is the same callback in every function that takes it."""
         self.environment = self.proxy_of(values.contract.Environment, "environment")
 
     def is_holder(self, kind: Any) -> bool:
@@ -116,5 +118,5 @@ class Proxies:
         """For a callback's arguments. None unless the annotation allows a callback."""
         for one in (kind, *get_args(kind)):
             if get_origin(one) is Callable:
-                return [*map(self.values.reader_of, get_args(one)[0])] or [None]
+                return self.callback_readers.setdefault(one, [*map(self.values.reader_of, get_args(one)[0])] or [None])
         return None
