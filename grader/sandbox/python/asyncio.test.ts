@@ -69,13 +69,15 @@ describe('timers', () => {
 
 describe('forgotten tasks', () => {
   const boom = 'async def boom(): raise KeyError("lost")  # HERE';
-  const text = "KeyError: 'lost' (in a task that no one awaited)";
+  const text = "KeyError: 'lost'; no one awaited its task";
 
   test.each<[string, string[], number]>([
     ['no one holds', ['create_task(boom())'], 0],
     ['has left its set', ['held = {create_task(boom())}', 'for t in held: t.add_done_callback(held.discard)'], 0],
     ['only garbage holds', ['cycle = [create_task(boom())]', 'cycle.append(cycle)', 'del cycle', 'await sleep(60)'], 0],
     ['is in a forgotten gather', ['asyncio.gather(boom(), sleep(0))'], 0],
+    ['has lost its shield', ['asyncio.shield(boom()).cancel()', 'await sleep(60)'], 0],
+    ['ended a wait as its last', ['await asyncio.wait([create_task(boom())], return_when=asyncio.FIRST_EXCEPTION)'], 0],
     ['a variable holds', ['task = create_task(boom())', 'await sleep(60)', 'await task'], 10_000],
     ['wait only returned', ['done, _ = await asyncio.wait([create_task(boom())])', 'await sleep(60)'], 10_000],
   ])('an error in a task that %s ends a strict life, and is a remark in another', (_, lines, endedMs) => {
@@ -97,8 +99,8 @@ describe('forgotten tasks', () => {
     'await asyncio.gather(task, boom(), return_exceptions=True)',
     'await tell("both", asyncio.gather(task, work("later", 1, True)))',
     'await tell("limited", asyncio.wait_for(task, 1))',
-    'asyncio.shield(task).cancel()',
-    'await asyncio.wait([task], return_when=asyncio.FIRST_EXCEPTION)',
+    'await tell("shielded", asyncio.shield(task))',
+    'await asyncio.wait([task, create_task(sleep(1))], return_when=asyncio.FIRST_EXCEPTION)',
     'task.cancel(); asyncio.Future().set_exception(KeyError())',
     'task.cancel(); asyncio.gather(sleep(1)).cancel()',
     'outer = create_task(tell("outer", task)); task.add_done_callback(lambda _: outer.cancel())',
@@ -115,7 +117,7 @@ describe('forgotten tasks', () => {
 
   test('an error that passes through none of the program’s functions has the line that started its task', () => {
     const line = loadMain('create_task(asyncio.wait_for(asyncio.Event().wait(), 1))  # HERE');
-    expect(play({ strict: true }).failure).toEqual(['TimeoutError (in a task that no one awaited)', line]);
+    expect(play({ strict: true }).failure).toEqual(['TimeoutError; no one awaited its task', line]);
   });
 
   test('a TaskGroup’s failure names the inner error and its line', () => {

@@ -60,6 +60,11 @@ except LeaseNotFound as error:
   ]);
 });
 
+test('`is` tells the judge’s small numbers apart, as it does large ones', timeout, async () => {
+  const body = 'lease = await etcd.lease_grant(env.ttl)\nprint(lease.ttl == env.ttl, lease.ttl is env.ttl)';
+  expect(await printedBy(body)).toEqual(['True False']);
+});
+
 test('a watch loses no event to a timeout, and ends when it is cancelled or compacted', timeout, async () => {
   const body = `lease = await etcd.lease_grant(5)
 watch = etcd.watch("jobs", start_revision=(await etcd.get("jobs")).revision + 1)

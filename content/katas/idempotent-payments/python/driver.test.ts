@@ -66,7 +66,7 @@ describe('an error in a task that no one awaits', timeout, () => {
   const forgotten = 'asyncio.create_task(asyncio.wait_for(asyncio.Event().wait(), 0))';
   const forgetting: Edit = ['found = await store.get(key)', [forgotten, 'found = await store.get(key)']];
   const remarksOn = ({ source }: { source: string }) => [
-    { message: 'TimeoutError (in a task that no one awaited).', line: lineOf(source, forgotten) },
+    { message: 'TimeoutError; no one awaited its task.', line: lineOf(source, forgotten) },
   ];
 
   test('a right handler that forgets an error still passes, and a run remarks on it', async () => {

@@ -8,6 +8,8 @@ from json import JSONDecoder
 from types import ModuleType
 from typing import Any, Literal, Union, get_args, get_origin
 
+import identity
+import wire
 from missing import lacking
 from values import foreign
 
@@ -20,6 +22,8 @@ _scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
 
 def parsed(text: str, read: Reader = None) -> Any:
     value = _scan(text, 0)[0]
+    if identity.doubted:
+        value = identity.copied(value, wire.life)
     return value if read is None else read(value)
 
 

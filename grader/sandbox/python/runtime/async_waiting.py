@@ -76,8 +76,8 @@ async def wait(
     def count(future: Future) -> None:
         nonlocal left
         left -= 1
-        has_raised = return_when == FIRST_EXCEPTION and not future.cancelled() and future.exception() is not None
-        if left == 0 or has_raised or return_when == FIRST_COMPLETED:
+        # Looking at an error retrieves it, so the last future's is left to the program.
+        if left == 0 or return_when == FIRST_COMPLETED or (return_when == FIRST_EXCEPTION and _has_raised(future)):
             enough._settle(None)
 
     expiry = None if timeout is None else get_running_loop().call_later(timeout, enough._settle, None)
@@ -91,6 +91,10 @@ async def wait(
         for future in futures:
             future.remove_done_callback(count)
     return {one for one in futures if one.done()}, {one for one in futures if not one.done()}
+
+
+def _has_raised(future: Future) -> bool:
+    return not future.cancelled() and future.exception() is not None
 
 
 def _distinct_futures(given: Iterable[Future]) -> list[Future]:
@@ -111,6 +115,9 @@ def shield(arg: Awaitable[Any]) -> Future:
     outer = Work()
 
     def copy_outcome(_: Future) -> None:
+        # Once no one waits for the shield, an error behind it is a forgotten one.
+        if outer.done():
+            return
         if inner.cancelled():
             outer.cancel()
         elif (error := inner.exception()) is not None:

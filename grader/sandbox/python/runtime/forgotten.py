@@ -80,7 +80,7 @@ def _describe(error: BaseException, start_line: object) -> tuple[str, int | None
     text, line = described(error)
     headline, newline, frames = text.partition("\n")
     fallback = start_line if type(start_line) is int else None
-    return f"{headline} (in a task that no one awaited){newline}{frames}", line or fallback
+    return f"{headline.removesuffix('.')}; no one awaited its task{newline}{frames}", line or fallback
 
 
 def remarks() -> list[tuple[str, int | None]]:

@@ -62,12 +62,14 @@ def remarks() -> list[tuple[str, int]]:
 
 
 def with_copied_numbers(handler: Callable[..., Frame]) -> Callable[..., Frame]:
-    return lambda life, *values: handler(life, *[_copied(value, life) for value in values])
+    return lambda life, *values: handler(life, *[copied(value, life) for value in values])
 
 
-def _copied(value: Any, life: Any) -> object:
+def copied(value: Any, life: Any) -> object:
     if type(value) is list:
-        return [_copied(item, life) for item in value]
+        return [copied(item, life) for item in value]
+    if type(value) is dict:
+        return {name: copied(member, life) for name, member in value.items()}
     if type(value) is not int or value not in _CACHED:
         return value
     # Each life counts for itself, so that it behaves the same when it is replayed alone.
