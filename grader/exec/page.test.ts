@@ -18,8 +18,9 @@ const eventsIn = (code: string) =>
   captures(code, /(?:\[\s*'(?=\w+',\s+(?:0|(?:host\.|this\.#)?now))|pairsOf\(')(\w+)/g);
 const callsIn = (code: string) => captures(code, /(?:call\[0\] [!=]== |case )'([a-z]\w*)'/g);
 
-test('every code kata has a facade, and the protocol’s page says which frames it uses', () => {
-  expect(suiteFiles().filter(({ facadeFile }) => !facadeFile)).toEqual([]);
+test('the protocol’s page says which frames each kata with a facade uses', () => {
+  const withFacade = suiteFiles().flatMap(({ slug, facadeFile }) => (facadeFile ? slug : []));
+  expect(new Set(withFacade)).toEqual(new Set([...sharingKatas, ...Object.keys(headings)]));
   const listed = tableOf(page, 'Any language').map(([katas]) => new Set(codeIn(katas)));
   expect(listed).toEqual([new Set(sharingKatas), new Set(Object.keys(headings))]);
 });

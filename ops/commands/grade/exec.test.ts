@@ -8,8 +8,13 @@ import { byDepth } from '#contract/testing/depth.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { isAlive, scratchFile, withChild } from '#grader/exec/testing/grading.ts';
 import { root } from '#ops/build/root.ts';
-import { shellWord } from './exec.ts';
+import { programRequestOf, shellWord } from './exec.ts';
+import { UsageError } from './exit-code.ts';
 import { readCommand } from './read-command.ts';
+
+test('grade --exec refuses a kata without a facade', () => {
+  expect(() => programRequestOf({ kata: 'outage-postmortem', command: 'true' })).toThrow(UsageError);
+});
 
 const cli = join(root, 'ops/commands/grade.ts');
 

@@ -24,9 +24,10 @@ export async function gradeExec(request: ExecRequest, args: string[]): Promise<{
   }
 }
 
-/** `readCommand` has checked the kata. */
 export function programRequestOf(request: ExecRequest): ProgramRequest {
-  const kata = suiteFiles().find(({ slug }) => slug === request.kata)!;
+  const kata = suiteFiles().find(({ slug }) => slug === request.kata);
+  // A kata that someone has added may take only TypeScript and JavaScript.
+  if (!kata?.facadeFile) throw new UsageError(`--exec cannot judge ${request.kata}, because that kata has no facade.`);
   const wording = readWording(join(root, 'content/katas', kata.slug), 'protocol')!;
   return { ...request, kata, wording };
 }

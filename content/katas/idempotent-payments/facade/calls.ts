@@ -7,7 +7,7 @@
  * values in turn. A response lists its status and its body's JSON, and a charge its id, amount and currency.
  */
 import { descriptionOf, foreignInJson, type Frame, type Value } from '#contract/judge/program-protocol.ts';
-import { jsonIn } from '#grader/facade/json.ts';
+import { jsonIn as textIn } from '#grader/facade/json.ts';
 import { unknownCall } from '#grader/facade/life.ts';
 import type { Environment, IdempotencyRecord } from '../api.d.ts';
 
@@ -52,6 +52,9 @@ const listed = ({ requestHash, status, createdAt, response }: IdempotencyRecord)
 /** Its type fits everywhere, because the suite is what checks it. */
 const valueIn = (value: Given): never =>
   (typeof value === 'symbol' ? foreignInJson(descriptionOf(value) ?? '') : value) as never;
+
+/** Released programs may send `null`, a number or a boolean without its string. */
+export const jsonIn = (given: Given): unknown => textIn(typeof given === 'symbol' ? given : String(given));
 
 export const responseIn = (response: Given): unknown =>
   Array.isArray(response)

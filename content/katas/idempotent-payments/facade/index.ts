@@ -8,11 +8,10 @@
  */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { defineFacade, type Escape, type Launch } from '#grader/facade/facade.ts';
-import { jsonIn } from '#grader/facade/json.ts';
 import { Fault, unknownCall } from '#grader/facade/life.ts';
 import { type Timer, timersOf } from '#grader/facade/sleep-timers.ts';
 import type { Environment, Request } from '../api.d.ts';
-import { carryOut, responseIn } from './calls.ts';
+import { carryOut, jsonIn, responseIn } from './calls.ts';
 
 export default defineFacade((launch, escape) => {
   const handlePayment = (request: Request, environment: Environment): Promise<unknown> =>
