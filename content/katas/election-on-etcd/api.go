@@ -24,7 +24,7 @@
 // finds no data races.
 //
 // These calls are misuses, which end the job:
-//   - a LeaseID that no Grant gave, such as "";
+//   - a LeaseID that is not a string of digits, such as "" to Revoke;
 //   - a TTL that is not from 1 to 600 seconds, or a revision below 0;
 //   - an empty key, a key over 256 characters or a value over 1,024;
 //   - a comparison with an unknown result, or a value of the wrong type;
@@ -62,6 +62,7 @@ type Env struct {
 	// and each write carries the token. The resource that it writes to refuses a
 	// token smaller than the greatest it has seen. While the node leads, a call
 	// with the same token does nothing, and one with another breaks a rule.
+	// A token must be below 1<<53.
 	Lead func(token int64)
 
 	// Follow says that this node no longer leads. It does nothing if it didn't.
@@ -164,7 +165,8 @@ type Response struct {
 	Deleted  int64      // how many keys a delete removed
 }
 
-// An Option changes a call or an operation.
+// An Option changes a call or an operation. One that does not take it ignores
+// it: unlike in clientv3, Get cannot read an older revision.
 type Option func(*Options)
 
 // WithPrefix asks for every key that begins with the given one.

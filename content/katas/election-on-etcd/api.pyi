@@ -13,8 +13,8 @@ stops you waiting: it may still take effect.
 sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
 counts in seconds, but the environment counts in milliseconds. Your tasks run
 until they all wait before the next answer, event or timer comes. An exception
-that leaves a task has escaped, unless you await or cancel that task within 10
-s.
+that leaves a task has escaped, unless you await or cancel that task within
+10 s.
 
 These calls are misuses, which end the job even inside a `try`:
 - an argument of the wrong type, such as an int or None as a lease to revoke;
@@ -23,7 +23,10 @@ These calls are misuses, which end the job even inside a `try`:
 - an empty key, a key over 256 characters or a value over 1,024;
 - more than 16 entries in `compare`, `success` or `failure`;
 - a branch that puts a key twice, or both puts and deletes it;
-- a token that is not a finite number, or NaN as a delay.
+- a token that is not a number, or NaN as a delay.
+
+Bytes, and a number that is not finite, raise an error before anything is sent.
+A token must be below 2**53.
 
 Import these names from `election_on_etcd`. The only other modules are abc,
 bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,

@@ -66,6 +66,7 @@ type Env struct {
 	// and each write carries the token. The resource that it writes to refuses a
 	// token smaller than the greatest it has seen. While the node leads, a call
 	// with the same token does nothing, and one with another breaks a rule.
+	// A token must be below 1<<53.
 	Lead func(token int64)
 
 	// Follow says that this node no longer leads. It does nothing if it didn't.

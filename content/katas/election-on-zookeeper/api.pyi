@@ -15,16 +15,19 @@ callback may be an `async def`, which then runs as a new task each time.
 sleep, wait, wait_for, timeout, timeout_at and the running loop's `time`. It
 counts in seconds, but the environment counts in milliseconds. Your tasks run
 until they all wait before the next answer, event or timer comes. An exception
-that leaves a task has escaped, unless you await or cancel that task within 10
-s.
+that leaves a task has escaped, unless you await or cancel that task within
+10 s.
 
 These calls are misuses, which end the job even inside a `try`:
-- an argument of the wrong type, such as bytes as data;
-- a token that is not finite, a version that is not whole, or NaN as a delay;
+- an argument of the wrong type, such as an int as data;
+- a version that is not whole, or NaN as a delay;
 - a path that does not start with "/", has an empty name, "." or ".." in it, is
   not printable ASCII, or has more than 200 characters;
 - data of more than 1,000 characters;
 - `connect` while 20 of the node's clients are neither closed nor EXPIRED.
+
+Bytes, and a number that is not finite, raise an error before anything is sent.
+A token must be below 2**53.
 
 Import these names from `election_on_zookeeper`. The only other modules are abc,
 bisect, collections, contextlib, copy, dataclasses, datetime, enum, functools,

@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"dojo/etcd"
+	"dojo/families/election"
 	"dojo/remote"
 )
 
@@ -17,10 +18,10 @@ func init() {
 
 // Campaign takes the learner's function of that name.
 func Campaign(campaign func(context.Context, etcd.Env)) {
-	remote.UntilCancelled("Candidate", func(ctx context.Context, env etcd.Env) {
+	election.Export(func(ctx context.Context, env etcd.Env) {
 		env.Etcd = client{}
-		env.Lead = func(token int64) { remote.Tell(remote.Environment, "lead", token) }
-		env.Follow = func() { remote.Tell(remote.Environment, "follow") }
+		env.Lead = election.Lead
+		env.Follow = election.Follow
 		campaign(ctx, env)
 	})
 }

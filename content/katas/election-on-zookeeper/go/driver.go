@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"dojo/families/election"
 	"dojo/remote"
 	"dojo/zk"
 )
@@ -16,11 +17,11 @@ func init() {
 
 // Campaign takes the learner's function of that name.
 func Campaign(campaign func(context.Context, zk.Env)) {
-	remote.UntilCancelled("Candidate", func(ctx context.Context, env zk.Env) {
+	election.Export(func(ctx context.Context, env zk.Env) {
 		env.SessionTimeout *= time.Millisecond
 		env.Connect = connect
-		env.Lead = func(token int64) { remote.Tell(remote.Environment, "lead", token) }
-		env.Follow = func() { remote.Tell(remote.Environment, "follow") }
+		env.Lead = election.Lead
+		env.Follow = election.Follow
 		campaign(ctx, env)
 	})
 }

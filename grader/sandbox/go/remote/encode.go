@@ -19,11 +19,17 @@ func IfSet[T comparable](value T) any {
 	return value
 }
 
-func marshal(value any) string { return string(appendJSON(make([]byte, 0, 128), value)) }
+func marshal(value any) string { return string(appendJSON(make([]byte, 0, 128), value, 0)) }
+
+// A deeper value may contain itself, which encoding/json detects.
+const depthMax = 16
 
 // appendJSON writes what encoding/json would. That package is slow in WebAssembly, above all for maps, so it gets only
 // the values that need it.
-func appendJSON(text []byte, value any) []byte {
+func appendJSON(text []byte, value any, depth int) []byte {
+	if depth > depthMax {
+		return appendByLibrary(text, value)
+	}
 	switch known := value.(type) {
 	case nil:
 		return append(text, "null"...)
@@ -34,7 +40,7 @@ func appendJSON(text []byte, value any) []byte {
 	case int64:
 		return strconv.AppendInt(text, known, 10)
 	case Object:
-		return appendMembers(text, known, false)
+		return appendMembers(text, known, false, depth)
 	case json.Marshaler, encoding.TextMarshaler, json.Number:
 		return appendByLibrary(text, value)
 	}
@@ -42,16 +48,16 @@ func appendJSON(text []byte, value any) []byte {
 	case found.Kind() == reflect.String && isPlain(found.String()):
 		return appendPlain(text, found.String())
 	case found.Kind() == reflect.Map && !found.IsNil() && found.CanConvert(membersType):
-		return appendMembers(text, found.Convert(membersType).Interface().(map[string]any), true)
+		return appendMembers(text, found.Convert(membersType).Interface().(map[string]any), true, depth)
 	case found.Kind() == reflect.Slice && !found.IsNil() && found.Type().Elem().Kind() == reflect.Map:
-		return appendItems(text, found)
+		return appendItems(text, found, depth)
 	}
 	return appendByLibrary(text, value)
 }
 
 var membersType = reflect.TypeFor[map[string]any]()
 
-func appendMembers(text []byte, members map[string]any, keepsNil bool) []byte {
+func appendMembers(text []byte, members map[string]any, keepsNil bool, depth int) []byte {
 	names := make([]string, 0, len(members))
 	for name, value := range members {
 		if keepsNil || !isNil(value) {
@@ -64,7 +70,7 @@ func appendMembers(text []byte, members map[string]any, keepsNil bool) []byte {
 		if at > 0 {
 			text = append(text, ',')
 		}
-		text = appendJSON(append(appendJSON(text, name), ':'), members[name])
+		text = appendJSON(append(appendJSON(text, name, 0), ':'), members[name], depth+1)
 	}
 	return append(text, '}')
 }
@@ -74,13 +80,13 @@ func isNil(value any) bool {
 	return value == nil || (found.Kind() == reflect.Map || found.Kind() == reflect.Slice) && found.IsNil()
 }
 
-func appendItems(text []byte, items reflect.Value) []byte {
+func appendItems(text []byte, items reflect.Value, depth int) []byte {
 	text = append(text, '[')
 	for at := range items.Len() {
 		if at > 0 {
 			text = append(text, ',')
 		}
-		text = appendJSON(text, items.Index(at).Interface())
+		text = appendJSON(text, items.Index(at).Interface(), depth+1)
 	}
 	return append(text, ']')
 }

@@ -3,7 +3,6 @@
 package remote
 
 import (
-	"context"
 	"runtime"
 	"strings"
 
@@ -67,25 +66,12 @@ func Awaited(name string, run func(Arguments) any) {
 	}
 }
 
-// UntilCancelled exports a class with the methods start and stop, which in Go is one function with a context. Stopping
-// cancels the context, and lasts until the function has returned. Env's fields get the environment's constants.
-func UntilCancelled[Env any](class string, run func(context.Context, Env)) {
+// Background exports a method without arguments or result, which may block for ever.
+func Background(name string, run func()) {
 	wire.HasTimers = true
-	var env Env
-	ctx, cancel := context.WithCancel(context.Background())
-	over := make(chan struct{})
-	exports[class] = func(_ int, given Arguments) { given.Into(&env) }
-	exports["start"] = func(number int, _ Arguments) {
+	exports[name] = func(number int, _ Arguments) {
 		go func() {
-			run(ctx, env)
-			answer(number, nil)
-			close(over)
-		}()
-	}
-	exports["stop"] = func(number int, _ Arguments) {
-		go func() {
-			cancel()
-			<-over
+			run()
 			answer(number, nil)
 		}()
 	}
