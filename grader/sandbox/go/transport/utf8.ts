@@ -10,7 +10,8 @@ const leastPoints = [0, 0, 0x80, 0x800, 0x10000];
 export function writeText(bytes: Uint8Array, from: number, text: string): number {
   let at = from;
   for (let index = 0; index < text.length; index++) {
-    const point = text.codePointAt(index)!;
+    const unit = text.charCodeAt(index);
+    const point = unit < 0x80 ? unit : text.codePointAt(index)!;
     if (point < 0x80) bytes[at++] = point;
     else if (point >= strayBase + 0x80 && point <= strayBase + 0xff) bytes[at++] = point - strayBase;
     else {
@@ -26,6 +27,8 @@ export function writeText(bytes: Uint8Array, from: number, text: string): number
 const unitsPerCall = 4_096;
 
 export function readText(bytes: Uint8Array, from: number, to: number): string {
+  if (to - from <= unitsPerCall && isAscii(bytes, from, to))
+    return Reflect.apply(String.fromCharCode, null, bytes.subarray(from, to)) as string;
   let text = '';
   const points: number[] = [];
   for (let at = from; at < to;) {
@@ -37,6 +40,11 @@ export function readText(bytes: Uint8Array, from: number, to: number): string {
     if (points.length === unitsPerCall) text += String.fromCodePoint(...points.splice(0));
   }
   return text + String.fromCodePoint(...points);
+}
+
+function isAscii(bytes: Uint8Array, from: number, to: number): boolean {
+  for (let at = from; at < to; at++) if (bytes[at]! >= 0x80) return false;
+  return true;
 }
 
 /** Negative unless a well-formed sequence of several bytes begins there. */

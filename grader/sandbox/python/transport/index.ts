@@ -17,7 +17,7 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
   // The other half is for the judge, the image and the engine's compilers.
   const interpreter = startInterpreter(module, readImage(image), limits.memoryMib / 2);
   const replays = createReplays(limits.isolatedReplays);
-  let restore: (() => void) | undefined;
+  let loading: Frame;
   const remarks: LocatedRemark[] = [];
   const noteRemark: Listener = (call) => {
     if (call[0] === 'remark' && remarks.length < remarksMax) remarks.push(remarkOf(call));
@@ -36,12 +36,12 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
   return {
     load(exports) {
       let refusal: Refusal | undefined;
-      interpreter.enter(runtime, ['load', 0, source, Object.entries(exports)], (call) => {
+      loading = ['load', 0, source, Object.entries(exports)];
+      interpreter.enter(runtime, loading, (call) => {
         // A module that raises will do so again in its first life, which reports it.
         if (call[0] === 'refused') refusal ??= refusalOf(call);
         return noteRemark(call);
       });
-      if (!refusal && limits.isolatedReplays > 0) restore = interpreter.remember();
       return refusal;
     },
     remarks() {
@@ -74,7 +74,13 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
     },
     sampleStack: () => interpreter.sampleStack(),
     collapse: () => interpreter.collapse(),
-    findSharing: () => (restore && replays.differ(interpreter, restore) ? sharing : undefined),
+    findSharing() {
+      if (limits.isolatedReplays === 0) return undefined;
+      // Loading again is cheaper than keeping a copy of the memory, whose size makes V8 collect garbage more often.
+      interpreter.reset();
+      command(loading);
+      return replays.differ(interpreter, interpreter.remember()) ? sharing : undefined;
+    },
   };
 };
 export default openTransport;

@@ -11,6 +11,8 @@ export interface Interpreter {
   /** Sends an event to a life, or a command to `runtime`, and passes the calls to `listener`. */
   enter(life: number, frame: Frame, listener: Listener): void;
   collapse(): Collapse | undefined;
+  /** Puts the memory back as the image has it. */
+  reset(): void;
   /** Returns a function that puts the memory back as it is now. */
   remember(): () => void;
   /** See sampler.ts. */
@@ -82,8 +84,11 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
   const last = image.regions.at(-1)!;
   const missing = last.at + last.length - memory.bytes.length;
   if (missing > 0) exports.memory.grow(Math.ceil(missing / 65_536));
-  let offset = 0;
-  for (const { at, length } of image.regions) current().bytes.set(image.bytes.subarray(offset, (offset += length)), at);
+  const reset = (): void => {
+    let from = 0;
+    for (const { at, length } of image.regions) current().bytes.set(image.bytes.subarray(from, (from += length)), at);
+  };
+  reset();
 
   const callAt = exports.PyObject_CallNoArgs;
   /** Returns the address of the function's result, or 0 after a collapse. */
@@ -110,6 +115,7 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
       if (heard === status.heard && returned === addresses.true) hearing(done);
     },
     collapse: () => collapse,
+    reset,
     sampleStack() {
       let sample = 0;
       this.enter(runtime, ['sampler', 0], ([, address]) => void (sample = address as number));
