@@ -1,10 +1,9 @@
 /** Gives the linker's module a maximum memory, and exports its globals so that a snapshot can restore them. */
+import { leb } from './leb.ts';
 
 const pagesPerMib = 16;
 const sections = { custom: 0, memory: 5, globals: 6, exports: 7 };
 const globalKind = 3;
-
-const leb = (value: number): number[] => (value < 128 ? [value] : [(value & 127) | 128, ...leb(value >>> 7)]);
 
 /** Undefined if the program's variables alone need more than `memoryMib`. Throws if this is no module of Go's linker. */
 export function capModule(module: Buffer, memoryMib: number): Buffer | undefined {

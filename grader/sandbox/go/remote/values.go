@@ -36,7 +36,9 @@ func prepare(kind reflect.Type, seen map[reflect.Type]bool) {
 	}
 	seen[kind] = true
 	// Errors do not matter here, such as the one for a field that is a function.
-	_, _ = json.Marshal(reflect.Zero(kind).Interface())
+	if _, err := json.Marshal(reflect.Zero(kind).Interface()); err == nil {
+		marshal(reflect.Zero(kind).Interface())
+	}
 	_ = json.Unmarshal([]byte("{}"), reflect.New(kind).Interface())
 	switch kind.Kind() {
 	case reflect.Pointer, reflect.Slice:
@@ -50,6 +52,18 @@ func prepare(kind reflect.Type, seen map[reflect.Type]bool) {
 
 func init() {
 	Prepare("", 0, int64(0), 0.0, false, map[string]any{}, map[string]string{}, []any{}, json.RawMessage{}, rejected{})
+	openSpans()
+}
+
+var allocated any
+
+// openSpans has the allocator open a span for each small size, with and without pointers, so that no life has to.
+func openSpans() {
+	for size := 8; size <= 1_024; size += 8 {
+		allocated = make([]byte, size)
+		allocated = make([]*byte, size/8)
+	}
+	allocated = nil
 }
 
 func unmarshal(text string, pointer any) {

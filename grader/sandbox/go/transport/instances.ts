@@ -14,7 +14,7 @@ export interface Instances {
 const wasmPageBytes = 65_536;
 const runBytes = 4_096;
 
-/** A stretch of the snapshot. Most of it is zero, and clearing reads nothing. */
+/** A stretch of the snapshot. Most of it is zero, and stays so. */
 interface Run {
   from: number;
   to: number;
@@ -39,7 +39,7 @@ export function startInstances(shared: Shared): Instances {
   const create = (): Instance => {
     const instance = new Instance(shared);
     instance.exports.memory.grow((snapshot.length - instance.views().bytes.length) / wasmPageBytes);
-    instance.views().bytes.set(snapshot);
+    instance.views().bytes.set(snapshot.subarray(0, restoredFrom));
     all.push(instance);
     return instance;
   };
@@ -48,7 +48,7 @@ export function startInstances(shared: Shared): Instances {
     // Memory cannot shrink. What the last life grew is cleared, and Go's runtime treats it as not grown yet.
     bytes.fill(0, snapshot.length, own[extentAt >>> 2]);
     for (const { from, to, isZero, part } of runs)
-      if (isZero) bytes.fill(0, from, to);
+      if (isZero) instance.clear(from, to);
       else bytes.set(part, from);
     return instance;
   };
@@ -59,7 +59,7 @@ export function startInstances(shared: Shared): Instances {
   };
   return {
     take() {
-      const instance = idle.length > 0 ? restore(idle.pop()!) : create();
+      const instance = restore(idle.pop() ?? create());
       for (let index = 0; index < globals.length; index++) instance.globals[index]!.value = globals[index];
       return instance;
     },
