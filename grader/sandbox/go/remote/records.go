@@ -57,7 +57,8 @@ func (u Union[T]) Write(value T) json.RawMessage {
 
 // Read takes an argument that the judge wrote.
 func (u Union[T]) Read(text json.RawMessage) T {
-	member := reflect.New(u[Decode[tagged](string(text)).Type])
-	unmarshal(string(text), member.Interface())
-	return member.Elem().Interface().(T)
+	member := reflect.New(u[Decode[tagged](string(text)).Type]).Elem()
+	from := reader{rest: string(text)}
+	from.read(member)
+	return member.Interface().(T)
 }

@@ -5,24 +5,7 @@ import (
 	"reflect"
 )
 
-// Arguments are those of an export or a callback, as a JSON list.
-type Arguments string
-
-// Into stores each argument where its pointer says. A struct needs no tags for this, because case does not matter.
-func (a Arguments) Into(pointers ...any) { unmarshal(string(a), &pointers) }
-
-// Decode reads JSON that the judge wrote.
-func Decode[T any](text string) (value T) {
-	// Most answers are a plain text or nothing, and need no parser.
-	if into, isText := any(&value).(*string); isText && text[0] == '"' && isPlain(text[1:len(text)-1]) {
-		*into = text[1 : len(text)-1]
-	} else if text != "null" {
-		unmarshal(text, &value)
-	}
-	return value
-}
-
-// Prepare fills encoding/json's caches for the types of these values. Call it while the driver is initialised: that is
+// Prepare fills the caches of reflection for the types of these values. Call it while the driver is initialised: that is
 // before the snapshot, so no life pays for it again.
 func Prepare(values ...any) {
 	for _, value := range values {
@@ -44,6 +27,7 @@ func prepare(kind reflect.Type, seen map[reflect.Type]bool) {
 	case reflect.Pointer, reflect.Slice:
 		prepare(kind.Elem(), seen)
 	case reflect.Struct:
+		fieldsOf(kind)
 		for field := range kind.Fields() {
 			prepare(field.Type, seen)
 		}
@@ -64,10 +48,4 @@ func openSpans() {
 		allocated = make([]*byte, size/8)
 	}
 	allocated = nil
-}
-
-func unmarshal(text string, pointer any) {
-	if err := json.Unmarshal([]byte(text), pointer); err != nil {
-		panic(err)
-	}
 }
