@@ -9,8 +9,14 @@ const isFunction = (value: unknown): boolean => typeof value === 'function';
 export const isHolder = (value: unknown): value is object => isObject(value) && Object.values(value).some(isFunction);
 
 /** The environment's members that can travel as JSON, such as a node's id. */
-export const constantsOf = (environment: object): object =>
-  Object.fromEntries(Object.entries(environment).filter(([, value]) => !isFunction(value) && !isHolder(value)));
+export function constantsOf(environment: object): Record<string, unknown> {
+  const constants: Record<string, unknown> = {};
+  for (const name of Object.keys(environment)) {
+    const value: unknown = Reflect.get(environment, name);
+    if (!isFunction(value) && !isHolder(value)) constants[name] = value;
+  }
+  return constants;
+}
 
 const noHolder =
   'A holder is `null` for the environment, the name of one of its objects, or the number of a `call` that made a handle.';

@@ -43,11 +43,11 @@ export class RemoteLife {
   constructor(launch: Launch, escape: Escape, environment: Environment) {
     const startMs = environment.now?.() ?? 0;
     const host = hostOf(environment, startMs, (step) => this.#inMicrotask(step));
-    this.constants = { ...constantsOf(environment), now: startMs };
+    this.constants = Object.assign(constantsOf(environment), { now: startMs });
     this.#now = host.now;
     this.#holders = new Holders(environment);
     this.#escape = escape;
-    this.#life = launch({ ...host, hear: (call) => this.#hear(call) });
+    this.#life = launch(Object.assign(host, { hear: (call: Frame) => this.#hear(call) }));
   }
 
   /** Calls a function that finishes within the event. Throws if the program fails. */
@@ -115,7 +115,9 @@ export class RemoteLife {
   /** The holder stands at index `at`, before the name and the arguments. */
   #use(call: Frame, at: number): unknown {
     if (call.length > at + 2 + argumentsMax) throw unknownCall(`Pass at most ${argumentsMax} arguments.`);
-    const given = call.slice(at + 2).map((argument) => this.#argumentIn(argument));
+    // The frame comes from another realm, for which `slice` and `map` take a slow path.
+    const given = [];
+    for (let index = at + 2; index < call.length; index++) given.push(this.#argumentIn(call[index]!));
     return this.#holders.use(call[at], call[at + 1], given);
   }
 

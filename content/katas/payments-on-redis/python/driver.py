@@ -7,12 +7,15 @@ from remote import RemoteLife
 from remote_calls import Call, later
 from remote_values import Values
 
+OPTIONS = {name: name.upper() for name in ("nx", "xx", "ifeq", "px", "keepttl", "get")}
+
 
 class Redis(contract.Redis):
     def set(self, key: str, value: str, **options: Any) -> Call[Any]:
-        # The stub raises Python's own TypeError for an unknown option.
-        contract.Redis.set(self, key, value, **options).close()
-        given = {name.upper(): option for name, option in options.items() if option is not None}
+        if not options.keys() <= OPTIONS.keys():
+            # The stub raises Python's own TypeError.
+            contract.Redis.set(self, key, value, **options).close()
+        given = {OPTIONS[name]: option for name, option in options.items() if option is not None}
         return later("redis", "set", (key, value, given), None if options.get("get") else lambda reply: reply and True)
 
 

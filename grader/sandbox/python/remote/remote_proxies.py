@@ -84,17 +84,19 @@ class Proxies:
         options = {one.name: self.values.spelt(owner, one.name) for one in parameters if one.kind is one.KEYWORD_ONLY}
         positional = [one for one in parameters if one.name not in options]
         callbacks = [(at, found) for at, one in enumerate(positional) if (found := self.readers_for(one.annotation))]
-        plain_count = None if options or callbacks else len(positional)
+        required = {one.name for one in parameters if one.name in options and one.default is one.empty}
+        count = len(positional)
+        is_plain = not options and not callbacks
         name, read = self.values.spelt(owner, stub.__name__), self.values.reader_of(signature.return_annotation)
         send = later if inspect.iscoroutinefunction(stub) else self.sender_of(signature.return_annotation)
 
         def forward(proxy: Any, /, *given: object, **keywords: object) -> Any:
-            if len(given) == plain_count and not keywords:
+            if is_plain and len(given) == count and not keywords:
                 return send(proxy._holder, name, given, read)
-            # The stub does nothing, but raises Python's own TypeError if the arguments do not fit.
-            stub(proxy, *given, **keywords)
             arguments = [*given]
-            if len(given) < len(positional):
+            if len(given) != count or not required <= keywords.keys() <= options.keys():
+                # The stub does nothing, but raises Python's own TypeError if the arguments do not fit.
+                stub(proxy, *given, **keywords)
                 arguments += [keywords.pop(one.name, one.default) for one in positional[len(given) :]]
             for at, readers in callbacks:
                 if callable(function := arguments[at]):

@@ -21,7 +21,13 @@ _scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
 
 
 def parsed(text: str, read: Reader = None) -> Any:
-    value = _scan(text, 0)[0]
+    # Most answers are nothing or a plain text, and need no scanner.
+    if text == "null":
+        value = None
+    elif text[0] == '"' and "\\" not in text:
+        value = text[1:-1]
+    else:
+        value = _scan(text, 0)[0]
     if identity.doubted:
         value = identity.copied(value, wire.life)
     return value if read is None else read(value)
