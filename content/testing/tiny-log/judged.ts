@@ -1,5 +1,6 @@
 /** A kata that only tests judge. It proves that the shared frames carry a synchronous contract with fields. */
 import { join } from 'node:path';
+import { goKataIn } from '#content/kata-files/suite-files.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 
 export const tinyLogFile = (file: string): string => join(import.meta.dirname, file);
@@ -10,10 +11,5 @@ export const tinyLog = {
   suiteFile: tinyLogFile('suite.ts'),
   facadeFile: tinyLogFile('facade.ts'),
   python: { module: 'tiny_log', stubFile: tinyLogFile('api.pyi'), driverFile: tinyLogFile('python/driver.py') },
-  go: {
-    name: 'tinylog',
-    contractFile: tinyLogFile('api.go'),
-    driverFolder: tinyLogFile('go'),
-    exports: { Replica: 'func NewReplica(env tinylog.Env) tinylog.Replica' },
-  },
+  go: goKataIn(import.meta.dirname),
 } satisfies JudgedKata;
