@@ -23,6 +23,14 @@ func Hash(v any) string { return remote.Ask[string](remote.Environment, "hash", 
 // UUID is the environment's function of that name.
 func UUID() string { return remote.Ask[string](remote.Environment, "uuid") }
 
+// SetErrors takes the contract's errors of a processor.
+func SetErrors(declined, unavailable, timeout, keyReused error) {
+	remote.Errors["CARD_DECLINED"] = declined
+	remote.Errors["CHARGE_UNAVAILABLE"] = unavailable
+	remote.Errors["CHARGE_TIMEOUT"] = timeout
+	remote.Errors["KEY_REUSED"] = keyReused
+}
+
 type payment = struct {
 	Amount    int64  `json:"amount"`
 	Currency  string `json:"currency"`

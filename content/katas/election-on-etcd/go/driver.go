@@ -12,8 +12,8 @@ import (
 var service = remote.Member("etcd")
 
 func init() {
-	remote.ErrorOf = remote.ByCode(map[string]error{"UNAVAILABLE": etcd.ErrUnavailable, "LEASE_NOT_FOUND": etcd.ErrLeaseNotFound})
-	remote.Prepare(etcd.Env{}, etcd.Lease{}, etcd.TxnResponse{}, etcd.Options{}, etcd.TxnRequest{}, etcd.WatchResponse{})
+	remote.Errors["UNAVAILABLE"] = etcd.ErrUnavailable
+	remote.Errors["LEASE_NOT_FOUND"] = etcd.ErrLeaseNotFound
 }
 
 // Campaign takes the learner's function of that name.

@@ -3,7 +3,6 @@ package driver
 
 import (
 	"context"
-	"time"
 
 	"dojo/families/election"
 	"dojo/remote"
@@ -12,13 +11,11 @@ import (
 
 func init() {
 	remote.ErrorOf = func(rejection remote.Rejection) error { return zk.Error(rejection.Code) }
-	remote.Prepare(zk.Env{}, zk.StateClosed, zk.Event{}, zk.Znode{}, []string{})
 }
 
 // Campaign takes the learner's function of that name.
 func Campaign(campaign func(context.Context, zk.Env)) {
 	election.Export(func(ctx context.Context, env zk.Env) {
-		env.SessionTimeout *= time.Millisecond
 		env.Connect = connect
 		env.Lead = election.Lead
 		env.Follow = election.Follow
@@ -61,9 +58,4 @@ func (c conn) ChildrenW(ctx context.Context, path string) ([]string, <-chan zk.E
 func (c conn) Delete(ctx context.Context, path string, version int32) error {
 	return remote.Do(ctx, c.Holder, "delete", path, version)
 }
-func (c conn) Close(ctx context.Context) error {
-	if ctx.Err() == nil {
-		c.End()
-	}
-	return remote.Do(ctx, c.Holder, "close")
-}
+func (c conn) Close(ctx context.Context) error { return c.EndWith(ctx, "close") }

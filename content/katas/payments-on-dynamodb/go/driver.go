@@ -12,21 +12,15 @@ import (
 var service = remote.Member("table")
 
 func init() {
-	known := map[string]error{
-		"ThrottlingException": dynamodb.ErrThrottled,
-		"TimeoutError":        dynamodb.ErrTableTimeout,
-		"CARD_DECLINED":       dynamodb.ErrCardDeclined,
-		"CHARGE_UNAVAILABLE":  dynamodb.ErrChargeUnavailable,
-		"CHARGE_TIMEOUT":      dynamodb.ErrChargeTimeout,
-		"KEY_REUSED":          dynamodb.ErrKeyReused,
-	}
+	remote.Errors["ThrottlingException"] = dynamodb.ErrThrottled
+	remote.Errors["TimeoutError"] = dynamodb.ErrTableTimeout
+	payments.SetErrors(dynamodb.ErrCardDeclined, dynamodb.ErrChargeUnavailable, dynamodb.ErrChargeTimeout, dynamodb.ErrKeyReused)
 	remote.ErrorOf = func(rejection remote.Rejection) error {
 		if rejection.Code == "ConditionalCheckFailedException" {
 			return remote.Decode[*dynamodb.ConditionalCheckFailedException](rejection.JSON)
 		}
-		return known[rejection.Code]
+		return nil
 	}
-	remote.Prepare(dynamodb.Request{}, dynamodb.Response{}, dynamodb.Charge{}, &dynamodb.ConditionalCheckFailedException{})
 }
 
 // HandlePayment takes the learner's function of that name.

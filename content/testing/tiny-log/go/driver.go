@@ -13,8 +13,6 @@ var (
 	messages = remote.NewUnion[tinylog.Message](tinylog.Append{}, tinylog.AppendReply{})
 )
 
-func init() { remote.Prepare(tinylog.Env{}, tinylog.Persistent{}, tinylog.Status{}) }
-
 // NewReplica takes the learner's function of that name.
 func NewReplica[R tinylog.Replica](create func(tinylog.Env) R) {
 	var replica R

@@ -1,6 +1,7 @@
 package remote
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -44,13 +45,11 @@ type Rejection struct {
 	JSON string
 }
 
-// ErrorOf returns the contract's error for a rejection, or nil if it has none.
-var ErrorOf = func(Rejection) error { return nil }
+// Errors holds the contract's errors, by their codes.
+var Errors = map[string]error{}
 
-// ByCode returns an ErrorOf that looks errors up.
-func ByCode(known map[string]error) func(Rejection) error {
-	return func(rejection Rejection) error { return known[rejection.Code] }
-}
+// ErrorOf returns the contract's error for any other rejection, or nil if it has none.
+var ErrorOf = func(Rejection) error { return nil }
 
 type outcome struct {
 	text string
@@ -103,6 +102,15 @@ func Await[T any](ctx context.Context, holder Holder, name string, given ...any)
 	}
 }
 
+// Require is Await for a function that may answer null, for which it returns ifNull.
+func Require[T any](ctx context.Context, ifNull error, holder Holder, name string, given ...any) (value T, err error) {
+	found, err := Await[*T](ctx, holder, name, given...)
+	if found == nil {
+		return value, cmp.Or(err, ifNull)
+	}
+	return *found, nil
+}
+
 // Do is Await for a function without a result.
 func Do(ctx context.Context, holder Holder, name string, given ...any) error {
 	_, err := Await[any](ctx, holder, name, given...)
@@ -126,7 +134,7 @@ func errorIn(text string) error {
 	if told.Code == "" {
 		told.Code = told.Name
 	}
-	if err := ErrorOf(Rejection{Code: told.Code, JSON: text}); err != nil {
+	if err := cmp.Or(Errors[told.Code], ErrorOf(Rejection{Code: told.Code, JSON: text})); err != nil {
 		return err
 	}
 	return errors.New(told.Message)

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 )
 
 // Arguments are those of an export or a callback, as a JSON list.
@@ -30,9 +31,12 @@ func Decode[T any](text string) (value T) {
 // A reader is much faster than encoding/json, because it can trust that the judge's JSON is valid and has no spaces.
 type reader struct{ rest string }
 
-var rawType = reflect.TypeFor[json.RawMessage]()
+var (
+	rawType      = reflect.TypeFor[json.RawMessage]()
+	durationType = reflect.TypeFor[time.Duration]()
+)
 
-// read leaves the zero value for null.
+// read leaves the zero value for null, and takes a duration in milliseconds.
 func (r *reader) read(into reflect.Value) {
 	switch kind := into.Kind(); {
 	case into.Type() == rawType:
@@ -57,6 +61,8 @@ func (r *reader) read(into reflect.Value) {
 		into.Set(reflect.ValueOf(membersIn(r, r.text)).Convert(into.Type()))
 	case kind == reflect.String:
 		into.SetString(r.text())
+	case into.Type() == durationType:
+		into.SetInt(int64(r.number()) * int64(time.Millisecond))
 	case into.CanInt():
 		into.SetInt(int64(r.number()))
 	default:

@@ -3,9 +3,11 @@ package remote
 import (
 	"encoding"
 	"encoding/json"
+	"math"
 	"reflect"
 	"slices"
 	"strconv"
+	"time"
 )
 
 // An Object is a call's options, or any other JSON object whose nil members are left out.
@@ -18,6 +20,9 @@ func IfSet[T comparable](value T) any {
 	}
 	return value
 }
+
+// Milliseconds returns a duration in the judge's unit, rounded up.
+func Milliseconds(d time.Duration) int64 { return int64(math.Ceil(float64(d) / 1e6)) }
 
 func marshal(value any) string { return string(appendJSON(make([]byte, 0, 128), value, 0)) }
 
@@ -39,6 +44,11 @@ func appendJSON(text []byte, value any, depth int) []byte {
 		return strconv.AppendInt(text, int64(known), 10)
 	case int64:
 		return strconv.AppendInt(text, known, 10)
+	case string:
+		if isPlain(known) {
+			return appendPlain(text, known)
+		}
+		return appendByLibrary(text, value)
 	case Object:
 		return appendMembers(text, known, false, depth)
 	case json.Marshaler, encoding.TextMarshaler, json.Number:

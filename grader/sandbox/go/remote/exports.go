@@ -55,14 +55,13 @@ func Awaited(name string, run func(Arguments) any) {
 	wire.HasTimers = true
 	doing := capitalised(name)
 	exports[name] = func(number int, given Arguments) {
-		go func() {
-			growStack()
+		goRoomy(func() {
 			wire.Awaited = runtime.DojoSelf()
 			wire.Doing(doing)
 			result := run(given)
 			wire.Awaited = nil
 			answer(number, result)
-		}()
+		})
 	}
 }
 
@@ -75,14 +74,6 @@ func Background(name string, run func()) {
 			answer(number, nil)
 		}()
 	}
-}
-
-// growStack makes room for encoding/json while the stack is still short. Each later doubling would copy every frame.
-//
-//go:noinline
-func growStack() {
-	var room [20 << 10]byte
-	runtime.KeepAlive(&room)
 }
 
 func answer(number int, result any) {

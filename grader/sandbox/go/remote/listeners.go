@@ -8,8 +8,15 @@ import "context"
 type Subscription struct {
 	Holder
 	life context.Context
-	// End closes its channel, and those of its watches.
-	End context.CancelFunc
+	end  context.CancelFunc
+}
+
+// EndWith is Do for the function that ends the subscription. It first closes its channel, and those of its watches.
+func (s Subscription) EndWith(ctx context.Context, name string) error {
+	if ctx.Err() == nil {
+		s.end()
+	}
+	return Do(ctx, s.Holder, name)
 }
 
 // Subscribe calls a function that returns a handle. The subscription ends after the last value, or with ctx.

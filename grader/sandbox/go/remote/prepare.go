@@ -1,51 +1,89 @@
+// This file does before the snapshot what every life would otherwise do again.
+
 package remote
 
 import (
 	"encoding/json"
 	"reflect"
+	"runtime"
+	"strings"
 )
 
-// Prepare fills the caches of reflection for the types of these values. Call it while the driver is initialised: that is
-// before the snapshot, so no life pays for it again.
-func Prepare(values ...any) {
-	for _, value := range values {
-		prepare(reflect.TypeOf(value), map[reflect.Type]bool{})
+func init() {
+	prepareBasicTypes()
+	prepareStructs()
+	openSpans()
+	go workSpare()
+	runtime.Gosched()
+}
+
+func prepareBasicTypes() {
+	for _, value := range []any{"", 0, int64(0), 0.0, false, map[string]any{}, map[string]string{}, []any{}, json.RawMessage{}} {
+		prepare(reflect.TypeOf(value))
 	}
 }
 
-func prepare(kind reflect.Type, seen map[reflect.Type]bool) {
-	if seen[kind] {
-		return
-	}
-	seen[kind] = true
-	// Errors do not matter here, such as the one for a field that is a function.
-	if _, err := json.Marshal(reflect.Zero(kind).Interface()); err == nil {
-		marshal(reflect.Zero(kind).Interface())
+// prepare writes and reads a zero value. Errors do not matter here, such as the one for a field that is a function.
+func prepare(kind reflect.Type) {
+	zero := reflect.Zero(kind).Interface()
+	if _, err := json.Marshal(zero); err == nil {
+		marshal(zero)
 	}
 	_ = json.Unmarshal([]byte("{}"), reflect.New(kind).Interface())
-	switch kind.Kind() {
-	case reflect.Pointer, reflect.Slice:
-		prepare(kind.Elem(), seen)
-	case reflect.Struct:
-		fieldsOf(kind)
-		for field := range kind.Fields() {
-			prepare(field.Type, seen)
+}
+
+// Each prepared struct takes a little of every life's memory.
+const learnersStructsMax = 32
+
+// prepareStructs fills the caches of reflection for our structs and the learner's. None of the learner's code runs,
+// because encoding/json calls no method of a nil pointer.
+func prepareStructs() {
+	learners := 0
+	for _, pointer := range runtime.DojoNilPointers() {
+		switch kind := reflect.TypeOf(pointer).Elem(); {
+		case kind.Kind() != reflect.Struct:
+		case strings.HasPrefix(kind.PkgPath(), "dojo/"):
+			fieldsOf(kind)
+			prepare(kind)
+		case kind.PkgPath() == "solution" && learners < learnersStructsMax:
+			learners++
+			_, _ = json.Marshal(pointer)
 		}
 	}
 }
 
-func init() {
-	Prepare("", 0, int64(0), 0.0, false, map[string]any{}, map[string]string{}, []any{}, json.RawMessage{}, rejected{})
-	openSpans()
-}
-
 var allocated any
 
-// openSpans has the allocator open a span for each small size, with and without pointers, so that no life has to.
+// openSpans has the allocator open a span for each small size, with and without pointers.
 func openSpans() {
 	for size := 8; size <= 1_024; size += 8 {
 		allocated = make([]byte, size)
 		allocated = make([]*byte, size/8)
 	}
 	allocated = nil
+}
+
+var spare = make(chan func())
+
+// workSpare is a goroutine whose stack has room for encoding/json. Each doubling of a stack copies every frame.
+func workSpare() {
+	growStack()
+	for work := range spare {
+		work()
+	}
+}
+
+//go:noinline
+func growStack() {
+	var room [20 << 10]byte
+	runtime.KeepAlive(&room)
+}
+
+// goRoomy is like the go statement, but uses the spare goroutine if that is idle.
+func goRoomy(work func()) {
+	select {
+	case spare <- work:
+	default:
+		go work()
+	}
 }

@@ -25,13 +25,12 @@ func Record(value any) any {
 // A Union carries the structs that implement an interface. In JSON, each has its name as the member "type".
 type Union[T any] map[string]reflect.Type
 
-// NewUnion takes a value of each struct. Call it while the driver is initialised, as Prepare asks.
+// NewUnion takes a value of each struct.
 func NewUnion[T any](members ...T) Union[T] {
 	union := Union[T]{}
 	for _, member := range members {
 		kind := reflect.TypeOf(member)
 		union[kind.Name()] = kind
-		Prepare(member, tagged{})
 	}
 	return union
 }

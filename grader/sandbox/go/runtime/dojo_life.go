@@ -4,6 +4,7 @@
 package runtime
 
 import (
+	"internal/abi"
 	"internal/stringslite"
 	"unsafe"
 )
@@ -55,6 +56,18 @@ func dojoChoose(n uint32) uint32 { return dojoDraw(&dojoChoices, n) }
 func dojoDraw(state *uint64, n uint32) uint32 {
 	*state = *state*6364136223846793005 + 1442695040888963407
 	return uint32((*state >> 32) * uint64(n) >> 32)
+}
+
+// DojoNilPointers returns a nil pointer of each pointer type in the program. Every named type has one.
+func DojoNilPointers() (pointers []any) {
+	for _, offset := range firstmoduledata.typelinks {
+		if kind := resolveTypeOff(unsafe.Pointer(abi.TypeFor[int]()), typeOff(offset)); kind.Kind() == abi.Pointer {
+			var pointer any
+			efaceOf(&pointer)._type = kind
+			pointers = append(pointers, pointer)
+		}
+	}
+	return pointers
 }
 
 // DojoWritable returns the first address that a program without package unsafe can change.
