@@ -20,7 +20,8 @@ type Start = (given: readonly unknown[]) => { life: RemoteLife; travelling: unkn
 
 export const remoteFacade = (outline: Outline): Facade =>
   defineFacade((launch, escape) => {
-    const lives = new Map<object, RemoteLife>();
+    /** Each execution gets a new map. V8 would keep a cleared one's lives alive until its next full collection. */
+    let lives = new Map<object, RemoteLife>();
     const start: Start = (given) => {
       const environment = given.at(-1) as Environment;
       const life = new RemoteLife(launch, escape, environment);
@@ -35,7 +36,7 @@ export const remoteFacade = (outline: Outline): Facade =>
     );
     return {
       instantiate: () => exports,
-      restart: () => lives.clear(),
+      restart: () => void (lives = new Map()),
       release(environment) {
         lives.get(environment)?.end();
         lives.delete(environment);

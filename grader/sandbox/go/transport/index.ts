@@ -20,7 +20,8 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
   let collapse: Collapse | undefined;
   let instances: Instances;
   let imports = 0;
-  const open = new Set<Channel>();
+  /** Each execution gets a new set. V8 would otherwise keep old members alive until its next full collection. */
+  let open = new Set<Channel>();
 
   const outOfMemory = (): never => {
     // Otherwise the shrinker would fill the memory again and again.
@@ -103,7 +104,10 @@ const openTransport: OpenCompiled = ({ bytes, limits }) => {
     },
     remarks: () => hastyTimers.remarks(),
     open: channelTo,
-    restart: () => open.forEach((channel) => channel.close()),
+    restart() {
+      for (const channel of open) channel.close();
+      open = new Set();
+    },
     collapse: () => collapse,
     findSharing: () =>
       instances.areTainted() ? 'Your program changed read-only memory, which a later node could read.' : undefined,

@@ -78,6 +78,11 @@ export class Instance {
     this.#unprinted = '';
   }
 
+  /** Its listener would keep the life's whole execution from the collector. */
+  retire(): void {
+    this.serve(ignore, false);
+  }
+
   /** Returns the values of the `done` with which one of wire/questions.go answers. */
   ask(question: () => void): Frame {
     let answer: Frame = [];

@@ -63,7 +63,10 @@ export function startInstances(shared: Shared): Instances {
       for (let index = 0; index < globals.length; index++) instance.globals[index]!.value = globals[index];
       return instance;
     },
-    giveBack: (instance) => void idle.push(instance),
+    giveBack(instance) {
+      instance.retire();
+      idle.push(instance);
+    },
     areTainted: () => all.some(isTainted),
   };
 }

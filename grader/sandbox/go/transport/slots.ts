@@ -29,9 +29,12 @@ export class Writer {
   size = 0;
   #views = viewsOf(new ArrayBuffer(4_096));
   readonly #words = new Map<string, number>();
+  /** Looking up a longer text would only cost its hash. */
+  #wordLengthMax = 0;
 
   learn(words: readonly string[]): void {
     words.forEach((word, index) => this.#words.set(word, index));
+    this.#wordLengthMax = Math.max(0, ...words.map(({ length }) => length));
   }
 
   hold(values: Frame): number {
@@ -59,7 +62,7 @@ export class Writer {
   }
 
   #putText(text: string): void {
-    const word = this.#words.get(text);
+    const word = text.length <= this.#wordLengthMax ? this.#words.get(text) : undefined;
     if (word !== undefined) return this.#tag(wordTag, word);
     this.#makeRoom(2 + ((3 * text.length) >>> 3));
     const from = 8 * (this.size + 1);

@@ -27,8 +27,8 @@ export function writeText(bytes: Uint8Array, from: number, text: string): number
 const unitsPerCall = 4_096;
 
 export function readText(bytes: Uint8Array, from: number, to: number): string {
-  if (to - from <= unitsPerCall && isAscii(bytes, from, to))
-    return Reflect.apply(String.fromCharCode, null, bytes.subarray(from, to)) as string;
+  const ascii = to - from <= unitsPerCall ? asciiIn(bytes, from, to) : undefined;
+  if (ascii !== undefined) return ascii;
   let text = '';
   const points: number[] = [];
   for (let at = from; at < to;) {
@@ -42,9 +42,11 @@ export function readText(bytes: Uint8Array, from: number, to: number): string {
   return text + String.fromCodePoint(...points);
 }
 
-function isAscii(bytes: Uint8Array, from: number, to: number): boolean {
-  for (let at = from; at < to; at++) if (bytes[at]! >= 0x80) return false;
-  return true;
+/** A plain array is quicker to make and to pass than a view of the bytes. */
+function asciiIn(bytes: Uint8Array, from: number, to: number): string | undefined {
+  const units = new Array<number>(Math.max(0, to - from));
+  for (let at = from; at < to; at++) if ((units[at - from] = bytes[at]!) >= 0x80) return undefined;
+  return String.fromCharCode.apply(null, units);
 }
 
 /** Negative unless a well-formed sequence of several bytes begins there. */

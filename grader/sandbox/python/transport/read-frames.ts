@@ -113,9 +113,12 @@ function readName(start: number, length: number): string {
 /** Each code point takes `width` bytes. Damaged bytes become some other text, and never an error. */
 function decode(start: number, length: number, width: number): string {
   const { bytes } = memory;
-  // One call makes a flat string, which `JSON.parse` needs anyway.
-  if (width === 1 && length <= oneCallLengthMax)
-    return Reflect.apply(String.fromCharCode, null, bytes.subarray(start, start + length)) as string;
+  if (width === 1 && length <= oneCallLengthMax) {
+    // One call makes a flat string, which `JSON.parse` needs anyway. A view of the bytes would be slower than this copy.
+    const units = new Array<number>(length);
+    for (let index = 0; index < length; index++) units[index] = bytes[start + index]! | 0;
+    return String.fromCharCode.apply(null, units);
+  }
   let text = '';
   for (let index = 0, at = start; index < length; index++, at += width) {
     let point = bytes[at]! | 0;
