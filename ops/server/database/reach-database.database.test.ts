@@ -91,7 +91,9 @@ test('a command refuses a copy whose link leads to the original’s running data
 test('a command reaches PostgreSQL in a container, but not another server on a crashed one’s port', async () => {
   const dataDir = join(scratchFolder(), 'data');
   copyFolder(installed, dataDir);
-  await start(dataDir);
+  const { url } = await start(dataDir);
+  // PostgreSQL rewrites the file just after it logs that it is ready, and takes no connection until it has.
+  await query(url, 'select');
   const pidFile = join(dataDir, 'postgres/postmaster.pid');
   const real = readFileSync(pidFile, 'utf8');
   try {
