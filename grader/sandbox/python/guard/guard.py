@@ -22,6 +22,7 @@ import guard_library
 import guard_modules
 import guard_shared
 import guard_source
+import json_shortcut
 from guard_source import Refused
 
 __all__ = ["PRELOADED", "Refused", "admit", "new_namespace", "seal"]
@@ -53,6 +54,7 @@ def seal(
         importlib.import_module(name)
     # Showing a warning reads files, and remembers it for all nodes.
     warnings.simplefilter("ignore")
+    json_shortcut.install()
     guard_modules.furnish(offered, own_builtins)
     guard_library.mend()
     clockless_datetime.mend()

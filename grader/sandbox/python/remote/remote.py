@@ -1,6 +1,6 @@
 """The driver for the shared frames (grader/facade/remote). It knows a kata only by its api.pyi."""
 
-from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
 from types import CoroutineType
 from typing import Any, ClassVar
 
@@ -161,5 +161,9 @@ class RemoteLife(AsyncLife):
         self.instance = self.handler = None
 
 
-def _read_all(readers: Iterable[Reader], values: list[Any]) -> list[object]:
-    return [read(value) if read else value for read, value in zip(readers, values, strict=False)]
+def _read_all(readers: Sequence[Reader], values: list[Any]) -> list[object]:
+    given = values[: len(readers)]
+    for at in range(len(given)):
+        if read := readers[at]:
+            given[at] = read(given[at])
+    return given

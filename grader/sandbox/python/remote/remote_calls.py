@@ -59,13 +59,17 @@ async def _outcome(holder: Holder, name: str, arguments: list[str | int], read: 
 
 def _arguments(given: Iterable[object]) -> list[str | int]:
     # Most are texts, for which a call into Python code would cost more than the encoding.
-    return [encode_basestring_ascii(one) if type(one) is str else _argument(one) for one in given]
+    arguments: list[str | int] = []
+    for one in given:
+        if type(one) is str:
+            arguments.append(encode_basestring_ascii(one))
+        else:
+            arguments.append(_id_of(one) if type(one) is Callback else wire.life.VALUES.json_of(one))
+    return arguments
 
 
-def _argument(value: object) -> str | int:
+def _id_of(value: Callback) -> int:
     life = wire.life
-    if type(value) is not Callback:
-        return life.VALUES.json_of(value)
     # One function has one id for each kind of callback that it serves as. Each `self.method` is a new object, though.
     function = value.function
     method: Any = function
