@@ -89,6 +89,24 @@ test('a program can use all of the contract, and a bad call is reported in Go’
   expect(misuse.line).toBe('r.Set(ctx, key, "a", -time.Second)');
 });
 
+test('no method of a learner’s struct runs before the program calls it @go', timeout, async () => {
+  const body = `
+	before := calls
+	same := env.Hash(&counted{}) == env.Hash(1)
+	fmt.Println(before, same, calls)
+	env.Redis.Get(ctx, "key")`;
+  const source = `${handlerOf(body)}
+var calls int
+type counted struct{ Inner inner \`json:",omitzero"\` }
+type inner struct{}
+func (*counted) MarshalJSON() ([]byte, error) { calls++; return []byte("1"), nil }
+func (*counted) UnmarshalJSON([]byte) error { calls++; return nil }
+func (inner) MarshalText() ([]byte, error) { calls++; return nil, nil }
+func (inner) IsZero() bool { calls++; return false }`;
+  const { console } = await judge.run({ kata, language: 'go', source });
+  expect(new Set(console.match(/\d+ \w+ \d+/g))).toEqual(new Set(['0 true 1']));
+});
+
 const lineOfBody = handlerOf('\n#').split('\n').indexOf('#') + 1;
 const verdictOn = (line: string) => judge.grade({ kata, language: 'go', source: handlerOf(`\n${line}`), schedules: 5 });
 
