@@ -1,6 +1,6 @@
 // @slow
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
@@ -37,19 +37,53 @@ test.each(sample(solutions, onePerFamily, ({ kata, file }) => `${kata}/${file}`)
 
 const rulesBrokenIn = (verdict: Verdict): string[] => violationsOf(verdict).map(({ invariant }) => invariant);
 
-test.each([
-  ['election-on-etcd', 'timer-callback-rejects'],
-  ['election-on-zookeeper', 'orphan-after-lost-create'],
-  ['payments-on-redis', 'withdrawal-may-reject'],
-  ['payments-on-dynamodb', 'owner-is-the-time'],
-])('%s’s mutant %s breaks the same rules as a program @full', timeout, async (kata, name) => {
-  const { source, language, killedBy } = await mutantOf(kata, name);
-  const [{ verdict }, javascript] = await Promise.all([
-    grade({ kata, command: wrapping(kata, scratchFile('mutant', source)) }),
-    judge.grade({ kata, source, language, seed: 7 }),
-  ]);
-  expect(rulesBrokenIn(verdict)).toContain(killedBy);
-  expect(rulesBrokenIn(verdict)).toEqual(rulesBrokenIn(javascript));
+const seeds = [7, 1, 2];
+
+/** Each verdict starts a new process of the program's. The first seed is judged twice. */
+async function verdictsOn(kata: string, file: string): Promise<Verdict[]> {
+  const judged = async (seed: number) => (await grade({ kata, command: wrapping(kata, file), seed })).verdict;
+  const [again, ...verdicts] = await Promise.all([seeds[0]!, ...seeds].map(judged));
+  const bytesOf = (verdict: Verdict): string => JSON.stringify({ ...verdict, elapsedMs: 0 });
+  expect(bytesOf(again!)).toBe(bytesOf(verdicts[0]!));
+  return verdicts;
+}
+
+describe.each([
+  {
+    kata: 'election-on-etcd',
+    solution: 'one-key.ts',
+    mutants: ['timer-callback-rejects', 'believes-a-late-win', 'watches-from-the-revision-it-read'],
+  },
+  {
+    kata: 'election-on-zookeeper',
+    solution: 'look-again.ts',
+    mutants: ['orphan-after-lost-create', 'never-steps-down', 'watches-the-children'],
+  },
+  {
+    kata: 'payments-on-redis',
+    solution: 'plain.js',
+    mutants: ['withdrawal-may-reject', 'reads-then-sets', 'answers-before-it-stores'],
+  },
+  {
+    kata: 'payments-on-dynamodb',
+    solution: 'plain.js',
+    mutants: ['owner-is-the-time', 'puts-without-a-condition', 'expiry-in-milliseconds'],
+  },
+])('$kata', ({ kata, solution, mutants }) => {
+  test(`${solution} passes as a program with three seeds, and with the same bytes twice @full`, timeout, async () => {
+    const verdicts = await verdictsOn(kata, kataFile(kata, `solutions/${solution}`));
+    expect(verdicts.map(({ kind }) => kind)).toEqual(seeds.map(() => 'passed'));
+  });
+
+  test.each(mutants)('the mutant %s breaks the same rules as a program @full', timeout, async (name) => {
+    const { source, language, killedBy } = await mutantOf(kata, name);
+    const verdicts = await verdictsOn(kata, scratchFile('mutant', source));
+    for (const [index, seed] of seeds.entries()) {
+      const broken = rulesBrokenIn(verdicts[index]!);
+      expect(broken).toContain(killedBy);
+      expect(broken).toEqual(rulesBrokenIn(await judge.grade({ kata, source, language, seed })));
+    }
+  });
 });
 
 /** Answers `hello` and `start`, and then the first `invoke` with these lines. */
