@@ -100,6 +100,24 @@ export interface ProgramRealm {
   readonly Error: ErrorConstructor;
 }
 
+/** As much of a promise as a suite may use: it cannot chain or await one. */
+export interface JudgePromise<T> {
+  then<Reason>(resolved: (value: T) => void, rejected?: (reason: Reason) => void): void;
+}
+
+export interface Resolvers<T> {
+  promise: JudgePromise<T>;
+  resolve: (value: T) => void;
+  reject: (reason: unknown) => void;
+}
+
+/** Makes every promise that passes between a suite and a program. JavaScript's own `Promise` is one. */
+export interface PromiseMaker {
+  new <T>(start: (resolve: (value: T) => void, reject: (reason: unknown) => void) => void): JudgePromise<T>;
+  withResolvers<T>(): Resolvers<T>;
+  resolve(value: unknown): JudgePromise<unknown>;
+}
+
 /** The program's module. Its instances share no state, not even module variables. */
 export interface Program extends ProgramRealm {
   /**
@@ -107,6 +125,9 @@ export interface Program extends ProgramRealm {
    * the node.
    */
   readonly promising: boolean;
+  /** A program behind a facade has promises of its own. The suite then calls `runMicrotasks` where it would yield. */
+  readonly Promise?: PromiseMaker;
+  readonly runMicrotasks?: () => void;
   /**
    * Returns the exports of a new instance (the same frozen one if the module is stateless). They are hostile values, so
    * read each once. Rethrows anything that the module throws.

@@ -1,8 +1,9 @@
 /** Timers for an environment that can only sleep. */
+import type { JudgePromise } from '#contract/judge/judge-session.ts';
 
 export interface Sleeper {
   now(): number;
-  sleep(milliseconds: number): Promise<void>;
+  sleep(milliseconds: number): JudgePromise<void>;
 }
 
 export interface Timer {
@@ -24,7 +25,7 @@ export function timersOf(environment: Sleeper) {
       const known = cleared.get(due);
       if (cleared.delete(due)) return Object.assign(known!, { fire });
       const timer: Timer = { due, fire };
-      void environment.sleep(milliseconds).then(() => (timer.fire ? timer.fire() : void cleared.delete(due)));
+      environment.sleep(milliseconds).then(() => (timer.fire ? timer.fire() : void cleared.delete(due)));
       return timer;
     },
     clear(timer: Timer): void {

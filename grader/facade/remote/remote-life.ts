@@ -5,7 +5,9 @@
  * Calls: `call` (number, holder, name, …arguments), the question `ask` (holder, name, …arguments), `returned` (number,
  * value), and `done` (fields). Values are JSON in a string. An argument of the program's may also be a callback's id.
  */
+import type { JudgePromise, Resolvers } from '#contract/judge/judge-session.ts';
 import { foreignInJson, type Frame, type Value } from '#contract/judge/program-protocol.ts';
+import { DirectPromise } from '../direct-promise.ts';
 import type { Escape, Launch } from '../facade.ts';
 import { jsonIn, jsonOf } from '../json.ts';
 import { type Life, unknownCall } from '../life.ts';
@@ -15,7 +17,7 @@ import { type Environment, hostOf } from './host.ts';
 /** No contract's function takes more. */
 export const argumentsMax = 8;
 
-type Invocation = Pick<PromiseWithResolvers<unknown>, 'resolve' | 'reject'>;
+type Invocation = Pick<Resolvers<unknown>, 'resolve' | 'reject'>;
 
 const ignore = (): void => undefined;
 
@@ -60,8 +62,8 @@ export class RemoteLife {
   }
 
   /** Calls a function that may return in a later event. The promise rejects if the program fails before then. */
-  invokeAwaited(name: string, given: readonly unknown[]): Promise<unknown> {
-    const invocation = Promise.withResolvers<unknown>();
+  invokeAwaited(name: string, given: readonly unknown[]): JudgePromise<unknown> {
+    const invocation = DirectPromise.withResolvers<unknown>();
     const number = this.#begin(invocation);
     this.#inMicrotask(() => this.#send(['invoke', this.#now(), number, name, jsonOf(given)]));
     return invocation.promise;
@@ -134,18 +136,17 @@ export class RemoteLife {
   }
 
   #answer(result: unknown): string {
-    if (result instanceof Promise) result.catch(ignore);
-    else if (!isHolder(result)) return jsonOf(result);
+    if (!(result instanceof DirectPromise) && !isHolder(result)) return jsonOf(result);
     throw unknownCall('That member gives a promise or a handle, so use `call`.');
   }
 
   #follow(number: number, result: unknown): void {
-    if (result instanceof Promise) this.#await(number, result);
+    if (result instanceof DirectPromise) this.#await(number, result);
     else if (isHolder(result)) this.#holders.keep(number, result);
     else if (result !== undefined) throw unknownCall('That member gives a value at once, so use `ask`.');
   }
 
-  #await(number: number, outcome: Promise<unknown>): void {
+  #await(number: number, outcome: JudgePromise<unknown>): void {
     outcome.then(
       (value) => this.#inMicrotask(() => this.#send(['resolved', this.#now(), number, jsonOf(value)])),
       (error: Error) => {

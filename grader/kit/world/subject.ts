@@ -2,7 +2,7 @@
  * The only way for a suite to run the program's code inside the isolate. That code runs only within `touch`. Everything
  * it throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
  */
-import type { Program, ProgramRealm, Sights } from '#contract/judge/judge-session.ts';
+import type { Program, ProgramRealm, PromiseMaker, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Census } from '#grader/sim/world/census.ts';
 import { type Meter, meterOf } from './meter.ts';
@@ -39,6 +39,9 @@ export interface Subject extends ProgramRealm {
   misuse(message: string, by: unknown): Crash;
   /** Whether the program may leave work in promises, so that the suite must wait after each handler. */
   readonly promising: boolean;
+  readonly Promise: PromiseMaker;
+  /** See `Program.Promise`. */
+  readonly runMicrotasks: Program['runMicrotasks'];
   /**
    * Collects which part of the program did what. Null except in the one execution that looks for the line of a
    * violation.
@@ -89,6 +92,8 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
       return new Crash(message, at?.line, at?.column);
     },
     promising: program.promising,
+    Promise: program.Promise ?? Promise,
+    runMicrotasks: program.runMicrotasks,
     sights: null,
     census: null,
     meter: meterOf(program, executionCeiling),

@@ -5,6 +5,7 @@
  * directly. Its calls are put off with `ask` until it has nothing left to do. In the other direction, `tell` puts off
  * the program's code until the library has finished.
  */
+import type { JudgePromise, PromiseMaker } from '#contract/judge/judge-session.ts';
 import { grouped } from '#contract/text/counted.ts';
 import type { Ground, Programs } from './ground.ts';
 import type { Cause, Deed, Life, Reply, Request, Turn } from './history.ts';
@@ -64,6 +65,11 @@ export class Process<T extends Types> {
     return this.#ground.programs.census;
   }
 
+  /** For the promises that the program gets. */
+  get Promise(): PromiseMaker {
+    return this.#ground.programs.Promise;
+  }
+
   receive(arrival: Arrival<T>): void {
     if (this.condition !== 'down') this.inbox.push(arrival);
   }
@@ -113,8 +119,12 @@ export class Process<T extends Types> {
   }
 
   /** As `ask`, for a function that returns a promise and counts as a request. */
-  request<Read, Value>(name: string, read: () => Read, act: (read: Read, to: Settling<Value>) => void): Promise<Value> {
-    const { promise, resolve, reject } = Promise.withResolvers<Value>();
+  request<Read, Value>(
+    name: string,
+    read: () => Read,
+    act: (read: Read, to: Settling<Value>) => void,
+  ): JudgePromise<Value> {
+    const { promise, resolve, reject } = this.Promise.withResolvers<Value>();
     const request: Request = { kind: 'request', name };
     this.census?.call(name);
     const settling: Settling<Value> = {

@@ -112,5 +112,5 @@ test.each<[string, Program, string]>([
 });
 
 test('a misused call is a crash, even if the program would catch it', async () => {
-  await expect(play([({ add }) => add('one').catch(() => undefined)])).rejects.toThrow('add takes a number.');
+  await expect(play([({ add }) => add('one').then(String, String)])).rejects.toThrow('add takes a number.');
 });

@@ -131,7 +131,7 @@ export class World<T extends Types> implements Ground<T> {
   }
 
   /**
-   * Plays until `end`, an escaped error, or nothing is left to happen. It yields whenever a program's microtasks must
+   * Plays until `end`, an escaped error, or nothing is left to happen. It yields whenever V8's microtasks must
    * run, and throws the crash for a misused call.
    */
   *run(): Generator<void, History<T>> {
@@ -151,7 +151,8 @@ export class World<T extends Types> implements Ground<T> {
         } catch (thrown) {
           this.escape(process, programs.crash(thrown).message, thrown);
         }
-        yield;
+        if (programs.runMicrotasks) programs.runMicrotasks();
+        else yield;
         const escaped = programs.escaped();
         if (programs.sights) turn.printed += programs.printed();
         for (let index = 0; index < process.asked.length; index++) process.asked[index]!();

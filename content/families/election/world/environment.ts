@@ -38,7 +38,7 @@ export function environmentOf(process: Process<ElectionTypes>, seed: number, own
     lead: (token: unknown) => process.ask(() => readToken(token), nothing, leading),
     follow: () => process.ask(nothing, nothing, following),
     now: () => process.now - startedAt,
-    sleep: (milliseconds: unknown) => new Promise<void>((resolve) => later('sleep', milliseconds, resolve)),
+    sleep: (milliseconds: unknown) => new process.Promise<void>((resolve) => later('sleep', milliseconds, resolve)),
     setTimer: (milliseconds: unknown, callback: unknown) => later('setTimer', milliseconds, callback),
     clearTimer(id: unknown) {
       timers.get(id)?.cancel();

@@ -124,7 +124,7 @@ export class Nodes {
       const { message } = this.#subject.crash(thrown);
       process.ask(nothing, () => this.#world.escape(process, message, thrown));
     };
-    process.tell(() => void Promise.resolve(call()).then(settled, failed));
+    process.tell(() => void process.Promise.resolve(call()).then(settled, failed));
   }
 
   /** Its work was paused too, and goes on before the node can learn anything. */

@@ -3,6 +3,7 @@
  * may overtake one another, and nothing orders a watch's events with their answers.
  */
 import { limits } from '#content/families/election/world/limits.ts';
+import type { JudgePromise } from '#contract/judge/judge-session.ts';
 import type { Request } from '#grader/sim/service/history.ts';
 import type { Line } from '#grader/sim/service/network.ts';
 import { copyOf, type Process } from '#grader/sim/service/process.ts';
@@ -17,7 +18,7 @@ const watchTimeoutMs = 3_000;
 const nothing = (): undefined => undefined;
 
 export function clientOf(world: World<EtcdTypes>, process: Process<EtcdTypes>): Record<keyof Etcd, unknown> {
-  const send = (name: Call['name'], read: () => Call): Promise<unknown> =>
+  const send = (name: Call['name'], read: () => Call): JudgePromise<unknown> =>
     process.request(name, read, (call, { request, resolve, reject }) => {
       const broken = (): void => reject('UNAVAILABLE', `etcd did not answer ${name}, which may have taken effect`);
       const line = world.open(process, { broken, timeoutMs: limits.callMsMax });

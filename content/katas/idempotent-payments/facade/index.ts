@@ -7,6 +7,7 @@
  * Headers and body are lists of names with their values. A row lists its fields in the contract's order.
  */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
+import { DirectPromise } from '#grader/facade/direct-promise.ts';
 import { defineFacade, type Escape, type Launch } from '#grader/facade/facade.ts';
 import { Fault, unknownCall } from '#grader/facade/life.ts';
 import { type Timer, timersOf } from '#grader/facade/sleep-timers.ts';
@@ -14,8 +15,8 @@ import type { Environment, Request } from '../api.d.ts';
 import { carryOut, jsonIn, responseIn } from './calls.ts';
 
 export default defineFacade((launch, escape) => {
-  const handlePayment = (request: Request, environment: Environment): Promise<unknown> =>
-    new Promise((respond, fail) => handle(launch, request, environment, respond, fail, escape));
+  const handlePayment = (request: Request, environment: Environment): DirectPromise<unknown> =>
+    new DirectPromise((respond, fail) => handle(launch, request, environment, respond, fail, escape));
   let exports: Record<string, unknown> | undefined;
   return { instantiate: () => (exports ??= { handlePayment, ...describe(launch) }) };
 });

@@ -3,6 +3,7 @@
  * program's code is idle. Arguments are serialised to JSON immediately, so later changes have no effect and getters
  * cannot run during the judge's own work.
  */
+import type { JudgePromise } from '#contract/judge/judge-session.ts';
 import type { Process } from '#grader/sim/service/process.ts';
 import { draw } from '#grader/sim/world/draw.ts';
 import { hashOf } from '../hash.ts';
@@ -38,13 +39,8 @@ export function environmentFor(
 ): object {
   let calls = 0;
   let ids = 0;
-  const ask = (name: string, args: unknown[]): Promise<unknown> => {
-    let resolve: Asked['resolve'] = nothing;
-    let reject: Asked['reject'] = nothing;
-    const promise = new Promise<unknown>((fulfil, fail) => {
-      resolve = fulfil;
-      reject = fail;
-    });
+  const ask = (name: string, args: unknown[]): JudgePromise<unknown> => {
+    const { promise, resolve, reject } = process.Promise.withResolvers<unknown>();
     // A handler may ignore a failed call. That must not count as a crash.
     promise.then(nothing, nothing);
     let text: string;
