@@ -51,7 +51,10 @@ func (c client) PExpire(ctx context.Context, key string, ttl time.Duration) (boo
 }
 func (c client) PTTL(ctx context.Context, key string) (time.Duration, error) {
 	left, err := remote.Await[time.Duration](ctx, c.Holder, "pttl", key)
-	return max(left, left/time.Millisecond), err // -1 and -2 have no unit.
+	if left < 0 {
+		left /= time.Millisecond // -1 and -2 have no unit.
+	}
+	return left, err
 }
 
 func optionsOf(a redis.SetArgs) remote.Object {
