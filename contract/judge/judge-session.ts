@@ -118,6 +118,13 @@ export interface PromiseMaker {
   resolve(value: unknown): JudgePromise<unknown>;
 }
 
+/** A kind of promise, and the way to run its callbacks. */
+export interface Microtasks {
+  readonly Promise: PromiseMaker;
+  /** Runs those that the judge itself can run. Unless it returns true, the suite must then yield. */
+  run(): boolean;
+}
+
 /** The program's module. Its instances share no state, not even module variables. */
 export interface Program extends ProgramRealm {
   /**
@@ -125,9 +132,8 @@ export interface Program extends ProgramRealm {
    * the node.
    */
   readonly promising: boolean;
-  /** A program behind a facade has promises of its own. The suite then calls `runMicrotasks` where it would yield. */
-  readonly Promise?: PromiseMaker;
-  readonly runMicrotasks?: () => void;
+  /** Only a program behind a facade has its own. */
+  readonly microtasks?: Microtasks;
   /**
    * Returns the exports of a new instance (the same frozen one if the module is stateless). They are hostile values, so
    * read each once. Rethrows anything that the module throws.

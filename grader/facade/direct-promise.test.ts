@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { PromiseMaker } from '#contract/judge/judge-session.ts';
-import { DirectPromise, runMicrotasks } from './direct-promise.ts';
+import { directMicrotasks, DirectPromise } from './direct-promise.ts';
 
 async function heardWith(Maker: PromiseMaker, settle: () => unknown): Promise<string[]> {
   const heard: string[] = [];
@@ -28,7 +28,7 @@ async function heardWith(Maker: PromiseMaker, settle: () => unknown): Promise<st
 }
 
 test('direct promises call their callbacks in the same order as JavaScript’s', async () => {
-  const heard = await heardWith(DirectPromise, runMicrotasks);
+  const heard = await heardWith(DirectPromise, () => directMicrotasks.run());
   expect(heard).toEqual(await heardWith(Promise, setImmediate));
   expect(heard).toEqual([
     'nothing yet',
@@ -39,4 +39,15 @@ test('direct promises call their callbacks in the same order as JavaScript’s',
     'second: refused',
     'late: 1',
   ]);
+});
+
+test('a callback that throws leaves no other for the next execution', () => {
+  const heard: unknown[] = [];
+  DirectPromise.resolve(1).then(() => {
+    DirectPromise.resolve(2).then((value) => heard.push(value));
+    throw new Error('our bug');
+  });
+  expect(() => directMicrotasks.run()).toThrow('our bug');
+  directMicrotasks.run();
+  expect(heard).toEqual([]);
 });

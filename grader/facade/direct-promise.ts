@@ -2,21 +2,12 @@
  * Stands for `Promise` between a suite and a facade. V8 runs its microtasks only when the judge leaves the isolate,
  * which costs more than most events do. The suite runs these itself, in the same order.
  */
-import type { JudgePromise, Resolvers } from '#contract/judge/judge-session.ts';
+import type { JudgePromise, Microtasks, Resolvers } from '#contract/judge/judge-session.ts';
 
 type Reaction<T> = readonly [resolved: (value: T) => void, rejected: ((reason: never) => void) | undefined];
 type Outcome<T> = { kind: 'resolved'; value: T } | { kind: 'rejected'; reason: unknown };
 
-let microtasks: (() => void)[] = [];
-
-/** Runs every callback that is due, and those that become due meanwhile. */
-export function runMicrotasks(): void {
-  while (microtasks.length > 0) {
-    const due = microtasks;
-    microtasks = [];
-    for (let index = 0; index < due.length; index++) due[index]!();
-  }
-}
+let due: (() => void)[] = [];
 
 /** Unlike a real promise, it does not chain, adopts no other promise, and reports no unhandled rejection. */
 export class DirectPromise<T> implements JudgePromise<T> {
@@ -46,14 +37,14 @@ export class DirectPromise<T> implements JudgePromise<T> {
   }
 
   then<Reason>(resolved: (value: T) => void, rejected?: (reason: Reason) => void): void {
-    if (this.#outcome) microtasks.push(() => this.#react([resolved, rejected]));
+    if (this.#outcome) due.push(() => this.#react([resolved, rejected]));
     else this.#reactions.push([resolved, rejected]);
   }
 
   #settle(outcome: Outcome<T>): void {
     if (this.#outcome) return;
     this.#outcome = outcome;
-    for (const reaction of this.#reactions) microtasks.push(() => this.#react(reaction));
+    for (const reaction of this.#reactions) due.push(() => this.#react(reaction));
   }
 
   #react([resolved, rejected]: Reaction<T>): void {
@@ -62,3 +53,16 @@ export class DirectPromise<T> implements JudgePromise<T> {
     else rejected?.(outcome.reason as never);
   }
 }
+
+export const directMicrotasks: Microtasks = {
+  Promise: DirectPromise,
+  run() {
+    try {
+      for (let index = 0; index < due.length; index++) due[index]!();
+      return true;
+    } finally {
+      // After an error too, or the next execution would run the rest.
+      due = [];
+    }
+  },
+};

@@ -1,7 +1,7 @@
 /** Makes a program in any language look to a suite like a JavaScript module. */
 import type { CrashSite, Position } from '#contract/judge/judge-session.ts';
 import type { Facade } from '#contract/judge/program-protocol.ts';
-import { DirectPromise, runMicrotasks } from './direct-promise.ts';
+import { directMicrotasks } from './direct-promise.ts';
 import { Fault, type Followed, type Host, Life, type Watch } from './life.ts';
 
 export interface FacadeModule {
@@ -38,8 +38,7 @@ export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeMod
     return {
       ...realm,
       promising: false,
-      Promise: DirectPromise,
-      runMicrotasks,
+      microtasks: directMicrotasks,
       instantiate: () => module.instantiate(),
       // The program has no frames on this stack, so its `line` call stands in for them.
       Error: function (this: object) {

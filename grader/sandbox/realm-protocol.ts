@@ -22,9 +22,10 @@ export type RealmCommand =
   | { kind: 'describe' }
   /**
    * Comes with the program's module: evaluates it once and checks its exports. The realm keeps `consoleUnits` UTF-16
-   * units of console output, and names `memoryMib` as the limit if an allocation fails.
+   * units of console output, and names `memoryMib` as the limit if an allocation fails. If `stepwise`, a program behind
+   * a facade makes the realm wait as often as JavaScript would.
    */
-  | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number }
+  | { kind: 'open'; seed: number; consoleUnits: number; memoryMib: number; stepwise?: true }
   /** Explores `count` more of the session's `schedules`. */
   | ({ kind: 'explore'; seed: number; count: number } & Exploration)
   | { kind: 'conclude' }

@@ -2,7 +2,7 @@
  * The only way for a suite to run the program's code inside the isolate. That code runs only within `touch`. Everything
  * it throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
  */
-import type { Program, ProgramRealm, PromiseMaker, Sights } from '#contract/judge/judge-session.ts';
+import type { Microtasks, Program, ProgramRealm, Sights } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Census } from '#grader/sim/world/census.ts';
 import { type Meter, meterOf } from './meter.ts';
@@ -39,9 +39,7 @@ export interface Subject extends ProgramRealm {
   misuse(message: string, by: unknown): Crash;
   /** Whether the program may leave work in promises, so that the suite must wait after each handler. */
   readonly promising: boolean;
-  readonly Promise: PromiseMaker;
-  /** See `Program.Promise`. */
-  readonly runMicrotasks: Program['runMicrotasks'];
+  readonly microtasks: Microtasks;
   /**
    * Collects which part of the program did what. Null except in the one execution that looks for the line of a
    * violation.
@@ -57,6 +55,8 @@ export interface Subject extends ProgramRealm {
   /** The program's output since the last call. Always '' unless `sights` is set. */
   printed(): string;
 }
+
+const ofJavaScript: Microtasks = { Promise, run: () => false };
 
 /** Wraps a program for one session or run, so that everything it throws becomes a `Crash`. */
 export function subjectOf(program: Program, executionCeiling = Infinity): Subject {
@@ -92,8 +92,7 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
       return new Crash(message, at?.line, at?.column);
     },
     promising: program.promising,
-    Promise: program.Promise ?? Promise,
-    runMicrotasks: program.runMicrotasks,
+    microtasks: program.microtasks ?? ofJavaScript,
     sights: null,
     census: null,
     meter: meterOf(program, executionCeiling),

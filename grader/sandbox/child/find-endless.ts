@@ -86,7 +86,10 @@ function stoppedStep(
     return JSON.parse(text) as RealmReply;
   };
   try {
-    if (ask({ kind: 'open', seed, consoleUnits: 0, memoryMib: limits.memoryMib }, module).kind !== 'opened')
+    if (
+      ask({ kind: 'open', seed, consoleUnits: 0, memoryMib: limits.memoryMib, stepwise: true }, module).kind !==
+      'opened'
+    )
       return undefined;
     if (job.kind === 'run') {
       ask({ kind: 'run', seed });

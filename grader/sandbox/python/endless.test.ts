@@ -2,7 +2,8 @@ import { afterAll, expect, test } from 'vitest';
 import { sample } from '#contract/testing/depth.ts';
 import { hastyJudge } from '../testing/hasty-judge.ts';
 
-const judge = hastyJudge(600);
+/** The search gets enough time to pass through a busy program on any machine. */
+const judge = hastyJudge(600, { limits: { cpuMs: 60_000 } });
 afterAll(() => judge.close());
 
 /** A Raft node. The body of `start` begins at line 6. */
@@ -38,5 +39,28 @@ test.each(sample(cases, ['the loop, not its caller or its helper'], ([title]) =>
     expect(verdict).toMatchObject({ kind: 'exhausted', resource: 'time', endless: { name, line, schedule: 1 } });
     const next = await judge.run({ kata: 'raft-election', language: 'python', source: node('pass') });
     expect(next).toMatchObject({ kind: 'ran' });
+  },
+);
+
+const busyThenEndless = `import asyncio
+def audit():
+    for _ in range(100_000): pass
+async def tick(environment):
+    for _ in range(500):
+        audit()
+        await environment.sleep(1)
+def forever():
+    while True: pass
+async def handle_payment(request, environment):
+    await asyncio.create_task(tick(environment))
+    forever()`;
+
+test.each(sample(['payments-on-redis', 'idempotent-payments'], ['payments-on-redis'], String))(
+  'after a timeout in %s, the verdict does not blame a function that was only busy @slow',
+  { timeout: 180_000 },
+  async (kata) => {
+    const source = `${busyThenEndless}\nschema = ""\nfailure_modes = []`;
+    const verdict = await judge.gradeEndless({ kata, language: 'python', source, seed: 1 });
+    expect(verdict).toMatchObject({ kind: 'exhausted', resource: 'time', endless: { name: 'forever', line: 8 } });
   },
 );

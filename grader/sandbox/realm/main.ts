@@ -23,6 +23,16 @@ export type Playable = Pick<Suite, 'exports' | 'run'> &
 const isRefusal = (thrown: unknown): thrown is Error =>
   Error.isError(thrown) && thrown.message.startsWith('Cannot replay: ');
 
+/** Has the suite yield after each event, so that a long schedule is never taken for an endless step. */
+function stepwise(program: Program): Program {
+  const microtasks = program.microtasks!;
+  const run = (): false => {
+    microtasks.run();
+    return false;
+  };
+  return { ...program, microtasks: { ...microtasks, run } };
+}
+
 /**
  * Hardens this realm permanently and returns the entry function. Call it once, after all of the judge's modules have
  * been evaluated. Only a browser, whose global object differs, passes its own `seal`.
@@ -105,7 +115,8 @@ export function openRealm(
           const refusal = transport.load(suite.exports);
           if (refusal) return refusal;
           const realm = createProgram(() => ({}), world, output, errors);
-          program = counting(facade!.programOf(transport, realm, command.consoleUnits > 0));
+          const behindFacade = facade!.programOf(transport, realm, command.consoleUnits > 0);
+          program = counting(command.stepwise ? stepwise(behindFacade) : behindFacade);
         }
         program.reseed(command.seed);
         const exports = program.instantiate();

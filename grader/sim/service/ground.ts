@@ -1,5 +1,5 @@
 /** What a world's processes and lines stand on: its clock, its history, and the code that it runs. */
-import type { PromiseMaker, Sights } from '#contract/judge/judge-session.ts';
+import type { Microtasks, Sights } from '#contract/judge/judge-session.ts';
 import type { Census } from '../world/census.ts';
 import type { History } from './history.ts';
 import type { Types } from './service.ts';
@@ -14,8 +14,7 @@ interface Clock {
 /** The part of the kit's `Subject` that a world needs. */
 export interface Programs {
   readonly Error: ErrorConstructor;
-  readonly Promise: PromiseMaker;
-  readonly runMicrotasks: (() => void) | undefined;
+  readonly microtasks: Microtasks;
   readonly sights: Sights | null;
   readonly census?: Census | null;
   crash(thrown: unknown): Error;

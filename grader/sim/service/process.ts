@@ -67,7 +67,7 @@ export class Process<T extends Types> {
 
   /** For the promises that the program gets. */
   get Promise(): PromiseMaker {
-    return this.#ground.programs.Promise;
+    return this.#ground.programs.microtasks.Promise;
   }
 
   receive(arrival: Arrival<T>): void {

@@ -151,8 +151,7 @@ export class World<T extends Types> implements Ground<T> {
         } catch (thrown) {
           this.escape(process, programs.crash(thrown).message, thrown);
         }
-        if (programs.runMicrotasks) programs.runMicrotasks();
-        else yield;
+        if (!programs.microtasks.run()) yield;
         const escaped = programs.escaped();
         if (programs.sights) turn.printed += programs.printed();
         for (let index = 0; index < process.asked.length; index++) process.asked[index]!();

@@ -52,7 +52,7 @@ export function listen(subject: Subject, returned: unknown, invocation: Invocati
       if (Error.isError(reason)) subject.sights?.set(invocation.run, reason);
     }
   };
-  subject.touch(() => void subject.Promise.resolve(returned).then(answered, rejected));
+  subject.touch(() => void subject.microtasks.Promise.resolve(returned).then(answered, rejected));
 }
 
 const messages: Record<string, string> = {
