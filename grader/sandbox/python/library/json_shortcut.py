@@ -34,4 +34,4 @@ def loads(s: Any, **options: Any) -> Any:
 def install() -> None:
     for shortcut in (dumps, loads):
         shortcut.__module__ = "json"
-        vars(json)[shortcut.__name__] = shortcut
+        setattr(json, shortcut.__name__, shortcut)

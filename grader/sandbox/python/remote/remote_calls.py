@@ -3,7 +3,7 @@ function differs from api.d.ts in more than spelling.
 """
 
 from _json import encode_basestring_ascii
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from types import CoroutineType, MethodType
 from typing import Any
 
@@ -21,7 +21,7 @@ class Callback:
 
     __slots__ = ("function", "readers")
 
-    def __init__(self, function: Callable[..., object], readers: Iterable[Reader] = (None,)) -> None:
+    def __init__(self, function: Callable[..., object], readers: Sequence[Reader] = (None,)) -> None:
         self.function = function
         self.readers = readers
 
