@@ -102,7 +102,8 @@ describe('a hostile or broken handler', () => {
     ],
   };
   test.each(Object.entries(cases))('a handler %s breaks the expected rule', async (_, [handler, rule]) => {
-    const broken = await brokenBy(submission(`export const handlePayment = ${handler};`), { schedules: 60 });
+    const source = submission(`export const handlePayment = ${handler};`);
+    const broken = await brokenBy(source, { schedules: byDepth(5, 60) });
     expect(broken.map((one) => one.split(':')[0])).toContain(rule);
   });
 
