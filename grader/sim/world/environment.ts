@@ -124,7 +124,10 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     host.save(slot, state);
     guard.inside = false;
   };
-  const calls = host.realm.handOver({ send, setTimer, clearTimer, random, now, disk: { load, save } });
+  const disk = { load, save };
+  const calls = host.realm.handOver(
+    protocol.passive ? { send, disk } : { send, setTimer, clearTimer, random, now, disk },
+  );
   for (const part of [...Object.values(calls), ...Object.values(calls.disk)]) Object.freeze(part);
   return calls;
 }

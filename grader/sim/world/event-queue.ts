@@ -26,6 +26,11 @@ export class EventQueue<T> {
     return this.#size === 0 ? Infinity : (this.#times[0] as number);
   }
 
+  /** When the last event is due. 0 if there is none. */
+  lastAt(): number {
+    return this.#times.subarray(0, this.#size).reduce((last, at) => Math.max(last, at), 0);
+  }
+
   push(at: number, item: T): void {
     if (this.#size === this.#items.length) this.#grow();
     const times = this.#times;

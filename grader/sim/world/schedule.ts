@@ -12,6 +12,8 @@ export interface Protocol<M, D> {
   /** Reads the state that a node saves, once. Throws `Misuse` if it is malformed. */
   readDisk(raw: unknown): D;
   copyDisk(state: D): D;
+  /** Set if nodes act only when they are called or receive: they have no `start`, timers, clock or random numbers. */
+  passive?: true;
 }
 
 /** The submission used its environment in a way that the contract calls an error. */
@@ -102,7 +104,16 @@ export interface Flight<M, D> {
   disk: D | null;
 }
 
-export type StepKind = 'start' | 'receive' | 'timer' | NodeFaultKind;
+/** The judge's call of a running node's method, such as a client's request. */
+export interface Call {
+  readonly what: 'call';
+  node: number;
+  method: string;
+  given: readonly (number | string)[];
+}
+
+/** A `local` step is a `Call`. */
+export type StepKind = 'start' | 'receive' | 'timer' | 'local' | NodeFaultKind;
 
 /** Whether the step creates the node's instance and calls its `start`. */
 export const isStart = (kind: StepKind): kind is 'start' | 'restart' => kind === 'start' || kind === 'restart';
@@ -116,6 +127,8 @@ export interface Step<M, D> {
   kind: StepKind;
   /** The message received, if `kind` is `receive`. */
   received: Flight<M, D> | null;
+  /** Set if `kind` is `local`. */
+  call: Call | null;
   /** What the handler sent, in order. */
   sent: readonly Flight<M, D>[];
 }
@@ -131,9 +144,12 @@ export interface Observer<M, D> {
    */
   crashesBeforeSaving?(node: number, state: D): boolean;
   /** A message reached a node that is played by the judge instead of the submission. */
-  scripted(flight: Flight<M, D>): void;
-  /** One of the schedule's moments has come. */
-  moment(index: number): void;
+  scripted?(flight: Flight<M, D>): void;
+  /**
+   * One of the schedule's moments has come. The world makes the calls that it returns with no other event between them.
+   * It asks for each after the one before, so a generator can check a call's condition at the moment of the call.
+   */
+  moment?(index: number): Iterator<Call> | void;
 }
 
 export type Ending =

@@ -1,6 +1,6 @@
 /** A node's place in the world, and what can fall due in it. */
 import type { WorldFault } from './faults.ts';
-import type { Flight, Instance, WorldSchedule } from './schedule.ts';
+import type { Call, Flight, Instance, WorldSchedule } from './schedule.ts';
 
 /** A timer is live until it is cleared or fires. A timer from an earlier life of its node is dead, too. */
 export interface Timer {
@@ -29,7 +29,7 @@ export interface Due {
   readonly fault: WorldFault | null;
 }
 
-export type Item<M, D> = Flight<M, D> | Timer | Due;
+export type Item<M, D> = Flight<M, D> | Timer | Due | Call;
 
 export interface Slot<M, D> {
   readonly index: number;

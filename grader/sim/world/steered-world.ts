@@ -1,5 +1,5 @@
 /** A world that follows its schedule until the observer stops it. From then on, its caller picks each event. */
-import type { Ending, Flight } from './schedule.ts';
+import type { Call, Ending, Flight } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
 import { World } from './world.ts';
 
@@ -40,6 +40,10 @@ export class SteeredWorld<M, D> extends World<M, D> {
 
   deliver(flight: Flight<M, D>): Taken {
     return this.taking(flight);
+  }
+
+  call(call: Call): Taken {
+    return this.taking(call);
   }
 
   strike(kind: 'crash' | 'restart', node: number): Taken {

@@ -48,6 +48,15 @@ export class Wire {
     this.#cut[from * this.#nodes + to] = cut ? 1 : 0;
   }
 
+  isCut(from: number, to: number): boolean {
+    return this.#cut[from * this.#nodes + to] === 1;
+  }
+
+  /** Gives every further message the shortest delay, unless its link is cut. */
+  calmDown(): void {
+    this.#fates = new Map();
+  }
+
   /** Decides the fate of a link's next message, and leaves it in `delayMs` and `secondMs`. */
   decide(from: number, to: number, now: number): void {
     const link = from * this.#nodes + to;

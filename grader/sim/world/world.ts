@@ -16,7 +16,7 @@ import { EventQueue } from './event-queue.ts';
 import type { WorldFault } from './faults.ts';
 import { Guard } from './guard.ts';
 import { Places } from './places.ts';
-import type { Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts';
+import type { Call, Ending, Fate, Flight, Instance, Observer, Protocol, Step, WorldSchedule } from './schedule.ts';
 import { crashed, type Item, type Slot, type Timer } from './slot.ts';
 import { Wire } from './wire.ts';
 
@@ -33,7 +33,7 @@ export class World<M, D> implements Host<M, D> {
   /** Events that have taken place in this schedule. */
   events = 0;
   readonly slots: Slot<M, D>[] = [];
-  readonly step: Step<M, D> = { at: 0, node: 0, kind: 'start', received: null, sent: nothing };
+  readonly step: Step<M, D> = { at: 0, node: 0, kind: 'start', received: null, call: null, sent: nothing };
   readonly guard = new Guard();
   readonly protocol: Protocol<M, D>;
   /** Where the nodes' code lives. */
@@ -61,6 +61,8 @@ export class World<M, D> implements Host<M, D> {
   #cutShort: { disk: D | null } | null = null;
   /** The last timer's callback, which is blamed for a flood. */
   #lastCallback: unknown = undefined;
+  /** The calls that the last moment has yet to make. */
+  #calls: Iterator<Call> | null = null;
 
   constructor(protocol: Protocol<M, D>, observer: Observer<M, D>) {
     this.protocol = protocol;
@@ -114,6 +116,24 @@ export class World<M, D> implements Host<M, D> {
   /** Schedules another moment. The observer receives `index` plus the number of the schedule's own moments. */
   moment(at: number, index: number): void {
     this.#queue.push(at, { what: 'moment', at, index: this.schedule.moments.length + index, fault: null });
+  }
+
+  /** How many messages, timers and added events are waiting for their time. */
+  get pending(): number {
+    return this.#queue.size;
+  }
+
+  isCut(from: number, to: number): boolean {
+    return this.#wire.isCut(from, to);
+  }
+
+  /**
+   * Makes the network reliable, even if the schedule lists further fates: for another program, those may fall into the
+   * calm. Returns the time by which all that is pending has happened.
+   */
+  calmDown(): number {
+    this.#wire.calmDown();
+    return Math.max(this.now, this.#queue.lastAt());
   }
 
   /** The fate of every message sent so far, as a list that replays them. */
@@ -188,6 +208,11 @@ export class World<M, D> implements Host<M, D> {
 
   /** Runs the next event. Returns null if the execution continues. */
   #next(): Ending | null {
+    if (this.#calls !== null) {
+      const call = this.#calls.next();
+      if (call.done !== true) return this.#call(call.value);
+      this.#calls = null;
+    }
     // On a tie, the schedule's own events come first, because they were decided before everything in the queue.
     const decidedAt = this.#agenda.nextAt();
     const queuedAt = this.#queue.nextAt();
@@ -207,6 +232,7 @@ export class World<M, D> implements Host<M, D> {
     this.#awaitsPromises = false;
     this.#returned = false;
     this.#cutShort = null;
+    this.#calls = null;
     this.schedule = schedule;
     this.#queue.clear();
     this.#wire.reset(schedule);
@@ -232,8 +258,10 @@ export class World<M, D> implements Host<M, D> {
       case 'start':
         return this.#start(this.slots[item.index] as Slot<M, D>, 'start');
       case 'moment':
-        this.#observer.moment(item.index);
+        this.#calls = this.#observer.moment?.(item.index) ?? null;
         return null;
+      case 'call':
+        return this.#call(item);
       case 'fault':
         return this.#inflict(item.fault as WorldFault);
     }
@@ -242,7 +270,7 @@ export class World<M, D> implements Host<M, D> {
   #deliver(flight: Flight<M, D>): Ending | null {
     const slot = this.slots[flight.to] as Slot<M, D>;
     if (slot.scripted) {
-      this.#observer.scripted(flight);
+      this.#observer.scripted?.(flight);
       return null;
     }
     if (!slot.up) return null;
@@ -257,6 +285,20 @@ export class World<M, D> implements Host<M, D> {
     try {
       const instance = slot.instance as Instance<M>;
       guard.returned(instance.receive(from, message), 'receive()', instance, 'receive');
+    } catch (thrown) {
+      return this.#threw(thrown);
+    }
+    return this.#finish();
+  }
+
+  #call(call: Call): Ending | null {
+    const { node, method, given } = call;
+    const slot = this.slots[node] as Slot<M, D>;
+    const instance = slot.instance as unknown as Record<string, (...given: unknown[]) => unknown>;
+    this.#begin(slot, 'local', null);
+    this.step.call = call;
+    try {
+      this.guard.returned(instance[method]!(...given), `${method}()`, instance, method);
     } catch (thrown) {
       return this.#threw(thrown);
     }
@@ -292,7 +334,7 @@ export class World<M, D> implements Host<M, D> {
     this.#begin(slot, kind, null);
     try {
       slot.instance = this.#observer.create(slot.index, slot.environment);
-      this.guard.returned(slot.instance.start(), 'start()', slot.instance, 'start');
+      if (!this.protocol.passive) this.guard.returned(slot.instance.start(), 'start()', slot.instance, 'start');
     } catch (thrown) {
       return this.#threw(thrown);
     }
@@ -334,6 +376,7 @@ export class World<M, D> implements Host<M, D> {
     step.node = slot.index;
     step.kind = kind;
     step.received = received;
+    step.call = null;
     step.sent = nothing;
     this.guard.active = slot.index;
   }

@@ -78,8 +78,6 @@ class Execution implements Observer<Letter, never> {
   }
 
   afterStep = (): boolean => this.#goesOn;
-  scripted(): void {}
-  moment(): void {}
 
   /** Returns the event's tick. */
   #happens(event: Happening): number {

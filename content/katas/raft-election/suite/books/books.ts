@@ -90,6 +90,7 @@ export class Books {
         resetTimer(turn, turn.kind === 'start' ? 'started up' : 'restarted');
         break;
       case 'receive':
+      case 'local':
       case 'timer':
         recordTimers(turn);
         break;

@@ -57,6 +57,7 @@ function wordsOf(event: NodeEvent, ids: Ids): Words {
       return { title: 'starts', detail: standing(is) };
     case 'restart':
       return { title: 'restarts', detail: `term ${is.term}, ${is.vote === -1 ? 'no vote' : `voted for ${is.vote}`}` };
+    case 'local':
     case 'timer': {
       const beats = !wins(event) && event.sent[0]?.message.type === 'AppendEntries';
       const effect = beats ? 'sends heartbeats' : standing(is);
