@@ -2,6 +2,7 @@
 /** Right nodes with odd habits that the prompt permits. Each is a solution with a few edits, and must pass. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { applied, type Edit } from '#content/testing/mutants.ts';
 import { byDepth, except } from '#contract/testing/depth.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
@@ -10,7 +11,7 @@ import { subjectOf } from '#grader/kit/world/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import suite from './index.ts';
 import { Player } from './play/player.ts';
-import { range, seededCluster } from './schedules/seeded.ts';
+import { seededCluster } from './schedules/seeded.ts';
 
 const plain = 'class-with-fields.ts';
 const nextHeartbeat = 'this.heartbeatTimer = this.environment.setTimer(50, () => this.heartbeat());';

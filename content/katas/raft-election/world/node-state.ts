@@ -1,8 +1,9 @@
 /** Reads the state that a node reports, once after each of its events, and treats it as hostile. */
+import { count, orMisuse, printable } from '#content/families/cluster/world/fields.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
 import { described } from '#grader/sim/described.ts';
 import { isStart, Misuse } from '#grader/sim/world/schedule.ts';
-import { count, readLog, readRole, readVote } from './protocol.ts';
+import { readLog, readRole, readVote } from './protocol.ts';
 import type { KnownNode, TurnOf } from './turn.ts';
 
 /**
@@ -32,12 +33,6 @@ export function readState(turn: TurnOf, instance: Record<string, unknown>, subje
   }
 }
 
-/** A value for the trace: plain values as they are, others described in words. */
-function printable(raw: unknown): string | number | boolean | null {
-  if (typeof raw === 'string') return raw.slice(0, 24);
-  return raw === null || typeof raw === 'boolean' || Number.isFinite(raw) ? (raw as number) : described(raw);
-}
-
 function readIdentity({ node }: TurnOf, instance: Record<string, unknown>, { touch }: Subject): void {
   const id: unknown = touch(() => instance['id']);
   if (id !== node.id) throw new Misuse(`id is ${described(id)}, not ${node.id} as in its environment`);
@@ -48,16 +43,6 @@ function readIdentity({ node }: TurnOf, instance: Record<string, unknown>, { tou
     throw new Misuse(
       `log ${logEnd({ lastLogIndex: log.length, lastLogTerm })}, but the log it found on disk at its first start ${logEnd(node)}`,
     );
-}
-
-/** `touch` blames the program for everything thrown inside it, so this returns our own `Misuse` as a value. */
-function orMisuse<T>(read: () => T): T | Misuse {
-  try {
-    return read();
-  } catch (thrown) {
-    if (thrown instanceof Misuse) return thrown;
-    throw thrown;
-  }
 }
 
 export type LogEnd = Pick<KnownNode, 'lastLogIndex' | 'lastLogTerm'>;

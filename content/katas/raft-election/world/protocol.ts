@@ -2,6 +2,8 @@
  * Raft's four messages and its persistent state, and how the judge copies them from the submission into its own
  * records.
  */
+import { count, isCount, length, truth } from '#content/families/cluster/world/fields.ts';
+import type { NodeClass } from '#content/families/cluster/world/instances.ts';
 import { described } from '#grader/sim/described.ts';
 import { Misuse, type Protocol } from '#grader/sim/world/schedule.ts';
 
@@ -28,6 +30,8 @@ export interface RaftDisk {
   /** Terms of the log's entries. */
   log: readonly number[];
 }
+
+export const nodeClass = { name: 'Node', methods: ['start', 'receive'] } as const satisfies NodeClass;
 
 export const raft: Protocol<RaftMessage, RaftDisk> = {
   readMessage(raw) {
@@ -153,31 +157,10 @@ export function readLog(raw: unknown, what: string): number[] {
   return terms;
 }
 
-function length(raw: unknown, what: string): number {
-  if (!Array.isArray(raw)) throw new Misuse(`${what} is ${described(raw)}, not an array.`);
-  // A proxy passes as an array, and its length may be anything, such as an object whose value changes with each
-  // comparison.
-  const size: unknown = raw.length;
-  return isCount(size) ? size : count(size, `length of the ${what}`);
-}
-
 /** Returns the id that a node voted for, or -1 for null. Throws `Misuse` for any other value. */
 export function readVote(raw: unknown, what: string): number {
   if (raw === null) return -1;
   if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, not null or a node id.`);
-  return raw;
-}
-
-/** Reads a term, id or index. Throws `Misuse` unless it is a safe integer of at least 0. */
-export function count(raw: unknown, what: string): number {
-  if (!isCount(raw)) throw new Misuse(`${what} is ${described(raw)}, not a non-negative integer.`);
-  return raw;
-}
-
-const isCount = (raw: unknown): raw is number => typeof raw === 'number' && Number.isSafeInteger(raw) && raw >= 0;
-
-function truth(raw: unknown, what: string): boolean {
-  if (typeof raw !== 'boolean') throw new Misuse(`${what} is ${described(raw)}, not a boolean.`);
   return raw;
 }
 

@@ -1,9 +1,8 @@
 /** An execution as the viewer steps through it. */
-import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
-import { withEvents } from '#grader/kit/world/with-events.ts';
-import type { Flight, WorldSchedule } from '#grader/sim/world/schedule.ts';
-import { arrivalsOf, cutsOf, shownMs } from './links.ts';
-import { type RaftDisk, type RaftMessage, toProgram } from './protocol.ts';
+import { clusterTrace, shownMs, type ShownStep } from '#content/families/cluster/world/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { WorldSchedule } from '#grader/sim/world/schedule.ts';
+import { raft, type RaftDisk, type RaftMessage } from './protocol.ts';
 import type { Details, TurnOf } from './turn.ts';
 import { type Votes, votesAfter } from './votes-cast.ts';
 
@@ -13,19 +12,12 @@ export function traceOf(
   happened: readonly TurnOf[],
   details: ReadonlyMap<TurnOf, Details> = new Map(),
 ): Trace {
-  const { ids } = world;
-  const arrivals = arrivalsOf(happened, world.fates ?? []);
   const votes = votesAfter(world, happened);
-  const trace: Trace = {
-    nodes: ids.length,
-    ...(ids.every((id, index) => id === index) ? {} : { ids: [...ids] }),
-    events: happened.map((event, index) => ({
-      ...traceEvent(event, votes[index] as Votes, arrivals),
-      ...shownDetails(details.get(event)),
-    })),
-  };
-  const cuts = cutsOf(world.faults);
-  return cuts.length === 0 ? trace : withEvents({ ...trace, cuts }, trace.events);
+  const steps = happened.map((event, index) => ({
+    ...shownStep(event, votes[index] as Votes),
+    ...shownDetails(details.get(event)),
+  }));
+  return clusterTrace(raft, world, steps);
 }
 
 function shownDetails(details: Details | undefined): Pick<TraceEvent, 'timers' | 'console'> {
@@ -42,20 +34,14 @@ const logEnd = ({ log }: RaftDisk): Record<string, number> =>
 const fieldIn = (complaint: string): string =>
   /\b(id|log|state|currentTerm|votedFor)\b/.exec(complaint)?.[0] ?? 'state';
 
-function traceEvent(event: TurnOf, votes: Votes, arrivals: ReadonlyMap<number, number[]>): TraceEvent {
-  const { disk, received } = event;
-  const message = (flight: Flight<RaftMessage, RaftDisk>): TraceMessage => {
-    const { type, ...body } = toProgram(flight.message) as { type: string };
-    // A scripted peer's message has no fate: it arrives as soon as it is sent.
-    const arrives = arrivals.get(flight.id) ?? (flight === received ? [shownMs(event.at)] : undefined);
-    return { id: flight.id, from: flight.from, to: flight.to, type, body, ...(arrives && { arrives }) };
-  };
+function shownStep(event: TurnOf, votes: Votes): ShownStep<RaftMessage, RaftDisk> {
+  const { at, kind, received, sent, disk } = event;
   return {
-    at: shownMs(event.at),
+    at,
     node: event.node.index,
-    kind: event.kind,
-    ...(received === null ? {} : { message: message(received) }),
-    ...(event.sent.length === 0 ? {} : { sent: event.sent.map(message) }),
+    kind,
+    received,
+    sent,
     state: event.reported ?? {
       currentTerm: event.term,
       votedFor: event.vote === -1 ? null : event.vote,

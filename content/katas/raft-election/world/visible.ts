@@ -1,4 +1,5 @@
 /** The visible scenario: three nodes on a calm network, whose leader is stopped once and comes back. */
+import { Instances } from '#content/families/cluster/world/instances.ts';
 import type { RunResult } from '#contract/judge/judge-session.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
@@ -6,8 +7,7 @@ import { lasting } from '#grader/sim/world/faults.ts';
 import { type Instance, isStart, type Observer, type Step, type WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { World } from '#grader/sim/world/world.ts';
 import { downMs, Saves } from './between-saves.ts';
-import { createNode } from './create-node.ts';
-import { raft, type RaftDisk, type RaftMessage } from './protocol.ts';
+import { nodeClass, raft, type RaftDisk, type RaftMessage } from './protocol.ts';
 import { summaryOf } from './summary.ts';
 import { traceOf } from './trace.ts';
 import type { KnownNode, TurnOf } from './turn.ts';
@@ -41,40 +41,30 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
   readonly #subject: Subject;
   readonly #world = new World<RaftMessage, RaftDisk>(raft, this);
   readonly #nodes = ids.map(newNode);
-  readonly #instances: Instance<RaftMessage>[] = [];
+  readonly #instances: Instances<RaftMessage>;
   readonly #saves = new Saves();
   readonly #happened: TurnOf[] = [];
   #hadLeader = false;
-  /** The crash from constructing a node. The world reports it like a value that the program threw, which is hostile. */
-  #crash: Crash | null = null;
 
   constructor(subject: Subject) {
     this.#subject = subject;
+    this.#instances = new Instances(subject, nodeClass);
     this.#world.serve(subject);
   }
 
   *play(schedule: WorldSchedule<RaftDisk>): Steps<RunResult> {
     const [world, subject] = [this.#world, this.#subject];
     try {
-      const ending = subject.promising ? yield* world.executing(schedule, []) : world.execute(schedule, []);
-      if (ending.kind === 'misused') throw subject.misuse(ending.message, ending.by);
-      if (ending.kind === 'threw') throw this.#crash ?? subject.crash(ending.thrown);
+      this.#instances.check(subject.promising ? yield* world.executing(schedule, []) : world.execute(schedule, []));
     } catch (thrown) {
-      // If the environment refused a call from a getter, report that misuse, not the program's error.
-      const { misuse } = world.guard;
-      throw thrown instanceof Crash && misuse ? subject.misuse(misuse.message, misuse.by) : thrown;
+      throw thrown instanceof Crash ? this.#instances.reported(thrown, world.guard) : thrown;
     }
     const trace = traceOf({ world: { ...schedule, fates: world.fates() } }, this.#happened);
     return { kind: 'ran', trace, summary: summaryOf(schedule, this.#happened), complaints: [] };
   }
 
   create(node: number, environment: object): Instance<RaftMessage> {
-    try {
-      return (this.#instances[node] = createNode(this.#subject, environment));
-    } catch (error) {
-      this.#crash = error as Crash;
-      throw error;
-    }
+    return this.#instances.create(node, environment);
   }
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
@@ -83,7 +73,7 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
     const node = this.#nodes[step.node]!;
     const turn = unchangedTurn(step, this.#happened.length, node, this.#world.slots[step.node]!.disk);
     const tear = this.#saves.end(turn);
-    if (tear === null) readTurn(turn, this.#instances[step.node] ?? null, this.#subject);
+    if (tear === null) readTurn(turn, this.#instances.of(step.node), this.#subject);
     else this.#world.inject({ kind: 'restart', at: turn.at + downMs, node: node.index });
     this.#happened.push(turn);
     if (turn.malformed !== null) return false;
@@ -99,9 +89,6 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
     const { slots, step } = this.#world;
     return this.#saves.crashesBefore(state, slots[node]!.disk, step, this.#nodes[node]!);
   }
-
-  scripted(): void {}
-  moment(): void {}
 
   /** Crashes the first leader soon after its win, unless it could not come back before the end. */
   #stopLeader(win: TurnOf): void {

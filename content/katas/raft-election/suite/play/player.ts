@@ -2,6 +2,7 @@
  * Plays one schedule: the world acts, each event becomes a turn, every rule looks at it, and then it goes into the
  * books.
  */
+import { Instances } from '#content/families/cluster/world/instances.ts';
 import type { Sights } from '#contract/judge/judge-session.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
@@ -12,8 +13,7 @@ import type { Ending, Flight, Instance, Observer, Step } from '#grader/sim/world
 import { WatchedWorld } from '#grader/sim/world/watched-world.ts';
 import { World } from '#grader/sim/world/world.ts';
 import { downMs, Saves } from '../../world/between-saves.ts';
-import { createNode } from '../../world/create-node.ts';
-import { raft, type RaftDisk, type RaftMessage } from '../../world/protocol.ts';
+import { nodeClass, raft, type RaftDisk, type RaftMessage } from '../../world/protocol.ts';
 import { traceOf } from '../../world/trace.ts';
 import type { Details, Entry, Tear } from '../../world/turn.ts';
 import { readTurn, unchangedTurn } from '../../world/turns.ts';
@@ -77,7 +77,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #triggers!: Triggers;
   #saves!: Saves;
   #calm: Calm | null = null;
-  #instances: (Instance<RaftMessage> | null)[] = [];
+  #instances!: Instances<RaftMessage>;
   #findings = new Map<string, Finding>();
   #happened: Turn[] = [];
   #details = new Map<Turn, Details>();
@@ -86,11 +86,6 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #brokenAfter = Infinity;
   #foundAtEnd = false;
   #idleTicksLeft = Infinity;
-  /**
-   * The crash from constructing a node. It is kept here because the judge must not inspect a value that the program may
-   * have thrown.
-   */
-  #crash: Crash | null = null;
 
   constructor(rules: readonly Rule[], sights: Sights | null = null) {
     this.#rules = rules;
@@ -121,21 +116,15 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   }
 
   create(node: number, environment: object): Instance<RaftMessage> {
-    try {
-      const made = createNode(this.#subject, environment);
-      this.#instances[node] = made;
-      return this.#sights === null ? made : seen(this.#sights, this.#world.step, made, ['start', 'receive']);
-    } catch (error) {
-      this.#crash = error as Crash;
-      throw error;
-    }
+    const made = this.#instances.create(node, environment);
+    return this.#sights === null ? made : seen(this.#sights, this.#world.step, made, nodeClass.methods);
   }
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
     const turn = this.#unchanged(step);
     const tear = this.#saves.end(turn);
     if (tear !== null) return this.#cutShort(turn, step, tear);
-    readTurn(turn, this.#instances[step.node] ?? null, this.#subject);
+    readTurn(turn, this.#instances.of(step.node), this.#subject);
     if (this.#watched !== null) this.#see(turn, step, this.#watched);
     const books = this.#books;
     if (turn.event > 0) this.#calm?.until(turn.at);
@@ -191,7 +180,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#triggers = new Triggers(schedule.triggers);
     this.#saves = new Saves();
     this.#calm = liveness && new Calm(world, liveness, this.#books);
-    this.#instances = world.ids.map(() => null);
+    this.#instances = new Instances(subject, nodeClass);
     this.#findings = new Map();
     this.#injected = [];
     this.#details = new Map();
@@ -199,15 +188,12 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#brokenAfter = Infinity;
     this.#foundAtEnd = false;
     this.#idleTicksLeft = schedule.idleTicksMax ?? Infinity;
-    this.#crash = null;
     return scripted;
   }
 
   #observed(ending: Ending): Observed {
     const { schedule } = this.#world;
-    if (ending.kind === 'misused') throw this.#subject.misuse(ending.message, ending.by);
-    if (this.#crash !== null) throw this.#crash;
-    if (ending.kind === 'threw') throw this.#subject.crash(ending.thrown);
+    this.#instances.check(ending);
     if (ending.kind === 'ended') this.#atEnd(schedule.endAt);
     return this.#observation(this.#findings.size > 0);
   }
@@ -234,10 +220,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   /** Adds the execution so far to a crash. The last event of its trace is the one that did not finish. */
   #told(thrown: unknown): unknown {
     if (!(thrown instanceof Crash)) return thrown;
-    // If the environment refused a call from a getter that the judge was reading, report that misuse, not the program's
-    // error.
-    const { misuse } = this.#world.guard;
-    const crash = misuse === null ? thrown : this.#subject.misuse(misuse.message, misuse.by);
+    const crash = this.#instances.reported(thrown, this.#world.guard);
     crash.broken = [...this.#findings.keys()];
     const observed = this.#observation(true);
     crash.observed = observed;

@@ -1,9 +1,9 @@
 /** Faults that strike when something happens: a vote granted, an election started or won. */
+import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import { grantsVote } from '../../world/protocol.ts';
 import type { Turn } from '../books/book-entries.ts';
 import type { Trigger } from '../schedules/schedule.ts';
-import { range } from '../schedules/seeded.ts';
 
 /** A fault strikes this long after its event, in virtual milliseconds. */
 const afterMs = 0.001;

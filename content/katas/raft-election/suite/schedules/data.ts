@@ -1,10 +1,10 @@
 /** A schedule as a counterexample stores it, and back. */
+import { cutsOf } from '#content/families/cluster/world/trace.ts';
+import { count, time, worldAsData } from '#content/families/cluster/world/world-data.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import type { Hints } from '#grader/kit/scenario/scenario.ts';
 import { atMost, cannotReplay, sameData, type Entry, uint32 } from '#grader/kit/world/schedule-data.ts';
-import type { Fate } from '#grader/sim/world/schedule.ts';
-import { cutsOf } from '../../world/links.ts';
-import { count, countOrNone, readWorld, time } from '../../world/read-world.ts';
+import { countOrNone, readWorld } from '../../world/read-world.ts';
 import { timeoutDrawnAnew } from '../rules/elections.ts';
 import { leaderElected, leaderStays, partitionMajorityElects } from '../rules/live.ts';
 import { withWorld, type RaftSchedule, type ScriptedMessage } from './schedule.ts';
@@ -14,33 +14,12 @@ import { withWorld, type RaftSchedule, type ScriptedMessage } from './schedule.t
  * also omits triggers and scripted moves: a schedule that is written out has none.
  */
 export function asData({ world, peers }: RaftSchedule): ScheduleEntry[] {
-  const disks = world.disks.flatMap((disk, node): ScheduleEntry[] =>
-    disk === null ? [] : [{ kind: 'disk', node, term: disk.term, vote: disk.vote, log: [...disk.log] }],
-  );
   const said = peers.kind === 'replayed' ? peers.messages : [];
-  return [
-    {
-      kind: 'world',
-      ids: [...world.ids],
-      seed: world.seed,
-      commonDraws: world.commonDraws,
-      ...(world.drawsOf === undefined ? {} : { drawsOf: [...world.drawsOf] }),
-      delayMs: world.network.delayMinMs,
-      calmAt: world.calmAt,
-      endAt: world.endAt,
-      scripted: peers.kind !== 'submission',
-    },
-    ...disks,
-    ...world.faults.map((fault) => ({ ...fault })),
-    ...said.map(({ at, from, message }) => ({ kind: 'message', at, from, ...message })),
-    ...(world.fates ?? []).map(fateAsData),
-  ];
-}
-
-function fateAsData({ from, to, nth, outcome, duplicate }: Fate): ScheduleEntry {
-  const again: Record<string, number> = duplicate === undefined ? {} : { again: duplicate };
-  if (outcome === 'drop') return { kind: 'drop', from, to, nth, ...again };
-  return { kind: 'delay', from, to, nth, ms: outcome, ...again };
+  return worldAsData(world, {
+    head: { scripted: peers.kind !== 'submission' },
+    disk: ({ term, vote, log }) => ({ term, vote, log: [...log] }),
+    entries: said.map(({ at, from, message }) => ({ kind: 'message', at, from, ...message })),
+  });
 }
 
 /** This leaves room above every schedule of the suite. */

@@ -1,8 +1,8 @@
 /** Directed schedules for whole clusters. Each targets a bug that random schedules find late. */
+import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { RaftDisk } from '../../world/protocol.ts';
 import type { RaftSchedule, Trigger } from './schedule.ts';
-import { range } from './seeded.ts';
 
 /** A network that only delays messages, and not by much. */
 export const gentle = { delayMinMs: 2, delayMaxMs: 8, loss: 0, duplication: 0, spike: 0, spikeMs: 0 };

@@ -1,10 +1,10 @@
 /** Directed schedules for one node among scripted peers. Each targets a bug that random schedules find late. */
+import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Network } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from '../../world/protocol.ts';
 import { gentle } from './directed-clusters.ts';
 import type { LogEnd, Manners, Move, RaftSchedule } from './schedule.ts';
-import { range } from './seeded.ts';
 
 export const silent: Manners = { grant: 0, higher: 0, lost: 1, twice: 0, delayMaxMs: 1 };
 export const generous: Manners = { grant: 1, higher: 0, lost: 0, twice: 0, delayMaxMs: 6 };

@@ -1,4 +1,5 @@
 /** Directed schedules for one node's timers: the ends of their range, their spread, and peers that fall silent. */
+import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { gentle } from './directed-clusters.ts';
 import {
   crashesEvery,
@@ -12,7 +13,6 @@ import {
   unheard,
 } from './directed-nodes.ts';
 import type { Move, RaftSchedule } from './schedule.ts';
-import { range } from './seeded.ts';
 
 /**
  * With these seeds, node 0's first four draws are all above 0.995, or all below 0.005. They were found by search. A

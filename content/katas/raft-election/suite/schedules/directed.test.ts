@@ -1,6 +1,7 @@
 /** The directed schedules alone, which are the same for every seed, must find what they are for. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { applied, mutantOf } from '#content/testing/mutants.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import { silent } from '#grader/kit/world/log.ts';
@@ -16,7 +17,6 @@ import { voteKeptWithinTerm } from '../rules/votes.ts';
 import { directedNodes, node } from './directed-nodes.ts';
 import { directedTimers, extremeSeeds, spreadSeed, programSeedOf } from './directed-timers.ts';
 import type { RaftSchedule } from './schedule.ts';
-import { range } from './seeded.ts';
 import { twoLeaders } from './two-leaders.ts';
 
 const solution = readFileSync(new URL('../../solutions/class-with-fields.ts', import.meta.url), 'utf8');

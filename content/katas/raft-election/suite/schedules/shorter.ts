@@ -1,5 +1,5 @@
 /** Schedules that are no smaller than a failing one, but may fail in fewer events. */
-import { withoutChunks } from '#grader/check/shrink.ts';
+import { moreLosses, oneNodeDown } from '#content/families/cluster/suite/smaller.ts';
 import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { Turn } from '../books/book-entries.ts';
@@ -47,18 +47,8 @@ export function* laterStarts(schedule: RaftSchedule, { happened, liveness }: Bro
 }
 
 function* fewerMessages(schedule: RaftSchedule, { fates }: Broken): Generator<RaftSchedule> {
-  const { world } = schedule;
-  const arrived = fates.filter((fate) => fate.outcome !== 'drop');
-  for (const fewer of withoutChunks(arrived)) {
-    const lost = new Set(arrived);
-    for (const fate of fewer) lost.delete(fate);
-    const without = ({ from, to, nth }: Fate): Fate => ({ from, to, nth, outcome: 'drop' });
-    yield withWorld(schedule, { fates: fates.map((fate) => (lost.has(fate) ? without(fate) : fate)) });
-  }
-  for (const node of world.ids.keys()) {
-    const others = world.faults.filter((fault) => fault.node !== node || isOnLink(fault));
-    yield withWorld(schedule, { faults: [{ kind: 'crash', at: 0, node }, ...others] });
-  }
+  for (const lossier of moreLosses(fates)) yield withWorld(schedule, { fates: lossier });
+  for (const faults of oneNodeDown(schedule.world)) yield withWorld(schedule, { faults });
 }
 
 function* otherDraws(schedule: RaftSchedule): Generator<RaftSchedule> {

@@ -1,6 +1,13 @@
 /** How a schedule of this kata shrinks: every decision written out, then fewer of them, fewer nodes, no delays. */
+import {
+  fewerFates,
+  fewerFaults,
+  indexWithout,
+  nodesWithout,
+  shorterWaits,
+  worldWithout,
+} from '#content/families/cluster/suite/smaller.ts';
 import { withoutChunks } from '#grader/check/shrink.ts';
-import { renumbered, undoes, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { RaftMessage } from '../../world/protocol.ts';
 import type { Turn } from '../books/book-entries.ts';
 import { beatMaxMs, electionMaxMs } from '../books/election-timers.ts';
@@ -24,17 +31,12 @@ export function* smallerSchedules(schedule: RaftSchedule, broken: Broken | null)
   if (!whole) {
     for (let node = world.ids.length - 1; node >= 1 && world.ids.length > 1; node--) yield withoutNode(schedule, node);
     if (peers.kind === 'submission' && world.ids.length > 1) yield withoutNode(schedule, 0);
-    for (const pairs of withoutChunks(faultPairs(world.faults)))
-      if (pairs.length * 2 <= world.faults.length)
-        yield withWorld(schedule, { faults: pairs.flat().sort((a, b) => a.at - b.at) });
+    for (const faults of fewerFaults(world)) yield withWorld(schedule, { faults });
   }
   if (peers.kind === 'replayed')
     for (const messages of withoutChunks(peers.messages)) yield withMessages(schedule, messages);
   if (!whole) yield* sooner(schedule);
-  const fates = world.fates ?? [];
-  const unusual = fates.filter((fate) => fate.outcome !== world.network.delayMinMs || fate.duplicate !== undefined);
-  if (unusual.length < fates.length) yield withWorld(schedule, { fates: unusual });
-  else for (const fewer of withoutChunks(unusual)) yield withWorld(schedule, { fates: fewer });
+  for (const fates of fewerFates(world)) yield withWorld(schedule, { fates });
   yield* plainer(schedule);
 }
 
@@ -91,36 +93,11 @@ function inLowerTerms(schedule: RaftSchedule, messages: readonly ScriptedMessage
   );
 }
 
-/** Cuts each wait between two decisions to 1 ms, a quarter or a half. Waits are mostly filled with heartbeats. */
+/** Waits are mostly filled with heartbeats. */
 function* sooner(schedule: RaftSchedule): Generator<RaftSchedule> {
-  const { world, peers } = schedule;
-  const messages = peers.kind === 'replayed' ? peers.messages : [];
-  const times = [...new Set([...world.faults, ...messages].map(({ at }) => at))].sort((a, b) => a - b);
-  for (const [index, at] of times.entries()) {
-    const wait = at - (times[index - 1] ?? 0);
-    if (wait < 4) continue;
-    for (const rest of [1, wait / 4, wait / 2]) {
-      const earlier = Math.floor(wait - rest);
-      const moved = (time: number) => (time >= at ? time - earlier : time);
-      const faults = world.faults.map((fault) => ({ ...fault, at: moved(fault.at) }));
-      // The calm begins, and the schedule ends, that much sooner, too.
-      const shorter = withWorld(schedule, { faults, calmAt: moved(world.calmAt), endAt: moved(world.endAt) });
-      const said = messages.map((message) => ({ ...message, at: moved(message.at) }));
-      yield said.length === 0 ? shorter : withMessages(shorter, said);
-    }
-  }
-}
-
-/** Pairs each fault with its repair. Shrinking removes them together, so that every fault still ends. */
-function faultPairs(faults: readonly WorldFault[]): WorldFault[][] {
-  const rest = [...faults];
-  const pairs: WorldFault[][] = [];
-  while (rest.length > 0) {
-    const begin = rest.shift() as WorldFault;
-    const at = rest.findIndex((fault) => undoes(fault, begin));
-    pairs.push(at === -1 ? [begin] : [begin, ...rest.splice(at, 1)]);
-  }
-  return pairs;
+  const { peers } = schedule;
+  for (const { world, own } of shorterWaits(schedule.world, peers.kind === 'replayed' ? peers.messages : []))
+    yield own.length === 0 ? { ...schedule, world } : withMessages({ ...schedule, world }, own);
 }
 
 function withMessages(schedule: RaftSchedule, messages: readonly ScriptedMessage[]): RaftSchedule {
@@ -133,31 +110,16 @@ function withMessages(schedule: RaftSchedule, messages: readonly ScriptedMessage
 /** Removes a node with its messages and faults. Later nodes move down by one index. */
 function withoutNode(schedule: RaftSchedule, gone: number): RaftSchedule {
   const { world, peers, liveness } = schedule;
-  const moved = (index: number) => (index > gone ? index - 1 : index);
-  const faults = world.faults.flatMap(
-    (fault) => renumbered(fault, (index) => (index === gone ? undefined : moved(index))) ?? [],
-  );
-  const fates =
-    world.fates
-      ?.filter((fate) => fate.from !== gone && fate.to !== gone)
-      .map((fate) => ({ ...fate, from: moved(fate.from), to: moved(fate.to) })) ?? null;
   const fewer: RaftSchedule = {
     ...schedule,
-    world: {
-      ...world,
-      ids: world.ids.toSpliced(gone, 1),
-      disks: world.disks.toSpliced(gone, 1),
-      drawsOf: world.ids.map((_, index) => world.drawsOf?.[index] ?? index).toSpliced(gone, 1),
-      faults,
-      fates,
-    },
-    liveness: liveness && { ...liveness, connected: liveness.connected.filter((index) => index !== gone).map(moved) },
+    world: worldWithout(world, gone),
+    liveness: liveness && { ...liveness, connected: nodesWithout(liveness.connected, gone) },
   };
   if (peers.kind !== 'replayed') return fewer;
   return withMessages(
     fewer,
     peers.messages
       .filter((message) => message.from !== gone)
-      .map((message) => ({ ...message, from: moved(message.from) })),
+      .map((message) => ({ ...message, from: indexWithout(message.from, gone) })),
   );
 }

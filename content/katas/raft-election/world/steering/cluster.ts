@@ -1,4 +1,6 @@
 /** The submission on every node of a steered world. It reads each node's state after each event. */
+import { count } from '#content/families/cluster/world/fields.ts';
+import { Instances } from '#content/families/cluster/world/instances.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import {
@@ -10,8 +12,7 @@ import {
   type WorldSchedule,
 } from '#grader/sim/world/schedule.ts';
 import { SteeredWorld } from '#grader/sim/world/steered-world.ts';
-import { createNode } from '../create-node.ts';
-import { count, raft, type RaftDisk, type RaftMessage, readRole, readVote } from '../protocol.ts';
+import { nodeClass, raft, type RaftDisk, type RaftMessage, readRole, readVote } from '../protocol.ts';
 import { type History, type Memory, type NodeEvent, votersAfter } from '../history.ts';
 
 /** Leads the cluster through its opening. */
@@ -31,6 +32,7 @@ export class Cluster implements Observer<RaftMessage, RaftDisk> {
   /** Set once the submission has ended the execution. */
   crash: Crash | null = null;
   readonly #subject: Subject;
+  readonly #instances: Instances<RaftMessage>;
   readonly #guide: Guide;
   #events: NodeEvent[] = [];
   /** What the running step has saved, and whether it crashed after that. */
@@ -42,6 +44,7 @@ export class Cluster implements Observer<RaftMessage, RaftDisk> {
     const nodes = disks.map((disk) => ({ memory: null, disk, voters: [] }));
     this.history = { ids, disks, nodes, happenings: [], copies: [] };
     this.#subject = subject;
+    this.#instances = new Instances(subject, nodeClass);
     this.#guide = guide;
     this.world.serve(subject);
   }
@@ -52,9 +55,7 @@ export class Cluster implements Observer<RaftMessage, RaftDisk> {
     try {
       let step = steps.next();
       for (; !step.done; step = steps.next()) if (this.#subject.promising) yield;
-      const ending = step.value;
-      if (ending?.kind === 'misused') this.crash = this.#subject.misuse(ending.message, ending.by);
-      if (ending?.kind === 'threw') this.crash ??= this.#subject.crash(ending.thrown);
+      this.#instances.check(step.value);
     } catch (error) {
       if (!(error instanceof Crash || error instanceof Misuse)) throw error;
       this.crash = error instanceof Crash ? error : new Crash(error.message);
@@ -63,13 +64,8 @@ export class Cluster implements Observer<RaftMessage, RaftDisk> {
     return this.#events;
   }
 
-  create(_node: number, environment: object): Instance<RaftMessage> {
-    try {
-      return createNode(this.#subject, environment);
-    } catch (error) {
-      this.crash = error as Crash;
-      throw error;
-    }
+  create(node: number, environment: object): Instance<RaftMessage> {
+    return this.#instances.create(node, environment);
   }
 
   crashesBeforeSaving(_node: number, state: RaftDisk): boolean {
@@ -87,10 +83,6 @@ export class Cluster implements Observer<RaftMessage, RaftDisk> {
     if (torn) this.world.inject({ kind: 'restart', at: step.at + 1, node: step.node });
     return this.#note(step, torn ? 'crashed' : undefined) || torn;
   }
-
-  /** The judge plays no node here, so it has nothing to hear or say. */
-  scripted(): void {}
-  moment(): void {}
 
   #note({ kind, node, received, sent, at }: Step<RaftMessage, RaftDisk>, cut: NodeEvent['cut']): boolean {
     const { instance, disk, id } = this.world.slots[node]!;

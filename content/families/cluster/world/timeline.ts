@@ -1,0 +1,69 @@
+/** Writes a fixed schedule as a story, one fault after the other. A kata extends it with the judge's own actions. */
+import type { NodeFaultKind } from '#contract/verdict/faults.ts';
+import type { LinkFault, WorldFault } from '#grader/sim/world/faults.ts';
+import type { Fate, WorldSchedule } from '#grader/sim/world/schedule.ts';
+import { quietWorld, range } from './quiet-world.ts';
+
+/** The time between two steps of a story, in virtual milliseconds. */
+export const stepMs = 5;
+
+export class Timeline {
+  protected now = stepMs;
+  protected readonly nodes: number[];
+  readonly #delayMs: number;
+  readonly #faults: WorldFault[] = [];
+  readonly #fates: Fate[] = [];
+  #cuts: LinkFault[] = [];
+
+  constructor(size: number, delayMs: number) {
+    this.nodes = range(size);
+    this.#delayMs = delayMs;
+  }
+
+  wait(milliseconds: number): this {
+    this.now += milliseconds;
+    return this;
+  }
+
+  crash(...nodes: number[]): this {
+    return this.#strike('crash', nodes);
+  }
+
+  restart(...nodes: number[]): this {
+    return this.#strike('restart', nodes);
+  }
+
+  /** Separates these nodes from the others, and ends any earlier partition. */
+  split(...side: number[]): this {
+    const at = this.now;
+    for (const cut of this.#cuts) this.#faults.push({ ...cut, kind: 'heal', at });
+    this.#cuts = this.nodes.flatMap((node) =>
+      this.nodes
+        .filter((to) => side.includes(to) !== side.includes(node))
+        .map((to): LinkFault => ({ kind: 'cut', at, node, to })),
+    );
+    this.#faults.push(...this.#cuts);
+    return this;
+  }
+
+  heal(): this {
+    return this.split();
+  }
+
+  /** A link's first messages arrive once more, as if the story had begun now. */
+  repeat(from: number, to: number, messages: number): this {
+    for (const nth of range(messages)) this.#fates.push({ from, to, nth, outcome: this.#delayMs, duplicate: this.now });
+    return this;
+  }
+
+  /** The story so far, followed by a calm of this length. */
+  protected world(calmMs: number): WorldSchedule<never> {
+    const quiet = quietWorld(this.nodes.length, this.#delayMs);
+    return { ...quiet, faults: this.#faults, fates: this.#fates, calmAt: this.now, endAt: this.now + calmMs };
+  }
+
+  #strike(kind: NodeFaultKind, nodes: readonly number[]): this {
+    for (const node of nodes) this.#faults.push({ kind, at: this.now, node });
+    return this.wait(stepMs);
+  }
+}
