@@ -12,6 +12,7 @@ import { kata as outagePostmortem } from './katas/outage-postmortem/kata.ts';
 import { kata as paymentsOnDynamoDb } from './katas/payments-on-dynamodb/kata.ts';
 import { kata as paymentsOnRedis } from './katas/payments-on-redis/kata.ts';
 import { kata as raftElection } from './katas/raft-election/kata.ts';
+import { kata as raftLog } from './katas/raft-log/kata.ts';
 
 export const catalogue: readonly Kata[] = [
   // Listing a kata changes no one's standing, unless its kata.ts says `required: true`.
@@ -19,6 +20,7 @@ export const catalogue: readonly Kata[] = [
   raftElection,
   electionOnEtcd,
   electionOnZooKeeper,
+  raftLog,
   idempotentPayments,
   paymentsOnRedis,
   paymentsOnDynamoDb,

@@ -1,0 +1,3 @@
+import { testContentOf } from '#content/testing/content-contract.ts';
+
+await testContentOf('raft-log');

@@ -1,0 +1,56 @@
+/** All that happened in one execution, and its trace. */
+import { clusterTrace } from '#content/families/cluster/world/trace.ts';
+import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
+import type { Crash } from '#grader/kit/world/subject.ts';
+import type { Fate } from '#grader/sim/world/schedule.ts';
+import type { Probe } from './caller.ts';
+import type { Harm } from './harms.ts';
+import { copied, replication } from './protocol.ts';
+import type { Action, LogSchedule } from './schedule.ts';
+import type { Turn } from './turn.ts';
+
+export interface Execution {
+  schedule: LogSchedule;
+  turns: Turn[];
+  /** See `Caller`. */
+  taken: readonly Action[];
+  probe: Probe | null;
+  /** By message id. */
+  fates: readonly Fate[];
+  harm: Harm | null;
+  /** Set if the submission ended the execution, in a turn that is not among the others. */
+  crash: { error: Crash; turn: Turn } | null;
+}
+
+export function traceOf(execution: Execution): Trace {
+  const { schedule, turns, fates, crash } = execution;
+  const steps = turns.concat(crash?.turn ?? []).map((turn) => {
+    const { at, node, kind, received, sent, after, printed } = turn;
+    const state = { ...after, log: copied(after.log) };
+    return {
+      at,
+      node,
+      kind,
+      received,
+      sent,
+      state,
+      ledger: ledgerOf(turn, execution),
+      ...(printed && { console: printed }),
+    };
+  });
+  return clusterTrace(replication, { ...schedule.world, fates }, steps);
+}
+
+/** If the fields are `malformed` or the event is `unfinished`, its state is still the one from before. */
+function ledgerOf(turn: Turn, { schedule, harm, crash }: Execution): TraceEvent['ledger'] {
+  const { disk, call, malformed } = turn;
+  return {
+    disk: { currentTerm: disk.currentTerm, log: copied(disk.log) },
+    ...(call && { call: call.method }),
+    ...(call && call.method !== 'tick' && { given: call.given[0]! }),
+    ...(schedule.standIns.includes(turn.node) && { standIn: true }),
+    ...(harm?.lost === turn && { lost: { index: harm.index, ...harm.entry } }),
+    ...(malformed !== null && { malformed: true }),
+    ...(crash?.turn === turn && { unfinished: true }),
+  };
+}
