@@ -14,8 +14,13 @@ export interface Kata {
    * follows its kata in the catalogue and shares its number, and it is never `required`.
    */
   variantOf?: string;
+  /**
+   * The slug of the kata that this one continues with a new problem. A sequel follows that kata's variants in the
+   * catalogue and shares its number, but is no part of its family: a pass of one says nothing about the other.
+   */
+  sequelOf?: string;
   title: string;
-  /** One word, for chart labels. A variant's is the name of its service. */
+  /** A word or two, for chart labels. A variant's is the name of its service. */
   shortTitle: string;
   /** One sentence, at most 80 characters. */
   summary: string;

@@ -11,9 +11,5 @@ export function kataFamily({ slug, variantOf: head = slug }: Kata, katas: readon
   return katas.filter((kata) => (kata.variantOf ?? kata.slug) === head);
 }
 
-/** Counts from 1. A family shares one number, so a new variant shifts none. */
-export const numberOf = ({ slug, variantOf: head = slug }: Kata, katas: readonly Kata[]): number =>
-  katas.filter((kata) => !isVariant(kata)).findIndex((kata) => kata.slug === head) + 1;
-
 /** A variant's name beside its kata's: "on etcd". */
 export const onService = ({ shortTitle }: Kata): string => `on ${shortTitle}`;

@@ -3,7 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { catalogue } from '../catalogue.ts';
-import { isVariant, kataFamily, numberOf } from '../kata-definition/variants.ts';
+import { numberOf, parentOf, sequelsOf } from '../kata-definition/numbering.ts';
+import { isVariant, kataFamily } from '../kata-definition/variants.ts';
 import { readKataTexts } from './read-kata.ts';
 
 test('slugs are unique, and no summary exceeds 80 characters', () => {
@@ -11,14 +12,17 @@ test('slugs are unique, and no summary exceeds 80 characters', () => {
   for (const { summary } of catalogue) expect(summary.length).toBeLessThanOrEqual(80);
 });
 
-test('variants follow their kata and share its number', () => {
-  const families = catalogue.filter((kata) => !isVariant(kata)).map((kata) => kataFamily(kata, catalogue));
-  expect(families.flat()).toEqual(catalogue);
+test('variants and then sequels follow their kata and share its number', () => {
+  const numbered = catalogue.filter((kata) => parentOf(kata) === undefined);
+  expect(numbered.flatMap((kata) => [...kataFamily(kata, catalogue), ...sequelsOf(kata, catalogue)])).toEqual(
+    catalogue,
+  );
   expect(Object.fromEntries(catalogue.map((kata) => [kata.slug, numberOf(kata, catalogue)]))).toMatchObject({
     'logical-clocks': 1,
     'raft-election': 2,
     'election-on-etcd': 2,
     'election-on-zookeeper': 2,
+    'raft-log': 2,
     'idempotent-payments': 3,
     'payments-on-redis': 3,
     'payments-on-dynamodb': 3,

@@ -2,6 +2,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 
 export const kata: Kata = {
   slug: 'raft-log',
+  sequelOf: 'raft-election',
   title: 'Raft log replication',
   shortTitle: 'Raft log',
   summary: 'Copy a leader’s log to its followers, and never lose a committed entry.',

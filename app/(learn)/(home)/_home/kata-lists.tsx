@@ -1,7 +1,8 @@
 /** The katas' rows: in one list, or the course's first if it leaves out a required kata. */
 import { StakeChanges } from '#app/(learn)/_course/stake-changes.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { isVariant, kataFamily, numberOf, variantsOf } from '#content/kata-definition/variants.ts';
+import { numberOf } from '#content/kata-definition/numbering.ts';
+import { isVariant, kataFamily, variantsOf } from '#content/kata-definition/variants.ts';
 import { familySteps, type FamilyStep } from '#content/standing/family-steps.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { languageTraits } from '#contract/language/languages.ts';

@@ -4,7 +4,7 @@ import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { catalogue, findKata } from '#content/catalogue.ts';
-import { numberOf } from '#content/kata-definition/variants.ts';
+import { numberOf } from '#content/kata-definition/numbering.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { requireActor } from '#server/session/session.ts';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';

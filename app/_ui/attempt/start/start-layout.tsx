@@ -3,7 +3,8 @@
 import { Fragment, useRef, type ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { isVariant, kataFamily, numberOf, onService } from '#content/kata-definition/variants.ts';
+import { numberOf } from '#content/kata-definition/numbering.ts';
+import { isVariant, kataFamily, onService } from '#content/kata-definition/variants.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Person } from '#ui/shell/account-menu.tsx';
