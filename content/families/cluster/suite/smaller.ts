@@ -1,7 +1,16 @@
 /** The ways to shrink a cluster's schedule, once it lists its fates. Each yields its boldest candidates first. */
 import { withoutChunks } from '#grader/check/shrink.ts';
 import { isOnLink, renumbered, undoes, type WorldFault } from '#grader/sim/world/faults.ts';
-import type { Fate, Step, WorldSchedule } from '#grader/sim/world/schedule.ts';
+import type { Fate, WorldSchedule } from '#grader/sim/world/schedule.ts';
+
+/** A copy of a kata's schedule with these settings of its world changed. */
+export const withWorld = <Schedule extends { world: WorldSchedule<unknown> }>(
+  schedule: Schedule,
+  changes: Partial<Schedule['world']>,
+): Schedule => ({
+  ...schedule,
+  world: { ...schedule.world, ...changes },
+});
 
 /** A node's index once another is gone. */
 export const indexWithout = (node: number, gone: number): number => (node > gone ? node - 1 : node);
@@ -86,21 +95,4 @@ export function* moreLosses(fates: readonly Fate[]): Generator<Fate[]> {
 export function* oneNodeDown({ ids, faults }: WorldSchedule<unknown>): Generator<WorldFault[]> {
   for (const node of ids.keys())
     yield [{ kind: 'crash', at: 0, node }, ...faults.filter((fault) => fault.node !== node || isOnLink(fault))];
-}
-
-/**
- * The fates of an execution without some of its steps, and without all that their messages set off. A fate names its
- * message by a number on its link, so the later ones would otherwise strike other messages. `fates` are by message id.
- */
-export function fatesWithout<S extends Pick<Step<unknown, unknown>, 'received' | 'sent'>>(
-  steps: readonly S[],
-  fates: readonly Fate[],
-  isGone: (step: S) => boolean,
-): Fate[] {
-  const unsent = new Set<number>();
-  for (const step of steps)
-    if (isGone(step) || (step.received && unsent.has(step.received.id))) for (const { id } of step.sent) unsent.add(id);
-  const sent = fates.filter((_, id) => !unsent.has(id));
-  const links = Map.groupBy(sent, ({ from, to }) => `${from} ${to}`);
-  return [...links.values()].flatMap((link) => link.map((fate, nth) => ({ ...fate, nth })));
 }

@@ -3,6 +3,7 @@
  * restart. So a schedule's faults decide among the first three stages, and a breach moves on if the disk or a log had a
  * part in it.
  */
+import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { Stage } from '#grader/kit/stages.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
@@ -14,7 +15,7 @@ import { upToDate } from './rules/rule.ts';
 import { olderTermRefused } from './rules/terms.ts';
 import { voteNeedsUpToDateLog } from './rules/votes.ts';
 import { gentle } from './schedules/directed-clusters.ts';
-import { type RaftSchedule, withWorld } from './schedules/schedule.ts';
+import type { RaftSchedule } from './schedules/schedule.ts';
 
 export const stages: readonly Stage<RaftSchedule>[] = [
   { id: 'calm-election', title: 'A calm election' },

@@ -1,4 +1,5 @@
 /** Raft log replication: what a submission goes through, and the rules it must keep. Hidden from learners. */
+import { shorterSchedules } from '#content/families/cluster/suite/shrinking.ts';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { scenario } from '#grader/kit/scenario/scenario.ts';
 import { defineSuite } from '#grader/kit/suite.ts';
@@ -19,7 +20,7 @@ import * as progress from './rules/progress.ts';
 import * as terms from './rules/terms.ts';
 import { directed } from './schedules/directed.ts';
 import { seeded } from './schedules/seeded.ts';
-import { shorter, smaller } from './schedules/smaller.ts';
+import { smaller } from './schedules/smaller.ts';
 import { stages } from './stages.ts';
 
 /** Causes before their consequences. */
@@ -76,7 +77,7 @@ const cluster = scenario<LogSchedule, Books>({
   rules,
   causeOf,
   smaller,
-  shorter,
+  shorter: (_, { observed }) => shorterSchedules(observed!),
   asData,
   fromData,
   trace: traceOf,

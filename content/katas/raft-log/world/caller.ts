@@ -16,7 +16,7 @@ const ticksFor = (entries: number): number => 10 + 3 * entries;
 const roundsToElect = 3;
 
 /** The calm's proposal, which all running `nodes` must commit within so many `ticks`. */
-export interface Probe {
+interface Probe {
   index: number;
   nodes: readonly number[];
   ticks: number;

@@ -1,25 +1,17 @@
 /** All that happened in one execution, and its trace. */
+import type { Recording } from '#content/families/cluster/world/recording.ts';
 import { clusterTrace } from '#content/families/cluster/world/trace.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import type { Crash } from '#grader/kit/world/subject.ts';
-import type { Fate } from '#grader/sim/world/schedule.ts';
-import type { Probe } from './caller.ts';
+import type { Message, Persistent } from '../api.d.ts';
+import type { Caller } from './caller.ts';
 import type { Harm } from './harms.ts';
 import { copied, replication } from './protocol.ts';
-import type { Action, LogSchedule } from './schedule.ts';
-import type { Turn } from './turn.ts';
+import type { LogSchedule } from './schedule.ts';
+import type { Memory, Turn } from './turn.ts';
 
-export interface Execution {
+export interface Execution extends Recording<Message, Persistent, Memory>, Pick<Caller, 'taken' | 'probe'> {
   schedule: LogSchedule;
-  turns: Turn[];
-  /** See `Caller`. */
-  taken: readonly Action[];
-  probe: Probe | null;
-  /** By message id. */
-  fates: readonly Fate[];
   harm: Harm | null;
-  /** Set if the submission ended the execution, in a turn that is not among the others. */
-  crash: { error: Crash; turn: Turn } | null;
 }
 
 export function traceOf(execution: Execution): Trace {

@@ -1,8 +1,8 @@
 /** What this kata's schedules add to the world's, and how a counterexample stores them. */
+import type { ClusterSchedule } from '#content/families/cluster/world/recording.ts';
 import { count, worldAsData, worldFromData } from '#content/families/cluster/world/world-data.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { atMost, cannotReplay, type Entry, type Range } from '#grader/kit/world/schedule-data.ts';
-import type { WorldSchedule } from '#grader/sim/world/schedule.ts';
 import type { Persistent } from '../api.d.ts';
 import { commandOf, startsWith } from './logs.ts';
 
@@ -18,14 +18,7 @@ export type Action = { at: number; nodes: number[] } & (
   | { kind: 'tick'; back?: number; most?: number }
 );
 
-export interface LogSchedule {
-  /** If it ends after `calmAt`, a new proposal must then commit everywhere. Its `moments` follow from the actions. */
-  world: WorldSchedule<Persistent>;
-  /** In order of time. */
-  actions: readonly Action[];
-  /** The nodes that run the judge's own replica. */
-  standIns: readonly number[];
-}
+export type LogSchedule = ClusterSchedule<Persistent, Action>;
 
 /** The usual delay of a message. A tick leaves time for a request and its reply. */
 export const delayMs = 10;

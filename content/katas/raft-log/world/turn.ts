@@ -1,31 +1,15 @@
 /** What the world records about one event, and how a sentence names its parts. */
+import type { TurnOf } from '#content/families/cluster/world/recording.ts';
 import { inLine } from '#content/words/reading.ts';
 import { inMilliseconds } from '#content/words/time.ts';
 import { Citation } from '#grader/check/finding.ts';
-import type { Flight, Step } from '#grader/sim/world/schedule.ts';
+import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { Entry, Message, Persistent, Replica } from '../api.d.ts';
 
 /** The fields that a replica reports. */
 export type Memory = Pick<Replica, 'currentTerm' | 'state' | 'log' | 'commitIndex'>;
 export type Sent = Flight<Message, Persistent>;
-
-export interface Turn extends Step<Message, Persistent> {
-  /** Its index in the trace. */
-  event: number;
-  /** Its node's id. */
-  id: number;
-  /** At a start, this is what the node should come up with. */
-  before: Memory;
-  after: Memory;
-  /** What the event found on disk, each state that it saved, and what it left there. */
-  found: Persistent;
-  saves: readonly Persistent[];
-  disk: Persistent;
-  /** How the node's fields break the contract's types, or null. */
-  malformed: string | null;
-  /** Empty unless the execution is observed. */
-  printed: string;
-}
+export type Turn = TurnOf<Message, Persistent, Memory>;
 
 export const emptyDisk: Persistent = { currentTerm: 0, log: [] };
 

@@ -3,6 +3,7 @@
  * schedule again with other draws, and expects other timeouts. It does not count calls to `random`: a node may use
  * `Math.random`, or seed a generator of its own.
  */
+import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { type Log, silent } from '#grader/kit/world/log.ts';
@@ -10,7 +11,7 @@ import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Wait } from '../books/book-entries.ts';
 import { timeoutDrawnAnew } from '../rules/elections.ts';
 import { electing, milliseconds, Name, type Rule, when } from '../rules/rule.ts';
-import { type RaftSchedule, withWorld } from '../schedules/schedule.ts';
+import type { RaftSchedule } from '../schedules/schedule.ts';
 import { type Observed, Player } from './player.ts';
 
 /** A node that polls its clock has few possible timeouts, so a shorter series might repeat by chance. */

@@ -1,4 +1,5 @@
 /** A schedule as a counterexample stores it, and back. */
+import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import { cutsOf } from '#content/families/cluster/world/trace.ts';
 import { count, time, worldAsData } from '#content/families/cluster/world/world-data.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
@@ -7,7 +8,7 @@ import { atMost, cannotReplay, sameData, type Entry, uint32 } from '#grader/kit/
 import { countOrNone, readWorld } from '../../world/read-world.ts';
 import { timeoutDrawnAnew } from '../rules/elections.ts';
 import { leaderElected, leaderStays, partitionMajorityElects } from '../rules/live.ts';
-import { withWorld, type RaftSchedule, type ScriptedMessage } from './schedule.ts';
+import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
 /**
  * Omits liveness, `comparesTimeouts` and the network's rates, which `fromData` gets from the rule and the origin. It

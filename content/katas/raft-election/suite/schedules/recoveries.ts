@@ -4,11 +4,12 @@
  *
  * None restarts the node, because no counter would survive that. A peer's restarts reach it as silences and elections.
  */
+import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { lasting } from '#grader/sim/world/faults.ts';
 import { type Directed, generous, heartbeat, node, refusal, request, saved, unheard } from './directed-nodes.ts';
 import { spreadSeed } from './directed-timers.ts';
-import { type Manners, type Move, type RaftSchedule, withWorld } from './schedule.ts';
+import type { Manners, Move, RaftSchedule } from './schedule.ts';
 
 /** What goes wrong until `endAt`. Peer 1 is always to blame, in case the node keeps count per peer. */
 type Trouble = Pick<Directed, 'endAt' | 'manners' | 'moves' | 'faults'>;

@@ -81,9 +81,3 @@ export interface RaftSchedule {
    */
   comparesTimeouts?: true;
 }
-
-/** A copy of the schedule with these settings of its world changed. */
-export const withWorld = (schedule: RaftSchedule, changes: Partial<RaftSchedule['world']>): RaftSchedule => ({
-  ...schedule,
-  world: { ...schedule.world, ...changes },
-});

@@ -1,9 +1,9 @@
 /** Schedules that are no smaller than a failing one, but may fail in fewer events. */
-import { moreLosses, oneNodeDown } from '#content/families/cluster/suite/smaller.ts';
+import { moreLosses, oneNodeDown, withWorld } from '#content/families/cluster/suite/smaller.ts';
 import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate } from '#grader/sim/world/schedule.ts';
 import type { Turn } from '../books/book-entries.ts';
-import { withWorld, type RaftSchedule } from './schedule.ts';
+import type { RaftSchedule } from './schedule.ts';
 
 /** How an execution broke the rule that is being shrunk. */
 export interface Broken {

@@ -6,13 +6,14 @@ import {
   nodesWithout,
   shorterWaits,
   worldWithout,
+  withWorld,
 } from '#content/families/cluster/suite/smaller.ts';
 import { withoutChunks } from '#grader/check/shrink.ts';
 import type { RaftMessage } from '../../world/protocol.ts';
 import type { Turn } from '../books/book-entries.ts';
 import { beatMaxMs, electionMaxMs } from '../books/election-timers.ts';
 import { oneNodesView } from './one-nodes-view.ts';
-import { type RaftSchedule, type ScriptedMessage, withWorld } from './schedule.ts';
+import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 import { laterStarts, type Broken } from './shorter.ts';
 
 /** With this many events, most must go in one step: removing them one by one would cost too much. */

@@ -2,9 +2,10 @@
  * Directed schedules that turn a mistake into two leaders of one term. Other schedules find the mistake, but its harm
  * needs luck. These keep nodes down until their turn comes, so they work with any timeouts of 150 to 320 ms.
  */
+import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import { cluster, linksAcross } from './directed-clusters.ts';
-import { type RaftSchedule, withWorld } from './schedule.ts';
+import type { RaftSchedule } from './schedule.ts';
 
 const down = (node: number, at: number, until: number): WorldFault[] => lasting({ kind: 'crash', at, node }, until);
 const cut = (node: number, to: number, until: number, at = 0): WorldFault[] =>

@@ -25,7 +25,7 @@ export const commitNeedsMajority = commitRule({
     if (index > log.length) return finding`${did} ${when(turn, turn)}, though its log ended at index ${log.length}.`;
     const copies = `it knew of saved copies on only ${stored.filter((last) => last >= index).length} of ${stored.length} nodes`;
     if (stored[turn.node]! < index)
-      return finding`${did} ${when(turn, turn)}, when ${copies}. Its own disk lacked the entry.`;
+      return finding`${did} ${when(turn, turn)}, before a majority had saved it. Its own disk lacked the entry.`;
     const isOutdated = ({ node, received: reply }: Turn): boolean =>
       node === turn.node &&
       reply?.message.type === 'AppendEntriesReply' &&
@@ -47,7 +47,7 @@ export const commitNeedsMajority = commitRule({
 export const commitOwnTerm = commitRule({
   id: 'commit-own-term',
   title: 'A leader counts copies only for entries of its own term',
-  headline: 'A leader counted copies of an earlier term’s entry',
+  headline: 'A leader counted copies of an earlier term’s entry (Figure 8)',
   explanation:
     'Voters compare last terms, so a node with a newer entry can still beat a majority that holds an older one: the paper’s Figure 8. An entry of the leader’s own term beats every rival, and commits all before it.',
   source: 'Raft, Figure 8 and §5.4.2',

@@ -1,14 +1,14 @@
-import type { Finding } from '#grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { BrokenRule } from '#grader/kit/scenario/scenario.ts';
 import { type Harm, harmHeadlines, harmTold } from '../../world/harms.ts';
-import { when } from '../../world/turn.ts';
+import { named, when } from '../../world/turn.ts';
 import type { Books } from '../books.ts';
 import { commitNeedsMajority, commitOwnTerm, followerCommitsMatched } from './commits.ts';
 import * as disks from './disks.ts';
 import * as followers from './followers.ts';
 import { leaderOnlyAppends } from './leaders.ts';
-import { olderTermRefused } from './terms.ts';
+import * as terms from './terms.ts';
 
 export const leaderHasCommitted = defineRule<Books>({
   id: 'leader-has-committed',
@@ -37,21 +37,32 @@ export const oneCommandPerIndex = defineRule<Books>({
 function told(books: Books, kind: Harm['kind']): Finding | null {
   if (books.harm?.kind !== kind) return null;
   const isFigureEight = wrongCommitBehind(books, books.harm)?.rule === commitOwnTerm.id;
-  return { ...harmTold(books.harm, when), ...(isFigureEight && { stage: 'earlier-terms' }) };
+  const found = harmTold(books.harm, when);
+  return isFigureEight ? { ...(figureEight(books, books.harm) ?? found), stage: 'earlier-terms' } : found;
+}
+
+/** The whole story, if the execution shows where both entries came from. */
+function figureEight({ turns }: Books, { kind, entry, index, committed, lost }: Harm): Finding | undefined {
+  const rival = lost.after.log[index - 1];
+  const proposals = turns.filter(({ call, after }) => call?.method === 'propose' && after.log.length === index);
+  const first = proposals.find(({ after }) => after.currentTerm === entry.term);
+  const second = proposals.find(({ after }) => after.currentTerm === rival?.term);
+  if (kind !== 'lost-entry' || !first || !second) return undefined;
+  return finding`Node ${first.id} appended ${named(entry)} as entry ${index} ${when(first)}. Node ${second.id} put ${named(rival)} at the same index ${when(second)}. Node ${committed.id} copied the first of them to a majority, and committed it ${when(committed)}. Yet node ${lost.id} won term ${lost.after.currentTerm} ${when(lost)}, because its log ended in a higher term. It will overwrite the committed entry.`;
 }
 
 function wrongCommitBehind(books: Books, { committed, lost }: Harm): BrokenRule | undefined {
   const commits = books.commits.filter(({ turn }) => turn === committed || turn === lost);
   for (const rule of [commitNeedsMajority, followerCommitsMatched, commitOwnTerm]) {
-    const finding = rule.check({ ...books, commits });
-    if (finding) return { rule: rule.id, finding };
+    const found = rule.check({ ...books, commits });
+    if (found) return { rule: rule.id, finding: found };
   }
   return undefined;
 }
 
 /** The ways to spoil a commit that was right by all that the leader knew. */
 const spoiling = [
-  olderTermRefused,
+  ...Object.values(terms),
   leaderOnlyAppends,
   followers.previousEntryChecked,
   followers.replyNamesMatch,

@@ -70,6 +70,8 @@ const newLeaders = [
   led(3).propose(2).tick(4).crash(0, 1, 2).restart(0, 1, 2).end(),
   led(3).propose(2).tick(4).crash(1).restart(1).tick().end(),
   led(3).split(2).propose().tick(3).crash(0, 1).restart(1).heal().elect(2).restart(0).end(),
+  // Its followers' replies reach a leader that has since restarted.
+  led(3).propose().tick().repeat(1, 0, 2).repeat(2, 0, 2).crash(0).restart(0).wait(60).end(),
   // A late request reaches a follower whose copy the leader has counted.
   led(3).split(2).tick().propose().tick(3).repeat(0, 1, 1).crash(0).wait(60).heal().elect(2).end(),
   ...[0, 2].flatMap((shared) => [
