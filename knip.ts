@@ -28,7 +28,6 @@ export default {
     'app/_ui/runner/testing/in-page.ts',
     'content/{katas,examples}/*/world/{index,parts/*,steering/index}.ts',
     'content/katas/*/facade/index.ts',
-    'content/testing/tiny-log/{facade,suite}.ts',
     'grader/sandbox/realm/{main,own-realm}.ts',
     'content/{katas,examples}/*/suite/{index,parts/*,static/index,static/rules}.ts',
     'content/{katas,examples}/*/mutants/*.ts',

@@ -30,7 +30,7 @@ export const suiteFiles = (): JudgedKata[] =>
   });
 
 /** `home` holds api.go and the folder go. */
-export function goKataIn(home: string): GoKata {
+function goKataIn(home: string): GoKata {
   const [contractFile, driverFolder] = [join(home, 'api.go'), join(home, 'go')];
   const family = /"dojo\/families\/(\w+)"/.exec(readFileSync(join(driverFolder, 'driver.go'), 'utf8'))?.[1];
   return {

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { goKataIn, suiteFiles } from '#content/kata-files/suite-files.ts';
+import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { importable } from '#grader/sandbox/go/toolchain/importable.ts';
 import { goKatasOf, goVersion, layOutModule } from '#grader/sandbox/go/toolchain/index.ts';
 import { root } from '../build/root.ts';
@@ -14,7 +14,6 @@ import { root } from '../build/root.ts';
 type GoModule = Awaited<ReturnType<typeof layOutModule>>;
 
 const builder = 'grader/sandbox/go/builder';
-const testKata = 'content/testing/tiny-log';
 const runtime = 'grader/sandbox/go/runtime';
 
 /** A kata's contract, starter, signatures and solutions are a package each, though they share folders. */
@@ -25,7 +24,7 @@ const packageOf = (file: string): string =>
 export async function vetProblems(go: string, files: readonly string[]): Promise<string[]> {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-vet-'));
   try {
-    const module = await layOutModule(go, [...goKatasOf(suiteFiles()), goKataIn(join(root, testKata))], folder);
+    const module = await layOutModule(go, goKatasOf(suiteFiles()), folder);
     const host = await archivesOf(module, 'host', './builder');
     const wasm = await archivesOf(module, 'wasm', ...importable, './drivers/...');
     const hooked = await runtimeFilesOf(module, folder);

@@ -8,7 +8,7 @@ export const kata: Kata = {
   summary: 'Copy a leader’s log to its followers, and never lose a committed entry.',
   limitMinutes: 45,
   stages: ['copying', 'committing', 'bad-network', 'new-leaders', 'earlier-terms'],
-  languages: ['typescript', 'javascript'],
+  languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'Raft, Figure 2, §5.3 and §5.4',
   schedules: 1000,

@@ -1,6 +1,6 @@
 /** Makes a life's clock, timers and random numbers from the members that environments have in common. */
 import type { Value } from '#contract/judge/program-protocol.ts';
-import { type Host, unknownCall } from '../life.ts';
+import { Fault, type Host, unknownCall } from '../life.ts';
 import { type Sleeper, type Timer, timersOf } from '../sleep-timers.ts';
 
 /** A kata may have any of these. */
@@ -31,12 +31,18 @@ export function hostOf(
   };
 }
 
+function refuseTimer(): never {
+  throw new Fault(
+    'Your program set a timer or slept, but no time passes in this kata. Act only when the judge calls you.',
+  );
+}
+
 function timersFor(
   { now, sleep, setTimer, clearTimer }: Environment,
   inMicrotask: (step: () => void) => void,
 ): Pick<Host, 'setTimer' | 'clearTimer'> {
   if (setTimer && clearTimer) return { setTimer, clearTimer };
-  if (!now || !sleep) return {};
+  if (!now || !sleep) return { setTimer: refuseTimer };
   const timers = timersOf({ now, sleep });
   return {
     setTimer(milliseconds, fire) {

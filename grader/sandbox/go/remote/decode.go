@@ -32,7 +32,7 @@ func Decode[T any](text string) (value T) {
 type reader struct{ rest string }
 
 var (
-	rawType      = reflect.TypeFor[json.RawMessage]()
+	rawType      = reflect.TypeFor[JSON]()
 	durationType = reflect.TypeFor[time.Duration]()
 )
 
@@ -40,9 +40,7 @@ var (
 func (r *reader) read(into reflect.Value) {
 	switch kind := into.Kind(); {
 	case into.Type() == rawType:
-		before := r.rest
-		r.value()
-		into.SetBytes([]byte(before[:len(before)-len(r.rest)]))
+		into.SetString(r.skip())
 	case r.rest[0] == 'n':
 		r.word()
 	case kind == reflect.Pointer:
@@ -81,7 +79,7 @@ func (r *reader) readFields(into reflect.Value) {
 		if at < len(fields) {
 			r.read(into.Field(at))
 		} else {
-			r.value()
+			r.skip()
 		}
 	}
 }
@@ -94,7 +92,7 @@ func fieldsOf(kind reflect.Type) []string {
 	if !isKnown {
 		for field := range kind.Fields() {
 			tagged, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-			names = append(names, cmp.Or(tagged, field.Name))
+			names = append(names, cmp.Or(tagged, strings.ToLower(field.Name[:1])+field.Name[1:]))
 		}
 		fieldNames[kind] = names
 	}
@@ -122,6 +120,26 @@ func (r *reader) value() any {
 	}
 	return r.number()
 }
+
+// skip passes a member's or an item's value without building it, and returns its JSON.
+func (r *reader) skip() string {
+	before := r.rest
+	for depth := 0; depth > 0 || !endsValue(r.rest[0]); {
+		switch r.rest[0] {
+		case '"':
+			r.text()
+			continue
+		case '[', '{':
+			depth++
+		case ']', '}':
+			depth--
+		}
+		r.rest = r.rest[1:]
+	}
+	return before[:len(before)-len(r.rest)]
+}
+
+func endsValue(letter byte) bool { return letter == ',' || letter == ']' || letter == '}' }
 
 func membersIn[T any](r *reader, read func() T) map[string]T {
 	members := map[string]T{}
@@ -180,7 +198,7 @@ func (r *reader) number() float64 {
 // word reads a number, true, false or null.
 func (r *reader) word() string {
 	end := 0
-	for end < len(r.rest) && r.rest[end] != ',' && r.rest[end] != ']' && r.rest[end] != '}' {
+	for end < len(r.rest) && !endsValue(r.rest[end]) {
 		end++
 	}
 	word := r.rest[:end]

@@ -24,7 +24,12 @@ func IfSet[T comparable](value T) any {
 // Milliseconds returns a duration in the judge's unit, rounded up.
 func Milliseconds(d time.Duration) int64 { return int64(math.Ceil(float64(d) / 1e6)) }
 
-func marshal(value any) string { return string(appendJSON(make([]byte, 0, 128), value, 0)) }
+func marshal(value any) string {
+	if written, isWritten := value.(JSON); isWritten {
+		return string(written)
+	}
+	return string(appendJSON(make([]byte, 0, 128), value, 0))
+}
 
 // A deeper value may contain itself, which encoding/json detects.
 const depthMax = 16

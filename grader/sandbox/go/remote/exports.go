@@ -20,6 +20,8 @@ var exports = map[string]func(number int, given Arguments){}
 
 func init() {
 	wire.Handle, wire.Observe, wire.Report = handle, observe, report
+	// If the kata has none, the judge refuses the first timer and says why.
+	wire.HasTimers = true
 }
 
 func handle(event wire.Word) {
@@ -35,8 +37,7 @@ func handle(event wire.Word) {
 	}
 }
 
-// Synchronous exports a constructor or a method that returns within its event. A result of nil is none. No time passes
-// in a kata with only such exports, unless its driver sets wire.HasTimers.
+// Synchronous exports a constructor or a method that returns within its event. A result of nil is none.
 func Synchronous(name string, run func(Arguments) any) {
 	doing := capitalised(name)
 	if doing == name {
@@ -52,7 +53,6 @@ func Synchronous(name string, run func(Arguments) any) {
 
 // Awaited exports a function that answers a request. It may block, but not for ever.
 func Awaited(name string, run func(Arguments) any) {
-	wire.HasTimers = true
 	doing := capitalised(name)
 	exports[name] = func(number int, given Arguments) {
 		goRoomy(func() {
@@ -67,7 +67,6 @@ func Awaited(name string, run func(Arguments) any) {
 
 // Background exports a method without arguments or result, which may block for ever.
 func Background(name string, run func()) {
-	wire.HasTimers = true
 	exports[name] = func(number int, _ Arguments) {
 		go func() {
 			run()
@@ -85,11 +84,12 @@ func answer(number int, result any) {
 }
 
 var (
-	readFields   func() any
-	fields, told string
+	readFields func() any
+	fields     JSON
 )
 
-// Fields has the judge read a struct or a map after this event and every later one. Call it once the object exists.
+// Fields has the judge read a struct after this event and every later one, or nil if nothing has changed. Call it once
+// the object exists.
 func Fields(read func() any) { readFields = read }
 
 func observe() {
@@ -97,14 +97,16 @@ func observe() {
 		runtime.DojoDeadlock(wire.Awaited)
 	}
 	if readFields != nil {
-		fields = marshal(Record(readFields()))
+		if changed := readFields(); changed != nil {
+			fields = Record(changed)
+		}
 	}
 }
 
 func report() {
-	if fields != told {
-		wire.PutText(fields)
-		told = fields
+	if fields != "" {
+		wire.PutText(string(fields))
+		fields = ""
 	}
 }
 

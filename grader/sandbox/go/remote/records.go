@@ -1,25 +1,54 @@
 package remote
 
 import (
-	"encoding/json"
 	"fmt"
 	"reflect"
+	"strconv"
+	"strings"
 )
 
-// Record returns a copy of a contract's struct whose nil slices are empty. JSON would otherwise have null for a list.
-func Record(value any) any {
-	given := reflect.ValueOf(value)
-	if given.Kind() != reflect.Struct {
-		return value
-	}
-	record := reflect.New(given.Type()).Elem()
-	record.Set(given)
-	for at := range record.NumField() {
-		if field := record.Field(at); field.Kind() == reflect.Slice && field.IsNil() && field.CanSet() {
-			field.Set(reflect.MakeSlice(field.Type(), 0, 0))
+// JSON is a value that has been written already.
+type JSON string
+
+// Record writes a contract's struct, which needs no tags: its members are its fields in camelCase, and a nil slice is an
+// empty list.
+func Record(value any) JSON {
+	return JSON(appendRecord(make([]byte, 0, 256), reflect.ValueOf(value)))
+}
+
+func appendRecord(text []byte, value reflect.Value) []byte {
+	switch kind := value.Kind(); {
+	case kind == reflect.Int:
+		return strconv.AppendInt(text, value.Int(), 10)
+	case kind == reflect.String && isPlain(value.String()):
+		return appendPlain(text, value.String())
+	case kind == reflect.Struct:
+		return appendFields(append(text, '{'), value)
+	case kind == reflect.Slice:
+		text = append(text, '[')
+		for at := range value.Len() {
+			text = appendRecord(separated(text), value.Index(at))
 		}
+		return append(text, ']')
 	}
-	return record.Interface()
+	return appendJSON(text, value.Interface(), 0)
+}
+
+// appendFields finishes an object that text has opened.
+func appendFields(text []byte, record reflect.Value) []byte {
+	for at, name := range fieldsOf(record.Type()) {
+		text = append(appendPlain(separated(text), name), ':')
+		text = appendRecord(text, record.Field(at))
+	}
+	return append(text, '}')
+}
+
+// separated adds a comma, unless a list or an object has just begun.
+func separated(text []byte) []byte {
+	if last := text[len(text)-1]; last == '[' || last == '{' {
+		return text
+	}
+	return append(text, ',')
 }
 
 // A Union carries the structs that implement an interface. In JSON, each has its name as the member "type".
@@ -35,29 +64,26 @@ func NewUnion[T any](members ...T) Union[T] {
 	return union
 }
 
-type tagged struct{ Type string }
+const tagStart = `{"type":`
 
 // Write returns a call's argument. It takes a pointer to a member too, as the interface does.
-func (u Union[T]) Write(value T) json.RawMessage {
+func (u Union[T]) Write(value T) JSON {
 	member := reflect.Indirect(reflect.ValueOf(value))
 	if !member.IsValid() {
-		return json.RawMessage("null")
+		return "null"
 	}
 	name := member.Type().Name()
 	if u[name] != member.Type() {
 		panic(fmt.Sprintf("%T is not one of the contract's types", value))
 	}
-	rest := marshal(Record(member.Interface()))[1:]
-	if rest != "}" {
-		rest = "," + rest
-	}
-	return json.RawMessage(`{"type":"` + name + `"` + rest)
+	text := append(make([]byte, 0, 256), tagStart...)
+	return JSON(appendFields(appendPlain(text, name), member))
 }
 
-// Read takes an argument that the judge wrote.
-func (u Union[T]) Read(text json.RawMessage) T {
-	member := reflect.New(u[Decode[tagged](string(text)).Type]).Elem()
-	from := reader{rest: string(text)}
-	from.read(member)
+// Read takes an argument that the judge wrote, with "type" as its first member.
+func (u Union[T]) Read(text JSON) T {
+	from := reader{rest: strings.TrimPrefix(string(text), tagStart)}
+	member := reflect.New(u[from.text()]).Elem()
+	from.readFields(member)
 	return member.Interface().(T)
 }

@@ -1,9 +1,0 @@
-"""Connects the contract to the shared frames."""
-
-import tiny_log as contract
-from remote import RemoteLife
-from remote_values import Values
-
-
-class Driver(RemoteLife):
-    VALUES = Values(contract, tags={contract.Append: "Append", contract.AppendReply: "AppendReply"})
