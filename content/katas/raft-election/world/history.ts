@@ -1,5 +1,6 @@
-/** The history that the public checks read. In a game, each happening becomes the diagram's mark of the same index. */
-import type { Flight, StepKind } from '#grader/sim/world/schedule.ts';
+/** The history that the public checks read. */
+import type * as cluster from '#content/families/cluster/world/steering/history.ts';
+import type { Flight } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk, RaftMessage } from './protocol.ts';
 import type { Role } from './turn.ts';
 
@@ -20,38 +21,8 @@ export interface NodeState {
   voters: readonly number[];
 }
 
-export interface NodeEvent {
-  kind: StepKind;
-  move: number;
-  node: number;
-  received: Sent | null;
-  sent: readonly Sent[];
-  before: NodeState;
-  after: NodeState;
-  /** Set if the handler did not finish. */
-  cut?: 'threw' | 'crashed';
-}
-
-export type Happening = NodeEvent | { kind: 'drop' | 'copy'; move: number; message: Sent };
-
-/** One copy of a message. */
-export interface Copy {
-  message: Sent;
-  sentIn: Happening;
-  /** Null while it is in flight. */
-  endedIn: Happening | null;
-  letter: string;
-}
-
-export interface History {
-  ids: readonly number[];
-  /** What each node found at its first start. */
-  disks: readonly (RaftDisk | null)[];
-  /** Now. */
-  nodes: NodeState[];
-  happenings: Happening[];
-  copies: Copy[];
-}
+export type NodeEvent = cluster.NodeEvent<RaftMessage, RaftDisk, NodeState>;
+export type History = cluster.History<RaftMessage, RaftDisk, NodeState>;
 
 export const isVote = ({ message }: Sent): boolean => message.type === 'RequestVoteReply' && message.granted;
 

@@ -1,13 +1,20 @@
-/** A happening in words: beside its mark, and in the list of moves. */
-import type { Mark, Stroke } from '#contract/game/steering.ts';
-import { type Happening, isIdle, isVote, type Memory, type NodeEvent, type Sent, wins } from '../history.ts';
+/** What a game calls an election's messages and events. */
+import type { GameWords, Ids, Label } from '#content/families/cluster/world/steering/words.ts';
+import type { Stroke } from '#contract/game/steering.ts';
+import { isIdle, isVote, type Memory, type NodeEvent, type NodeState, type Sent, wins } from '../history.ts';
+import type { MessageType, RaftDisk, RaftMessage } from '../protocol.ts';
 
-type Ids = readonly number[];
-type Words = Pick<Mark, 'title' | 'detail'>;
+/** Wins are stored in these names. */
+const nouns: Record<MessageType, string> = {
+  RequestVote: 'request',
+  RequestVoteReply: 'answer',
+  AppendEntries: 'heartbeat',
+  AppendEntriesReply: 'reply',
+};
 
 const strokes: Record<Memory['role'], Stroke> = { Follower: 'plain', Candidate: 'pending', Leader: 'settled' };
 
-export const nameOf = (sent: Sent): string =>
+const nameOf = (sent: Sent): string =>
   ({
     RequestVote: 'Vote request',
     RequestVoteReply: isVote(sent) ? 'Vote' : 'Refusal',
@@ -15,61 +22,34 @@ export const nameOf = (sent: Sent): string =>
     AppendEntriesReply: 'Heartbeat reply',
   })[sent.message.type];
 
-export const linkOf = ({ from, to }: Sent, ids: Ids): string => `${ids[from]} → ${ids[to]}`;
-
-const named = (sent: Sent, ids: Ids): string => `${nameOf(sent).toLowerCase()} ${linkOf(sent, ids)}`;
-
-export function markOf(happening: Happening, ids: Ids): Mark {
-  const { move } = happening;
-  if ('message' in happening) {
-    if (happening.kind === 'drop') return { move, lane: null, sign: 'drop', title: move === 0 ? 'lost' : 'dropped' };
-    return { move, lane: null, sign: 'copy', title: 'duplicated', detail: named(happening.message, ids) };
-  }
-  const { kind, node, after } = happening;
-  const sign = kind === 'crash' || kind === 'restart' ? kind : 'event';
-  const stroke = after.memory ? strokes[after.memory.role] : 'down';
-  return { move, lane: node, sign, ...wordsOf(happening, ids), stroke };
-}
-
-export function toldOf(happening: Happening, ids: Ids): string {
-  if ('message' in happening)
-    return `${happening.kind === 'copy' ? 'Duplicate' : 'Drop'} ${named(happening.message, ids)}`;
-  const { kind, node, received } = happening;
-  const { title, detail } = wordsOf(happening, ids);
-  if (received) return `Deliver ${named(received, ids)}: ${title}${detail ? `; ${detail}` : ''}`;
-  if (kind === 'crash') return `Crash node ${ids[node]}`;
-  return `${kind === 'timer' ? `Fire node ${ids[node]}’s timer` : `Restart node ${ids[node]}`}: ${detail ?? title}`;
-}
+export const words: GameWords<RaftMessage, RaftDisk, NodeState> = {
+  inMove: ({ from, to, message }) => `${nouns[message.type]} ${from}>${to} t${message.term}`,
+  nameOf,
+  contentOf: ({ term }) => `term ${term}`,
+  answerIn: ({ type, granted }) => (type.endsWith('Reply') ? (granted ? 'yes' : 'no') : undefined),
+  strokeOf: ({ memory }) => (memory ? strokes[memory.role] : 'down'),
+  labelOf,
+  orderOf: (_, id) => `Fire node ${id}’s timer`,
+};
 
 const standing = ({ role, term }: Memory): string =>
   role === 'Leader' ? `leader of term ${term}` : `${role.toLowerCase()}, term ${term}`;
 
-function wordsOf(event: NodeEvent, ids: Ids): Words {
-  if (event.cut) return { title: event.cut === 'threw' ? 'fails' : 'saves half a change' };
-  const [was, is] = [event.before.memory, event.after.memory!];
-  switch (event.kind) {
-    case 'crash':
-      return { title: 'crashes', detail: 'memory lost' };
-    case 'pause':
-    case 'resume':
-      return { title: `${event.kind}s` };
-    case 'start':
-      return { title: 'starts', detail: standing(is) };
-    case 'restart':
-      return { title: 'restarts', detail: `term ${is.term}, ${is.vote === -1 ? 'no vote' : `voted for ${is.vote}`}` };
-    case 'local':
-    case 'timer': {
-      const beats = !wins(event) && event.sent[0]?.message.type === 'AppendEntries';
-      const effect = beats ? 'sends heartbeats' : standing(is);
-      return { title: 'timer fires', detail: isIdle(event) ? 'nothing changes' : effect };
-    }
-    case 'receive': {
-      if (was?.term === is.term && was.vote !== -1 && is.vote === -1)
-        return { title: reactionOf(event, ids), detail: 'forgets its vote' };
-      const hasChanged = was?.role !== is.role || was.term !== is.term;
-      return { title: reactionOf(event, ids), ...(hasChanged && { detail: standing(is) }) };
-    }
+function labelOf(event: NodeEvent, ids: Ids): Label {
+  const was = event.before.memory;
+  const is = event.after.memory!;
+  if (event.kind === 'start') return { title: 'starts', detail: standing(is) };
+  if (event.kind === 'restart')
+    return { title: 'restarts', detail: `term ${is.term}, ${is.vote === -1 ? 'no vote' : `voted for ${is.vote}`}` };
+  if (event.kind === 'timer') {
+    const beats = !wins(event) && event.sent[0]?.message.type === 'AppendEntries';
+    const effect = beats ? 'sends heartbeats' : standing(is);
+    return { title: 'timer fires', detail: isIdle(event) ? 'nothing changes' : effect };
   }
+  const title = reactionOf(event, ids);
+  if (was?.term === is.term && was.vote !== -1 && is.vote === -1) return { title, detail: 'forgets its vote' };
+  const hasChanged = was?.role !== is.role || was.term !== is.term;
+  return { title, ...(hasChanged && { detail: standing(is) }) };
 }
 
 function reactionOf({ received, sent, before, after }: NodeEvent, ids: Ids): string {
