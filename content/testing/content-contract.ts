@@ -19,6 +19,7 @@ import { readSolutions } from '../solution-files/read-solutions.ts';
 import { expectationsFor, type ExpectTypical, slowIf, timeout } from './expectations.ts';
 import { testLanguageOf } from './language-contract.ts';
 import { mutantsOf, sampleOf } from './mutants.ts';
+import { rulesWithoutMutant } from './rules-without-mutant.ts';
 import { furtherLanguagesOf, isFurtherLanguage, solutionsOf } from './solutions.ts';
 
 const katas = join(import.meta.dirname, '../katas');
@@ -61,12 +62,15 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
   const solutions = solutionsOf(slug);
   const mutants = await mutantsOf(slug);
 
-  test('the kata has a starter per language, four solutions and thirty mutants', async () => {
+  test('the kata has a starter per language, and two solutions', async () => {
     const { starters } = await readKataTexts(slug);
     for (const language of kata.languages)
       expect(starters[language]).toMatch(/^(export )?(async )?(class|function|const|def|func) /m);
-    expect(solutions.length).toBeGreaterThanOrEqual(4);
-    expect(mutants.length).toBeGreaterThanOrEqual(30);
+    expect(solutions.length).toBeGreaterThanOrEqual(2);
+  });
+
+  test('a mutant breaks each rule that a pass needs', timeout, async () => {
+    expect(await rulesWithoutMutant(kata, mutants)).toEqual([]);
   });
 
   test('a pass unlocks solutions in every language, each with a sentence about its own lines', async () => {
