@@ -9,7 +9,7 @@
  * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
  * - `--only languages` measures only what Python, Go and `grade --exec` cost, in a few minutes per kata.
  *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
- *   `--only variants` measures only what a variant costs beside its kata, in about a minute each.
+ *   `--only variants` measures only what a variant or a sequel costs beside its kata, in about a minute each.
  *   `--only tickers` measures only how near its limits the fastest allowed ticker comes.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.

@@ -1,8 +1,8 @@
 /**
- * What a variant's verdict costs, beside one of its kata in a fresh isolate. Their solutions take turns, so that a busy
- * machine slows both alike.
+ * What the verdict of a variant or a sequel costs, beside one of its kata in a fresh isolate. Their solutions take
+ * turns, so that a busy machine slows both alike.
  */
-import { catalogue } from '#content/catalogue.ts';
+import { findKata } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { createJudge } from '#grader/judge.ts';
 import { atLeast, atMost, type Figure, figuresOf, median, worst } from './figures.ts';
@@ -12,11 +12,12 @@ import { withProcessorTime } from './processor-time.ts';
 
 /** By kata: how many times its own CPU time a variant's verdict may take. */
 const targets: Readonly<Record<string, number>> = { 'raft-election': 2.5, 'idempotent-payments': 1.5 };
+const sequelTarget = 1.5;
 
-/** Empty if the kata is no variant. No other judge may be working: the figures cover every sandbox process. */
+/** Empty if the kata is neither. No other judge may be working: the figures cover every sandbox process. */
 export async function measureVariant(variant: MeasuredKata, log: (line: string) => void): Promise<Figure[]> {
-  const variantOf = catalogue.find(({ slug }) => slug === variant.slug)?.variantOf;
-  const original = (await measuredKatas()).find(({ slug }) => slug === variantOf);
+  const { variantOf, sequelOf } = findKata(variant.slug)!;
+  const original = (await measuredKatas()).find(({ slug }) => slug === (variantOf ?? sequelOf));
   if (!original) return [];
   const katas = suiteFiles().filter(({ slug }) => slug === variant.slug || slug === original.slug);
   const judge = createJudge({ katas, children: 1, log, submissionsPerIsolate: 0 });
@@ -43,7 +44,7 @@ export async function measureVariant(variant: MeasuredKata, log: (line: string) 
         `median relative to ${original.slug}`,
         median(own) / median(theirs),
         'times',
-        atMost(targets[original.slug] ?? 1),
+        atMost(sequelOf ? sequelTarget : (targets[original.slug] ?? 1)),
       ],
     ]);
   } finally {
