@@ -1,11 +1,11 @@
 /** How the diagram draws an election: roles as lanes, votes as tones, and a ring on each other leader of a term. */
+import { usualDelayMs } from '#content/families/cluster/words/network.ts';
 import type { DiagramWords, LaneLook, Rivals } from '#content/words/diagram-words.ts';
 import { lanesOf } from '#content/words/lanes.ts';
 import { member } from '#content/words/reading.ts';
 import { takesDown } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { termOf } from './messages.ts';
-import { usualDelayMs } from './network.ts';
 
 export const electionDiagram: Partial<DiagramWords> = {
   laneLook,

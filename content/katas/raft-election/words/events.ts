@@ -1,15 +1,15 @@
 /** Words for a node's events, derived from its state before and after, and from what it sent. */
-import { capitalised, enumerated } from '#content/words/reading.ts';
+import { clusterEvent, said } from '#content/families/cluster/words/events.ts';
+import { enumerated } from '#content/words/reading.ts';
 import { before } from '#content/words/scene.ts';
 import type { EventWords } from '#content/words/telling.ts';
-import { faults, bringsBack, isNodeFault, type NodeFaultKind, takesDown } from '#contract/verdict/faults.ts';
 import { purposeOf, termOf } from './messages.ts';
-import { selfOf, sentTo, standsAs, standsInShort, won, said, type Moment } from './moment.ts';
+import { selfOf, sentTo, standsAs, standsInShort, won, type Moment } from './moment.ts';
 import { diskOf, isCutShort, unsaved } from './node-state.ts';
 import { changeInShort, changes, leads, receives } from './receives.ts';
 
 export function electionEvent(moment: Moment): EventWords {
-  const words = wordsFor(moment);
+  const words = clusterEvent(moment, { starts, restarts, goesDown, receives, acts });
   if (isCutShort(moment.event)) return savesHalf(moment, words.deed);
   const due = postponedUntil(moment);
   if (due !== null) {
@@ -45,38 +45,8 @@ function unchanged({ scene, event, was, is }: Moment): Pick<EventWords, 'label' 
   return { label: [was ? `still ${brief}` : standsAs(is)], brief };
 }
 
-function struck(moment: Moment, kind: NodeFaultKind): EventWords {
-  if (bringsBack(kind)) return restarts(moment);
-  const { verb } = faults[kind];
-  const label = verb.replace(/^is /, '');
-  return takesDown(kind) ? goesDown(moment, verb, label) : said(capitalised(verb), '', [label], label);
-}
-
-function wordsFor(moment: Moment): EventWords {
-  const { event } = moment;
-  if (isNodeFault(event.kind)) return struck(moment, event.kind);
-  switch (event.kind) {
-    case 'start':
-      return starts(moment);
-    case 'timer':
-      return timerFires(moment);
-    case 'receive':
-      return event.message ? receives(moment, event.message) : said('Receives a message');
-    case 'partition':
-      return said('Is cut off', '', ['cut off'], 'cut off');
-    case 'heal':
-      return said('Is reachable again', '', ['reachable again'], 'reachable');
-    case 'drop':
-      return said('A message to it is lost');
-    case 'duplicate':
-      return said('A message to it is duplicated');
-    case 'local':
-    case 'send':
-      return said('Acts', changes(moment).join(', '));
-    default:
-      return event.kind satisfies never;
-  }
-}
+const acts = (moment: Moment): EventWords =>
+  moment.event.kind === 'timer' ? timerFires(moment) : said('Acts', changes(moment).join(', '));
 
 function voteOf(moment: Moment): string {
   const { vote } = moment.is;
@@ -120,8 +90,8 @@ function savesHalf(moment: Moment, deed: string): EventWords {
   return said(deed, label.join(' '), label, 'first save');
 }
 
-function goesDown({ scene, index, event }: Moment, verb: string, label: string): EventWords {
-  const [deed, lost] = [capitalised(verb), unsaved(event)];
+function goesDown({ scene, index, event }: Moment, deed: string, label: string): EventWords {
+  const lost = unsaved(event);
   if (isCutShort(before(scene, index)))
     return said(deed, 'memory lost, before its next save', [`${label} before`, 'its next save'], label);
   if (lost.term) return said(deed, 'memory lost; its term was not on disk', [`${label}, term unsaved`], 'term unsaved');

@@ -2,7 +2,6 @@ import { afterAll, expect, test } from 'vitest';
 import { faults } from '#contract/verdict/faults.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { sceneOf } from '#ui/execution/story/scene.ts';
-import { electionRows } from './table.ts';
 import { words } from './words.ts';
 
 // A kind of fault that no file but the table knows.
@@ -14,7 +13,7 @@ const events = ['start', 'wipe'].map((kind, at) => ({ at, node: 0, kind, state }
 const trace = { nodes: 1, ids: [0], events } as unknown as Trace;
 
 test('a new fault that takes a node down shows in the table, the outline and the story', () => {
-  expect(electionRows(sceneOf(trace, {}))[1]).toMatchObject({ role: 'down', term: { memory: null } });
+  expect(words.table!(sceneOf(trace, {})).rows[1]!.cells.slice(-2)).toMatchObject([{ text: '–' }, { text: 'down' }]);
   expect(words.outline!(trace).events.map(({ kind }) => kind)).toContain('wipe');
   expect(words.tell!(sceneOf(trace, {})).event!(1).deed).toBe('Is wiped');
 });

@@ -1,6 +1,5 @@
 /** One event, with the context that its words need. */
 import { before, type Scene } from '#content/words/scene.ts';
-import type { EventWords } from '#content/words/telling.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { purposeOf, type Purpose } from './messages.ts';
 import { nodeStateOf, type NodeState } from './node-state.ts';
@@ -61,11 +60,3 @@ export function earlierWhere({ scene, index }: Moment, found: (moment: Moment) =
   }
   return null;
 }
-
-/** Builds an event's words from its deed, its outcome, its label and its label on a phone. */
-export const said = (deed: string, outcome = '', label: readonly string[] = [], brief = ''): EventWords => ({
-  deed,
-  outcome,
-  label,
-  brief,
-});

@@ -1,9 +1,9 @@
 /** Notes on what a reader might miss in the state tables, one sentence each. */
+import { cutInWords } from '#content/families/cluster/words/network.ts';
 import type { LaneState } from '#content/words/lanes.ts';
 import { enumerated } from '#content/words/reading.ts';
 import type { Names, Scene } from '#content/words/scene.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
-import { cutInWords } from './network.ts';
 import { logEndInWords, diskOf, nodeStateOf, unsaved } from './node-state.ts';
 import type { Votes } from './votes.ts';
 

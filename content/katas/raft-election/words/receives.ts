@@ -1,10 +1,11 @@
 /** Words for how a node handles a message. */
+import { said } from '#content/families/cluster/words/events.ts';
 import { enumerated } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { type Purpose, purposeOf, termOf } from './messages.ts';
-import { selfOf, standsInShort, tallyOf, won, said, type Moment } from './moment.ts';
+import { selfOf, standsInShort, tallyOf, won, type Moment } from './moment.ts';
 import { isBehind } from './node-state.ts';
 
 const arrived: Readonly<Record<Purpose, string>> = {

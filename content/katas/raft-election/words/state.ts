@@ -1,9 +1,10 @@
 /** The viewer's state tables, with a column per node: memory, disk, counted votes and timers. */
-import { absence, lanesOf, laneStatesOf, type LaneState } from '#content/words/lanes.ts';
-import { inLine, isObject, member, sameValue, enumerated } from '#content/words/reading.ts';
+import { diskPart, type Field, memoryPart, type Part } from '#content/families/cluster/words/state.ts';
+import { lanesOf, laneStatesOf, type LaneState } from '#content/words/lanes.ts';
+import { inLine, enumerated } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
 import { spelt, valueInLine } from '#content/words/spelling.ts';
-import type { PartsReader, StateCell, StatePart } from '#content/words/tables.ts';
+import type { PartsReader, StateCell } from '#content/words/tables.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { logEndInWords, diskOf, unsaved, nodeStateOf } from './node-state.ts';
 import { electionNotes, rivalLeaders } from './notes.ts';
@@ -27,8 +28,8 @@ export function electionState(scene: Scene): PartsReader {
     const states = statesAfter(index);
     const votes = votesTable(states, counted, byJudge);
     const parts = [
-      memoryPart(trace, states),
-      ...(hasDisks ? [diskPart(trace, states)] : []),
+      memoryTable(trace, states),
+      ...(hasDisks ? [diskTable(trace, states)] : []),
       votes,
       ...(hasTimers ? [timersTable(states)] : []),
     ];
@@ -36,55 +37,32 @@ export function electionState(scene: Scene): PartsReader {
   };
 }
 
-function memoryPart(trace: Trace, states: readonly LaneState[]): Part {
-  const leaders = rivalLeaders(states);
+function memoryTable(trace: Trace, states: readonly LaneState[]): Part {
   const others = new Set(
     states.flatMap((state) => ('event' in state ? Object.keys(state.event.state) : [])).slice(0, 200),
   );
   for (const name of expected) others.delete(name);
-  return {
-    title: 'Memory',
-    rows: [...expected, ...[...others].slice(0, mostOthers)].map((name) => ({
-      name: inLine(others.has(name) ? name : spelt(trace, name), 24),
-      cells: states.map((state): StateCell => {
-        if (state.kind !== 'up') return { text: name === 'state' ? absence[state.kind] : '' };
-        const { event, earlier, acted } = state;
-        const [now, then] = [event.state[name], earlier?.state[name]];
-        return {
-          text: valueInLine(trace, now, 40),
-          changed: acted && earlier !== undefined && !sameValue(now, then),
-          odd: isUnsaved(state, name),
-          broken: name === 'state' && leaders.includes(state.lane),
-        };
-      }),
-    })),
-  };
+  return memoryPart(states, [
+    { ...fieldOf(trace, 'state'), brokenOn: rivalLeaders(states) },
+    ...persistent.map((key) => fieldOf(trace, key)),
+    ...[...others].slice(0, mostOthers).map((key) => fieldOf(trace, key, key)),
+  ]);
 }
 
-function diskPart(trace: Trace, states: readonly LaneState[]): Part {
+function diskTable(trace: Trace, states: readonly LaneState[]): Part {
   const logs = states.map((state) => ('event' in state ? logEndInWords(state.event.ledger?.disk) : null));
   const logRow = { name: 'log ends with', cells: logs.map((log) => ({ text: log ?? '' })) };
-  const rows = persistent.map((name) => ({
-    name: spelt(trace, name),
-    cells: states.map((state): StateCell => {
-      if (!('event' in state)) return { text: '' };
-      const { event, earlier, acted } = state;
-      const [now, then] = [saved(trace, event.ledger?.disk, name), earlier && saved(trace, earlier.ledger?.disk, name)];
-      return { text: now, changed: acted && then !== undefined && now !== then, odd: isUnsaved(state, name) };
-    }),
-  }));
-  return { title: 'Disk', rows: logs.some((log) => log !== null) ? [...rows, logRow] : rows };
+  const fields = persistent.map((key) => fieldOf(trace, key));
+  const { title, rows } = diskPart(states, fields);
+  return { title, rows: logs.some((log) => log !== null) ? [...rows, logRow] : rows };
 }
 
-const saved = (trace: Trace, disk: unknown, name: string): string =>
-  isObject(disk) ? valueInLine(trace, member(disk, name), 40) : 'empty';
-
-const isUnsaved = (state: LaneState, name: string): boolean =>
-  state.kind === 'up' &&
-  ((name === 'votedFor' && unsaved(state.event).vote) || (name === 'currentTerm' && unsaved(state.event).term));
-
-/** Its columns are the nodes. */
-type Part = Omit<StatePart, 'columns'>;
+const fieldOf = (trace: Trace, key: string, name = spelt(trace, key)): Field => ({
+  key,
+  name: inLine(name, 24),
+  text: (value) => valueInLine(trace, value, 40),
+  isUnsaved: (event) => (key === 'votedFor' && unsaved(event).vote) || (key === 'currentTerm' && unsaved(event).term),
+});
 
 type Counted = ReturnType<typeof votesByEvent>;
 

@@ -1,4 +1,5 @@
 /** Words for the events, messages and broken rules of an election's trace. */
+import { networkRemarks } from '#content/families/cluster/words/network.ts';
 import { before, type Scene } from '#content/words/scene.ts';
 import type { KataTelling } from '#content/words/telling.ts';
 import type { Trace, TraceMessage } from '#contract/verdict/trace.ts';
@@ -8,7 +9,6 @@ import { brokenTiming } from './broken-timing.ts';
 import { electionEvent } from './events.ts';
 import { purposeOf, electionMessage, termOf } from './messages.ts';
 import { momentAt } from './moment.ts';
-import { networkRemarks } from './network.ts';
 import { nodeStateOf } from './node-state.ts';
 import { votesOf } from './votes.ts';
 
