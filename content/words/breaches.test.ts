@@ -12,10 +12,12 @@ import { store as redis } from '../katas/payments-on-redis/words/words.ts';
 import { brokenRoles } from '../katas/raft-election/words/broken-roles.ts';
 import { brokenTerms } from '../katas/raft-election/words/broken-terms.ts';
 import { brokenTiming } from '../katas/raft-election/words/broken-timing.ts';
+import { brokenLogs } from '../katas/raft-log/words/broken.ts';
 
 const worded = {
   'logical-clocks': [brokenClocks],
   'raft-election': [brokenRoles, brokenTerms, brokenTiming],
+  'raft-log': [brokenLogs],
   'idempotent-payments': [brokenAnswers, brokenCalls, table.breaches],
   'payments-on-redis': [brokenAnswers, brokenCalls, redis.breaches],
   'payments-on-dynamodb': [brokenAnswers, brokenCalls, dynamodb.breaches],

@@ -17,6 +17,8 @@ export const genericWords: Words = {
   recognises: () => false,
   variantFor: () => undefined,
   tell: () => ({}),
+  unseenCauses: () => [],
+  logs: null,
   state: genericState,
   table: fieldTable,
   tableNote: ({ trace }) =>

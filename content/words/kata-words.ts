@@ -5,6 +5,7 @@
  * Words run in the browser, on traces that a learner's code produced. They must not throw on any state or message, and
  * must pass a submission's text through `inLine` or `visibleText`.
  */
+import type { Logs } from '#contract/verdict/logs.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { DiagramWords } from './diagram-words.ts';
 import type { Polling } from './polls.ts';
@@ -30,6 +31,10 @@ export interface KataWords {
 
   /** Words for events, messages and broken rules. Default: each event shows the fields of its state. */
   tell?: (scene: Scene) => Partial<KataTelling>;
+  /** Earlier events that cause this one through no message, such as votes that the judge collects. Default: none. */
+  unseenCauses?: (trace: Trace, index: number) => readonly number[];
+  /** For a kata of replicated logs: the logs after an event, which pages draw as boxes above the diagram. */
+  logs?: ((scene: Scene) => (index: number) => Logs) | null;
   /** The viewer's state tables. Default: one row per state field and one column per lane. */
   state?: (scene: Scene) => PartsReader;
   /** The table of events below a diagram. Default: one row per event and one column per state field. */

@@ -2,6 +2,8 @@
 
 export interface Logs {
   rows: readonly LogRow[];
+  /** Keeps room for this many entries, so that nothing moves while the logs grow. */
+  room?: number;
   /** A committed entry that is lost. Each box that still holds it is marked. */
   lost?: LogEntry & { index: number };
 }

@@ -9,6 +9,7 @@ import { counted } from '#contract/text/counted.ts';
 import type { Span, Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { type Paint, shown } from './paint.ts';
+import { replicaEventText, replicaKey, replicaMessageText, replicaStateText } from './replica-text.ts';
 import { storeEventText, storeMessageText, storeStateText } from './store-text.ts';
 
 /** Longer tables show only this many rows around the violation, and the cited ones. */
@@ -53,8 +54,8 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
     if (number === 0 && (place < from || place >= from + rowsMax)) return [];
     const fold = folds.get(index);
     if (fold) return [{ index, cells: ['', String(event.at), '…', shown(fold.what), ''], sent: [] }];
-    const what = storeEventText(trace, event) ?? eventText(trace, event);
-    const state = storeStateText(trace, event) ?? stateText(trace, event);
+    const what = storeEventText(trace, event) ?? replicaEventText(trace, event) ?? eventText(trace, event);
+    const state = storeStateText(trace, event) ?? replicaStateText(trace, event) ?? stateText(trace, event);
     const cells = [String(number || ''), String(event.at), laneOf(trace, event.node), what, state];
     return [{ index, cells, sent: sentLines(trace, event.sent ?? []) }];
   });
@@ -88,6 +89,7 @@ export function tableOf({ trace, causes, violatedAt }: Counterexample, paint: Pa
         .map((text) => (index === violatedAt ? paint('red', text) : text)),
     ]),
     ...gap(trace.events.length - lastOf(rows.at(-1)?.index ?? -1) - 1),
+    ...replicaKey(trace).map((text) => paint('dim', `  ${text}`)),
     ...spansInUse(trace, cited)
       .filter((span) => !isFolded(span))
       .slice(-rowsMax)
@@ -104,17 +106,21 @@ function eventText(trace: Trace, { kind, message, state, ledger = {} }: TraceEve
   if (!message) return kind === 'local' && 'answer' in state ? 'answer' : kind;
   return kind === 'send'
     ? `send ${messageText(trace, message)} to ${laneOf(trace, message.to)}`
-    : `${kind} ${storeMessageText(trace, message, false) ?? messageText(trace, message)} from ${laneOf(trace, message.from)}`;
+    : `${kind} ${ownMessageText(trace, message, false)} from ${laneOf(trace, message.from)}`;
 }
+
+/** In its kata's own words, if the terminal has any. */
+const ownMessageText = (trace: Trace, message: TraceMessage, isWhole: boolean): string =>
+  storeMessageText(trace, message, isWhole) ??
+  replicaMessageText(trace, message, isWhole) ??
+  messageText(trace, message);
 
 /** A broadcast takes one line. */
 const sentLines = (trace: Trace, sent: readonly TraceMessage[]): string[] =>
-  [...Map.groupBy(sent, (message) => storeMessageText(trace, message, true) ?? messageText(trace, message))].map(
-    ([text, alike]) => {
-      const receivers = alike.map(({ to, arrives }) => `${laneOf(trace, to)}${arrives?.length === 0 ? ' (lost)' : ''}`);
-      return cut(`send ${text} to ${receivers.join(', ')}`, stateUnitsMax);
-    },
-  );
+  [...Map.groupBy(sent, (message) => ownMessageText(trace, message, true))].map(([text, alike]) => {
+    const receivers = alike.map(({ to, arrives }) => `${laneOf(trace, to)}${arrives?.length === 0 ? ' (lost)' : ''}`);
+    return cut(`send ${text} to ${receivers.join(', ')}`, stateUnitsMax);
+  });
 
 /**
  * Its type, with the fields that decide what its receiver does: the term, and every yes or no. `refuses` is for

@@ -3,6 +3,7 @@
  * receive, and the relation is transitive. It accepts any trace, because a learner's may contain receives that nothing
  * sent.
  */
+import { wordsOf } from '#content/find-words.ts';
 import { messagesSent } from '#content/words/passages.ts';
 import { isLinkFault } from '#contract/verdict/faults.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
@@ -19,6 +20,7 @@ const networkKinds: ReadonlySet<TraceEvent['kind']> = new Set(['drop', 'duplicat
 export const isOfNetwork = ({ kind }: TraceEvent): boolean => networkKinds.has(kind) || isLinkFault(kind);
 
 export function causality(trace: Trace): Causality {
+  const { unseenCauses } = wordsOf(trace);
   const lastOn = new Map<number, number>();
   const sends = new Map<number, number>();
   return trace.events.map((event, index) => {
@@ -30,6 +32,7 @@ export function causality(trace: Trace): Causality {
       const send = sends.get(event.message.id);
       if (send !== undefined) causes.push(send);
     }
+    causes.push(...unseenCauses(trace, index));
     for (const { id } of messagesSent(event)) if (!sends.has(id)) sends.set(id, index);
     lastOn.set(event.node, index);
     return causes;

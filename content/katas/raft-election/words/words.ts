@@ -1,5 +1,6 @@
 /** The words of the Raft election kata. */
 import type { KataWords } from '#content/words/kata-words.ts';
+import { member } from '#content/words/reading.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 import { electionDiagram } from './diagram.ts';
 import { purposeOf } from './messages.ts';
@@ -11,7 +12,7 @@ import { electionTelling } from './telling.ts';
 export const words: KataWords = {
   laneNoun: 'Node',
   time: 'milliseconds',
-  recognises: ({ ids, events }) => ids !== undefined || events.some(isOfElection),
+  recognises: ({ ids, events }) => !hasLog(events[0]) && (ids !== undefined || events.some(isOfElection)),
   tell: electionTelling,
   state: electionState,
   table: electionTable,
@@ -23,6 +24,9 @@ export const words: KataWords = {
   outline: outlineOf,
   diagram: electionDiagram,
 };
+
+/** An election's disk holds only the end of a log. */
+const hasLog = (event: TraceEvent | undefined): boolean => Array.isArray(member(event?.ledger?.disk, 'log'));
 
 /** A node whose state is unreadable still has a disk, or sends Raft's messages. */
 function isOfElection({ state, ledger = {}, message, sent = [] }: TraceEvent): boolean {

@@ -1,0 +1,32 @@
+/** The label for the event that breaks each rule. The verdict's sentence and the logs' boxes give the figures. */
+import { breach, type Breach } from '#content/words/telling.ts';
+
+export const brokenLogs: Readonly<Record<string, Breach>> = {
+  'state-well-formed': breach('malformed', 'its state breaks', 'the contract'),
+  'starts-from-disk': breach('wrong start', 'starts in the', 'wrong state'),
+  'elections-obeyed': breach('wrong state', 'has the wrong', 'term or role'),
+  'higher-term-adopted': breach('not following', 'does not follow', 'a higher term'),
+  'term-saved': breach('term unsaved', 'does not save', 'its term in time'),
+  'older-term-refused': breach('obeys old term', 'obeys a request', 'from an older term'),
+  'leader-only-appends': breach('wrong log', 'its log does not', 'follow the proposals'),
+  'tick-reaches-every-peer': breach('peer left out', 'leaves out a peer'),
+  'every-request-answered': breach('reply amiss', 'a reply is missing,', 'extra or of another term'),
+  'previous-entry-checked': breach('wrong answer', 'misjudges the', 'previous entry'),
+  'entries-stored': breach('wrong entries', 'ends up with', 'the wrong entries'),
+  'truncate-only-at-conflict': breach('drops an entry', 'drops an entry', 'without a conflict'),
+  'conflict-drops-tail': breach('wrong log', 'has the wrong log', 'after a conflict'),
+  'reply-names-match': breach('wrong index', 'replies with', 'the wrong index'),
+  'saved-before-acknowledging': breach('entry unsaved', 'acknowledges', 'an unsaved entry'),
+  'every-save-safe': breach('unsafe save', 'saves a state that is', 'unsafe to restart from'),
+  'index-stays-in-log': breach('wrong index', 'sends an index', 'outside its log'),
+  'request-matches-log': breach('wrong request', 'sends a request that', 'does not fit its state'),
+  'commit-needs-majority': breach('no majority', 'commits without', 'a majority'),
+  'follower-commits-matched': breach('commits early', 'commits more than', 'its leader confirmed'),
+  'commit-never-falls': breach('commit falls', 'takes back a commit'),
+  'commit-own-term': breach('earlier term', 'commits on copies of an', 'earlier term’s entry'),
+  'no-flood': breach('flood', 'the messages multiply'),
+  'log-reaches-everyone': breach('never copied', 'the new entry never', 'reaches every node'),
+  'proposal-commits': breach('not committed', 'the new entry never', 'commits everywhere'),
+  'leader-has-committed': breach('entry lost', 'leads without', 'a committed entry'),
+  'one-command-per-index': breach('two commands', 'commits another entry', 'at a committed index'),
+};

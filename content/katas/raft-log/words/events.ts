@@ -1,0 +1,93 @@
+/** Words for a replica's events, derived from its state before and after. */
+import { clusterEvent, said } from '#content/families/cluster/words/events.ts';
+import { nodesInWords, sentInShort } from '#content/families/cluster/words/table.ts';
+import { inLine } from '#content/words/reading.ts';
+import { before, type Scene } from '#content/words/scene.ts';
+import type { EventWords } from '#content/words/telling.ts';
+import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
+import { logMessage } from './messages.ts';
+import { named, quoted, type Replica, replicaIn, shared, votesBehind } from './replica.ts';
+
+interface Moment {
+  scene: Scene;
+  index: number;
+  event: TraceEvent;
+  was: Replica;
+  is: Replica;
+  disk: Replica;
+}
+
+export function logEvent(scene: Scene, index: number): EventWords {
+  const event = scene.trace.events[index]!;
+  const was = replicaIn((before(scene, index) ?? event).state);
+  const moment = { scene, index, event, was, is: replicaIn(event.state), disk: replicaIn(event.ledger?.disk) };
+  const words = clusterEvent(moment, { starts, restarts: starts, goesDown, receives, acts });
+  if (event.ledger?.unfinished) return said(words.deed, 'ends in an error', ['ends in an error'], 'error');
+  return event.ledger?.malformed ? said(words.deed, 'its state is malformed', ['malformed state'], 'malformed') : words;
+}
+
+function starts({ event, is }: Moment): EventWords {
+  const holds = `with ${named(is.log) || 'an empty log'}`;
+  const outcome = `${is.role} in term ${is.term}, ${holds}`;
+  if (event.kind !== 'start') return said('Restarts', outcome, ['restarts', holds], 'restarts');
+  return said('Starts', outcome, is.log.length > 0 ? ['starts', holds] : [], 'starts');
+}
+
+function goesDown({ is, disk }: Moment, deed: string, label: string): EventWords {
+  const unsaved = is.term > disk.term ? `term ${is.term}` : quoted(is.log.slice(shared(is.log, disk.log)));
+  if (unsaved) return said(deed, `it had not saved ${unsaved}`, [`${label},`, `${unsaved} unsaved`], label);
+  return said(deed, `its disk keeps ${named(disk.log) || 'an empty log'}`, [label], label);
+}
+
+function receives(moment: Moment, message: TraceMessage): EventWords {
+  const { received, detail } = logMessage(message);
+  const words = withChanges(moment, `Receives ${received} ${moment.scene.names.inText(message.from)}`);
+  return { ...words, outcome: `${words.outcome} (message: ${detail})` };
+}
+
+function acts(moment: Moment): EventWords {
+  const { scene, index, event } = moment;
+  const { call, given } = event.ledger ?? {};
+  if (call === 'follow') return votes(moment);
+  if (call === 'propose') return withChanges(moment, `Gets the command “${inLine(given, 8)}”`);
+  if (call !== 'lead') return withChanges(moment, 'Gets a tick');
+  const voters = votesBehind(scene.trace, index).map((vote) => scene.trace.events[vote]!.node);
+  return withChanges(
+    moment,
+    voters.length > 0 ? `Is elected by ${nodesInWords(scene.names, voters)}` : 'Elects itself',
+  );
+}
+
+/** If the winner lacks one of the voter's entries, as in Figure 8, this says why it gets the vote all the same. */
+function votes(moment: Moment): EventWords {
+  const { scene, index, disk } = moment;
+  const winner = scene.trace.events.find(({ ledger }, later) => later > index && ledger?.call === 'lead');
+  const name = winner ? scene.names.inText(winner.node) : 'another node';
+  const { deed, outcome } = withChanges(moment, `Votes for ${name}`);
+  const { log } = replicaIn(winner?.ledger?.disk);
+  const own = disk.log.at(-1)?.term ?? 0;
+  const theirs = log.at(-1)?.term ?? 0;
+  if (theirs <= own || shared(disk.log, log) === disk.log.length)
+    return said(deed, outcome, [`votes for ${name}`], 'votes');
+  const why = `${name}’s log ends in term ${theirs} and its own in term ${own}, so ${name} is more up to date`;
+  return said(deed, why, [`votes for ${name}:`, `last term ${theirs} beats ${own}`], `votes, ${theirs} beats ${own}`);
+}
+
+function withChanges(moment: Moment, deed: string): EventWords {
+  const changes = changesIn(moment, named);
+  const outcome = [...changes, sentInShort(moment.event, moment.scene.names, logMessage)].filter(Boolean).join(', ');
+  return said(deed, outcome || 'no change', changes.slice(-2), changesIn(moment, quoted).at(-1));
+}
+
+function changesIn({ was, is }: Moment, name: typeof named): string[] {
+  const kept = shared(was.log, is.log);
+  const verb = is.role === 'leader' ? 'leads' : was.role === 'leader' ? 'steps down in' : 'enters';
+  const committed = is.commit > is.log.length ? 'beyond its log' : name(is.log.slice(was.commit, is.commit));
+  return [
+    (is.term !== was.term || is.role !== was.role) && `${verb} term ${is.term}`,
+    kept < was.log.length && `drops ${name(was.log.slice(kept))}`,
+    kept < is.log.length && `adds ${name(is.log.slice(kept))}`,
+    is.commit > was.commit && `commits ${committed}`,
+    is.commit < was.commit && `commit falls to ${is.commit}`,
+  ].filter((change) => change !== false);
+}
