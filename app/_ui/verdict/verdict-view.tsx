@@ -9,6 +9,7 @@ import { crashName, sampleName } from '#contract/verdict/execution.ts';
 import { headwayOf, shownOutcome, stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { Counterexample, Verdict } from '#contract/verdict/verdict.ts';
+import { TraceLogs } from '#ui/execution/logs/trace-logs.tsx';
 import { NotesOn } from '../announcement/notes-on.tsx';
 import { SpaceTime } from '../execution/diagram/space-time.tsx';
 import { InlineExecution, useTrimming } from '../execution/inline/counterexample.tsx';
@@ -165,6 +166,7 @@ function Sample({ verdict: { kata, sample, rules }, submission }: Pick<BodyProps
         {name}, {trace.events.length < sample.events.length && `${trace.events.length} of `}
         {counted(sample.events.length, 'event')}
       </figcaption>
+      <TraceLogs trace={trace} className="mb-3" />
       <SpaceTime trace={trace} title={name} />
       <StepThrough submission={submission} name={sampleName} first={false} />
     </figure>

@@ -5,6 +5,7 @@ import { ofKata, wordsOf } from '#content/find-words.ts';
 import { counted } from '#contract/text/counted.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { SpaceTime } from '../diagram/space-time.tsx';
+import { TraceLogs } from '../logs/trace-logs.tsx';
 import type { Shown } from '../story/execution.ts';
 import { sceneOf } from '../story/scene.ts';
 import { upToTheBreak, leftOut, type Told } from '../story/trim.ts';
@@ -71,6 +72,7 @@ export function InlineExecution({ fits, held, legend, children, fold, ...props }
   return (
     <>
       <figure className="mt-3">
+        <TraceLogs trace={trace} event={active ?? violatedAt} className="mb-3" />
         <SpaceTime
           title={name}
           {...{ trace, causes, violatedAt, rule, arrivesLater, active, fits }}

@@ -9,9 +9,9 @@ import './log-boxes.css';
 const hues = 5;
 
 export function LogBoxes({ logs, title = 'Logs' }: { logs: Logs; title?: string }) {
-  const { rows, lost } = logs;
+  const { rows, lost, room = 0 } = logs;
   const longest = Math.max(1, ...rows.map(({ entries }) => entries.length));
-  const indexes = Array.from({ length: longest }, (_, place) => place + 1);
+  const indexes = Array.from({ length: Math.max(longest, room) }, (_, place) => place + 1);
   const scroller = useIndexInSight(lost?.index ?? rows.find(({ acted }) => acted)?.entries.length ?? longest);
   return (
     <div className="logs">

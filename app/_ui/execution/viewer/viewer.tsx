@@ -6,6 +6,7 @@ import { grouped } from '#contract/text/counted.ts';
 import type { Execution } from '#contract/verdict/execution.ts';
 import { Picture } from '../diagram/picture.tsx';
 import { exportOf } from '../export/execution-file.ts';
+import { TraceLogs } from '../logs/trace-logs.tsx';
 import { shownOf, withoutLaterEvents } from '../story/execution.ts';
 import type { AttemptFrame } from './attempt-frame.tsx';
 import { Claim, type RuleShown } from './claim.tsx';
@@ -152,6 +153,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
           )}
         </section>
         <section className="pane viewer-picture" aria-label="Execution diagram">
+          <TraceLogs trace={shown.trace} event={cursor} className="viewer-logs" />
           <Drawn
             {...drawn}
             lines={all}

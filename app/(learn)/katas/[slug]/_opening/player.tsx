@@ -1,11 +1,19 @@
 'use client';
 /** Steps through a correct execution. It never plays by itself. Without scripts, and on paper, it shows every step. */
 import type { Opening } from '#content/opening/opening.ts';
+import type { Logs } from '#contract/verdict/logs.ts';
+import { LogBoxes } from '#ui/execution/logs/log-boxes.tsx';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
 import { Figure } from './figure.tsx';
 import type { Layouts } from './layouts.ts';
 
-export function Player({ caption, steps, layouts }: Pick<Opening, 'caption' | 'steps'> & { layouts: Layouts }) {
+interface PlayerProps extends Pick<Opening, 'caption' | 'steps'> {
+  layouts: Layouts;
+  /** By step. */
+  logs?: readonly Logs[];
+}
+
+export function Player({ caption, steps, layouts, logs }: PlayerProps) {
   const stepping = useSteps(steps.length);
   const { event } = steps[stepping.index]!;
   const sentences = steps.map(({ sentence }) => sentence);
@@ -17,6 +25,11 @@ export function Player({ caption, steps, layouts }: Pick<Opening, 'caption' | 's
           An execution: one way that things can go. Time runs down, and arrows are messages.
         </span>
       </figcaption>
+      {logs && (
+        <div className="px-2.5 pb-3 print:hidden noscript:hidden">
+          <LogBoxes logs={logs[stepping.index]!} />
+        </div>
+      )}
       <Figure layout={layouts.wide} event={event} className="@max-[36rem]:hidden" />
       <Figure layout={layouts.narrow} event={event} className="@min-[36rem]:hidden" />
       <StepBar stepping={stepping} sentences={sentences} className="bottom-0 bg-panel wide:sticky" />

@@ -10,7 +10,7 @@ import { findFirstLevel } from '#server/level/queries.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { OpeningFrame } from '#ui/opening/opening-frame.tsx';
-import { layoutsOf } from './layouts.ts';
+import { layoutsOf, logsOf } from './layouts.ts';
 import { LevelCard } from './level-card.tsx';
 import { Player } from './player.tsx';
 
@@ -29,8 +29,11 @@ export async function renderOpening(actor: Actor, kata: Kata): Promise<ReactNode
 
 function Idea({ kata, opening }: { kata: string; opening: Opening }) {
   const { paragraphs, concepts, caption, steps } = opening;
+  const own = ofKata(kata, opening);
   return (
-    <OpeningFrame example={<Player caption={caption} steps={steps} layouts={layoutsOf(kata, ofKata(kata, opening))} />}>
+    <OpeningFrame
+      example={<Player caption={caption} steps={steps} layouts={layoutsOf(kata, own)} logs={logsOf(own)} />}
+    >
       <div className="prose">
         <Markdown text={paragraphs.join('\n\n')} />
       </div>
