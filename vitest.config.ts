@@ -14,6 +14,7 @@ const judge = [
 const content = 'content/katas/*/content.test.ts';
 /** Unit tests that mock or reload a module of the lower floors, so vitest must load all that they import. */
 const mocking = [
+  'app/_server/assignment/added-kata.test.ts',
   'content/standing/required-katas.test.ts',
   'content/words/toy-kata.test.tsx',
   'contract/testing/depth.test.ts',

@@ -28,7 +28,7 @@ export interface SetKata {
 }
 
 export interface Course {
-  /** Katas and variants, in catalogue order. */
+  /** In catalogue order. */
   katas: readonly SetKata[];
   /** The languages that earn points. Null for all. */
   languages: readonly Language[] | null;

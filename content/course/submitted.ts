@@ -14,7 +14,7 @@ export type Submitted =
 
 /** What a kata asks for. */
 export interface Parts {
-  /** The kata's requirement, or one pass of a variant. */
+  /** The kata's requirement, or one pass if it has none. */
   work: Submitted;
   /** Null if the kata asks for none. */
   sentence: Submitted | null;

@@ -57,7 +57,10 @@ export interface Kata {
    * completion away from everyone who has it: see docs/adding-a-kata.md.
    */
   required: boolean;
-  /** Ignored unless the kata is `required`. Without one, the standard asks only for its explanation. */
+  /**
+   * What a course asks of it, and the standard too if it is `required`. Without one, a course asks for one pass, and
+   * the standard only for its explanation.
+   */
   requirement?: KataRequirement;
   /** Offered once the kata is open, even if it is optional. */
   distinctions?: readonly BonusDistinction[];

@@ -41,7 +41,7 @@ test.each(['coming', 'open'] as const)('a new kata that is %s changes no one’s
 
 // Failing this is the last warning before a change takes completion away from everyone who has it.
 test('the released standard keeps its katas, its numbers and its columns', () => {
-  expect(catalogue.flatMap(({ requirement }) => requirement?.column.id ?? [])).toEqual([
+  expect(requiredKatas.map((slug) => findKata(slug)!.requirement?.column.id)).toEqual([
     'clocks',
     'raft',
     'payments',

@@ -9,7 +9,7 @@ import type { RequirementStanding, Standing } from './standing.ts';
 import type { WorkItem } from './work.ts';
 
 /** The only requirement that belongs to no single kata. */
-const everyExplanation: Requirement = {
+export const everyExplanation: Requirement = {
   number: 5,
   demand: 'explanations',
   katas: requiredKatas,

@@ -54,6 +54,10 @@ describe('the next step', () => {
     expect(see([someCourse({ [etcd]: { due: wall(1) } })]).step.kata).toBe(etcd);
   });
 
+  test('a cohort from an earlier version requires a sequel that it dates', () => {
+    expect(see([someCourse({ 'raft-log': { due: wall(1) } }, { datesOnly: true })]).step.kata).toBe('raft-log');
+  });
+
   test('next steps cover the set katas, sentences and variants before the rest of the standard', () => {
     const course = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: {} });
     const journey = [[], [pass], [pass, sentence], [pass, sentence, submission(attempt(etcd, 'timed'))]];

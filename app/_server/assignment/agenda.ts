@@ -1,7 +1,7 @@
 /** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
 import { inCourse } from '#content/course/course.ts';
 import { countedIn } from '#content/course/grade.ts';
-import { kataOf, onePass, syllabusOf } from '#content/course/syllabus.ts';
+import { askedOf, kataOf, syllabusOf } from '#content/course/syllabus.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
@@ -16,7 +16,7 @@ import type { OwnCourse } from './own-course.ts';
 import type { Stake } from './stake.ts';
 
 export interface Agenda {
-  /** The standard's requirements and the variants that a course still asks for, in the order in which they are due. */
+  /** The standard's requirements and those of a course's unfinished optional katas, in the order of their dates. */
   requirements: readonly RequirementStanding[];
   /** The catalogue as the courses see it: they require the set katas, and a locked or closed kata is still to come. */
   katas: readonly Kata[];
@@ -56,9 +56,13 @@ export function agendaOf(
   };
   const isAsked = (kata: string): boolean =>
     askersOf(kata).some(({ course }) => syllabusOf(course).requirements.map(kataOf).includes(kata));
-  const extras = katas.filter(({ slug, required }) => !required && isAsked(slug)).map(onePass);
+  // A met requirement stays while its kata's sentence is missing, because that makes the sentence the next step.
+  const extras = katas
+    .filter(({ slug, required }) => !required && isAsked(slug))
+    .map((kata) => askedOf(kata).map(measure))
+    .filter((standings) => standings.some(isUnmet));
   return {
-    requirements: inOrderOfDates([...standard.map(measure), ...extras.map(measure).filter(isUnmet)], dates),
+    requirements: inOrderOfDates([...standard.map(measure), ...extras.flat()], dates),
     katas: katas.map((kata) => ({
       ...kata,
       required: courses.length > 0 ? stakes[kata.slug]!.some(followsWork) : kata.required,

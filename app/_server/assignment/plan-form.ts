@@ -91,7 +91,7 @@ function readDates(fields: Fields, { slug, title }: Kata, refuse: Refuse): KataD
   return dates;
 }
 
-/** In a form without ticks, a new date sets a kata, and a variant is set only while it has one. */
+/** In a form without ticks, a new date sets a kata, and an optional one is set only while it has one. */
 function impliedByDates({ required }: Kata, dates: KataDates, seen?: KataDates): Partial<KataTerms> {
   if (dateRoles.every((role) => dates[role] === (seen?.[role] ?? null))) return {};
   if (dateRoles.some((role) => dates[role] !== null)) return { isSet: true };
