@@ -30,8 +30,8 @@ export const catalogue: readonly Kata[] = [
 /** The katas that have a suite and accept code. */
 export const judgedKatas = catalogue.filter(({ status, languages }) => status === 'open' && languages.length > 0);
 
-/** They belong to no requirement, so instructors' pages and exports list them apart. */
-export const variants = catalogue.filter(({ variantOf }) => variantOf !== undefined);
+/** The variants, sequels and other coding katas outside the standard. Instructors' pages and exports list them apart. */
+export const optionalKatas = judgedKatas.filter(({ required }) => !required);
 
 export const findKata = (slug: string): Kata | undefined => catalogue.find((kata) => kata.slug === slug);
 

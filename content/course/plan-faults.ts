@@ -3,7 +3,7 @@ import type { Kata } from '../kata-definition/kata.ts';
 import { examMinutesMax, isRoomCode, roomCodeLengthMax, roomCodeLengthMin } from './exam-fields.ts';
 import type { KataDates, KataTerms, Plan } from './plan.ts';
 
-export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'variantOf' | 'stages'>;
+export type PlannedKata = Pick<Kata, 'slug' | 'title' | 'languages' | 'stages'>;
 
 const pointsMax = 1000;
 

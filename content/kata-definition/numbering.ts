@@ -2,8 +2,7 @@
 import type { Kata } from './kata.ts';
 
 /** The slug of the kata that this one stands under. Undefined if it has a number of its own. */
-export const parentOf = ({ variantOf, sequelOf }: Pick<Kata, 'variantOf' | 'sequelOf'>): string | undefined =>
-  variantOf ?? sequelOf;
+export const parentOf = ({ variantOf, sequelOf }: Kata): string | undefined => variantOf ?? sequelOf;
 
 /** Counts from 1. */
 export function numberOf(kata: Kata, katas: readonly Kata[]): number {

@@ -21,7 +21,7 @@ const withAnd = new Intl.ListFormat('en-GB');
 function fluency(work: readonly WorkItem[], katas: readonly Kata[]): Distinction {
   const left = missingForFluent(work, katas).map(({ kata }) => kata.title);
   const rule =
-    'Every kata passed in time in two ways: a second language, service or incident. TypeScript and JavaScript are one language here.';
+    'Every required kata passed in time in two ways: a second language, service or incident. TypeScript and JavaScript are one language here.';
   return {
     id: 'fluent',
     title: 'Fluent',

@@ -92,6 +92,6 @@ const stepInto = (kata: Kata, needed: string): NextBestStep => ({
   kind: 'begin',
   kata: kata.slug,
   title: kata.title,
-  text: `To become Fluent, pass every kata in two ways. You still need ${needed}.`,
+  text: `To become Fluent, pass every required kata in two ways. You still need ${needed}.`,
   ...wayInto(kata, 'timed'),
 });

@@ -1,10 +1,12 @@
-/** Compares standings with and without the variants, over seeded histories. */
+/** Compares standings with and without the variants and the sequel, over seeded histories. */
 import { expect, test } from 'vitest';
 import { modes } from '#contract/attempt/attempt.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { isVariant } from '../kata-definition/variants.ts';
 import { accepted, allOpen, analysis, attempt, into, submission } from '../testing/work-items.ts';
 import { analysesOf, attemptsOf, isWhole } from './evidence.ts';
+import { familySteps } from './family-steps.ts';
+import { repetitionOf } from './kata-repetition.ts';
 import { requiredKatas } from './required-katas.ts';
 import { standingOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
@@ -69,4 +71,16 @@ test('variants take Fluent from nobody, and give it only to learners who passed 
     seen.add(`${isFluent(required)}, then ${isFluent(all)}`);
   }
   expect([...seen].toSorted()).toEqual(['false, then false', 'false, then true', 'true, then true']);
+});
+
+test('passes of Raft’s log change neither the standing, nor the election’s steps and next repetition', () => {
+  const election = allOpen.find(({ slug }) => slug === 'raft-election')!;
+  const seen = (work: readonly WorkItem[]) => ({
+    standing: standingOf(work, allOpen),
+    steps: familySteps(work, election, allOpen),
+    repetition: repetitionOf(work, election, new Date('2030-01-01')),
+  });
+  const passes = modes.map((mode) => submission(attempt('raft-log', mode), { language: 'python' }));
+  for (const work of [[], [submission(attempt(election.slug, 'timed'))]])
+    expect(seen([...work, ...passes])).toEqual(seen(work));
 });

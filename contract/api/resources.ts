@@ -19,6 +19,7 @@ export const kataSchema = z.object({
   title: z.string(),
   summary: z.string(),
   variantOf: z.string().nullable(),
+  sequelOf: z.string().nullable().describe('The kata that this one continues with a new problem.'),
   required: z.boolean().describe('Whether the completion standard covers it.'),
   languages: z.array(languageSchema).describe('Those that this site offers. Empty for a written kata.'),
   limitMinutes: z.number().describe('Of a timed attempt, with your extra time.'),

@@ -104,7 +104,8 @@ it('a default cohort’s home keeps one list, and adds only its points', async (
   const home = await readHome(await learnerIn(await cohortOf()));
   expect(home.text).toContain('Your course 0 of 4 points');
   expect(home.text.match(/1 point/g)).toHaveLength(4);
-  expect(home.text.match(/Optional/g)).toHaveLength(2);
+  expect(home.text.match(/Optional/g)).toHaveLength(3);
+  expect(home.text).toMatch(/Raft leader election.*Raft log replication.*the sequel to kata 2.*Idempotent payments/);
   expect(home.text).not.toMatch(/Not part of|Still missing/);
 });
 

@@ -23,6 +23,7 @@ export const listKatas: Handler<'listKatas'> = async ({ actor }, { cursor, limit
   const rest = katas.slice(last + 1).map((kata) => ({
     ...kata,
     variantOf: kata.variantOf ?? null,
+    sequelOf: kata.sequelOf ?? null,
     languages: [...asOffered(actor, kata).languages],
     lockedUntil: timeOf(lockedUntil(courses, kata.slug, now().getTime())?.atMs ?? null),
   }));

@@ -7,7 +7,7 @@ import type { StuckWords } from '#content/trouble/stuck-words.ts';
 export interface BoardColumn {
   id: string;
   title: string;
-  /** The requirement's or the variant's whole title. */
+  /** The requirement's or the kata's whole title. */
   hint: string;
   kata: string;
   /** The titles of its kata's stages, in order. Empty for written work. */

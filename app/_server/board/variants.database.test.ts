@@ -84,7 +84,7 @@ test('a learner sees that a variant is late, even after a pass counts', async ()
   expect(await Promise.all(dates)).toEqual(['submitted-late', 'late', 'late']);
 });
 
-test('the exports include the variants, whose columns come last in the matrix', async () => {
+test('the exports include the optional katas, whose columns come last in the matrix', async () => {
   const read = async (file: string) => {
     const text = await new Response((await selectOptionalExport(instructor, cohort, file))!.body).text();
     return Papa.parse<Record<string, string>>(text, { header: true, skipEmptyLines: true });
@@ -94,8 +94,8 @@ test('the exports include the variants, whose columns come last in the matrix', 
     'requirement_5_pasted',
     'last_seen_at',
     'stuck',
-    ...['election_on_etcd', 'election_on_zookeeper', 'payments_on_redis', 'payments_on_dynamodb'].flatMap((variant) =>
-      ['passed', 'best_seconds', 'tries', 'pasted'].map((name) => `${variant}_${name}`),
+    ...['election_on_etcd', 'election_on_zookeeper', 'payments_on_redis', 'payments_on_dynamodb', 'raft_log'].flatMap(
+      (optional) => ['passed', 'best_seconds', 'tries', 'pasted'].map((name) => `${optional}_${name}`),
     ),
   ]);
   expect(data.find((line) => line['account_id'] === learners[0]!.id)).toMatchObject({

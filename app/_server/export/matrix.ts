@@ -1,8 +1,9 @@
-/** The cohort's matrix: one row per learner, with five columns per requirement of the standard and four per variant. */
-import { catalogue, variants } from '#content/catalogue.ts';
+/** The cohort's matrix: one row per learner, with five columns per requirement and four per optional kata. */
+import { catalogue, optionalKatas } from '#content/catalogue.ts';
 import { withDone, type Activity } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { onePass } from '#content/course/syllabus.ts';
+import { isVariant } from '#content/kata-definition/variants.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
@@ -23,8 +24,11 @@ interface Work extends Pick<BoardWork, 'met' | 'seenMs' | 'stuck'> {
   cells: readonly Progress[];
 }
 
-/** The matrix measures the completion standard and every variant, regardless of what a cohort has set. */
-const measured = [...standard, ...variants.map(onePass)];
+/** The variants' columns were released first, and keep their positions. */
+const optional = [...optionalKatas.filter(isVariant), ...optionalKatas.filter((kata) => !isVariant(kata))];
+
+/** The matrix measures the completion standard and every optional kata, regardless of what a cohort has set. */
+const measured = [...standard, ...optional.map(onePass)];
 
 /** For requirement 2, these are named `requirement_2_state` and so on. */
 const requirementColumns = {
@@ -41,7 +45,7 @@ const requirementColumns = {
 } satisfies Record<string, (cell: Progress) => Cell>;
 
 /** For `election-on-etcd`, these are named `election_on_etcd_passed` and so on. */
-const variantColumns = {
+const optionalColumns = {
   /** Whether a pass counts: in a timed or from-memory attempt, within the limit. */
   passed: ({ state }) => state === 'met',
   best_seconds: requirementColumns.best_seconds,
@@ -66,8 +70,8 @@ export const matrix: Table<Work> = {
     stuck: ({ stuck }) => stuck.map(({ why }) => why).join('; '),
     // These come last, so that the released columns keep their positions.
     ...Object.fromEntries(
-      variants.flatMap(({ slug }, index) =>
-        Object.entries(variantColumns).map(([name, cellOf]) => [
+      optional.flatMap(({ slug }, index) =>
+        Object.entries(optionalColumns).map(([name, cellOf]) => [
           `${slug.replaceAll('-', '_')}_${name}`,
           (work: Work) => cellOf(work.cells[standard.length + index]!),
         ]),

@@ -19,7 +19,7 @@ export interface Offer {
 /** What a clock can still earn in the learner's courses. `from-memory`: no other kind of pass is missing. `exam`: nothing, because only an exam earns the points. */
 export type OpenPoints = 'none' | 'whole' | 'shares' | 'from-memory' | 'exam';
 
-type OfferedKata = Pick<Kata, 'fromMemory' | 'required' | 'variantOf'>;
+type OfferedKata = Pick<Kata, 'fromMemory'>;
 
 export function codingOffers(kata: OfferedKata, points: OpenPoints): Offer[] {
   const bare = 'The types, but no task or hints.';

@@ -1,6 +1,7 @@
 /** The manual's tables and lists, compared with the code they describe. */
 import { expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
+import { parentOf } from '#content/kata-definition/numbering.ts';
 import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import {
@@ -127,8 +128,8 @@ test('the sandbox has the globals that the manual promises, and lacks those it w
   );
 });
 
-test('the manual lists each kata and variant with its time limit and schedules', () => {
-  const katas = catalogue.filter(({ required, variantOf }) => required || variantOf !== undefined);
+test('the manual lists each kata, variant and sequel with its time limit and schedules', () => {
+  const katas = catalogue.filter((kata) => kata.required || parentOf(kata) !== undefined);
   const [limits, counts] = [pairsOf('docs/learning.md', 'The katas'), pairsOf('docs/judge.md', 'Schedules')];
   expect(katas.map(({ slug }) => [slug, limits[slug], counts[slug] ?? '0'])).toEqual(
     katas.map(({ slug, limitMinutes, schedules }) => [slug, `${limitMinutes} min`, schedules.toLocaleString('en-GB')]),

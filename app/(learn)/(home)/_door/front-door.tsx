@@ -4,6 +4,7 @@
  */
 import { WayIn } from '#app/(account)/_enter/way-in.tsx';
 import { catalogue } from '#content/catalogue.ts';
+import { numberOf } from '#content/kata-definition/numbering.ts';
 import { isVariant } from '#content/kata-definition/variants.ts';
 import { maySignUp } from '#server/account/policy.ts';
 import { selectOptionalDemo, installationIsNew } from '#server/account/queries.ts';
@@ -76,19 +77,23 @@ function Katas() {
         <span className="text-12 text-ink-3">Time per attempt. You can also practise untimed.</span>
       </div>
       <ol>
-        {katas.map(({ slug, title, summary, limitMinutes }, index) => (
-          <li key={slug} className="flex min-h-row items-center border-b border-line max-wide:flex-wrap max-wide:py-2">
+        {katas.map((kata) => (
+          <li
+            key={kata.slug}
+            className="flex min-h-row items-center border-b border-line max-wide:flex-wrap max-wide:py-2"
+          >
             <span aria-hidden="true" className="w-8 font-serif text-17 text-ink-3">
-              {index + 1}
+              {kata.sequelOf === undefined && numberOf(kata, catalogue)}
             </span>
             <span className="font-medium max-wide:flex-1 wide:w-102">
-              <a href={`/katas/${slug}`}>{title}</a>
+              <a href={`/katas/${kata.slug}`}>{kata.title}</a>
+              {kata.sequelOf !== undefined && <span className="text-13 font-normal text-ink-3"> · sequel</span>}
             </span>
             <p className="text-ink-2 max-wide:order-last max-wide:w-full max-wide:pl-8 max-wide:text-13 wide:flex-1">
-              {summary}
+              {kata.summary}
             </p>
             <span className="pl-3">
-              {limitMinutes} <span className="text-ink-3">min</span>
+              {kata.limitMinutes} <span className="text-ink-3">min</span>
             </span>
           </li>
         ))}

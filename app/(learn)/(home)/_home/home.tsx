@@ -58,8 +58,8 @@ export async function Home() {
         <KataLists home={home} />
         <p className="mt-3 max-w-[100ch] text-13 text-ink-3">
           Solve a kata at your own pace, then within its time limit, then without the instructions. Another way means a
-          second language, an optional kata or a second outage. Keep following the blue button, and you will reach the
-          finish line, which we call the standard.
+          second language, a service such as etcd, or a second outage. Keep following the blue button, and you will
+          reach the finish line, which we call the standard.
         </p>
         <StandardLine standing={home.standing} stricter={home.stricter} />
       </main>

@@ -1,7 +1,7 @@
 /** The katas' rows: in one list, or the course's first if it leaves out a required kata. */
 import { StakeChanges } from '#app/(learn)/_course/stake-changes.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { numberOf } from '#content/kata-definition/numbering.ts';
+import { numberOf, parentOf } from '#content/kata-definition/numbering.ts';
 import { isVariant, kataFamily, variantsOf } from '#content/kata-definition/variants.ts';
 import { familySteps, type FamilyStep } from '#content/standing/family-steps.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
@@ -45,7 +45,7 @@ export function KataLists({ home }: { home: Home }) {
   );
 }
 
-/** A variant stands in its kata's row if the list holds both. */
+/** A variant stands in its kata's row if the list holds both. A sequel has steps of its own, and so a row. */
 function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
   return (
     <ol>
@@ -55,7 +55,8 @@ function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
           <KataRow
             key={kata.slug}
             {...rowOf(home, kata)}
-            number={isVariant(kata) ? null : numberOf(kata, home.katas)}
+            number={parentOf(kata) === undefined ? numberOf(kata, home.katas) : null}
+            continues={kata.sequelOf === undefined ? null : numberOf(kata, home.katas)}
             steps={stepsOf(home, kata)}
             variants={variantsOf(kata, katas).map((variant) => rowOf(home, variant))}
           />

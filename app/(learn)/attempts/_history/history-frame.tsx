@@ -1,13 +1,19 @@
 /** The history page's heading and kata filter. */
 import type { ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, onService } from '#content/kata-definition/variants.ts';
 import { Link } from '#ui/controls/link.tsx';
 
-/** A variant follows its kata, so its service names it, and the filters fit on one line. */
+/** Variants and sequels follow their kata, so a short name will do, and the filters fit on one line. */
+function shortNameOf(kata: Kata): string | undefined {
+  if (isVariant(kata)) return onService(kata);
+  return kata.sequelOf === undefined ? undefined : kata.shortTitle;
+}
+
 const filters = [
   { slug: undefined, title: 'All katas', short: undefined },
-  ...catalogue.map((one) => ({ ...one, short: isVariant(one) ? onService(one) : undefined })),
+  ...catalogue.map((one) => ({ ...one, short: shortNameOf(one) })),
 ];
 
 /** `kata`: the slug to filter by. */

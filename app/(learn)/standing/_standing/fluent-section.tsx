@@ -23,8 +23,8 @@ export function FluentSection({ work, katas }: { work: readonly WorkItem[]; kata
         )}
       </div>
       <p className="mt-1 max-w-[72ch] text-ink-2">
-        Fluent goes beyond the standard: every kata against the clock in two ways. That means a second language or
-        service, or a second outage. TypeScript and JavaScript are one language here.
+        Fluent goes beyond the standard: every required kata against the clock in two ways. That means a second language
+        or service, or a second outage. TypeScript and JavaScript are one language here.
       </p>
       {second.map(({ kata, ways }) => (
         <p key={kata.slug} className="mt-2">

@@ -1,8 +1,8 @@
 'use client';
 /** The rules that most of a cohort still breaks, each with how many ever did and how long it took them to fix it. */
 import { useState } from 'react';
-import { variants } from '#content/catalogue.ts';
-import { onService } from '#content/kata-definition/variants.ts';
+import { optionalKatas } from '#content/catalogue.ts';
+import { isVariant, onService } from '#content/kata-definition/variants.ts';
 import type { BrokenRule } from '#server/board/board.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -23,7 +23,7 @@ export function BrokenRules({ cohort, rules }: { cohort: string; rules: readonly
             <li key={`${kata} ${rule}`}>
               <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
                 <WithCode>{title}</WithCode>
-                <Service kata={kata} />
+                <Where kata={kata} />
               </Link>
               <span className="meter">
                 <i style={{ width: `${Math.round((100 * still) / most)}%` }} />
@@ -49,8 +49,8 @@ export function BrokenRules({ cohort, rules }: { cohort: string; rules: readonly
   );
 }
 
-/** Variants share rules, so a title alone would not tell them apart. */
-function Service({ kata }: { kata: string }) {
-  const variant = variants.find(({ slug }) => slug === kata);
-  return variant && <span className="text-ink-3">, {onService(variant)}</span>;
+/** An optional kata may share rules with another, so a title alone would not tell them apart. */
+function Where({ kata: slug }: { kata: string }) {
+  const kata = optionalKatas.find((one) => one.slug === slug);
+  return kata && <span className="text-ink-3">, {isVariant(kata) ? onService(kata) : `in ${kata.shortTitle}`}</span>;
 }

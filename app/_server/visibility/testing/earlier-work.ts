@@ -16,6 +16,7 @@ import { judged, pass } from '#server/testing/stored-work.ts';
 export const families = [
   { exam: 'logical-clocks', family: ['logical-clocks'] },
   { exam: 'raft-election', family: ['raft-election', 'election-on-etcd', 'election-on-zookeeper'] },
+  { exam: 'raft-log', family: ['raft-log'] },
   { exam: 'payments-on-redis', family: ['idempotent-payments', 'payments-on-redis', 'payments-on-dynamodb'] },
 ];
 

@@ -3,7 +3,7 @@
 import { Fragment, useRef, type ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { numberOf } from '#content/kata-definition/numbering.ts';
+import { numberOf, sequelsOf } from '#content/kata-definition/numbering.ts';
 import { isVariant, kataFamily, onService } from '#content/kata-definition/variants.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
@@ -41,6 +41,7 @@ export function StartLayout({ person, kata, href, title, notes, opening, attempt
           <p className="text-13 text-ink-3">
             Kata {numberOf(kata, catalogue)} · {href === undefined ? kata.title : <Link href={href}>{kata.title}</Link>}
             <Relatives kata={kata} />
+            <Sequels kata={kata} />
           </p>
           <h1 className="mt-1">{title}</h1>
           <div className="print:hidden">
@@ -79,4 +80,17 @@ function Relatives({ kata }: { kata: Kata }) {
       ))}
     </span>
   );
+}
+
+/** Links a kata and its sequels to each other. */
+function Sequels({ kata }: { kata: Kata }) {
+  const linked = [...catalogue.filter(({ slug }) => slug === kata.sequelOf), ...sequelsOf(kata, catalogue)];
+  return linked
+    .filter(({ status }) => status === 'open')
+    .map(({ slug, title }) => (
+      <span key={slug} className="print:hidden">
+        {slug === kata.sequelOf ? ' · The sequel to ' : ' · Sequel: '}
+        <Link href={`/katas/${slug}`}>{title}</Link>
+      </span>
+    ));
 }

@@ -16,8 +16,10 @@ export interface Row extends KataStateProps {
 }
 
 interface KataRowProps extends Row {
-  /** Null for a variant that stands apart from its kata. */
+  /** Null for a sequel, and for a variant that stands apart from its kata. */
   number: number | null;
+  /** For a sequel, the number of its kata. */
+  continues: number | null;
   steps: readonly FamilyStep[];
   variants: readonly Row[];
 }
@@ -26,7 +28,7 @@ interface KataRowProps extends Row {
 const needsLine = ({ kata, terms, summary, access }: Row): boolean =>
   Boolean(terms) || summary.running !== null || summary.practising || access !== 'usual' || kata.status !== 'open';
 
-export function KataRow({ number, steps, variants, ...row }: KataRowProps) {
+export function KataRow({ number, continues, steps, variants, ...row }: KataRowProps) {
   const { kata, optional } = row;
   return (
     <li
@@ -42,8 +44,13 @@ export function KataRow({ number, steps, variants, ...row }: KataRowProps) {
         </h2>
         <p className="mt-0.5 text-ink-2">
           {kata.summary}
-          {optional && <span className="text-ink-3"> Optional.</span>}
+          {optional && continues === null && <span className="text-ink-3"> Optional.</span>}
         </p>
+        {continues !== null && (
+          <p className="mt-1.5 text-13 text-ink-3">
+            {optional ? 'Optional: the' : 'The'} sequel to kata {continues}
+          </p>
+        )}
         <Notes {...row} />
         {variants.filter(needsLine).map((variant) => (
           <div key={variant.kata.slug} data-kata={variant.kata.slug} className="mt-3 border-l border-line-strong pl-3">

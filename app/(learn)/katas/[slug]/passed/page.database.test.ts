@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import ExplanationPage from '#app/(learn)/explanations/[kata]/page.tsx';
 import WritingPage from '#app/(learn)/writings/[id]/page.tsx';
-import { passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { database } from '#server/database.ts';
 import { startClock } from '#server/level/testing/player.ts';
 import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/review/testing/classroom.ts';
@@ -129,4 +129,19 @@ it('a pass mentions live, and says if it cannot run the learner’s language', a
   const page = await readPassed(learner, payments);
   expect(page.each('code')).toContain('npm run live -- idempotent-payments FILE');
   expect(page.targetsOf('Download your code')).toEqual([`/submissions/${id}/source`]);
+});
+
+it('the election leads to its sequel, whose pass asks for no sentence and links to the same bug in real systems', async () => {
+  const learner = await someActor();
+  await judged(await pastAttempt(learner, { kata: raft }), 5, pass);
+  expect((await readPassed(learner, raft)).targetsOf('Raft log replication')).toEqual(['/katas/raft-log']);
+
+  const attempt = await pastAttempt(learner, { kata: 'raft-log' });
+  await judged(attempt, 5, failedWith([ruleThat('broken', 'commit-own-term')], ['commit-own-term']));
+  await judged(attempt, 9, pass);
+  const page = await readPassed(learner, 'raft-log');
+  expect(page.targets).toContain('https://github.com/logcabin/logcabin/issues/44');
+  expect(page.targets).not.toContain('https://github.com/hashicorp/raft/pull/113');
+  expect(page.each('textarea')).toEqual([]);
+  expect((await readPassed(learner, raft)).targetsOf('Raft log replication')).toEqual([]);
 });

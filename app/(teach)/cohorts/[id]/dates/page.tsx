@@ -41,7 +41,7 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
         <p className="mt-1 max-w-[80ch] text-ink-2">
           {cohort.archived
             ? 'This cohort is archived. Until you restore it, you can’t change this course, learners don’t see it, and it locks nothing.'
-            : 'A kata’s points include its one-sentence explanation, and are all or nothing unless you tick partial credit. Learners can submit late, and start early unless the kata is locked until it opens. An exam is one attempt in one window, and needs no explanation.'}
+            : 'A kata’s points include its one-sentence explanation, if it asks for one, and are all or nothing unless you tick partial credit. Learners can submit late, and start early unless the kata is locked until it opens. An exam is one attempt in one window, and needs no explanation.'}
         </p>
         <CourseForm
           cohort={cohort.id}

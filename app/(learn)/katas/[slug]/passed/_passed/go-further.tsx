@@ -1,6 +1,7 @@
 /** Optional ways to go on with a kata after a pass. */
 import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { sequelsOf } from '#content/kata-definition/numbering.ts';
 import { isVariant, kataFamily } from '#content/kata-definition/variants.ts';
 import { levelCounts } from '#content/levels/counts.ts';
 import { isSolved } from '#content/standing/family-steps.ts';
@@ -13,15 +14,22 @@ import type { Passed } from './load-passed.ts';
 export function GoFurther({ kata, passed: { pass, progress } }: { kata: Kata; passed: Passed }) {
   const server = liveServers.get(kata.slug);
   const levels = levelCounts[kata.slug];
-  const variants = kataFamily(kata, progress.katas)
-    .filter((one) => isVariant(one) && one.status === 'open')
-    .filter(({ slug }) => !progress.course.set.includes(slug) && !isSolved(progress.read.work, slug));
-  if (!server && !levels && variants.length === 0) return null;
+  const isLeft = ({ slug, status }: Kata): boolean => status === 'open' && !isSolved(progress.read.work, slug);
+  const sequels = sequelsOf(kata, progress.katas).filter(isLeft);
+  const variants = kataFamily(kata, progress.katas).filter(
+    (one) => isVariant(one) && isLeft(one) && !progress.course.set.includes(one.slug),
+  );
+  if (!server && !levels && sequels.length === 0 && variants.length === 0) return null;
   return (
     <section aria-labelledby="further" className="mt-8">
       <h2 id="further" className="side-head">
         Go further
       </h2>
+      {sequels.map(({ slug, title, summary }) => (
+        <Way key={slug} title="The sequel">
+          {summary} <Link href={`/katas/${slug}`}>{title}</Link>
+        </Way>
+      ))}
       {server && (
         <Way title={`Run it against a real ${server}`}>
           <Live pass={pass} />

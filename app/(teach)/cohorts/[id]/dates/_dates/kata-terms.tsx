@@ -49,7 +49,7 @@ export function KataTerms({ kata, faults, refused, examLinks, children, ...surro
   };
   return (
     <li className="course-row" data-kata={slug} data-set={values[set]}>
-      <div className={`course-kata ${kata.variantOf === undefined ? '' : 'wide:pl-6'}`}>
+      <div className={`course-kata ${kata.indented ? 'wide:pl-6' : ''}`}>
         <Tick name={set} values={values} describedBy={describedBy} onChange={change}>
           {title}
         </Tick>

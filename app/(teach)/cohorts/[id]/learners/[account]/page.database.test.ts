@@ -183,7 +183,7 @@ it('an instructor pages through one kata’s attempts, and keeps the filter both
   expect(last.targetsOf('Raft leader election')).toEqual([`/attempts/${oldest!.id}`]);
   expect(last.targetsOf('Newer')).toEqual([filtered]);
   expect(last.targetsOf('Older')).toEqual([]);
-  expect(last.each('h2')).not.toContain('Variants');
+  expect(last.each('h2')).not.toContain('Optional katas');
 });
 
 it('an instructor sees the evidence for each requirement, and the optional work', async () => {
@@ -202,6 +202,6 @@ it('an instructor sees the evidence for each requirement, and the optional work'
   ).toEqual(['Met', 'Met', 'Met', 'In review', 'In review', '1 older']);
   expect(page.text).toMatch(/Attempt 2, 12:00, from memory, Attempt 1, 12:00, .*2018, 15:00, .*review/);
   expect(section(page, 'Written work')!.match(/Self-assessed, awaiting review/g)).toHaveLength(7);
-  expect(section(page, 'Variants')).toMatch(/etcd ?passed in 1:00$/);
+  expect(section(page, 'Optional katas')).toMatch(/etcd ?passed in 1:00$/);
   expect(page.each('tbody').at(-1)).toBe(`1 ${title} ${shortest.length} ${shortest.length + 1} (+1 over par)`);
 });

@@ -25,7 +25,7 @@ import { StagesPanel } from './stages-panel.tsx';
 import { StandingPanel } from './standing-panel.tsx';
 import { TextsPanel } from './texts-panel.tsx';
 import { TroubleView } from './trouble/trouble-view.tsx';
-import { VariantsPanel } from './variants-panel.tsx';
+import { OptionalPanel } from './optional-panel.tsx';
 import { WinsPanel } from './wins-panel.tsx';
 import './learner-view.css';
 
@@ -115,7 +115,7 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
           <ConversationsPanel place={place} />
           <StagesPanel stages={work.stages} />
           <StandingPanel standing={work.standing} titles={titles} />
-          <VariantsPanel attempts={attempts} set={work.course?.grades ?? []} />
+          <OptionalPanel attempts={attempts} set={work.course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />
           <WinsPanel scores={work.scores} />

@@ -1,26 +1,25 @@
-/** How far a learner is with the variants that they have tried, other than those that their cohort has set. */
-import { variants } from '#content/catalogue.ts';
+/** How far a learner is with the optional katas that they have tried, other than those that their cohort has set. */
+import { optionalKatas } from '#content/catalogue.ts';
 import { passesThatCount } from '#content/standing/evidence.ts';
 import type { SheetAttempt } from '#server/learner/sheet.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
-interface VariantsPanelProps {
+interface OptionalPanelProps {
   attempts: readonly SheetAttempt[];
   set: readonly { kata: string }[];
 }
 
-export function VariantsPanel({ attempts, set }: VariantsPanelProps) {
+export function OptionalPanel({ attempts, set }: OptionalPanelProps) {
   const submitted = attempts.flatMap(({ submissions }) => submissions);
-  const optional = variants.filter(({ slug }) => !set.some(({ kata }) => kata === slug));
+  const optional = optionalKatas.filter(({ slug }) => !set.some(({ kata }) => kata === slug));
   const tried = optional.filter(({ slug }) => submitted.some(({ kata }) => kata === slug));
   if (tried.length === 0) return null;
   return (
-    <section aria-labelledby="variants">
+    <section aria-labelledby="optional">
       <div className="side-head">
-        <h2 id="variants">Variants</h2>
-        <span className="text-12 text-ink-3">optional</span>
+        <h2 id="optional">Optional katas</h2>
       </div>
       <ul className="lines text-13">
         {tried.map(({ slug, title }) => {
