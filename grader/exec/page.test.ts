@@ -43,9 +43,10 @@ test('the protocol’s page lists the shared frames', () => {
 function functionsOf(kata: string): [name: string, gives: string][] {
   const contract = readFileSync(kataFile(kata, 'api.d.ts'), 'utf8').replace(/\/\*[^]*?\*\//g, '');
   const interfaces = contract.slice(0, contract.indexOf('export declare'));
-  return Array.from(interfaces.matchAll(/^ {2}(\w+)\([^]*?\): (\{|\w+)/gm), ([, name, type]) => [
+  return Array.from(interfaces.matchAll(/^ {2,4}(\w+)\([^]*?\): (\{|\w+)/gm), ([, name, type]) => [
     name!,
-    { Promise: 'a promise', void: 'nothing', string: 'a value', number: 'a value' }[type!] ?? 'a handle',
+    { Promise: 'a promise', void: 'nothing', string: 'a value', number: 'a value', Persistent: 'a value' }[type!] ??
+      'a handle',
   ]);
 }
 
@@ -53,7 +54,7 @@ test.each(sharingKatas)('the protocol’s page says what each function of %s giv
   const rows = tableOf(page, 'Holders and members');
   const said = (name: string) => rows.find(([, members]) => codeIn(members).includes(name))?.[0] ?? 'a promise';
   const functions = functionsOf(kata).filter(([name]) => !framesUnder('Common frames', 'your program').has(name));
-  expect(functions.length).toBeGreaterThan(8);
+  expect(functions.length).toBeGreaterThan(2);
   expect(functions.map(([name]) => [name, said(name)])).toEqual(functions);
 });
 

@@ -14,7 +14,7 @@ import { misfits, sharingKatas } from './testing/page.ts';
 const timeout = { timeout: 600_000 };
 
 const solutions = sharingKatas.flatMap((kata) => solutionsOf(kata).map((solution) => ({ kata, ...solution })));
-const onePerFamily = ['election-on-zookeeper/callbacks.js', 'payments-on-dynamodb/plain.js'];
+const onePerFamily = ['election-on-zookeeper/callbacks.js', 'payments-on-dynamodb/plain.js', 'raft-log/figure-two.ts'];
 
 test.each(sample(solutions, onePerFamily, ({ kata, file }) => `${kata}/${file}`))(
   '$file for $kata keeps its verdict and trace hash as a program, and uses only documented frames',
@@ -69,6 +69,7 @@ describe.each([
     solution: 'plain.js',
     mutants: ['owner-is-the-time', 'puts-without-a-condition', 'expiry-in-milliseconds'],
   },
+  { kata: 'raft-log', solution: 'figure-two.ts', mutants: ['figure-eight', 'broadcasts-on-every-reply'] },
 ])('$kata', ({ kata, solution, mutants }) => {
   test(`${solution} passes as a program with three seeds, and with the same bytes twice @full`, timeout, async () => {
     const verdicts = await verdictsOn(kata, kataFile(kata, `solutions/${solution}`));
@@ -111,6 +112,7 @@ const mistakes: [kata: string, lines: string, words: RegExp][] = [
   ['payments-on-redis', '["call",1,null,"sleep","5"] ["call",1,null,"sleep","5"]', /an integer above 1\./],
   ['payments-on-dynamodb', '["returned",1,"null"] ["returned",1,"null"]', /once per `invoke`/],
   ['payments-on-dynamodb', '["returned",1,{"status":400}]', /no frame holds a JSON object/],
+  ['raft-log', '["setTimer",1,50]', /no time passes in this kata/],
 ];
 
 test.each(sample(mistakes, [mistakes[0]![1], mistakes[4]![1]], ([, lines]) => lines))(

@@ -28,7 +28,7 @@ export const defineFacade = (open: (launch: Launch, escape: Escape) => FacadeMod
       (thrown) => void (escaped ??= { thrown }),
     );
     const positionOf = (seen: unknown): Position | undefined => {
-      const line = seen instanceof Fault ? seen.line : watch.lines.get(seen as object);
+      const line = (seen instanceof Fault ? seen.line : undefined) ?? watch.lines.get(seen as object);
       return line === undefined ? undefined : { line, column: 1 };
     };
     const describe = (thrown: unknown): CrashSite => ({

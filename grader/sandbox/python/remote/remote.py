@@ -12,6 +12,7 @@ from failure import failed
 from life import synchronous
 from remote_calls import Callback
 from remote_exports import Export, exports_of
+from remote_fields import Fields
 from remote_proxies import Proxies
 from remote_values import Reader, Values, parsed
 from tasks import CancelledError, Future, Task
@@ -27,13 +28,12 @@ class RemoteLife(AsyncLife):
     __slots__ = (
         "callback_ids",
         "callbacks",
-        "class_export",
         "constants",
         "failure",
+        "fields",
         "instance",
         "last_call",
         "pending",
-        "told",
     )
 
     VALUES: ClassVar[Values]
@@ -61,9 +61,7 @@ class RemoteLife(AsyncLife):
         self.callbacks: list[Callback] = []
         self.callback_ids: dict[object, int] = {}
         self.instance: Any = None
-        self.class_export: Export | None = None
-        self.told: dict[str, str] = {}
-        """The fields' JSON, as the judge heard it last."""
+        self.fields: Fields | None = None
         self.failure: Frame | None = None
 
     def on_invoke(self, number: int, name: str, text: str) -> Frame:
@@ -73,6 +71,11 @@ class RemoteLife(AsyncLife):
             self.constants: dict[str, Any] = values[-1]
             given.append(self.PROXIES.environment(None))
         function = self.namespace[export.name] if export.starts_life else getattr(self.instance, export.name)
+        if "asyncio" not in self.OFFERED:
+            # There can be no tasks, so the event is spared the loop.
+            if (result := function(*given)) is not None:
+                self.keep(number, export, result)
+            return self.fields.report(self.instance) if self.fields else DONE
         if export.is_awaited:
             self.handler = tasks.start(self.loop, self.finish(number, export, function, given))
         else:
@@ -113,7 +116,8 @@ class RemoteLife(AsyncLife):
 
     def keep(self, number: int, export: Export, result: object) -> None:
         if export.methods:
-            self.instance, self.class_export = result, export
+            self.instance = result
+            self.fields = Fields(export.fields, self.VALUES) if export.fields else None
             for method in export.methods:
                 if not callable(getattr(result, method, None)):
                     raise TypeError(f"{export.name} has no {method}() method")
@@ -141,13 +145,7 @@ class RemoteLife(AsyncLife):
         last = super().report()
         if self.failure or last is not DONE:
             return self.failure or last
-        return self.report_fields(self.class_export) if self.class_export and self.class_export.fields else DONE
-
-    def report_fields(self, export: Export) -> Frame:
-        now = {key: self.VALUES.json_of(getattr(self.instance, name)) for name, key in export.fields}
-        changed = [f'"{key}":{text}' for key, text in now.items() if self.told.get(key) != text]
-        self.told = now
-        return ("done", f"{{{','.join(changed)}}}") if changed else DONE
+        return self.fields.report(self.instance) if self.fields else DONE
 
     def remarks(self, source: str) -> list[tuple[str, int]]:
         if "asyncio" not in self.OFFERED:
@@ -158,7 +156,7 @@ class RemoteLife(AsyncLife):
         super().end()
         self.pending.clear()
         self.callbacks.clear()
-        self.instance = self.handler = None
+        self.instance = self.fields = self.handler = None
 
 
 def _read_all(readers: Sequence[Reader], values: list[Any]) -> list[object]:

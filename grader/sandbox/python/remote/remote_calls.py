@@ -58,11 +58,13 @@ async def _outcome(holder: Holder, name: str, arguments: list[str | int], read: 
 
 
 def _arguments(given: Iterable[object]) -> list[str | int]:
-    # Most are texts, for which a call into Python code would cost more than the encoding.
+    # Most are texts or ids, for which a call into Python code would cost more than the encoding.
     arguments: list[str | int] = []
     for one in given:
         if type(one) is str:
             arguments.append(encode_basestring_ascii(one))
+        elif type(one) is int:
+            arguments.append(f"{one}")
         else:
             arguments.append(_id_of(one) if type(one) is Callback else wire.life.VALUES.json_of(one))
     return arguments

@@ -11,6 +11,7 @@ from typing import Any, Literal, Union, get_args, get_origin
 import identity
 import wire
 from missing import lacking
+from remote_records import compiled_reader, compiled_writer
 from values import foreign
 
 type Reader = Callable[[Any], Any] | None
@@ -53,14 +54,35 @@ class Values:
         records = [one for one in vars(contract).values() if isinstance(one, type) and dataclasses.is_dataclass(one)]
         self.writers = {kind: self.writer_of(kind) for kind in records} | dict(writers or {})
         self.encode = make_encoder(None, self.written, encode_basestring_ascii, None, ":", ",", False, False, False)
+        self.frozen = {kind for kind in records if vars(kind)["__dataclass_params__"].frozen}
+        self.shortcuts: dict[type, Callable[[Any], str]] = {
+            int: repr,
+            str: encode_basestring_ascii,
+            list: self.list_json,
+        }
+        """By exact type: what writes the same JSON as `encode`, but sooner."""
+        for kind in filter(_is_plain, records):
+            if kind not in (writers or ()):
+                fields = {self.spelt(kind, field.name): field for field in dataclasses.fields(kind)}
+                self.shortcuts[kind] = compiled_writer(fields, self.tags.get(kind), self.json_of)
 
     def spelt(self, owner: type | None, name: str) -> str:
         own = self.spelling.get(f"{owner.__name__}.{name}" if owner else name) or self.spelling.get(name)
         return own or re.sub("_([a-z])", lambda found: found[1].upper(), name)
 
     def json_of(self, value: object) -> str:
-        if type(value) is int:
-            return str(value)
+        return self.shortcuts.get(type(value), self.encoded)(value)
+
+    def list_json(self, items: list[object]) -> str:
+        if not items:
+            return "[]"
+        kind = type(items[0])
+        if kind is list or kind not in self.shortcuts:
+            return self.encoded(items)
+        write = self.shortcuts[kind]
+        return f"[{','.join([write(item) if type(item) is kind else self.encoded(item) for item in items])}]"
+
+    def encoded(self, value: object) -> str:
         try:
             return "".join(self.encode(value, 0))
         except ValueError as error:
@@ -70,9 +92,12 @@ class Values:
         for kind in type(value).__mro__:
             if write := self.writers.get(kind):
                 return write(value)
+        raise self.refusal_of(value)
+
+    def refusal_of(self, value: object) -> Exception:
         advice = "Convert it with dataclasses.asdict" if dataclasses.is_dataclass(value) else "Use the contract’s types"
         # The verdict names this mistake even if the program catches the error.
-        raise lacking(TypeError, f"JSON cannot hold {foreign(value).description}. {advice}")
+        return lacking(TypeError, f"JSON cannot hold {foreign(value).description}. {advice}")
 
     def writer_of(self, kind: type) -> Callable[[Any], object]:
         """A field that is None is left out, unless the class requires it."""
@@ -102,7 +127,9 @@ class Values:
             return self.union_reader(inner)
         if origin in (list, tuple):
             read = self.reader_of(inner[0])
-            return (lambda items: origin(map(read, items))) if read else tuple if origin is tuple else None
+            if origin is list:
+                return read and (lambda items: [read(item) for item in items])
+            return (lambda items: tuple(map(read, items))) if read else tuple
         return self.record_reader(kind) if isinstance(kind, type) and dataclasses.is_dataclass(kind) else None
 
     def union_reader(self, kinds: tuple[Any, ...]) -> Reader:
@@ -114,6 +141,8 @@ class Values:
     def record_reader(self, kind: type) -> Callable[[Any], Any]:
         """A missing member leaves its field's default."""
         parts = [(self.spelt(kind, one.name), self.reader_of(one.type), one) for one in dataclasses.fields(kind)]
+        if _is_plain(kind):
+            return compiled_reader(kind, {key: read for key, read, _ in parts})
 
         def read_record(members: dict[str, Any]) -> object:
             # Passing the fields by position is several times as fast as by name.
@@ -124,6 +153,14 @@ class Values:
             return kind(*found)
 
         return read_record
+
+
+def _is_plain(kind: type) -> bool:
+    """Whether no field of the dataclass may be left out or need another spelling."""
+    return all(
+        _default_of(field) is dataclasses.MISSING and get_origin(field.type) not in (Literal, Union)
+        for field in dataclasses.fields(kind)
+    )
 
 
 def _default_of(field: dataclasses.Field[Any]) -> object:
