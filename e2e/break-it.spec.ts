@@ -209,3 +209,18 @@ test('an instructor plays in class, enlarged and without their personal best', a
   await page.waitForFunction(() => !document.fullscreenElement);
   await removeCohorts(database);
 });
+
+test('a learner plays Figure 8 by keyboard, and sees the lost entry in the logs', async ({ signedIn: page }) => {
+  const boxes = page.getByRole('table', { name: 'Logs' }).getByRole('img');
+  await openLevel(page, 'raft-log/3');
+  await expect(page.getByRole('region', { name: 'Your move' })).toContainText(
+    'Node 1 can’t win: voters have newer logs',
+  );
+  await page.keyboard.type('0a\n\n\n\n');
+  await expect(boxes.first()).toHaveAccessibleName('“a” of term 1, committed');
+  await takeScreenshots(page, 'break-it-log', expectAccessible);
+  await page.keyboard.press('2');
+  await expect(lessonOn(page)).toContainText('an earlier term’s entry');
+  await expect(boxes.first()).toHaveAccessibleName('“a” of term 1, committed, lost');
+  await takeScreenshots(page, 'break-it-log-won');
+});

@@ -17,6 +17,8 @@ test.each([
   ['half-is-enough', 'if (votes >= this.size / 2) {'],
   ['vote-not-saved', 'this.votedFor = from;'],
   ['old-vote-counted', 'if (m.voteGranted) this.count(from);'],
+  ['late-request-truncates', 'this.deleteAfter(prev);'],
+  ['earlier-term-counted', 'if (copies > this.size / 2)'],
   ['replay-before-comparing', 'if (old.response) return old.response;'],
 ])('the lesson of %s marks “%s”', (name, marked) => {
   const set = levelSets.find(({ levels }) => levels.some(({ id }) => id === name))!;
@@ -30,6 +32,9 @@ const isEffect = (move: string) => move.startsWith('effect ');
 describe.each(levelSets)('$name', (set) => {
   const sources = [set.program, ...solutionsOf(set.kata).map(({ source }) => source)];
   const rightPlayers = sources.map((source) => playerOf(set.steer, source));
+
+  // A right replica may send other requests, and rule out an election.
+  const mayBeMissing = (move: string) => isEffect(move) || set.kata === 'raft-log';
 
   describe.each(set.levels)('level $id', (level) => {
     const failedBy = async (moves: readonly string[]) =>
@@ -49,7 +54,7 @@ describe.each(levelSets)('$name', (set) => {
         const offered = async () => offeredIn(await play({ opening, moves }));
         for (const move of level.shortest) {
           // A right handler may make more calls or fewer, but it must meet every fault.
-          while (!isEffect(move) && !(await offered()).includes(move))
+          while (!mayBeMissing(move) && !(await offered()).includes(move))
             moves.push((await offered()).find(isEffect) ?? move);
           if ((await offered()).includes(move)) moves.push(move);
         }

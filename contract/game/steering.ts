@@ -3,6 +3,7 @@
  * start, so undoing a move and confirming a win need no state. The kata words each position, and a page only draws it.
  */
 import { z } from 'zod';
+import type { Logs } from '../verdict/logs.ts';
 import type { Counterexample } from '../verdict/verdict.ts';
 
 export const movesMax = 200;
@@ -38,6 +39,22 @@ const laneSchema = z.object({
   facts: z.array(z.object({ name: z.string(), value: z.string(), stored: z.string().optional() })),
 });
 export type Lane = z.infer<typeof laneSchema>;
+
+const logEntrySchema = z.object({ term: index, command: z.string() });
+
+const logsSchema: z.ZodType<Logs> = z.object({
+  rows: z.array(
+    z.object({
+      name: z.string(),
+      status: z.string(),
+      entries: z.array(logEntrySchema),
+      commitIndex: index.nullable(),
+      leads: z.boolean().optional(),
+      saved: index.optional(),
+    }),
+  ),
+  lost: logEntrySchema.extend({ index }).optional(),
+});
 
 /** One row of the diagram. A move makes at least one. */
 const markSchema = z.object({
@@ -98,7 +115,13 @@ export type Flight = z.infer<typeof flightSchema>;
 const groupSchema = z.object({
   title: z.string(),
   note: z.string().optional(),
-  choices: z.array(choiceSchema.extend({ lane: index.optional() })),
+  choices: z.array(
+    choiceSchema.extend({
+      lane: index.optional(),
+      /** Stands under a lane's button on a phone. Default: the first word of `detail`. */
+      caption: z.string().optional(),
+    }),
+  ),
 });
 export type Group = z.infer<typeof groupSchema>;
 
@@ -118,6 +141,8 @@ export type Breach = z.infer<typeof breachSchema>;
 
 const positionSchema = z.object({
   lanes: z.array(laneSchema),
+  /** If the lanes keep logs, the page draws those instead of their facts. */
+  logs: logsSchema.optional(),
   marks: z.array(markSchema),
   lines: z.array(lineSchema),
   /** Each move and its effect, in words. */

@@ -9,6 +9,7 @@ export const kata: Kata = {
   limitMinutes: 45,
   stages: ['copying', 'committing', 'bad-network', 'new-leaders', 'earlier-terms'],
   languages: ['typescript', 'javascript', 'python', 'go'],
+  steerable: true,
   status: 'open',
   source: 'Raft, Figure 2, §5.3 and §5.4',
   schedules: 1000,

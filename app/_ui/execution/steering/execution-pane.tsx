@@ -3,6 +3,7 @@
 import { type CSSProperties, useLayoutEffect, useMemo } from 'react';
 import type { Breach } from '#contract/game/steering.ts';
 import { useBox } from '#ui/browser/use-box.ts';
+import { LogBoxes } from '../logs/log-boxes.tsx';
 import { Diagram } from './diagram.tsx';
 import { canMove, type GameState, usualOffer } from './game-state.ts';
 import { LaneState } from './lane-state.tsx';
@@ -36,7 +37,13 @@ export function ExecutionPane({ state, breach, act }: Playing & { breach: Breach
         {layout && <Diagram state={state} breach={breach} layout={layout} act={act} />}
         {state.moves.length === 0 && position.marks.length < 2 && <FirstMove state={state} />}
       </div>
-      <LaneState position={position} before={before} roomy={columns.lane >= 100} />
+      {position.logs ? (
+        <div className="flex-none border-t border-line px-1.5 py-2">
+          <LogBoxes logs={position.logs} />
+        </div>
+      ) : (
+        <LaneState position={position} before={before} roomy={columns.lane >= 100} />
+      )}
       {canMove(state) && <LaneOffers state={state} act={act} />}
     </section>
   );

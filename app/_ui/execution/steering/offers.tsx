@@ -80,16 +80,20 @@ export const LaneOffers = ({ state, act }: Playing) =>
           <div key={name}>
             {choices
               .filter((choice) => choice.lane === lane)
-              .map((choice, nth) => (
-                <Buttons
-                  key={nth}
-                  caption={choice.detail.split(' ')[0]}
-                  offers={choice.offers}
-                  about={aboutOf(choice)}
-                  state={state}
-                  act={act}
-                />
-              ))}
+              .map((choice, nth) =>
+                choice.offers.length === 0 ? (
+                  <small key={nth}>{choice.detail}</small>
+                ) : (
+                  <Buttons
+                    key={nth}
+                    caption={choice.caption ?? choice.detail.split(' ')[0]}
+                    offers={choice.offers}
+                    about={aboutOf(choice)}
+                    state={state}
+                    act={act}
+                  />
+                ),
+              )}
           </div>
         ))}
       </div>

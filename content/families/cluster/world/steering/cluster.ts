@@ -3,6 +3,7 @@ import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import {
+  type Call,
   type Ending,
   type Instance,
   Misuse,
@@ -51,7 +52,9 @@ export abstract class Cluster<M, D, S> implements Observer<M, D> {
   protected abstract stateAfter(step: Step<M, D>, before: S, isCut: boolean): S;
 
   /** Whether a trace's event stands for this one. They already agree in time, node, kind and message. */
-  protected abstract isShownAs(event: NodeEvent<M, D, S>, shown: TraceEvent): boolean;
+  protected isShownAs({ call }: NodeEvent<M, D, S>, { ledger }: TraceEvent): boolean {
+    return call?.method === ledger?.call;
+  }
 
   /** Whether the diagram leaves out this event of the opening. */
   protected isRoutine({ kind, sent, cut }: NodeEvent<M, D, S>): boolean {
@@ -73,6 +76,16 @@ export abstract class Cluster<M, D, S> implements Observer<M, D> {
   /** Lets the world take one step, and enters it into the history. */
   *take(step: Steps<Ending | null>): Steps<void> {
     this.enter(yield* this.eventsOf(step));
+  }
+
+  /** Makes the calls in a row, until the submission ends the execution. */
+  *call(calls: readonly Call[]): Steps<void> {
+    for (const call of calls) if (!this.crash) yield* this.take(this.world.call(call));
+  }
+
+  /** How often any node's method has been called, in the opening too. */
+  countCalls(method: string): number {
+    return this.history.happenings.filter((one) => 'call' in one && one.call?.method === method).length;
   }
 
   enter(events: readonly NodeEvent<M, D, S>[]): void {

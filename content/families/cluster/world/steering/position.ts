@@ -6,7 +6,7 @@ import { messageMoves, type Move, type MoveGroup } from './moves.ts';
 import { type GameWords, linkOf, markOf, toldOf } from './words.ts';
 
 /** The part of a position that a kata fills in. */
-export type Findings = Pick<Position, 'lanes' | 'breaches'>;
+export type Findings = Pick<Position, 'lanes' | 'logs' | 'breaches'>;
 
 export function positionOf<M, D, S>(
   cluster: Cluster<M, D, S>,

@@ -44,7 +44,7 @@ export class ElectionCluster extends Cluster<RaftMessage, RaftDisk, NodeState> {
   }
 
   /** An idle timer may fire at the same moment as the one that is shown. */
-  protected isShownAs(event: NodeEvent, { sent, state }: TraceEvent): boolean {
+  protected override isShownAs(event: NodeEvent, { sent, state }: TraceEvent): boolean {
     return !isIdle(event) || (!sent && state.state === event.after.memory?.role);
   }
 

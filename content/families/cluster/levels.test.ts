@@ -1,34 +1,43 @@
 // @slow
 import { expect, test } from 'vitest';
-import { playerOf } from '#content/levels/testing/games.ts';
-import { wrongProgram } from '#content/levels/texts.ts';
 import { offeredIn } from '#contract/game/steering.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
-import set from './index.ts';
+import election from '#content/katas/raft-election/levels/index.ts';
+import log from '#content/katas/raft-log/levels/index.ts';
+import type { LevelSet } from '#content/levels/level.ts';
+import { playerOf } from '#content/levels/testing/games.ts';
+import { wrongProgram } from '#content/levels/texts.ts';
 
-const verdictOn = async (source: string) =>
-  (await judge.grade({ kata: set.kata, language: 'javascript', source, seed: 1 })).kind;
+const sets: LevelSet[] = [election, log];
+const levels = sets.flatMap((set) => set.levels.map((level) => ({ ...level, set })));
 
-test('the judge passes the fixed program', async () => {
-  expect(await verdictOn(set.program)).toBe('passed');
+const verdictOn = async ({ kata }: LevelSet, source: string) =>
+  (await judge.grade({ kata, language: 'javascript', source, seed: 1 })).kind;
+
+test.each(sets)('the judge passes the fixed program of $name', async (set) => {
+  expect(await verdictOn(set, set.program)).toBe('passed');
 });
 
-test.each(sample(set.levels, ['vote-not-saved'], ({ id }) => id))(
+test.each(sample(levels, ['vote-not-saved'], ({ id }) => id))(
   'the judge fails the program of level $id',
-  async (level) => {
-    expect(await verdictOn(wrongProgram(set, level))).toBe('failed');
+  async ({ set, ...level }) => {
+    expect(await verdictOn(set, wrongProgram(set, level))).toBe('failed');
   },
 );
 
-/** Moves at different nodes commute, so their order does not tell games apart. */
-const keyOf = (moves: string[]): string => moves.toSorted((a, b) => nodeOf(a) - nodeOf(b)).join();
+/** Moves at different nodes commute, so their order does not tell games apart. Only `elect` concerns several nodes. */
+function keyOf(moves: string[]): string {
+  const elect = moves.findLastIndex((move) => move.startsWith('elect'));
+  const since = moves.slice(elect + 1).sort((a, b) => nodeOf(a) - nodeOf(b));
+  return [...(elect < 0 ? [] : [keyOf(moves.slice(0, elect)), moves[elect]]), ...since].join();
+}
 const nodeOf = (move: string): number => Number(/[ >](\d)(?: |$)/.exec(move)![1]);
 
-test.each(set.levels.filter(({ shortest }) => shortest.length <= byDepth(4, Infinity)))(
+test.each(levels.filter(({ shortest }) => shortest.length <= byDepth(4, Infinity)))(
   'level $id cannot be won in fewer moves than its par',
   { timeout: 900_000 },
-  async (level) => {
+  async ({ set, ...level }) => {
     const play = playerOf(set.steer, wrongProgram(set, level));
     let games: string[][] = [[]];
     for (let length = 0; length < level.shortest.length; length++) {
@@ -48,7 +57,7 @@ test.each(set.levels.filter(({ shortest }) => shortest.length <= byDepth(4, Infi
 );
 
 test('the diagram says when a node forgets its vote within a term', async () => {
-  const level = set.levels.find(({ id }) => id === 'follower-forgets-vote')!;
+  const { set, ...level } = levels.find(({ id }) => id === 'follower-forgets-vote')!;
   const play = playerOf(set.steer, wrongProgram(set, level));
   const { marks } = await play({ opening: { kind: 'level', setup: level.setup }, moves: level.shortest });
   expect(marks.filter(({ detail }) => detail === 'forgets its vote')).toMatchObject([{ move: 4, lane: 1 }]);
