@@ -41,9 +41,10 @@ function standing(cluster: LogCluster, node: number): Choice {
   const voters = votersFor({ world, memoryOf: (one) => nodes[one]! }, node, term, running);
   if (!voters) return { detail: `can’t win: ${obstacleTo(term, cluster)}`, offers: [] };
   const make = () => cluster.call(electionCalls(node, voters, term));
-  const names = `${voters.length === 1 ? 'node' : 'nodes'} ${voters.map((voter) => ids[voter]).join(', ')}`;
+  const names = voters.map((voter) => ids[voter]).join(', ');
+  const votes = voters.length === 1 ? `node ${names}’s vote` : `votes from nodes ${names}`;
   return {
-    detail: `can win term ${term} ${voters.length === 0 ? 'alone' : `with ${names}`}`,
+    detail: `can win term ${term} ${voters.length === 0 ? 'alone' : `with ${votes}`}`,
     caption: `for term ${term}`,
     offers: [{ move: `elect ${node}`, label: 'Elect', key: digitOf(node, ids), make }],
   };

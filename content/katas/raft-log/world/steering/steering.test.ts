@@ -35,7 +35,7 @@ test('a game describes each move, and shows each node’s log', async () => {
 test('a player learns why a node cannot win, and cannot elect it', async () => {
   expect(await rowsAfter(commit)).toEqual([
     'leads term 1',
-    'can win term 2 with node 2',
+    'can win term 2 with node 2’s vote',
     'can’t win: voters have newer logs',
   ]);
   await expect(after([...commit, 'elect 2'])).rejects.toThrow('"impossible","index":4');
