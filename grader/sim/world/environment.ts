@@ -107,9 +107,11 @@ function callsOf<M, D>(host: Host<M, D>, slot: Slot<M, D>): object {
     guard.inside = false;
     return host.now - slot.startedAt;
   };
+  const stored = (): D | null => (slot.disk === null ? null : protocol.copyDisk(slot.disk));
   const load = (): D | null => {
+    if (protocol.loadsAnyTime) return stored();
     guard.enter(index, 'disk.load');
-    const state = slot.disk === null ? null : protocol.copyDisk(slot.disk);
+    const state = stored();
     guard.inside = false;
     return state;
   };

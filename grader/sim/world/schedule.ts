@@ -14,6 +14,8 @@ export interface Protocol<M, D> {
   copyDisk(state: D): D;
   /** Set if nodes act only when they are called or receive: they have no `start`, timers, clock or random numbers. */
   passive?: true;
+  /** Set if `disk.load` also answers outside a handler, so that a node's fields may be getters that read its disk. */
+  loadsAnyTime?: true;
 }
 
 /** The submission used its environment in a way that the contract calls an error. */

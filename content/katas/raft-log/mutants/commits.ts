@@ -45,6 +45,30 @@ export default mutants({
     bug: 'A follower commits up to the end of its own log, not of the request.',
     edits: [['Math.min(leaderCommit, index)', 'Math.min(leaderCommit, this.log.length)']],
   },
+  'match-outlives-vote': {
+    of: 'figure-two.ts',
+    killedBy: 'follower-commits-matched',
+    bug: 'A follower remembers how far its log matched, even after it has voted for another leader.',
+    edits: [
+      ['commitIndex = 0;', ['commitIndex = 0;', 'matched = 0;']],
+      ['Math.min(leaderCommit, index)', 'Math.min(leaderCommit, (this.matched = Math.max(this.matched, index)))'],
+      ['this.follow(message.term);', '{ this.follow(message.term); this.matched = 0; }'],
+    ],
+  },
+  'match-outlives-reply': {
+    of: 'figure-two.ts',
+    killedBy: 'follower-commits-matched',
+    bug: 'A follower remembers how far its log matched, even after a reply has brought a higher term.',
+    edits: [
+      ['commitIndex = 0;', ['commitIndex = 0;', 'matched = 0;']],
+      ['Math.min(leaderCommit, index)', 'Math.min(leaderCommit, (this.matched = Math.max(this.matched, index)))'],
+      [
+        'follow(term: number): void {',
+        ['follow(term: number, isReply = false): void {', '  if (!isReply) this.matched = 0;'],
+      ],
+      ['this.follow(message.term);', "this.follow(message.term, message.type === 'AppendEntriesReply');"],
+    ],
+  },
   'copies-leaders-commit': {
     of: 'one-at-a-time.js',
     killedBy: 'follower-commits-matched',

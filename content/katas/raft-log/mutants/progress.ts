@@ -19,6 +19,12 @@ export default mutants({
     bug: 'A leader tries to commit only on a reply.',
     edits: [['this.tryToCommit(this.log.length);', '']],
   },
+  'looks-64-entries-ahead': {
+    of: 'one-at-a-time.js',
+    killedBy: 'proposal-commits',
+    bug: 'A leader looks only so far past its commit index, and never reaches an entry of its own term.',
+    edits: [['index <= this.log.length', 'index <= Math.min(this.log.length, this.commitIndex + 64)']],
+  },
   'broadcasts-on-every-reply': {
     of: 'figure-two.ts',
     killedBy: 'no-flood',

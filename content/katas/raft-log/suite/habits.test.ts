@@ -61,6 +61,11 @@ const habits: Record<string, Edit[]> = {
   'throws rather than drop a committed entry': [
     ['this.log = [...', "if (index <= this.commitIndex) throw new Error('committed'); this.log = [..."],
   ],
+  'reads its term from the disk every time': [
+    ['currentTerm: number;', 'get currentTerm() { return this.environment.disk.load()?.currentTerm ?? 0; }'],
+    ['this.currentTerm = saved?.currentTerm ?? 0;', ''],
+    ['this.currentTerm = term;', 'this.environment.disk.save({ currentTerm: term, log: this.log });'],
+  ],
   'sends from a promise': [
     ['tick(): void {', 'tick(): void { void Promise.resolve().then(() => this.start()); } start(): void {'],
   ],

@@ -14,6 +14,7 @@ const commandLengthMax = 40;
 
 export const replication: Protocol<Message, Persistent> = {
   passive: true,
+  loadsAnyTime: true,
   readMessage(raw) {
     const message = fieldsOf(raw, 'The message');
     const { type } = message;
@@ -26,11 +27,12 @@ export const replication: Protocol<Message, Persistent> = {
       };
     if (type !== 'AppendEntries')
       throw new Misuse(`The message’s type is ${described(type)}, not AppendEntries or AppendEntriesReply.`);
+    const prevLogIndex = integer(message['prevLogIndex'], 'AppendEntries.prevLogIndex');
     return {
       type,
       term: count(message['term'], 'AppendEntries.term'),
-      prevLogIndex: integer(message['prevLogIndex'], 'AppendEntries.prevLogIndex'),
-      prevLogTerm: count(message['prevLogTerm'], 'AppendEntries.prevLogTerm'),
+      prevLogIndex,
+      prevLogTerm: count(message['prevLogTerm'], `For index ${prevLogIndex}, AppendEntries.prevLogTerm`),
       entries: readEntries(message['entries'], 'AppendEntries.entries'),
       leaderCommit: count(message['leaderCommit'], 'AppendEntries.leaderCommit'),
     };

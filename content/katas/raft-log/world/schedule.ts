@@ -59,7 +59,7 @@ export function fromData([head, ...rest]: readonly Entry[]): LogSchedule | null 
 
 function readDisk(entry: Entry): Persistent {
   const term = entry.integer('term', count);
-  const terms = entry.integers('log', [1, term], [0, 30]);
+  const terms = entry.integers('log', [1, term], [0, 100]);
   if (terms.some((one, index) => one < (terms[index - 1] ?? 0))) entry.refuse('the log’s terms fall');
   return diskOf(term, terms);
 }

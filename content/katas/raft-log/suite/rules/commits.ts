@@ -21,7 +21,7 @@ export const commitNeedsMajority = commitRule({
     const { turn, stored } = commit;
     const { commitIndex: index, currentTerm, log } = turn.after;
     if (!leads(commit) || index <= Math.min(log.length, onMajority(commit))) return null;
-    const did = `Node ${turn.id} committed entry ${index}`;
+    const did = `Node ${turn.id} committed up to entry ${index}`;
     if (index > log.length) return finding`${did} ${when(turn, turn)}, though its log ended at index ${log.length}.`;
     const copies = `it knew of saved copies on only ${stored.filter((last) => last >= index).length} of ${stored.length} nodes`;
     if (stored[turn.node]! < index)
@@ -80,7 +80,7 @@ export const followerCommitsMatched = {
         commitIndex > heard
           ? `it had heard of no leaderCommit above ${heard}`
           : `its log was known to match the leader’s only up to index ${matched}`;
-      return finding`Node ${turn.id} committed entry ${commitIndex} ${when(turn, turn)}, though ${but}.`;
+      return finding`Node ${turn.id} committed up to entry ${commitIndex} ${when(turn, turn)}, though ${but}.`;
     },
   }),
   reached: ({ answers }: Books): boolean => answers.some(({ turn }) => turn.after.commitIndex > 0),

@@ -73,12 +73,12 @@ export const everySaveSafe = turnRule({
     for (const state of saves) {
       const { currentTerm, log } = state;
       const saved = (what: string) =>
-        finding`Node ${id} saved ${what} ${when(turn, state)}. After a crash at that moment, it would have only that.`;
+        finding`Node ${id} saved a state ${when(turn, state)} that had ${what}. If it crashed before another save, it would restart with that.`;
       if (currentTerm < Math.min(last.currentTerm, after.currentTerm) || currentTerm > after.currentTerm)
         return saved(`term ${currentTerm} instead of term ${after.currentTerm}`);
       const isKnown = startsWith(after.log, log) || startsWith(before.log, log) || startsWith(last.log, log);
       if (!isKnown || sharedLength(log, after.log) < sharedLength(last.log, after.log))
-        return saved(`a log that had ${differenceOf(log, after.log)},`);
+        return saved(differenceOf(log, after.log));
       last = state;
     }
     return null;

@@ -100,6 +100,7 @@ const newLeaders = [
       ),
     ),
   ]),
+  led(1).end({ disks: [diskOf(1, new Array<number>(100).fill(1))] }),
   // The longest way back.
   led(3).end({
     disks: [24, 0, 11].map((entries) =>
@@ -118,7 +119,17 @@ function reElected(): LogTimeline {
   return story.elect(2).split(1).propose().tick(3).elect(0);
 }
 
+/** Node 0 leads briefly, then accepts entries from node 1. The others commit different ones, in a later term. */
+function misled(): LogTimeline {
+  const story = led(5).tick().elect(1).split(0, 1).propose(2).tick();
+  return story.elect(2).propose(2).tick(2).heal();
+}
+
 const earlierTerm = [
+  // What node 0 matched no longer counts, whether it learns of the new term by a request, a vote or a reply.
+  ...[misled(), misled().elect(3), misled().repeat(0, 2, 1).wait(40)].map((story) =>
+    story.tick(1, { back: 2, most: 0 }).end({ standIns: [1, 2, 3, 4] }),
+  ),
   // Node 1's old replies arrive, and would make a majority for an entry that only nodes 0 and 2 have.
   reElected().split(0, 2).propose().tick(2).repeat(1, 0, 8).tick(6).elect(3).end(),
   // Its old requests arrive, and node 1 refuses them in the present term.
