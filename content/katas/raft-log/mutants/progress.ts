@@ -25,6 +25,17 @@ export default mutants({
     bug: 'A leader looks only so far past its commit index, and never reaches an entry of its own term.',
     edits: [['index <= this.log.length', 'index <= Math.min(this.log.length, this.commitIndex + 64)']],
   },
+  'peers-as-bits': {
+    of: 'one-at-a-time.js',
+    killedBy: 'proposal-commits',
+    bug: 'A leader counts copies in a mask of bits, in which large ids collide.',
+    edits: [
+      [
+        '1 + peers.filter((peer) => this.#match[peer] >= index).length',
+        'new Set([this.#env.id, ...peers.filter((peer) => this.#match[peer] >= index)].map((id) => 1 << id)).size',
+      ],
+    ],
+  },
   'broadcasts-on-every-reply': {
     of: 'figure-two.ts',
     killedBy: 'no-flood',

@@ -37,7 +37,10 @@ export const oneCommandPerIndex = defineRule<Books>({
 function told(books: Books, kind: Harm['kind']): Finding | null {
   if (books.harm?.kind !== kind) return null;
   const isFigureEight = wrongCommitBehind(books, books.harm)?.rule === commitOwnTerm.id;
+  const { entry, index, lost } = books.harm;
   const found = harmTold(books.harm, when);
+  if (kind === 'two-commands' && entry.command === lost.after.log[index - 1]?.command)
+    found.headline = 'Two terms’ entries committed at one index';
   return isFigureEight ? { ...(figureEight(books, books.harm) ?? found), stage: 'earlier-terms' } : found;
 }
 

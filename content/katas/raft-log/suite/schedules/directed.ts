@@ -11,7 +11,7 @@ const oneLeader = [
   led(3)
     .tick(2)
     .propose(3, { again: true })
-    .end({ ids: [12, 7, 30] }),
+    .end({ ids: [192, 64, 1_024] }),
   led(3)
     .propose(3)
     .tick(3)
