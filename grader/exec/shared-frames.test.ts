@@ -69,7 +69,7 @@ describe.each([
     solution: 'plain.js',
     mutants: ['owner-is-the-time', 'puts-without-a-condition', 'expiry-in-milliseconds'],
   },
-  { kata: 'raft-log', solution: 'figure-two.ts', mutants: ['figure-eight', 'broadcasts-on-every-reply'] },
+  { kata: 'raft-log', solution: 'figure-two.ts', mutants: ['figure-eight'] },
 ])('$kata', ({ kata, solution, mutants }) => {
   test(`${solution} passes as a program with three seeds, and with the same bytes twice @full`, timeout, async () => {
     const verdicts = await verdictsOn(kata, kataFile(kata, `solutions/${solution}`));

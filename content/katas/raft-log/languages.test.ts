@@ -97,8 +97,8 @@ describe('in Go @go @full', () => {
       ['raftlog.Status {', ['raftlog.Status {', 'r.Lock()', 'defer r.Unlock()']],
       ['r.hear(from, m)', 'go func() { r.Lock(); defer r.Unlock(); r.hear(from, m) }()'],
       [
-        ['_, peer := range r.env.Peers() {', 'previous'],
-        ['peer := range r.nextIndex {', 'previous'],
+        ['_, peer := range r.env.Peers() {', '\tprevious'],
+        ['peer := range r.nextIndex {', '\tprevious'],
       ],
       ['r.env.Send(peer, ', 'go r.env.Send(peer, &'],
       ['r.Log[previous:min(previous+2, len(r.Log))]', 'slices.Concat(r.Log[previous:min(previous+2, len(r.Log))])'],
@@ -120,8 +120,8 @@ describe('in Go @go @full', () => {
       [
         'saved-before-acknowledging',
         [
-          ['> 0 {', 'r.env.Save'],
-          ['> 0 {', 'go r.env.Save'],
+          ['> 0 {', '\tr.env.Save'],
+          ['> 0 {', '\tgo r.env.Save'],
         ],
       ],
       ['no-flood', ['r.hear(from, m)', ['r.hear(from, m)', 'r.Tick()']]],

@@ -17,7 +17,8 @@ class Fields:
 
     def __init__(self, fields: Sequence[tuple[str, str]], values: Values) -> None:
         """`fields` are Python's names with the judge's."""
-        names, self.keys = zip(*fields, strict=True)
+        names = [name for name, _ in fields]
+        self.keys = [key for _, key in fields]
         self.read = attrgetter(*names) if len(names) > 1 else lambda holder: (getattr(holder, names[0]),)
         self.told: tuple[object, ...] = (_UNKNOWN,) * len(names)
         self.values = values
