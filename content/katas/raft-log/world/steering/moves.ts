@@ -42,7 +42,7 @@ function standing(cluster: LogCluster, node: number): Choice {
   if (!voters) return { detail: `can’t win: ${obstacleTo(term, cluster)}`, offers: [] };
   const make = () => cluster.call(electionCalls(node, voters, term));
   const names = voters.map((voter) => ids[voter]).join(', ');
-  const votes = voters.length === 1 ? `node ${names}’s vote` : `votes from nodes ${names}`;
+  const votes = voters.length === 1 ? `node ${names}’s vote` : `votes from ${names}`;
   return {
     detail: `can win term ${term} ${voters.length === 0 ? 'alone' : `with ${votes}`}`,
     caption: `for term ${term}`,
