@@ -103,7 +103,12 @@ function useIndexInSight(index: number) {
     const box = scroller.current!;
     const head = box.querySelector<HTMLElement>(`[data-index="${index}"]`);
     const commits = box.querySelector<HTMLElement>('thead th:last-child')!;
-    box.scrollLeft = head ? head.offsetLeft + 2 * head.offsetWidth + commits.offsetWidth - box.clientWidth : 0;
+    // A hidden pane cannot scroll, so this waits until the logs have a size.
+    const observer = new ResizeObserver(() => {
+      box.scrollLeft = head ? head.offsetLeft + 2 * head.offsetWidth + commits.offsetWidth - box.clientWidth : 0;
+    });
+    observer.observe(box);
+    return () => observer.disconnect();
   }, [index]);
   return scroller;
 }
