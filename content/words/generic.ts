@@ -27,6 +27,7 @@ export const genericWords: Words = {
   folding: { isIdle: () => false, leastFolded: Infinity, inWords: () => '' },
   polling: null,
   calls: null,
+  isMinor: () => false,
   endsAtViolation: false,
   hidesIdleTimers: false,
   outline: (trace) => trace,

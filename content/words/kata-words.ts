@@ -50,6 +50,8 @@ export interface KataWords {
   polling?: Polling | null;
   /** For a kata of calls and answers: the viewer's short story lists the calls. Default: it lists the causes. */
   calls?: Calls | null;
+  /** Whether the short story leaves out this cause, unless the verdict cites it. Default: it lists every cause. */
+  isMinor?: (scene: Scene, index: number) => boolean;
   /** Whether to hide the events after a violation. Leave it off if a rule can be about a whole trace. */
   endsAtViolation?: boolean;
   /** Whether to hide timers that sent nothing and changed nothing. */

@@ -7,7 +7,7 @@ const c = { term: 2, command: 'c' };
 export const script: Script = {
   paragraphs: [
     'A cluster has elected its leader. Now its nodes must carry out the same **commands** in the same order, so each keeps a **replica** of one list, the **log**. An **entry** holds a command and the term of the leader that added it. Its position is its **index**.',
-    'The leader sends its entries to the followers. Once a majority has saved an entry of its own term, it **commits** that entry and all before it: they are final. Any other entry may still be replaced.',
+    'The leader sends its entries to the followers. Once a majority has saved an entry of the leader’s term, the leader **commits** that entry and all before it: they are final. Any other entry may still be replaced.',
     'A node votes only for a log at least as **up to date** as its own: the higher last term wins, then the longer log. Any two majorities share a node, so every new leader has every committed entry.',
   ],
   concepts: ['replication', 'consensus', 'quorums'],
@@ -43,7 +43,8 @@ export const script: Script = {
     },
     {
       event: { node: 0, kind: 'crash', ledger: { disk: { log: [a, b] } } },
-      sentence: 'Node 0 adds “b”, but crashes before it can send it, so “b” is not committed.',
+      sentence:
+        'Node 0 adds “b”, but crashes before it can send it. It keeps its log and forgets how far it had committed, yet “a” stays final.',
     },
     {
       event: { node: 1, state: { state: 'Leader', currentTerm: 2, log: [a] } },

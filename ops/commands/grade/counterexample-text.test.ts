@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { lateWin } from '#content/families/election/words/testing/pollers.ts';
+import { readOpening } from '#content/kata-files/read-kata.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { markedSentence, tableOf } from './counterexample-text.ts';
@@ -66,4 +67,12 @@ test('a table folds repeated polls, and leaves out their leases', async () => {
   expect(text).toMatch(/760 +… +B: 4 more rounds of grant, txn\n {2}1 +2955 +Node A/);
   expect(text).not.toContain('not shown');
   expect(text.match(/Lease \w+/g)).toEqual(['Lease A1', 'Lease B7']);
+});
+
+test('a table of Raft’s log names the judge’s calls, and shows logs without JSON', async () => {
+  const text = table((await readOpening('raft-log'))!.trace, [0]).join('\n');
+  expect(text).toMatch(
+    /propose\("b"\) +leader, term 1, log 1a 1b, commit 1\n.*crash +down; on disk: term 1, log 1a 1b/,
+  );
+  expect(text).toContain('send “c” (term 2, after index 1 of term 1, commit 0) to 0, 2 (lost)');
 });

@@ -13,8 +13,11 @@ const isOfReplicas = words.recognises!;
 /** Like the next two, it returns null for another kata's trace. */
 export function replicaMessageText(trace: Trace, message: TraceMessage, isWhole: boolean): string | null {
   if (!isOfReplicas(trace)) return null;
-  const { label, brief, detail } = logMessage(message);
-  return isWhole ? `${brief} (${detail})` : `${label} (term ${inLine(member(message.body, 'term'), 8)})`;
+  const { label, brief } = logMessage(message);
+  const field = (name: string): string => inLine(member(message.body, name), 8);
+  if (!isWhole || message.type !== 'AppendEntries') return `${label} (term ${field('term')})`;
+  const after = `after index ${field('prevLogIndex')} of term ${field('prevLogTerm')}`;
+  return `${brief} (term ${field('term')}, ${after}, commit ${field('leaderCommit')})`;
 }
 
 /** The judge's call: "lead(2)". */

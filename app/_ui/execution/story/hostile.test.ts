@@ -21,6 +21,8 @@ const oddTexts = ['\u202egnp.exe', '\u001b[2J', 'a\nb', '\ud800', '𝕏'.repeat(
 const texts = [
   'leader',
   'lead',
+  'follow',
+  'propose',
   'ended',
   'expiry',
   'neighbour',
@@ -36,6 +38,7 @@ const names = [
   ...['request', 'key', 'amount', 'answer', 'body', 'money moved', 'record', 'moved', 'response', 'status'],
   ...['role', 'token', 'cause', 'deeds', 'kind', 'what', 'claims', 'name', 'greatest', 'brief', 'text', 'call'],
   ...['value', 'options', 'condition', 'or', 'attribute', 'undone', 'restored', 'found', 'stale', 'expires'],
+  ...['log', 'entries', 'command', 'commitIndex', 'prevLogIndex', 'index', 'lost', 'standIn'],
   ...['vector', 'lamport', '__proto__', 'constructor'],
 ];
 const types = [
@@ -111,7 +114,8 @@ test('no hostile state or message makes a story throw, overflow or reorder its t
   const wrong: string[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     const random = randomFrom(seed);
-    const trace = hostileTrace(random);
+    // Chance would hardly make a trace that Raft's log recognises.
+    const trace = { ...hostileTrace(random), ...(seed % 6 === 0 && { kata: 'raft-log' }) };
     const violatedAt = random.below(trace.events.length);
     const cited = { violatedAt, causes: [0, violatedAt], rule: random.pick(rules) };
     const [telling, stateAfter] = [tellingOf(trace, cited), stateReaderOf(trace, cited)];

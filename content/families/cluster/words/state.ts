@@ -1,6 +1,8 @@
-/** The viewer's tables of memory and disk, with a row per field and a column per node. */
+/** The viewer's tables of memory, disk and messages, each with a row per field. */
 import { absence, type LaneState } from '#content/words/lanes.ts';
-import { isObject, member, sameValue } from '#content/words/reading.ts';
+import { inLine, isObject, member, sameValue } from '#content/words/reading.ts';
+import type { Scene } from '#content/words/scene.ts';
+import { spelt, typeInLine } from '#content/words/spelling.ts';
 import type { StateCell, StatePart } from '#content/words/tables.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
 
@@ -52,3 +54,29 @@ export const diskPart = (states: readonly LaneState[], fields: readonly Field[])
 
 const saved = ({ ledger }: TraceEvent, { key, text }: Field): string =>
   isObject(ledger?.disk) ? text(member(ledger.disk, key)) : 'empty';
+
+/** No more columns fit side by side. */
+const messagesMost = 3;
+/** Enough for a broadcast and what caused it, but not for a flood. */
+const shownMost = 12;
+
+/** The fields of the messages that an event received and sent, with a column per message. */
+export function messageParts({ trace, names }: Scene, index: number, text: Field['text']): StatePart[] {
+  const { message, sent = [] } = trace.events[index] ?? {};
+  const received = message ? [{ ...message, head: `from ${names.id(message.from)}` }] : [];
+  const all = received.concat(sent.map((one) => ({ ...one, head: `to ${names.id(one.to)}` }))).slice(0, shownMost);
+  const tables: (typeof all)[] = [];
+  for (const one of all) {
+    const last = tables.at(-1);
+    if (last && last[0]!.type === one.type && last.length < messagesMost) last.push(one);
+    else tables.push([one]);
+  }
+  return tables.map((alike) => {
+    const { type = 'Message', body } = alike[0]!;
+    const rows = Object.keys(isObject(body) ? body : {}).map((key) => ({
+      name: inLine(spelt(trace, key), 24),
+      cells: alike.map((one) => ({ text: text(member(one.body, key)) })),
+    }));
+    return { title: typeInLine(trace, type, 24), columns: alike.map(({ head }) => head), rows };
+  });
+}

@@ -1,9 +1,10 @@
 /** Words for a replica's events, derived from its state before and after. */
 import { clusterEvent, said } from '#content/families/cluster/words/events.ts';
 import { nodesInWords, sentInShort } from '#content/families/cluster/words/table.ts';
-import { inLine } from '#content/words/reading.ts';
+import { inLine, numberIn, sameValue } from '#content/words/reading.ts';
 import { before, type Scene } from '#content/words/scene.ts';
 import type { EventWords } from '#content/words/telling.ts';
+import { isNodeFault } from '#contract/verdict/faults.ts';
 import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 import { logMessage } from './messages.ts';
 import { named, quoted, type Replica, replicaIn, shared, votesBehind } from './replica.ts';
@@ -26,6 +27,15 @@ export function logEvent(scene: Scene, index: number): EventWords {
   return event.ledger?.malformed ? said(words.deed, 'its state is malformed', ['malformed state'], 'malformed') : words;
 }
 
+/** A lost entry's story needs only the faults, the wins, the changes of logs and commits, and the last votes. */
+export function isMinor(scene: Scene, index: number): boolean {
+  const { trace, cited } = scene;
+  const harm = [...cited].find((one) => trace.events[one]?.ledger?.lost);
+  const { kind, state } = trace.events[index]!;
+  if (harm === undefined || isNodeFault(kind) || votesBehind(trace, harm).includes(index)) return false;
+  return sameValue({ ...replicaIn(state), term: 0 }, { ...replicaIn(before(scene, index)?.state), term: 0 });
+}
+
 function starts({ event, is }: Moment): EventWords {
   const holds = `with ${named(is.log) || 'an empty log'}`;
   const outcome = `${is.role} in term ${is.term}, ${holds}`;
@@ -40,9 +50,9 @@ function goesDown({ is, disk }: Moment, deed: string, label: string): EventWords
 }
 
 function receives(moment: Moment, message: TraceMessage): EventWords {
-  const { received, detail } = logMessage(message);
-  const words = withChanges(moment, `Receives ${received} ${moment.scene.names.inText(message.from)}`);
-  return { ...words, outcome: `${words.outcome} (message: ${detail})` };
+  const deed = `Receives ${logMessage(message).received} ${moment.scene.names.inText(message.from)}`;
+  const term = numberIn(message.body, 'term') ?? 0;
+  return withChanges(moment, term === moment.was.term ? deed : `${deed}, sent in term ${term}`);
 }
 
 function acts(moment: Moment): EventWords {
@@ -70,13 +80,14 @@ function votes(moment: Moment): EventWords {
   if (theirs <= own || shared(disk.log, log) === disk.log.length)
     return said(deed, outcome, [`votes for ${name}`], 'votes');
   const why = `${name}’s log ends in term ${theirs} and its own in term ${own}, so ${name} is more up to date`;
-  return said(deed, why, [`votes for ${name}:`, `last term ${theirs} beats ${own}`], `votes, ${theirs} beats ${own}`);
+  return said(deed, why, [`votes for ${name}:`, `last term ${theirs} beats ${own}`], `term ${theirs} beats ${own}`);
 }
 
 function withChanges(moment: Moment, deed: string): EventWords {
   const changes = changesIn(moment, named);
   const outcome = [...changes, sentInShort(moment.event, moment.scene.names, logMessage)].filter(Boolean).join(', ');
-  return said(deed, outcome || 'no change', changes.slice(-2), changesIn(moment, quoted).at(-1));
+  const briefs = changesIn(moment, quoted);
+  return said(deed, outcome || 'no change', changes.length > 1 ? briefs.slice(-2) : changes, briefs.at(-1));
 }
 
 function changesIn({ was, is }: Moment, name: typeof named): string[] {

@@ -5,8 +5,7 @@ import type { MessageWords } from '#content/words/telling.ts';
 import type { TraceMessage } from '#contract/verdict/trace.ts';
 import { entriesIn, quoted } from './replica.ts';
 
-/** `detail` has the fields that decide what the receiver does. */
-export function logMessage({ type, body }: TraceMessage): MessageWords & Phrases & { detail: string } {
+export function logMessage({ type, body }: TraceMessage): MessageWords & Phrases {
   const field = (name: string): string => inLine(member(body, name), 8);
   if (type === 'AppendEntries') {
     const entries = quoted(entriesIn(member(body, 'entries')));
@@ -16,17 +15,14 @@ export function logMessage({ type, body }: TraceMessage): MessageWords & Phrases
       brief: entries || 'heartbeat',
       received: `${entries || 'a heartbeat'} from`,
       sends: `sends ${entries || 'a heartbeat'} to`,
-      detail: `term ${field('term')}, after index ${after} of term ${field('prevLogTerm')}, commit ${field('leaderCommit')}`,
     };
   }
-  const detail = `term ${field('term')}, index ${field('index')}`;
   return member(body, 'success') === true
-    ? { label: `ack up to ${field('index')}`, brief: 'ack', received: 'an ack from', sends: 'sends an ack to', detail }
+    ? { label: `ack up to ${field('index')}`, brief: 'ack', received: 'an ack from', sends: 'sends an ack to' }
     : {
         label: `refusal at ${field('index')}`,
         brief: 'refusal',
         received: 'a refusal from',
         sends: 'sends a refusal to',
-        detail,
       };
 }

@@ -41,11 +41,11 @@ export const quoted = (entries: readonly LogEntry[]): string =>
 export const named = (entries: readonly LogEntry[]): string =>
   entries.length === 1 ? `${quoted(entries)} of term ${entries[0]!.term}` : quoted(entries);
 
-/** A log's last entries, as their boxes show them: "(7 more) 1a 2b 2c". */
-export function logInShort(list: unknown, most = 3): string {
+/** A log's last entries, as their boxes show them: "(7 more) 1a 2b". */
+export function logInShort(list: unknown, last = 2): string {
   const boxes = entriesIn(list).map(({ term, command }) => `${term}${inLine(command, 3)}`);
-  const more = boxes.length > most ? [`(${boxes.length - most} more)`] : [];
-  return [...more, ...boxes.slice(-most)].join(' ') || 'empty';
+  if (boxes.length <= last + 2) return boxes.join(' ') || 'empty';
+  return `(${boxes.length - last} more) ${boxes.slice(-last).join(' ')}`;
 }
 
 export const isStandIn = ({ events }: Trace, lane: number): boolean =>

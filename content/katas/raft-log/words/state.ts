@@ -1,11 +1,11 @@
 /** The replicas after an event: their logs as boxes, and their memory and disks as tables. */
 import { cutInWords } from '#content/families/cluster/words/network.ts';
-import { diskPart, type Field, memoryPart } from '#content/families/cluster/words/state.ts';
+import { diskPart, type Field, memoryPart, messageParts } from '#content/families/cluster/words/state.ts';
 import { nodesInWords } from '#content/families/cluster/words/table.ts';
 import { lanesOf, type LaneState, laneStatesOf } from '#content/words/lanes.ts';
 import { inLine, member, numberIn, sameValue } from '#content/words/reading.ts';
 import type { Scene } from '#content/words/scene.ts';
-import { spelt } from '#content/words/spelling.ts';
+import { spelt, valueInLine } from '#content/words/spelling.ts';
 import type { PartsReader } from '#content/words/tables.ts';
 import type { LogRow, Logs } from '#contract/verdict/logs.ts';
 import { entryIn, isStandIn, logInShort, replicaIn, shared } from './replica.ts';
@@ -39,20 +39,19 @@ export function logState(scene: Scene): PartsReader {
   const columns = lanesOf(trace).map(names.head);
   const standIns = lanesOf(trace).filter((lane) => isStandIn(trace, lane));
   const whose = `The judge runs its own replica on ${nodesInWords(names, standIns)}, not your code.`;
+  const text = (value: unknown): string => (Array.isArray(value) ? logInShort(value) : valueInLine(trace, value, 12));
   const field = (key: string): Field => ({
     key,
     name: spelt(trace, key),
-    text: (value) => (key === 'log' ? logInShort(value) : inLine(value, 12)),
+    text,
     isUnsaved: ({ state, ledger }) => !sameValue(state[key], member(ledger?.disk, key) ?? state[key]),
   });
   return (index) => {
     const states = statesAfter(index);
     const memory = memoryPart(states, ['state', 'currentTerm', 'commitIndex'].map(field));
     const disk = diskPart(states, ['currentTerm', 'log'].map(field));
+    const nodes = [memory, disk].map((part) => ({ ...part, columns }));
     const notes = [standIns.length > 0 ? whose : null, cutInWords(trace, names, trace.events[index]?.at ?? 0)];
-    return {
-      parts: [memory, disk].map((part) => ({ ...part, columns })),
-      notes: notes.filter((note) => note !== null),
-    };
+    return { parts: [...nodes, ...messageParts(scene, index, text)], notes: notes.filter((note) => note !== null) };
   };
 }

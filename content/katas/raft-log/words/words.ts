@@ -8,7 +8,7 @@ import type { Scene } from '#content/words/scene.ts';
 import type { TraceTable } from '#content/words/tables.ts';
 import { takesDown } from '#contract/verdict/faults.ts';
 import { brokenLogs } from './broken.ts';
-import { logEvent } from './events.ts';
+import { isMinor, logEvent } from './events.ts';
 import { logMessage } from './messages.ts';
 import { isStandIn, logInShort, votesBehind } from './replica.ts';
 import { logsOf, logState } from './state.ts';
@@ -27,6 +27,7 @@ export const words: KataWords = {
     remarks: networkRemarks(scene.trace, scene.names),
   }),
   unseenCauses: votesBehind,
+  isMinor,
   state: logState,
   logs: logsOf,
   table,

@@ -13,8 +13,8 @@ export const StatePane = memo(function StatePane({ shown, event }: { shown: Show
   const { parts, notes, flights, console } = useMemo(() => read(event), [read, event]);
   return (
     <div className="pane-body" tabIndex={0} role="region" aria-label="State tables">
-      {tablesOf(parts).map((table) => (
-        <StateTable key={table.map(({ title }) => title).join()} parts={table} />
+      {tablesOf(parts).map((table, place) => (
+        <StateTable key={place} parts={table} />
       ))}
       {notes.map((note) => (
         <p key={note} className="state-note">

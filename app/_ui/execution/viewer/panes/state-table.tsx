@@ -22,8 +22,8 @@ export function StateTable({ parts }: { parts: readonly StatePart[] }) {
           ))}
         </tr>
       </thead>
-      {parts.map((part) => (
-        <tbody key={part.title}>
+      {parts.map((part, place) => (
+        <tbody key={place}>
           {parts.length > 1 && (
             <tr className="part">
               <th scope="rowgroup" colSpan={columns.length + 1}>

@@ -5,6 +5,7 @@ import { pastOf } from '#ui/execution/diagram/shapes/cone.ts';
 import type { Shown } from '#ui/execution/story/execution.ts';
 import { linesOf, type Line } from '#ui/execution/story/fold.ts';
 import { causality } from '#ui/execution/story/happened-before.ts';
+import { sceneOf } from '#ui/execution/story/scene.ts';
 
 /** `short` means the violation's causes, or the calls in a kata of calls. */
 export type Extent = 'short' | 'all';
@@ -39,10 +40,18 @@ export function shortLines({ shown, past, calls }: Story, all: readonly Line[]):
   const { alsoLists } = wordsOf(shown.trace).calls ?? {};
   // A handler prints between its calls, so those events need rows of their own.
   const others = shown.trace.events.flatMap((event, index) => (event.console || alsoLists?.(event) ? [index] : []));
-  const wanted = calls ? new Set([...calls.map(({ event }) => event), ...others, ...citedBy(shown)]) : past;
+  const wanted = calls
+    ? new Set([...calls.map(({ event }) => event), ...others, ...citedBy(shown)])
+    : mainCauses(shown, past);
   if (wanted.size === 0) return all;
   const short = all.filter((line) => (line.kind === 'event' ? wanted.has(line.index) : holdsAny(line, wanted)));
   return short.length === all.length ? all : short;
+}
+
+function mainCauses(shown: Shown, past: ReadonlySet<number>): ReadonlySet<number> {
+  const { isMinor } = wordsOf(shown.trace);
+  const scene = sceneOf(shown.trace, shown);
+  return new Set([...past].filter((index) => scene.cited.has(index) || !isMinor(scene, index)));
 }
 
 function holdsAny({ first, last }: Extract<Line, { kind: 'fold' }>, wanted: ReadonlySet<number>): boolean {
