@@ -73,7 +73,9 @@ export function messageParts({ trace, names }: Scene, index: number, text: Field
   }
   return tables.map((alike) => {
     const { type = 'Message', body } = alike[0]!;
-    const rows = Object.keys(isObject(body) ? body : {}).map((key) => ({
+    // The database does not keep the fields' order.
+    const keys = Object.keys(isObject(body) ? body : {}).toSorted();
+    const rows = keys.map((key) => ({
       name: inLine(spelt(trace, key), 24),
       cells: alike.map((one) => ({ text: text(member(one.body, key)) })),
     }));
