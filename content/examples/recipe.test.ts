@@ -33,9 +33,8 @@ test.skipIf(alreadyFollowed)(
     for (const step of [1, 2, 3, 4, 5]) follow(section(`${step}. `), copy);
     expect(filesIn(copy, 'content/katas', kata.slug)).toEqual(filesIn(import.meta.dirname, kata.slug));
 
-    // A kata that is still `coming` would exit cleanly too, but without a test per mutant.
-    const [, passed] = /Tests +(\d+) passed \(\1\)/.exec(follow(section('6. '), copy)) ?? [];
-    expect(Number(passed)).toBeGreaterThan(30);
+    // A kata that is still `coming` would exit cleanly too, but with its tests skipped.
+    expect(follow(section('6. '), copy)).toMatch(/Tests +(\d+) passed \(\1\)/);
     expect(described(copy)).toEqual({
       explanation: kata.explanation,
       rubric: rubrics.explanation,
