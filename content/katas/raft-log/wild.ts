@@ -3,19 +3,19 @@ import type { WildMistake } from '#content/kata-definition/kata.ts';
 
 export const wild: readonly WildMistake[] = [
   {
-    rules: ['commit-own-term', 'leader-has-committed'],
+    rules: ['commit-own-term'],
     what: 'LogCabin committed any entry that a quorum had stored, without waiting for one of the leader’s own term, which in rare cases could lose data.',
     where: 'LogCabin, issue 44',
     url: 'https://github.com/logcabin/logcabin/issues/44',
   },
   {
-    rules: ['commit-own-term', 'leader-has-committed'],
+    rules: ['commit-own-term'],
     what: 'The Raft library under dqlite counted an entry’s copies, but never checked that the entry was from the current term.',
     where: 'canonical/raft, issue 220',
     url: 'https://github.com/canonical/raft/issues/220',
   },
   {
-    rules: ['commit-own-term', 'leader-has-committed'],
+    rules: ['commit-own-term'],
     what: 'A new leader in NATS also raised its commit index for entries from earlier terms, which on rare occasions could leave servers out of step.',
     where: 'NATS, pull request 7955',
     url: 'https://github.com/nats-io/nats-server/pull/7955',
