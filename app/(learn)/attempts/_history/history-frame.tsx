@@ -1,19 +1,13 @@
 /** The history page's heading and kata filter. */
 import type { ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
 import { isVariant, onService } from '#content/kata-definition/variants.ts';
 import { Link } from '#ui/controls/link.tsx';
 
-/** Variants and sequels follow their kata, so a short name will do, and the filters fit on one line. */
-function shortNameOf(kata: Kata): string | undefined {
-  if (isVariant(kata)) return onService(kata);
-  return kata.sequelOf === undefined ? undefined : kata.shortTitle;
-}
-
+/** Short names let the filters fit on one line. A variant follows its kata, so its service names it. */
 const filters = [
   { slug: undefined, title: 'All katas', short: undefined },
-  ...catalogue.map((one) => ({ ...one, short: shortNameOf(one) })),
+  ...catalogue.map((one) => ({ ...one, short: isVariant(one) ? onService(one) : one.shortTitle })),
 ];
 
 /** `kata`: the slug to filter by. */
