@@ -77,7 +77,7 @@ it('an empty history leads to the chosen kata', async () => {
   const page = await readPage(HistoryPage, await someActor(), { href: '/attempts?kata=raft-election' });
   expect(page.text).toContain('No attempts yet.');
   expect(page.targetsOf('Open Raft leader election')).toEqual(['/katas/raft-election']);
-  expect(page.targetsOf('Outage postmortem')).toEqual(['/attempts?kata=outage-postmortem']);
+  expect(page.targetsOf('Postmortem')).toEqual(['/attempts?kata=outage-postmortem']);
 });
 
 it('an attempt’s page gives the time to its pass, and lists what happened in order', async () => {
