@@ -57,7 +57,7 @@ test('the manual states the limits that the judge enforces', () => {
   const total = seconds(totalCpuMsOf(defaultLimits, 0));
   expect(pairsOf('docs/judge.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
-    events: `${grouped(usualCeiling)}, or ${grouped(raftSuite.ceiling)} in Raft; a tenth of that in one execution`,
+    events: `${grouped(usualCeiling)}, or ${grouped(raftSuite.ceiling)} in Raft's election; a tenth of that in one execution`,
     'CPU time in one execution': `${seconds(cpuMs)}, which start again every ${grouped(eventsPerReport)} events`,
     'CPU time in total': `${total}, plus 1 s per ${grouped(eventsPerCpuSecond)} events. Events earn at most ${seconds(earnedMsMax)}`,
     memory: mib(memoryMib),
