@@ -15,7 +15,7 @@ export function replicaMessageText(trace: Trace, message: TraceMessage, isWhole:
   if (!isOfReplicas(trace)) return null;
   const { label, brief } = logMessage(message);
   const field = (name: string): string => inLine(member(message.body, name), 8);
-  if (!isWhole || message.type !== 'AppendEntries') return `${label} (term ${field('term')})`;
+  if (!isWhole || message.type !== 'AppendEntries') return `${label} (sent in term ${field('term')})`;
   const after = `after index ${field('prevLogIndex')} of term ${field('prevLogTerm')}`;
   return `${brief} (term ${field('term')}, ${after}, commit ${field('leaderCommit')})`;
 }

@@ -122,7 +122,7 @@ export function grantsVote(sent: readonly { message: RaftMessage }[]): boolean {
 /**
  * A message in the contract's shape. Each delivery gets a fresh copy, so a node's changes to it affect no other node.
  */
-export function toProgram(message: RaftMessage): object {
+function toProgram(message: RaftMessage): object {
   switch (message.type) {
     case 'RequestVote':
       return {

@@ -9,7 +9,7 @@ import world from '../world/index.ts';
 import { Player } from '../world/player.ts';
 import { asData, fromData, type LogSchedule } from '../world/schedule.ts';
 import { shownSchedule } from '../world/visible.ts';
-import type { Books } from './books.ts';
+import type { Books } from './rules/books.ts';
 import { played } from './play.ts';
 import * as commits from './rules/commits.ts';
 import * as disks from './rules/disks.ts';

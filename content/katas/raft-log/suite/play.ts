@@ -5,7 +5,7 @@ import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Player } from '../world/player.ts';
 import type { LogSchedule } from '../world/schedule.ts';
 import type { Turn } from '../world/turn.ts';
-import { type Books, booksOf } from './books.ts';
+import { type Books, booksOf } from './rules/books.ts';
 import { sendsNonsense } from './rules/leaders.ts';
 import { inFlightMax } from './rules/progress.ts';
 import { StandIn } from './stand-in.ts';

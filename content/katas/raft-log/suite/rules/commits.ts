@@ -1,7 +1,7 @@
 import { finding } from '#grader/check/finding.ts';
 import { termAt } from '../../world/logs.ts';
 import { type Turn, when } from '../../world/turn.ts';
-import type { Books, Commit } from '../books.ts';
+import type { Books, Commit } from './books.ts';
 import { commitRule, turnRule } from './rule.ts';
 
 /** The last index that more than half of the nodes are known to have. */

@@ -2,7 +2,7 @@ import { finding, omission } from '#grader/check/finding.ts';
 import type { Entry } from '../../api.d.ts';
 import { sameLog, sharedLength, startsWith, termAt } from '../../world/logs.ts';
 import { named, when } from '../../world/turn.ts';
-import { type Answer, isReply, type Request } from '../books.ts';
+import { type Answer, isReply, type Request } from './books.ts';
 import { answerRule, differenceOf, turnRule } from './rule.ts';
 
 /** The log after a request that fits it: the same object, if the request brings nothing new. */

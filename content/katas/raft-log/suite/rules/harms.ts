@@ -3,7 +3,7 @@ import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { BrokenRule } from '#grader/kit/scenario/scenario.ts';
 import { type Harm, harmHeadlines, harmTold } from '../../world/harms.ts';
 import { named, when } from '../../world/turn.ts';
-import type { Books } from '../books.ts';
+import type { Books } from './books.ts';
 import { commitNeedsMajority, commitOwnTerm, followerCommitsMatched } from './commits.ts';
 import * as disks from './disks.ts';
 import * as followers from './followers.ts';

@@ -2,7 +2,7 @@ import { finding, type Finding, omission } from '#grader/check/finding.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
 import { sameEntry, sameLog, termAt } from '../../world/logs.ts';
 import { type Memory, named, type Turn, when } from '../../world/turn.ts';
-import { isReply, type Request } from '../books.ts';
+import { isReply, type Request } from './books.ts';
 import { differenceOf, turnRule } from './rule.ts';
 
 export const leaderOnlyAppends = turnRule({

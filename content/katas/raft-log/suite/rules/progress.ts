@@ -4,7 +4,7 @@ import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { sameEntry } from '../../world/logs.ts';
 import { tickMs } from '../../world/schedule.ts';
 import { type Turn, when } from '../../world/turn.ts';
-import type { Books } from '../books.ts';
+import type { Books } from './books.ts';
 
 /** The prompt's limit. A leader that answers each reply with one request stays far below it. */
 export const inFlightMax = 2_000;

@@ -3,7 +3,7 @@ import { ruleOver } from '#content/families/cluster/suite/rule-over.ts';
 import type { Entry } from '../../api.d.ts';
 import { sharedLength } from '../../world/logs.ts';
 import { named } from '../../world/turn.ts';
-import type { Books } from '../books.ts';
+import type { Books } from './books.ts';
 
 export const turnRule = ruleOver(({ own }: Books) => own);
 export const answerRule = ruleOver(({ answers }: Books) => answers);

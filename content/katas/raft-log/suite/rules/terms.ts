@@ -2,7 +2,7 @@ import { finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { isStart } from '#grader/sim/world/schedule.ts';
 import { type Memory, type Turn, when } from '../../world/turn.ts';
-import type { Books } from '../books.ts';
+import type { Books } from './books.ts';
 import { answerRule, turnRule } from './rule.ts';
 
 const standing = ({ state, currentTerm }: Memory): string => `a ${state.toLowerCase()} in term ${currentTerm}`;

@@ -12,7 +12,7 @@ import { Player } from '../../world/player.ts';
 import { asData, type LogSchedule } from '../../world/schedule.ts';
 import { LogTimeline } from '../../world/timeline.ts';
 import type { Turn } from '../../world/turn.ts';
-import type { Books } from '../books.ts';
+import type { Books } from '../rules/books.ts';
 import suite from '../index.ts';
 import { played } from '../play.ts';
 import { figureTwoWith } from '../testing/judging.ts';
@@ -66,7 +66,7 @@ test.each(solutionsOf('raft-log'))(
         });
         session.explore(1);
         expect(session.conclude()).toMatchObject({ kind: 'explored', violations: [] });
-        const [lossier = schedule] = shorterSchedules(books);
+        const [lossier = books.schedule]: Iterable<LogSchedule> = shorterSchedules(books);
         schedule = random.pick([lossier, ...smallerSchedules(books, null).take(60)]);
       }
     }

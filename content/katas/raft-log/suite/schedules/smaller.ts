@@ -5,7 +5,7 @@ import { withoutChunks } from '#grader/check/shrink.ts';
 import type { Shown } from '#grader/kit/scenario/scenario.ts';
 import type { Persistent } from '../../api.d.ts';
 import { diskOf, type LogSchedule } from '../../world/schedule.ts';
-import type { Books } from '../books.ts';
+import type { Books } from '../rules/books.ts';
 import { logReachesEveryone, noFlood, proposalCommits } from '../rules/progress.ts';
 
 /** Besides what any cluster's schedule can lose, tries shorter logs on the first disks, and plainer actions. */

@@ -1,9 +1,9 @@
 /** Sorts an execution's turns for the rules, and works out what each node knew when it committed. */
 import { isStart } from '#grader/sim/world/schedule.ts';
-import type { Message } from '../api.d.ts';
-import type { Execution } from '../world/execution.ts';
-import { sharedLength } from '../world/logs.ts';
-import { emptyDisk, type Sent, type Turn } from '../world/turn.ts';
+import type { Message } from '../../api.d.ts';
+import type { Execution } from '../../world/execution.ts';
+import { sharedLength } from '../../world/logs.ts';
+import { emptyDisk, type Sent, type Turn } from '../../world/turn.ts';
 
 export type Request = Extract<Message, { type: 'AppendEntries' }>;
 type Reply = Sent & { message: Extract<Message, { type: 'AppendEntriesReply' }> };
