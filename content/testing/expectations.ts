@@ -172,6 +172,8 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
       if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
       expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
       expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
+      for (const { cause } of verdict.violations)
+        if (cause?.within && cause.line) expect(mutant.source.split('\n')[cause.line - 1]).toContain(cause.within);
       const shown = verdict.violations.filter(({ bonus }) => !bonus).map(({ invariant }) => invariant);
       expect(idsOf(verdict, 'broken')).toEqual(expect.arrayContaining(shown));
     }

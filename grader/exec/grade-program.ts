@@ -92,6 +92,7 @@ async function judgeSteadily(sit: Sit, task: { script: string; seed: number; job
 /** A line is the program's own word. A function is named after the event that stands for it: `start()` is `boot`. */
 const positionsIn = ({ sentences }: Wording): SourcePositions => ({
   original: (line, column) => ({ line, column }),
+  definitionOf: () => undefined,
   rewrite: (text) => text,
   nameOf: (name) => sentences[`${name}()`] ?? name,
 });

@@ -81,10 +81,17 @@ function remarksIn(remarks: readonly LocatedRemark[] | undefined, positions: Sou
 function inOwnLines({ cause, counterexample, ...violation }: LocatedViolation, positions: SourcePositions): Violation {
   return {
     ...inOwnPlace(violation, positions),
-    // A learner starts mending at the cause, so it gets a line even if only its function is known.
-    ...(cause && { cause: { ...(!positions.startOf && lineOf(cause, positions)), ...inOwnPlace(cause, positions) } }),
+    ...(cause && { cause: { ...causeLineOf(cause, positions), ...inOwnPlace(cause, positions) } }),
     counterexample: inOwnWords(counterexample, positions),
   };
+}
+
+/** A learner starts mending at the cause, so it gets a line even if only its function is known. */
+function causeLineOf(cause: NonNullable<LocatedViolation['cause']>, positions: SourcePositions): { line?: number } {
+  if (positions.startOf) return {};
+  if (cause.within === undefined || cause.line !== 1 || !positions.definitionOf) return lineOf(cause, positions);
+  const line = positions.definitionOf(cause.within);
+  return line === undefined ? {} : { line };
 }
 
 /** Gives a breach the learner's line if its statement is known, or else what is known of its function. */

@@ -38,6 +38,8 @@ export interface SourcePositions {
   rewrite(text: string): string;
   /** The learner's name for the function that has this name and position in the admitted program, if they gave it one. */
   nameOf(name: string, line: number, column: number): string | undefined;
+  /** Replaces `original` for a function whose position a facade may not know, and then gives as line 1. */
+  definitionOf?(name: string): number | undefined;
   /** The line of the learner's source on which that function starts, if the engine is certain of it. */
   startOf?(name: string, line: number): number | undefined;
 }

@@ -33,13 +33,19 @@ export function createPythonEngine(katas: readonly JudgedKata[]): Engine {
 
 /** Python runs the learner's own text, so its positions need no map. They are hostile, though. */
 function ownPositions(source: string): SourcePositions {
-  const lines = source.split(/\r\n|[\n\r]/).length;
+  const lines = source.split(/\r\n|[\n\r]/);
   const defined = new Set(Array.from(source.matchAll(/\b(?:def|class)\s+(\p{ID_Continue}+)/gu), ([, name]) => name));
+  // A facade names the contract's functions as JavaScript does.
+  const nameOf = (name: string): string | undefined =>
+    [name, name.replace(/[A-Z]/g, (capital) => `_${capital.toLowerCase()}`)].find((one) => defined.has(one));
   return {
-    original: (line, column) => ({ line: Math.min(line, lines), column }),
+    original: (line, column) => ({ line: Math.min(line, lines.length), column }),
     rewrite: (text) => text,
-    // A facade names the contract's functions as JavaScript does.
-    nameOf: (name) =>
-      [name, name.replace(/[A-Z]/g, (capital) => `_${capital.toLowerCase()}`)].find((one) => defined.has(one)),
+    nameOf,
+    definitionOf(name) {
+      const defines = (text: string): boolean => text.includes(`def ${nameOf(name)}(`);
+      // Two classes may each have a method of that name.
+      return lines.filter(defines).length === 1 ? lines.findIndex(defines) + 1 : undefined;
+    },
   };
 }
