@@ -15,6 +15,15 @@ export default mutants({
     bug: 'A leader keeps what it knew of its peers in an earlier term.',
     edits: [['this.#match[peer] = 0', 'this.#match[peer] ??= 0']],
   },
+  'matches-outlive-vote': {
+    of: 'one-at-a-time.js',
+    killedBy: 'commit-needs-majority',
+    bug: 'A leader forgets its peers’ matches if a message deposes it, but not if it votes.',
+    edits: [
+      ['this.#match[peer] = 0', 'this.#match[peer] ??= 0'],
+      ['this.follow(message.term);', '{ this.follow(message.term); this.#match = {}; }'],
+    ],
+  },
   'half-is-enough': {
     of: 'one-at-a-time.js',
     killedBy: 'commit-needs-majority',

@@ -34,6 +34,12 @@ export default mutants({
     bug: 'A follower checks that it has a previous entry, but not that entry’s term.',
     edits: [['this.termAt(prevLogIndex) !== prevLogTerm', 'prevLogIndex > this.log.length']],
   },
+  'trusts-own-term': {
+    of: 'figure-two.ts',
+    killedBy: 'previous-entry-checked',
+    bug: 'A follower takes a previous entry of the leader’s term for granted, because its own leader never skips one.',
+    edits: [['if (this.termAt(prevLogIndex)', 'if (prevLogTerm !== term && this.termAt(prevLogIndex)']],
+  },
   'heartbeats-unchecked': {
     of: 'figure-two.ts',
     killedBy: 'previous-entry-checked',

@@ -7,6 +7,17 @@ export default mutants({
     bug: 'A leader ignores refusals.',
     edits: [['Math.min(this.nextIndex.get(peer)!, index)', 'this.nextIndex.get(peer)!']],
   },
+  'stuck-behind-match': {
+    of: 'one-at-a-time.js',
+    killedBy: 'log-reaches-everyone',
+    bug: 'Late refusals push the next index behind the match, and only a new match would move it on.',
+    edits: [
+      [
+        '// A late reply sets both back, which costs a tick but does no harm.',
+        'if (message.index <= this.#match[from]) return;',
+      ],
+    ],
+  },
   'waits-for-everyone': {
     of: 'figure-two.ts',
     killedBy: 'proposal-commits',

@@ -43,7 +43,7 @@ export class StandIn implements Replica {
   tick(back = 0, most = 2): void {
     const { currentTerm: term, log, commitIndex: leaderCommit } = this;
     for (const { id, previous } of this.#peers) {
-      const prevLogIndex = Math.max(0, Math.min(previous, log.length) - back);
+      const prevLogIndex = Math.max(0, Math.min(previous - back, log.length));
       const prevLogTerm = termAt(log, prevLogIndex)!;
       const entries = log.slice(prevLogIndex, prevLogIndex + most);
       this.#environment.send(id, { type: 'AppendEntries', term, prevLogIndex, prevLogTerm, entries, leaderCommit });

@@ -35,6 +35,15 @@ test.each(['counts-old-terms-reply', 'keeps-old-matches'])(
   },
 );
 
+test.each([
+  ['waits-for-everyone', 'committing'],
+  ['copies-leaders-commit', 'bad-network'],
+  ['trusts-own-term', 'bad-network'],
+  ['stuck-behind-match', 'new-leaders'],
+])('%s breaks the stage %s with any seed', async (name, stage) => {
+  expect(leadIn(await judged((await mutantOf('raft-log', name)).source, 0))).toMatchObject({ stage });
+});
+
 /** What a learner has yet to write for each stage, from the second on. */
 const unwritten: Edit[][] = [
   [['private commit(): void {', 'private commit(): void { return;']],

@@ -14,7 +14,7 @@ export type Action = { at: number; nodes: number[] } & (
   | { kind: 'elect' }
   /** With `again`, the client repeats the last command. */
   | { kind: 'propose'; again?: boolean }
-  /** A stand-in starts `back` entries earlier than it must, and sends at `most` so many. */
+  /** A stand-in starts `back` entries earlier than it would, or later if that is negative. It sends at `most` so many. */
   | { kind: 'tick'; back?: number; most?: number }
 );
 
@@ -69,7 +69,7 @@ function readAction(entry: Entry, { ids, calmAt }: LogSchedule['world']): Action
   const optional = (field: string, range: Range) => entry.has(field) && { [field]: entry.integer(field, range) };
   if (entry.kind === 'elect') return { kind: 'elect', ...action };
   if (entry.kind === 'tick')
-    return { kind: 'tick', ...action, ...optional('back', count), ...optional('most', [0, 2]) };
+    return { kind: 'tick', ...action, ...optional('back', [-100, 100]), ...optional('most', [0, 2]) };
   return { kind: 'propose', ...action, ...(entry.has('again') && { again: entry.boolean('again') }) };
 }
 

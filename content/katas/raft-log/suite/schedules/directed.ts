@@ -17,6 +17,8 @@ const oneLeader = [
     .tick(3)
     .end({ standIns: [0] }),
   led(3).propose(12).end(),
+  // A bare majority must do.
+  ...[3, 4, 5, 6, 7].map((size) => new LogTimeline(size).crash(...range((size - 1) >> 1)).end()),
 ];
 
 /** Node 0 reaches one node too few for a majority, and hears from them twice. Then the others elect a leader. */
@@ -27,12 +29,22 @@ const minority = (size: number): LogTimeline =>
     .propose(2)
     .tick(4);
 
+const lagging = (): LogTimeline => led(3).propose().tick().split(2).propose(4).tick(2).heal();
+
 const badNetwork = [
-  ...[2, 3, 4, 5, 6].map((size) => minority(size).end()),
+  ...[2, 3, 4, 5, 6, 7].map((size) => minority(size).end()),
   // A follower falls far behind, with indexes of one digit and of two.
   led(3).propose(2).tick(2).split(2).propose(7).tick(7).split(0).propose(2).tick().heal().tick(2).end(),
   led(3).propose().tick().propose(2).tick(3).repeat(0, 1, 6).repeat(2, 0, 6).propose().tick(5).end(),
   led(3).split(2).propose().tick(40).end(),
+  // A follower has missed committed entries, and a request brings only some of them, or starts beyond its log.
+  ...[0, -1, -2].flatMap((back) =>
+    [0, 2].map((most) =>
+      lagging()
+        .tick(1, { back, most })
+        .end({ standIns: [0, 1] }),
+    ),
+  ),
   ...[0, 1, 2].flatMap((most) =>
     [1, 3].map((back) =>
       led(3)
@@ -57,16 +69,14 @@ const diverged = (shared: number, tail: number): LogTimeline =>
     .tick()
     .elect(1);
 
+function refusedAgain(ticks: number, refusals: number): LogSchedule {
+  const story = led(3).tick(ticks).repeat(1, 0, refusals);
+  return story.end({ disks: [diskOf(1, [1, 1, 1]), null, null] });
+}
+
 const newLeaders = [
   minority(5).elect(2).propose().tick(3).end(),
-  // A bare majority must do.
-  ...[3, 4, 5].map((size) =>
-    led(size)
-      .propose()
-      .tick(2)
-      .crash(...range((size - 1) >> 1))
-      .end(),
-  ),
+  led(3).propose().tick(2).crash(0).end(),
   led(3).propose(2).tick(4).crash(0, 1, 2).restart(0, 1, 2).end(),
   led(3).propose(2).tick(4).crash(1).restart(1).tick().end(),
   led(3).split(2).propose().tick(3).crash(0, 1).restart(1).heal().elect(2).restart(0).end(),
@@ -101,6 +111,8 @@ const newLeaders = [
     ),
   ]),
   led(1).end({ disks: [diskOf(1, new Array<number>(100).fill(1))] }),
+  // Refusals arrive again, while the leader backs up or once the follower has caught up.
+  ...[2, 4, 9].flatMap((ticks) => [1, 3].map((refusals) => refusedAgain(ticks, refusals))),
   // The longest way back.
   led(3).end({
     disks: [24, 0, 11].map((entries) =>
@@ -113,11 +125,14 @@ const newLeaders = [
   led(5).split(0, 1).propose(6).tick(3).elect(2).propose(6).tick(6).elect(3).end(),
 ];
 
-/** Node 0 gets three entries to node 1 alone, loses them to another leader, and leads again with a shorter log. */
-function reElected(): LogTimeline {
+/** Node 0 gets three entries to node 1 alone, while the others elect node 2 and take another. */
+function replaced(): LogTimeline {
   const story = led(5).split(0, 1).propose().tick().propose().tick().propose().tick(2);
-  return story.elect(2).split(1).propose().tick(3).elect(0);
+  return story.elect(2).propose().tick(2).split(1);
 }
+
+/** Node 0 loses those entries, and leads again with a shorter log. */
+const reElected = (story = replaced()): LogTimeline => story.tick(4).elect(0);
 
 /** Node 0 leads briefly, then accepts entries from node 1. The others commit different ones, in a later term. */
 function misled(): LogTimeline {
@@ -132,6 +147,10 @@ const earlierTerm = [
   ),
   // Node 1's old replies arrive, and would make a majority for an entry that only nodes 0 and 2 have.
   reElected().split(0, 2).propose().tick(2).repeat(1, 0, 8).tick(6).elect(3).end(),
+  // Nor may node 0 remember them, if it stepped down for a vote or a reply instead of a request.
+  ...[replaced().elect(3), replaced().tick(1, { nodes: [0] })].map((story) =>
+    reElected(story).split(0, 2).propose().tick(3).elect(3).end(),
+  ),
   // Its old requests arrive, and node 1 refuses them in the present term.
   ...[0, 10, 20].map((late) => reElected().heal().tick().repeat(0, 1, 8).wait(late).tick(6).end()),
   // A refusal arrives again, when there is nowhere left to back up to.

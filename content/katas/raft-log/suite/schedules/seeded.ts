@@ -43,7 +43,7 @@ function seededActions(
     else if (random.chance(proposals))
       actions.push({ kind: 'propose', at, nodes, ...(random.chance(0.2) && { again: true }) });
     else if (hasStandIns && random.chance(0.5))
-      actions.push({ kind: 'tick', at, nodes, back: random.below(4), most: random.below(3) });
+      actions.push({ kind: 'tick', at, nodes, back: random.between(-2, 3), most: random.below(3) });
     else actions.push({ kind: 'tick', at, nodes });
   }
   return actions;
