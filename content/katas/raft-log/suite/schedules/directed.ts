@@ -111,6 +111,8 @@ const newLeaders = [
     ),
   ]),
   led(1).end({ disks: [diskOf(1, new Array<number>(100).fill(1))] }),
+  // Only the terms show the conflict.
+  led(3).split(0).propose(3, { again: true }).elect(1).propose(1, { again: true }).heal().tick(3).end(),
   // Refusals arrive again, while the leader backs up or once the follower has caught up.
   ...[2, 4, 9].flatMap((ticks) => [1, 3].map((refusals) => refusedAgain(ticks, refusals))),
   // The longest way back.
@@ -153,6 +155,12 @@ const earlierTerm = [
   ),
   // Its old requests arrive, and node 1 refuses them in the present term.
   ...[0, 10, 20].map((late) => reElected().heal().tick().repeat(0, 1, 8).wait(late).tick(6).end()),
+  led(3).tick().repeat(0, 1, 1).crash(0).restart(0).elect(0).wait(30).tick().end(),
+  // Its request looks like the last one from its earlier term, but brings another entry.
+  reElected(led(5).split(0, 1).propose().tick().elect(2).propose().split(1))
+    .heal()
+    .tick(2)
+    .end({ standIns: [0] }),
   // A refusal arrives again, when there is nowhere left to back up to.
   led(3)
     .tick(2)
