@@ -18,6 +18,9 @@ export interface ClusterSchedule<D, A extends ClusterAction> {
   standIns: readonly number[];
 }
 
+/** A calm may last this long, in virtual milliseconds. A kata ends it as soon as it has seen enough. */
+export const calmMs = 15_000;
+
 /** One event of a node with messages M, a disk D and the fields S. */
 export interface TurnOf<M, D, S> extends Step<M, D> {
   /** Its index in the trace. */

@@ -3,25 +3,34 @@ import type { NodeFaultKind } from '#contract/verdict/faults.ts';
 import type { LinkFault, WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate, WorldSchedule } from '#grader/sim/world/schedule.ts';
 import { quietWorld, range } from './quiet-world.ts';
+import { calmMs, type ClusterAction, type ClusterSchedule } from './recording.ts';
 
 /** The time between two steps of a story, in virtual milliseconds. */
-export const stepMs = 5;
+const stepMs = 5;
 
-export class Timeline {
-  protected now = stepMs;
+export class Timeline<D, A extends ClusterAction> {
+  #now = stepMs;
   protected readonly nodes: number[];
   readonly #delayMs: number;
+  readonly #actions: A[] = [];
   readonly #faults: WorldFault[] = [];
   readonly #fates: Fate[] = [];
   #cuts: LinkFault[] = [];
+  #standIns: number[] = [];
 
   constructor(size: number, delayMs: number) {
     this.nodes = range(size);
     this.#delayMs = delayMs;
   }
 
+  /** These nodes run the judge's own code throughout. */
+  standIns(...nodes: number[]): this {
+    this.#standIns = nodes;
+    return this;
+  }
+
   wait(milliseconds: number): this {
-    this.now += milliseconds;
+    this.#now += milliseconds;
     return this;
   }
 
@@ -35,7 +44,7 @@ export class Timeline {
 
   /** Separates these nodes from the others, and ends any earlier partition. */
   split(...side: number[]): this {
-    const at = this.now;
+    const at = this.#now;
     for (const cut of this.#cuts) this.#faults.push({ ...cut, kind: 'heal', at });
     this.#cuts = this.nodes.flatMap((node) =>
       this.nodes
@@ -52,18 +61,29 @@ export class Timeline {
 
   /** A link's first messages arrive once more, as if the story had begun now. */
   repeat(from: number, to: number, messages: number): this {
-    for (const nth of range(messages)) this.#fates.push({ from, to, nth, outcome: this.#delayMs, duplicate: this.now });
+    for (const nth of range(messages))
+      this.#fates.push({ from, to, nth, outcome: this.#delayMs, duplicate: this.#now });
     return this;
   }
 
-  /** The story so far, followed by a calm of this length. */
-  protected world(calmMs: number): WorldSchedule<never> {
-    const quiet = quietWorld(this.nodes.length, this.#delayMs);
-    return { ...quiet, faults: this.#faults, fates: this.#fates, calmAt: this.now, endAt: this.now + calmMs };
+  /** Heals the network, and ends in a calm. */
+  end(start: Partial<Pick<WorldSchedule<D>, 'ids' | 'disks'>> = {}): ClusterSchedule<D, A> {
+    this.heal();
+    const story = { faults: this.#faults, fates: this.#fates, calmAt: this.#now, endAt: this.#now + calmMs };
+    const world = { ...quietWorld(this.nodes.length, this.#delayMs), ...story, ...start };
+    return { world, actions: this.#actions, standIns: this.#standIns };
+  }
+
+  protected act(actionAt: (at: number) => A, times = 1, everyMs = stepMs): this {
+    for (let left = times; left > 0; left--) {
+      this.#actions.push(actionAt(this.#now));
+      this.wait(everyMs);
+    }
+    return this;
   }
 
   #strike(kind: NodeFaultKind, nodes: readonly number[]): this {
-    for (const node of nodes) this.#faults.push({ kind, at: this.now, node });
+    for (const node of nodes) this.#faults.push({ kind, at: this.#now, node });
     return this.wait(stepMs);
   }
 }

@@ -3,6 +3,7 @@ import type { Cut, Trace, TraceEvent, TraceMessage } from '#contract/verdict/tra
 import { withEvents } from '#grader/kit/world/with-events.ts';
 import { isOnLink, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Fate, Flight, Protocol, Step, WorldSchedule } from '#grader/sim/world/schedule.ts';
+import type { ClusterAction, ClusterSchedule, Recording, TurnOf } from './recording.ts';
 
 /** A step, with what its kata shows of it. */
 export type ShownStep<M, D> = Omit<Step<M, D>, 'call'> & Pick<TraceEvent, 'state' | 'ledger' | 'timers' | 'console'>;
@@ -34,6 +35,27 @@ export function clusterTrace<M, D>(
   const trace: Trace = { nodes: ids.length, ...(hasOwnIds && { ids: [...ids] }), events };
   const cuts = cutsOf(faults);
   return cuts.length === 0 ? trace : withEvents({ ...trace, cuts }, events);
+}
+
+/** If the ledger calls an event `malformed` or `unfinished`, its state is still the one from before. */
+export function recordedTrace<M, D, S>(
+  protocol: Protocol<M, D>,
+  { world, standIns }: ClusterSchedule<D, ClusterAction>,
+  { turns, fates, crash }: Recording<M, D, S>,
+  show: (turn: TurnOf<M, D, S>) => Pick<TraceEvent, 'state' | 'ledger'>,
+): Trace {
+  const steps = turns.concat(crash?.turn ?? []).map((turn) => {
+    const { at, node, kind, received, sent, malformed, printed } = turn;
+    const shown = show(turn);
+    const ledger = {
+      ...shown.ledger,
+      ...(standIns.includes(node) && { standIn: true }),
+      ...(malformed !== null && { malformed: true }),
+      ...(crash?.turn === turn && { unfinished: true }),
+    };
+    return { at, node, kind, received, sent, state: shown.state, ledger, ...(printed && { console: printed }) };
+  });
+  return clusterTrace(protocol, { ...world, fates }, steps);
 }
 
 /** Rounds a time as messages do, so that the table, the diagram and the message show the same figure. */

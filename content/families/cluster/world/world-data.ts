@@ -14,7 +14,7 @@ const delay: Range = [0, 1_000];
 /** Terms, ids and log indexes. A suite may multiply one by 16, which must stay exact. */
 export const count: Range = [0, 2 ** 48];
 
-type Fields = Record<string, ScheduleEntry[string]>;
+export type Fields = Record<string, ScheduleEntry[string]>;
 
 /** What a kata adds to its world's data. */
 interface OwnData<D> {

@@ -1,6 +1,7 @@
 /** What this kata's schedules add to the world's, and how a counterexample stores them. */
 import type { ClusterSchedule } from '#content/families/cluster/world/recording.ts';
-import { count, worldAsData, worldFromData } from '#content/families/cluster/world/world-data.ts';
+import { scheduleAsData, scheduleFromData } from '#content/families/cluster/world/schedule-data.ts';
+import { count } from '#content/families/cluster/world/world-data.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { atMost, cannotReplay, type Entry, type Range } from '#grader/kit/world/schedule-data.ts';
 import type { Persistent } from '../api.d.ts';
@@ -23,8 +24,6 @@ export type LogSchedule = ClusterSchedule<Persistent, Action>;
 /** The usual delay of a message. A tick leaves time for a request and its reply. */
 export const delayMs = 10;
 export const tickMs = 30;
-/** More than any calm takes. */
-export const calmMs = 15_000;
 
 /** A disk that an earlier life left, given its entries' terms. */
 export const diskOf = (currentTerm: number, terms: readonly number[]): Persistent => ({
@@ -32,29 +31,18 @@ export const diskOf = (currentTerm: number, terms: readonly number[]): Persisten
   log: terms.map((term, nth) => ({ term, command: commandOf(nth) })),
 });
 
-export const asData = ({ world, actions, standIns }: LogSchedule): ScheduleEntry[] =>
-  worldAsData(world, {
-    head: { standIns: [...standIns] },
-    disk: ({ currentTerm, log }) => ({ term: currentTerm, log: log.map(({ term }) => term) }),
-    entries: actions,
-  });
-
-const isAction = ({ kind }: Entry): boolean => ['elect', 'propose', 'tick'].includes(kind);
+export const asData = (schedule: LogSchedule): ScheduleEntry[] =>
+  scheduleAsData(schedule, ({ currentTerm, log }) => ({ term: currentTerm, log: log.map(({ term }) => term) }));
 
 /** Null unless the first entry describes a world. Refuses a schedule that a right replica could fail. */
-export function fromData([head, ...rest]: readonly Entry[]): LogSchedule | null {
-  if (head?.kind !== 'world') return null;
-  const others = rest.filter((entry) => !isAction(entry));
-  const world = worldFromData(head, others, { readDisk, lengthMsMax: 2 * calmMs });
-  const { ids, disks, faults, calmAt } = world;
-  head.number('delayMs', [delayMs, delayMs]);
-  if (faults.some(({ at }) => at > calmAt)) cannotReplay('a fault strikes after calmAt');
-  const logs = disks.map((disk) => disk?.log ?? []).sort((a, b) => b.length - a.length);
+export function fromData(entries: readonly Entry[]): LogSchedule | null {
+  const schedule = scheduleFromData(entries, { kinds: ['elect', 'propose', 'tick'], delayMs, readDisk, readAction });
+  if (!schedule) return null;
+  const logs = schedule.world.disks.map((disk) => disk?.log ?? []).sort((a, b) => b.length - a.length);
   if (!logs.every((log) => startsWith(logs[0]!, log))) cannotReplay('the logs on the first disks conflict');
-  const actions = atMost(300, 'actions', rest.filter(isAction)).map((entry) => readAction(entry, world));
-  const proposals = actions.flatMap(({ kind, nodes }) => (kind === 'propose' ? nodes : []));
+  const proposals = schedule.actions.flatMap(({ kind, nodes }) => (kind === 'propose' ? nodes : []));
   atMost(60, 'proposals', proposals);
-  return { world, actions, standIns: readNodes(head, 'standIns', ids.length) };
+  return schedule;
 }
 
 function readDisk(entry: Entry): Persistent {
@@ -64,16 +52,10 @@ function readDisk(entry: Entry): Persistent {
   return diskOf(term, terms);
 }
 
-function readAction(entry: Entry, { ids, calmAt }: LogSchedule['world']): Action {
-  const action = { at: entry.number('at', [0, calmAt]), nodes: readNodes(entry, 'nodes', ids.length) };
+function readAction(entry: Entry, action: Pick<Action, 'at' | 'nodes'>): Action {
   const optional = (field: string, range: Range) => entry.has(field) && { [field]: entry.integer(field, range) };
   if (entry.kind === 'elect') return { kind: 'elect', ...action };
   if (entry.kind === 'tick')
     return { kind: 'tick', ...action, ...optional('back', [-100, 100]), ...optional('most', [0, 2]) };
   return { kind: 'propose', ...action, ...(entry.has('again') && { again: entry.boolean('again') }) };
-}
-
-function readNodes(entry: Entry, field: string, size: number): number[] {
-  const nodes = entry.integers(field, [0, size - 1], [0, size]);
-  return new Set(nodes).size === nodes.length ? nodes : entry.refuse(`${field} lists a node twice`);
 }

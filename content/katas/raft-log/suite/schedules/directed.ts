@@ -12,16 +12,13 @@ const oneLeader = [
     .tick(2)
     .propose(3, { again: true })
     .end({ ids: [192, 64, 1_024] }),
-  led(3)
-    .propose(3)
-    .tick(3)
-    .end({ standIns: [0] }),
+  led(3).propose(3).tick(3).standIns(0).end(),
   led(3).propose(12).end(),
   // A bare majority must do.
   ...[3, 4, 5, 6, 7].map((size) => new LogTimeline(size).crash(...range((size - 1) >> 1)).end()),
 ];
 
-/** Node 0 reaches one node too few for a majority, and hears from them twice. Then the others elect a leader. */
+/** Node 0 reaches one node too few for a majority, and hears from them twice. */
 const minority = (size: number): LogTimeline =>
   led(size)
     .split(...range(size >> 1))
@@ -38,23 +35,10 @@ const badNetwork = [
   led(3).propose().tick().propose(2).tick(3).repeat(0, 1, 6).repeat(2, 0, 6).propose().tick(5).end(),
   led(3).split(2).propose().tick(40).end(),
   // A follower has missed committed entries, and a request brings only some of them, or starts beyond its log.
-  ...[0, -1, -2].flatMap((back) =>
-    [0, 2].map((most) =>
-      lagging()
-        .tick(1, { back, most })
-        .end({ standIns: [0, 1] }),
-    ),
-  ),
+  ...[0, -1, -2].flatMap((back) => [0, 2].map((most) => lagging().tick(1, { back, most }).standIns(0, 1).end())),
   ...[0, 1, 2].flatMap((most) =>
     [1, 3].map((back) =>
-      led(3)
-        .propose(4)
-        .tick(3)
-        .propose()
-        .tick(1, { back, most })
-        .tick()
-        .tick(1, { back, most })
-        .end({ standIns: [0] }),
+      led(3).propose(4).tick(3).propose().tick(1, { back, most }).tick().tick(1, { back, most }).standIns(0).end(),
     ),
   ),
 ];
@@ -74,40 +58,26 @@ function refusedAgain(ticks: number, refusals: number): LogSchedule {
   return story.end({ disks: [diskOf(1, [1, 1, 1]), null, null] });
 }
 
+const longLog = range(24).map((nth) => 1 + (nth >> 2));
+
 const newLeaders = [
   minority(5).elect(2).propose().tick(3).end(),
   led(3).propose().tick(2).crash(0).end(),
   led(3).propose(2).tick(4).crash(0, 1, 2).restart(0, 1, 2).end(),
   led(3).propose(2).tick(4).crash(1).restart(1).tick().end(),
   led(3).split(2).propose().tick(3).crash(0, 1).restart(1).heal().elect(2).restart(0).end(),
-  // Its followers' replies reach a leader that has since restarted.
+  // Replies reach a leader that has since restarted.
   led(3).propose().tick().repeat(1, 0, 2).repeat(2, 0, 2).crash(0).restart(0).wait(60).end(),
   // A late request reaches a follower whose copy the leader has counted.
   led(3).split(2).tick().propose().tick(3).repeat(0, 1, 1).crash(0).wait(60).heal().elect(2).end(),
   ...[0, 2].flatMap((shared) => [
-    diverged(shared, 4)
-      .propose()
-      .tick(3)
-      .heal()
-      .tick(2, { nodes: [0] })
-      .end(),
-    diverged(shared, 1)
-      .heal()
-      .tick(2, { nodes: [0] })
-      .elect(2)
-      .end(),
+    diverged(shared, 4).propose().tick(3).heal().tick(2, { node: 0 }).end(),
+    diverged(shared, 1).heal().tick(2, { node: 0 }).elect(2).end(),
     diverged(shared, 1).propose(3, { again: true }).tick(5).elect(2).end(),
     diverged(shared, 2).split(2).tick().split(1).propose().tick().elect(0).end(),
     // The stale tail lies below the leader's commit index, and beyond what its request matches.
     ...[0, 1, 2].flatMap((most) =>
-      [0, 1, 2].map((back) =>
-        diverged(shared, 3)
-          .propose(2)
-          .tick(2)
-          .heal()
-          .tick(1, { back, most })
-          .end({ standIns: [1] }),
-      ),
+      [0, 1, 2].map((back) => diverged(shared, 3).propose(2).tick(2).heal().tick(1, { back, most }).standIns(1).end()),
     ),
   ]),
   led(1).end({ disks: [diskOf(1, new Array<number>(100).fill(1))] }),
@@ -116,14 +86,7 @@ const newLeaders = [
   // Refusals arrive again, while the leader backs up or once the follower has caught up.
   ...[2, 4, 9].flatMap((ticks) => [1, 3].map((refusals) => refusedAgain(ticks, refusals))),
   // The longest way back.
-  led(3).end({
-    disks: [24, 0, 11].map((entries) =>
-      diskOf(
-        9,
-        range(entries).map((nth) => 1 + (nth >> 2)),
-      ),
-    ),
-  }),
+  led(3).end({ disks: [24, 0, 11].map((entries) => diskOf(9, longLog.slice(0, entries))) }),
   led(5).split(0, 1).propose(6).tick(3).elect(2).propose(6).tick(6).elect(3).end(),
 ];
 
@@ -145,22 +108,19 @@ function misled(): LogTimeline {
 const earlierTerm = [
   // What node 0 matched no longer counts, whether it learns of the new term by a request, a vote or a reply.
   ...[misled(), misled().elect(3), misled().repeat(0, 2, 1).wait(40)].map((story) =>
-    story.tick(1, { back: 2, most: 0 }).end({ standIns: [1, 2, 3, 4] }),
+    story.tick(1, { back: 2, most: 0 }).standIns(1, 2, 3, 4).end(),
   ),
   // Node 1's old replies arrive, and would make a majority for an entry that only nodes 0 and 2 have.
   reElected().split(0, 2).propose().tick(2).repeat(1, 0, 8).tick(6).elect(3).end(),
   // Nor may node 0 remember them, if it stepped down for a vote or a reply instead of a request.
-  ...[replaced().elect(3), replaced().tick(1, { nodes: [0] })].map((story) =>
+  ...[replaced().elect(3), replaced().tick(1, { node: 0 })].map((story) =>
     reElected(story).split(0, 2).propose().tick(3).elect(3).end(),
   ),
-  // Its old requests arrive, and node 1 refuses them in the present term.
+  // Node 0's old requests arrive, and node 1 refuses them in the present term.
   ...[0, 10, 20].map((late) => reElected().heal().tick().repeat(0, 1, 8).wait(late).tick(6).end()),
   led(3).tick().repeat(0, 1, 1).crash(0).restart(0).elect(0).wait(30).tick().end(),
   // Its request looks like the last one from its earlier term, but brings another entry.
-  reElected(led(5).split(0, 1).propose().tick().elect(2).propose().split(1))
-    .heal()
-    .tick(2)
-    .end({ standIns: [0] }),
+  reElected(led(5).split(0, 1).propose().tick().elect(2).propose().split(1)).heal().tick(2).standIns(0).end(),
   // A refusal arrives again, when there is nowhere left to back up to.
   led(3)
     .tick(2)

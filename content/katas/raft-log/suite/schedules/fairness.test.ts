@@ -84,10 +84,7 @@ function callsIn(story: LogTimeline): string[] {
 }
 
 test('a replaced leader gets ticks until it learns of the higher term, and none after', () => {
-  const story = new LogTimeline(3)
-    .elect(2)
-    .elect(0)
-    .tick(3, { nodes: [2] });
+  const story = new LogTimeline(3).elect(2).elect(0).tick(3, { node: 2 });
   expect(callsIn(story)).toEqual(['follow 0', 'lead 2', 'follow 1', 'lead 0', 'tick 2']);
 });
 

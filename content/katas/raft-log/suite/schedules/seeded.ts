@@ -1,9 +1,10 @@
 /** Random schedules: elections, proposals and ticks among faults, then calm. */
 import { seededCrashes, seededCuts, seededIds, swarmNetwork } from '#content/families/cluster/suite/seeded.ts';
 import { quietWorld, range } from '#content/families/cluster/world/quiet-world.ts';
+import { calmMs } from '#content/families/cluster/world/recording.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { isOnLink } from '#grader/sim/world/faults.ts';
-import { type Action, calmMs, delayMs, diskOf, type LogSchedule } from '../../world/schedule.ts';
+import { type Action, delayMs, diskOf, type LogSchedule } from '../../world/schedule.ts';
 
 export function seeded(random: Random): LogSchedule {
   const size = random.pick([1, 2, 3, 3, 3, 3, 3, 4, 5, 5]);
