@@ -78,6 +78,16 @@ export default mutants({
       ['this.follow(message.term);', "this.follow(message.term, message.type === 'AppendEntriesReply');"],
     ],
   },
+  'match-outlives-re-election': {
+    of: 'figure-two.ts',
+    killedBy: 'follower-commits-matched',
+    bug: 'A follower remembers how far its log matched until the leader changes, not the term.',
+    edits: [
+      ['commitIndex = 0;', ['commitIndex = 0;', 'matched = 0;', 'leader = -1;']],
+      ['Math.min(leaderCommit, index)', 'Math.min(leaderCommit, (this.matched = Math.max(this.matched, index)))'],
+      ['const success =', ['if (from !== this.leader) this.matched = 0;', 'this.leader = from;', 'const success =']],
+    ],
+  },
   'copies-leaders-commit': {
     of: 'one-at-a-time.js',
     killedBy: 'follower-commits-matched',

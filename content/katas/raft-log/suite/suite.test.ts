@@ -10,7 +10,7 @@ import suite from './index.ts';
 import { figureTwoWith, judged, leadIn } from './testing/judging.ts';
 
 test('one seed keeps its trace hash', async () => {
-  expect((await judged(figureTwoWith(), 60)).traceHash).toBe('37a66dc5871b5b99');
+  expect((await judged(figureTwoWith(), 60)).traceHash).toBe('2be5f176799c38e9');
 });
 
 test('Figure 8 is told in four steps: two rival entries, a commit and an election', async () => {

@@ -40,7 +40,7 @@ export function fromData(entries: readonly Entry[]): LogSchedule | null {
   if (!schedule) return null;
   const logs = schedule.world.disks.map((disk) => disk?.log ?? []).sort((a, b) => b.length - a.length);
   if (!logs.every((log) => startsWith(logs[0]!, log))) cannotReplay('the logs on the first disks conflict');
-  const proposals = schedule.actions.flatMap(({ kind, nodes }) => (kind === 'propose' ? nodes : []));
+  const proposals = schedule.actions.filter(({ kind }) => kind === 'propose');
   atMost(60, 'proposals', proposals);
   return schedule;
 }

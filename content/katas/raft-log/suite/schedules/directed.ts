@@ -85,6 +85,8 @@ const newLeaders = [
   led(3).split(0).propose(3, { again: true }).elect(1).propose(1, { again: true }).heal().tick(3).end(),
   // Refusals arrive again, while the leader backs up or once the follower has caught up.
   ...[2, 4, 9].flatMap((ticks) => [1, 3].map((refusals) => refusedAgain(ticks, refusals))),
+  // A peer's first word after a long silence is a refusal.
+  diverged(0, 1).propose().tick(2).elect(2).tick(40).end(),
   // The longest way back.
   led(3).end({ disks: [24, 0, 11].map((entries) => diskOf(9, longLog.slice(0, entries))) }),
   led(5).split(0, 1).propose(6).tick(3).elect(2).propose(6).tick(6).elect(3).end(),
@@ -110,6 +112,8 @@ const earlierTerm = [
   ...[misled(), misled().elect(3), misled().repeat(0, 2, 1).wait(40)].map((story) =>
     story.tick(1, { back: 2, most: 0 }).standIns(1, 2, 3, 4).end(),
   ),
+  // Nor does what node 1 matched, although it hears from the same leader again.
+  reElected().propose().tick(2).heal().tick(1, { back: 2, most: 0 }).standIns(0, 2, 3, 4).end(),
   // Node 1's old replies arrive, and would make a majority for an entry that only nodes 0 and 2 have.
   reElected().split(0, 2).propose().tick(2).repeat(1, 0, 8).tick(6).elect(3).end(),
   // Nor may node 0 remember them, if it stepped down for a vote or a reply instead of a request.
