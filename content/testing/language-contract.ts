@@ -15,6 +15,8 @@ import { findTwins } from './twins.ts';
 
 /** `npm test` tries Python on this kata alone. */
 const quickKata = 'raft-election';
+/** Their counterexamples take the same path as those of their family's first variant, so CI leaves them out. */
+const secondVariants = ['election-on-zookeeper', 'payments-on-dynamodb'];
 
 export async function testLanguageOf(kata: Kata, language: Language, expected: Expectations): Promise<void> {
   const { slug } = kata;
@@ -44,7 +46,7 @@ export async function testLanguageOf(kata: Kata, language: Language, expected: E
       (solution) => expected.passes(solution, isTwin(solution) && twins?.isExact ? twins.original : undefined),
     );
 
-    test.each(sampleOf(mutants))(
+    test.each(isFull || !secondVariants.includes(slug) ? sampleOf(mutants) : [])(
       '$file breaks the rule that it names, in a legible counterexample',
       timeout,
       (mutant) => expected.isKilledLegibly(mutant, true),
