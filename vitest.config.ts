@@ -8,7 +8,7 @@ const judge = [
   '{grader,worker,ops/benchmarks/judge,ops/commands/pictures}/**/*.test.ts',
   'ops/{build/judge-example,commands/grade}.test.ts',
   'content/{katas,families}/*/**/*.test.ts',
-  'content/examples/recipe.test.ts',
+  'content/{examples/recipe,testing/half-built/programs}.test.ts',
 ];
 /** The judge tests that take minutes. Their files are tiny, so vitest, which goes by size, would start them last. */
 const content = 'content/katas/*/content.test.ts';
