@@ -16,6 +16,12 @@ export const jobChannel = 'judging';
 export const pagesChannel = 'pages';
 
 /**
+ * Sends an array of messages to the pages. Each is a notification of its own, so no batch outgrows NOTIFY's 8,000
+ * bytes. The statement writes no row, so PostgreSQL commits it without waiting for the disk.
+ */
+export const tellingPages = `select count(pg_notify('${pagesChannel}', piece)) from unnest($1::text[]) as piece`;
+
+/**
  * One message on either channel. An attempt's means that it began, got extra time, ended or has a new draft. A
  * writing's means that it was submitted outside an attempt, or reviewed. A cohort's means that someone joined or left,
  * or carries an announcement. A conversation's names its submission. An inspection's means that it has its answer.

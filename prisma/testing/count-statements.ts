@@ -1,6 +1,11 @@
 /** Counts the work that a request gives the database. Unlike its time, that is the same on every machine. */
 import pg from 'pg';
+import { tellingPages } from '#contract/job/queue.ts';
 import { configuring } from '../configured-client.ts';
+
+/** Whether a connection opens just now is chance, and so is a batch of news about earlier saves. */
+const comesByChance = (text: string): boolean =>
+  text === configuring || text.startsWith('listen ') || text === tellingPages;
 
 /** The text of every statement that this process sends while `work` runs, BEGIN and COMMIT included. */
 export async function statementsOf(work: () => Promise<unknown>): Promise<string[]> {
@@ -9,8 +14,7 @@ export async function statementsOf(work: () => Promise<unknown>): Promise<string
   const { prototype } = pg.Query;
   const { submit } = prototype;
   prototype.submit = function (this: pg.Query & { text: string }, connection) {
-    // Whether a pool opens a connection just now is chance.
-    if (this.text !== configuring) statements.push(this.text);
+    if (!comesByChance(this.text)) statements.push(this.text);
     return submit.call(this, connection);
   };
   try {

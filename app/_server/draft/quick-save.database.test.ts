@@ -1,7 +1,7 @@
 /** The save in one statement: that it is one, and that it loses no guarantee of the save under a lock. */
 import { randomUUID } from 'node:crypto';
 import pg from 'pg';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { draftAnswerSchema } from '#contract/attempt/draft.ts';
 import { byDepth } from '#contract/testing/depth.ts';
 import { decodeDraft } from '#domain/attempt/stored-draft.ts';
@@ -11,6 +11,7 @@ import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { database, databaseUrl } from '../database.ts';
+import { siteNews } from '../event-stream/news.ts';
 import { limits } from '../limit/limits.ts';
 import { dailyBytes } from '../limit/quota.ts';
 import { sessionFor, someActor, withServerDatabase } from '../testing/database.ts';
@@ -82,6 +83,30 @@ describe('the cost of a save', () => {
     });
     await states.close();
     expect(statements).toHaveLength(1);
+  });
+
+  it.each(['put', 'putLocked'] as const)('a save by %s tells other tabs without taking NOTIFY’s lock', async (way) => {
+    const attempt = await begin({});
+    await listening();
+    const heard = Promise.withResolvers<unknown>();
+    onTestFinished(siteNews().subscribe(heard.resolve, attempt.id));
+    const statements = await statementsOf(() => attempt[way](2, draftOf(0, 'a')));
+    expect(statements.join()).not.toContain('pg_notify');
+    expect(await heard.promise).toMatchObject({ draft: { revision: 1, tab } });
+  });
+
+  it('another tab learns of a draft at its next heartbeat if the news was lost', async () => {
+    const { session, id, put } = await begin({});
+    await listening();
+    vi.spyOn(siteNews(), 'sendSoon').mockImplementationOnce(() => {});
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldClearNativeTimers: true });
+    onTestFinished(() => void vi.useRealTimers());
+    const states = statesOf(await attemptEvents(session, id, new Request('http://dojo.test/')));
+    expect(await states.next()).toMatchObject({ draft: null });
+    await put(2, draftOf(0, 'a'));
+    vi.advanceTimersByTime(15_000);
+    expect(await states.next()).toMatchObject({ draft: { revision: 1 } });
+    await states.close();
   });
 });
 

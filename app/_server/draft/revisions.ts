@@ -5,14 +5,14 @@
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
-import { pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
-import { sizeOf, type NewDraft } from '#domain/attempt/stored-draft.ts';
+import { sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
+import { siteNews } from '../event-stream/news.ts';
 
 type Transaction = Prisma.TransactionClient;
 type Times = Pick<Surroundings, 'lastSubmissionAt' | 'fullSince'>;
@@ -21,8 +21,8 @@ export type Revision = Omit<Draft, 'attemptId'>;
 export type AttemptFacts = Pick<Attempt, 'kata' | 'mode' | 'startedAt' | 'deadlineAt'>;
 
 /**
- * Writes `next` and notifies the attempt's pages. The caller holds the attempt's row lock and passes the two highest
- * revisions, newest first. With `newestAlone`, `next` replaces the last revision unless a deadline lies between them.
+ * Writes `next`. The caller holds the attempt's row lock and passes the two highest revisions, newest first. With
+ * `newestAlone`, `next` replaces the last revision unless a deadline lies between them.
  */
 export async function keepRevision(
   transaction: Transaction,
@@ -42,12 +42,11 @@ export async function keepRevision(
       select,
     });
   else await transaction.draft.create({ data: row, select });
-  await tellOfDraft(transaction, attempt.id, next);
 }
 
-/** Notifies the attempt's pages of its highest revision. */
-export async function tellOfDraft(transaction: Transaction, id: string, highest: Revision): Promise<void> {
-  await transaction.$executeRaw`select pg_notify(${pagesChannel}, ${JSON.stringify(draftNews(id, highest))})`;
+/** Notifies the attempt's pages of its highest revision, which must be committed. */
+export function tellOfDraft(id: string, { revision, tab, savedAt }: StoredDraft): void {
+  siteNews().sendSoon({ kind: 'attempt', id, draft: { revision, tab, savedAt: savedAt.getTime() } });
 }
 
 /** The fields of `next` that change if it replaces `last`; null if both are kept. */
@@ -85,13 +84,6 @@ export async function mergerOf(
     unsavedMs: mergedUnsavedMs(saved, replaced),
   };
 }
-
-/** It holds all that an open page learns about a draft. */
-export const draftNews = (id: string, { revision, tab, savedAt }: Revision): PieceOfNews => ({
-  kind: 'attempt',
-  id,
-  draft: { revision, tab, savedAt: savedAt.getTime() },
-});
 
 const measured = (draft: Revision | NewDraft): Pick<Saved, 'bytes' | 'fits'> => ({
   bytes: sizeOf(draft),

@@ -15,6 +15,7 @@ import type { Actor } from '../session/actor.ts';
 import { closedByExam } from '../session/caller.ts';
 import { sightOfAttempt } from '../visibility/sight.ts';
 import { attemptTable, type AttemptTarget } from './attempt-table.ts';
+import { tellOfDraft } from './revisions.ts';
 import { standaloneTable } from './standalone-table.ts';
 import {
   holdsSame,
@@ -53,6 +54,7 @@ export async function saveDraft(
   if (refusal !== null) return refusal;
 
   const lock = await table.prepare(actor);
+  let written: { attempt: string | null; highest: StoredDraft } | undefined;
   const save = async (transaction: Prisma.TransactionClient): Promise<SaveOutcome> => {
     const draft = await lock(transaction, savedAt);
     if (draft.kind !== 'locked') return draft;
@@ -66,12 +68,19 @@ export async function saveDraft(
     const isLast = isLastMoment(draft.deadlineAt, savedAt);
     const admission = await admitDraft(transaction, { accountId: actor.id, bytes: sizeOf(next), savedAt, isLast });
     if (admission.kind === 'refused') return refused('over-quota', admission.message);
-    if (isBehind && slow) return answerWith(await slow.fitIn(next));
+    if (isBehind && slow) {
+      written = { attempt, highest: await slow.fitIn(next) };
+      return answerWith(written.highest);
+    }
     const row = { ...next, revision: (last?.revision ?? 0) + 1 };
     await draft.write(row, admission.newestAlone);
+    written = { attempt, highest: row };
     return saved(draft, row);
   };
-  return unlessHidden(actor, await database().$transaction(save, { timeout: 10_000 }));
+  const outcome = await database().$transaction(save, { timeout: 10_000 });
+  // No stream follows a standalone draft.
+  if (written?.attempt) tellOfDraft(written.attempt, written.highest);
+  return unlessHidden(actor, outcome);
 }
 
 /** An open attempt takes saves while an exam hides it, but a conflict's answer would show its text. */

@@ -9,7 +9,6 @@ import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { now } from '#domain/clock.ts';
 import { queueJob, tell } from '#domain/queue.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
-import { tellOfDraft } from './revisions.ts';
 import { holdsSame } from './table.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -58,7 +57,6 @@ export async function fitIn(transaction: Transaction, attempt: Attempt, last: Dr
   const highest = { ...(isOvertaken ? last : next), attemptId, revision: revision + 1 };
   await transaction.draft.createMany({ data: highest });
   if (isOvertaken) await transaction.draft.updateMany({ where: { attemptId, revision }, data: next });
-  await tellOfDraft(transaction, attemptId, highest);
   await submitIfMissed(transaction, attempt, next.savedAt);
   return highest;
 }

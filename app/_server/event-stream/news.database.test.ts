@@ -4,7 +4,8 @@ import type { PieceOfNews } from '#contract/job/queue.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '../database.ts';
 import { withServerDatabase } from '../testing/database.ts';
-import { createNews } from './news.ts';
+import { listening } from '../testing/streams.ts';
+import { createNews, siteNews } from './news.ts';
 
 withServerDatabase();
 
@@ -74,4 +75,18 @@ it('news of a draft reaches its attempt’s listeners, and not every waiting pag
   await eventually(() => expect(own).toEqual([null, saved, ended]));
   expect(general).toEqual([null, ended]);
   await news.close();
+});
+
+it('a whole hall’s drafts reach another site, although one notification holds only 8,000 bytes', async () => {
+  const sender = createNews(databaseUrl());
+  const draft = { revision: 1, tab: randomUUID(), savedAt: 0 };
+  const pieces = Array.from({ length: 300 }, (): PieceOfNews => ({ kind: 'attempt', id: randomUUID(), draft }));
+  const heard: unknown[] = [];
+  await listening();
+  for (const piece of pieces) {
+    siteNews().subscribe((news) => heard.push(news), piece.id);
+    sender.sendSoon(piece);
+  }
+  await eventually(() => expect(heard).toEqual(pieces));
+  await sender.close();
 });

@@ -1,10 +1,11 @@
 /**
  * Delivers news of changes made by workers and other site processes. Each process has one LISTEN connection, and fans
- * the news out in memory.
+ * the news out in memory. The same connection sends its news of drafts.
  */
-import { jobChannel, newsSchema, pagesChannel, type PieceOfNews } from '#contract/job/queue.ts';
+import { jobChannel, newsSchema, pagesChannel, tellingPages, type PieceOfNews } from '#contract/job/queue.ts';
 import { Connection } from '#prisma/connection.ts';
 import { databaseUrl } from '../database.ts';
+import { inBatches } from './batches.ts';
 
 /** Null means that news may have been missed, so the listener must read everything again. */
 export type Listener = (news: PieceOfNews | null) => void;
@@ -13,9 +14,13 @@ export interface News {
   /**
    * Calls `listener` on the news `about` one id, or else on all general news, until the returned function is called.
    * An announcement reaches every listener, because only the listener knows its cohorts.
-   * Connects on the first subscription.
    */
   subscribe(listener: Listener, about?: string): () => void;
+  /**
+   * Tells every site of a change that is already committed. A NOTIFY in the change itself would hold one lock for the
+   * whole server until the disk had answered. This news may get lost, which each stream's heartbeat makes up for.
+   */
+  sendSoon(news: PieceOfNews): void;
   close(): Promise<void>;
 }
 
@@ -25,12 +30,15 @@ const retryMsMax = 10_000;
 const isGeneral = ({ kind, draft }: PieceOfNews): boolean => kind !== 'inspection' && draft === undefined;
 
 /**
- * Reconnects every time the database goes away. Do not connect through a transaction pooler: LISTEN needs a session.
+ * Connects on first use, and again every time the database goes away. Do not connect through a transaction pooler:
+ * LISTEN needs a session.
  */
 export function createNews(databaseUrl: string, log: (line: string) => void = console.error): News {
   /** By id, so that a draft's news does not pass through the streams of a whole class. */
   const listeners = new Map<string | undefined, Set<Listener>>();
   let client: Connection | undefined;
+  /** Resolves when the latest try to connect has ended, either way. */
+  let connected: Promise<void> | undefined;
   let retryMs = 250;
   let state: 'idle' | 'live' | 'closed' = 'idle';
   let retry: NodeJS.Timeout | undefined;
@@ -47,7 +55,7 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
     const lost = (): void => {
       if (client !== connecting || state === 'closed') return;
       client = undefined;
-      retry = setTimeout(connect, retryMs);
+      retry = setTimeout(() => (connected = connect()), retryMs);
       retryMs = Math.min(retryMs * 2, retryMsMax);
     };
     connecting.on('error', (error) => log(`events: the database connection was lost: ${error.message}`));
@@ -68,18 +76,28 @@ export function createNews(databaseUrl: string, log: (line: string) => void = co
     }
   }
 
+  function begin(): void {
+    if (state !== 'idle') return;
+    state = 'live';
+    connected = connect();
+  }
+
+  async function send(batch: readonly PieceOfNews[]): Promise<void> {
+    begin();
+    await connected;
+    await client?.query(tellingPages, [batch.map((piece) => JSON.stringify(piece))]);
+  }
+
   return {
     subscribe(listener, about) {
       const group = listeners.get(about) ?? new Set();
       listeners.set(about, group.add(listener));
-      if (state === 'idle') {
-        state = 'live';
-        void connect();
-      }
+      begin();
       return () => {
         if (group.delete(listener) && group.size === 0) listeners.delete(about);
       };
     },
+    sendSoon: inBatches(send),
     async close() {
       state = 'closed';
       clearTimeout(retry);

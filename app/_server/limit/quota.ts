@@ -22,13 +22,13 @@ export type Quota =
   /** `renewsInMs` is an upper bound. */
   | { kind: 'used-up'; renewsInMs: number };
 
-const dayBefore = (at: Date): Date => new Date(at.getTime() - dayMs);
+const dayBefore = (at: Date | Prisma.Sql): Prisma.Sql => Prisma.sql`(${at}::timestamptz - interval '24 hours')`;
 
 /**
  * Drafts are counted as they are saved (`QuotaUse`). Submissions and runs are measured in their own tables, because a
  * worker adds the judge's findings later.
  */
-const selectUse = (accountId: string, at: Date): Prisma.Sql => Prisma.sql`
+const selectUse = (accountId: string | Prisma.Sql, at: Date | Prisma.Sql): Prisma.Sql => Prisma.sql`
   select use."dayFrom", (coalesce(use.bytes, 0)
     + (select coalesce(sum(octet_length(source) + coalesce(pg_column_size(verdict), 0)), 0) from "Submission"
         where "accountId" = account.id and "createdAt" >= coalesce(use."dayFrom", account."dayAgo"))
@@ -36,11 +36,11 @@ const selectUse = (accountId: string, at: Date): Prisma.Sql => Prisma.sql`
         where "accountId" = account.id and "createdAt" >= coalesce(use."dayFrom", account."dayAgo"))
     + (select coalesce(sum(octet_length(source) + coalesce(pg_column_size(report), 0)), 0) from "Run"
         where "accountId" = account.id))::float8 as bytes
-  from (select ${accountId}::uuid as id, ${dayBefore(at)}::timestamptz as "dayAgo") as account
+  from (select ${accountId}::uuid as id, ${dayBefore(at)} as "dayAgo") as account
     left join "QuotaUse" as use on use."accountId" = account.id and use."dayFrom" > account."dayAgo"`;
 
 /** `selectQuota` as an SQL condition, for a statement that checks the quota and does its work in one. */
-export const hasQuotaLeft = (accountId: string, at: Date): Prisma.Sql =>
+export const hasQuotaLeft = (accountId: string | Prisma.Sql, at: Date | Prisma.Sql): Prisma.Sql =>
   Prisma.sql`(select bytes from (${selectUse(accountId, at)}) as used) < ${dailyBytes}::float8`;
 
 /** The account's quota at time `at`. */
@@ -83,19 +83,20 @@ export async function admitDraft(
       kind: 'refused',
       message: `${quotaExceeded} For the next ${inWords(quota.renewsInMs)}, your changes will be saved once a minute.`,
     };
-  await transaction.$executeRaw(countDraft({ accountId, bytes, savedAt }));
+  await transaction.$executeRaw(
+    countDrafts(Prisma.sql`select ${accountId}::uuid, ${savedAt}::timestamptz, ${bytes}::int`),
+  );
   return { kind: 'admitted', newestAlone: quota.kind === 'used-up' };
 }
 
 /**
- * Adds a draft to its account's day, if `from` gives a row. Every save must run this, even an empty one: a quick save
- * learns from the row's version that another has come between.
+ * Adds drafts to their accounts' days. `drafts` selects each one's account, time and bytes. Every save must run this,
+ * even an empty one: a quick save learns from the row's version that another has come between.
  */
-export function countDraft({ accountId, bytes, savedAt }: DraftSize, from: Prisma.Sql = Prisma.empty): Prisma.Sql {
-  const isSameDay = Prisma.sql`use."dayFrom" > ${dayBefore(savedAt)}::timestamptz`;
+export function countDrafts(drafts: Prisma.Sql): Prisma.Sql {
+  const isSameDay = Prisma.sql`use."dayFrom" > ${dayBefore(Prisma.sql`excluded."dayFrom"`)}`;
   return Prisma.sql`
-    insert into "QuotaUse" as use ("accountId", "dayFrom", bytes)
-    select ${accountId}::uuid, ${savedAt}::timestamptz, ${bytes}::int ${from}
+    insert into "QuotaUse" as use ("accountId", "dayFrom", bytes) ${drafts}
     on conflict ("accountId") do update set
       bytes = excluded.bytes + case when ${isSameDay} then use.bytes else 0 end,
       "dayFrom" = case when ${isSameDay} then use."dayFrom" else excluded."dayFrom" end`;
