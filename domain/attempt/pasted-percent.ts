@@ -41,12 +41,16 @@ export function mayHaveArrivedAtOnce(before: string, { text, unsavedMs }: Arrive
  * with `source` itself.
  */
 export function pastedPercentOf(source: string, given: readonly string[], texts: readonly ArrivedText[]): number {
+  const changes = latestChanges(texts);
+  // A change that could be typed whole holds no piece, so it matters only if a larger one follows.
+  const lastLarge = changes.findLastIndex(({ changed, unsavedMs }) => isFasterThanTyping(changed.length, unsavedMs));
+  if (lastLarge === -1) return 0;
   const starter = indexOf(given);
   const seen = new Set<string>();
   const known: Grams = { has: (gram) => starter.has(gram) || seen.has(gram) };
   // A gram is fresh only once, so it belongs to at most one piece.
   const pieces = new Map<string, number>();
-  for (const [piece, { changed, unsavedMs }] of latestChanges(texts).entries()) {
+  for (const [piece, { changed, unsavedMs }] of changes.slice(0, lastLarge + 1).entries()) {
     const fresh = runsWithout(known, changed);
     if (isFasterThanTyping(lengthOf(fresh), unsavedMs)) for (const gram of gramsOf(fresh)) pieces.set(gram, piece);
     addGrams(seen, changed);

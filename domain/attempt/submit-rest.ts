@@ -100,20 +100,27 @@ async function whatIsLeft(
   if (draft === null) return { code: null, prose: null };
   const inTime = { attemptId, by: 'learner' as const, createdAt: { lte: upTo } };
   const newestFirst = { createdAt: 'desc' as const };
+  // A verdict is large, and not needed here.
+  const select = { language: true, source: true, createdAt: true };
   // Code from the API was written elsewhere, so it counts only if it equals the draft.
   const isOfDraft = [{ requestKey: null }, { source: draft.source }];
   const submission = await transaction.submission.findFirst({
     where: { ...inTime, OR: isOfDraft },
     orderBy: newestFirst,
+    select,
   });
   // These all carry the deadline's time, so only their ids tell their order.
   const byDeadline =
     attempt.endedAt !== null || isExam
-      ? await transaction.submission.findFirst({ where: { attemptId, by: 'deadline' }, orderBy: { id: 'desc' } })
+      ? await transaction.submission.findFirst({
+          where: { attemptId, by: 'deadline' },
+          orderBy: { id: 'desc' },
+          select,
+        })
       : null;
   // A reopened exam has had a deadline before, and its learner may have submitted since.
   const isOutdated = isExam && byDeadline && submission && submission.createdAt > closesAt(byDeadline.createdAt)!;
-  const writing = await transaction.writing.findFirst({ where: inTime, orderBy: newestFirst });
+  const writing = draft.prose && (await transaction.writing.findFirst({ where: inTime, orderBy: newestFirst }));
   const left = leftToSubmit(kata, {
     draft: {
       language: languageSchema.nullable().parse(draft.language),
@@ -129,7 +136,7 @@ async function whatIsLeft(
   return left.code !== null && isFormerStarter(left.code.source) ? { ...left, code: null } : left;
 }
 
-const codeOf = ({ language, source, createdAt }: Submission) => ({
+const codeOf = ({ language, source, createdAt }: Pick<Submission, 'language' | 'source' | 'createdAt'>) => ({
   language: languageSchema.parse(language),
   source: decodeText(source),
   createdAt,

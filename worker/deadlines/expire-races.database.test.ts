@@ -130,16 +130,24 @@ it('a submission that races the deadline still counts for its attempt', async ()
   }
 });
 
-it('workers take deadlines from the queue once they are due', async () => {
+it('workers take deadlines from the queue once they are due, even if one among them fails', async () => {
   // The queue uses its own clock, which no test sets. By that clock these attempts are long over.
-  const [one, two] = [await timed(), await timed()];
+  const one = await timed();
+  const failing = await timed();
+  const two = await timed();
   const boss = await queue();
   await startWorking(boss, {
     bury: () => Promise.resolve(),
-    expire: async (job) => expire(job, await expiring(new Date(), { boss })),
+    async expire(job) {
+      if (job.attempt === failing.id) throw new Error('The connection was lost.');
+      return expire(job, await expiring(new Date(), { boss }));
+    },
   });
   await eventually(async () =>
     expect(await database().attempt.count({ where: { id: { in: [one.id, two.id] }, end: 'expired' } })).toBe(2),
+  );
+  await eventually(async () =>
+    expect(await boss.findJobs(deadlineQueue, { data: { attempt: failing.id } })).toMatchObject([{ state: 'retry' }]),
   );
   await boss.stop({ graceful: false });
 });
