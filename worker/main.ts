@@ -14,7 +14,7 @@ import { PgBoss } from 'pg-boss';
 import { z } from 'zod';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { readAddedLanguages } from '#contract/command/added-languages.ts';
-import { jobChannel, jobKinds } from '#contract/job/queue.ts';
+import { jobChannel, jobKinds, type Job } from '#contract/job/queue.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import { describeError } from '#contract/log/log-text.ts';
 import { createLog } from '#contract/log/log.ts';
@@ -26,7 +26,7 @@ import { poolOptions } from '#prisma/connection.ts';
 import { expire, expireOverdue } from './deadlines/expire.ts';
 import { startInspections, sweepInspections } from './inspections.ts';
 import { estimatePasting } from './jobs/estimate-pasting.ts';
-import { startSlots, type JobSlots } from './jobs/job-slots.ts';
+import { extraSlots, startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { judgeJob } from './jobs/judge-job.ts';
 import { bury, rejudgeDue, sendLost, takeOver } from './jobs/lost-jobs.ts';
@@ -88,7 +88,7 @@ const seedKey = Promise.withResolvers<Uint8Array>();
 const stopping = new AbortController();
 /** Stopping kills sandboxes in the middle of a job, which is not a failure. */
 const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(line)));
-const judge = createJudge({ katas, children, spares: 1, log: judgeLog, seedKey: () => seedKey.promise });
+const judge = createJudge({ katas, children, spares: extraSlots, log: judgeLog, seedKey: () => seedKey.promise });
 const boss = new PgBoss({
   ...poolOptions(databaseUrl, 'worker'),
   max: children + 3,
@@ -113,8 +113,8 @@ async function findLost(): Promise<void> {
   if (count > 0) log(`worker: requeued ${count} lost ${count === 1 ? 'job' : 'jobs'}`);
 }
 
-/** Whether a notification may mean that there is a job to take. Others are about attempts, writings and cohorts. */
-const isOfJob = (news: string): boolean => jobKinds.some((kind) => news.includes(`"kind":"${kind}"`));
+/** The kind of job that a notification names. Others are about attempts, writings and cohorts. */
+const jobKindIn = (news: string): Job['kind'] | undefined => jobKinds.find((kind) => news.includes(`"kind":"${kind}"`));
 
 const timers: NodeJS.Timeout[] = [];
 
@@ -165,8 +165,9 @@ async function start(): Promise<void> {
     log,
   }));
   const hear = (news: string): void => {
+    const kind = jobKindIn(news);
     if (news === inspectionWaits) inspections.lookNow();
-    else if (isOfJob(news)) lookNow();
+    else if (kind !== undefined) lookNow(kind);
   };
   const catchUp = (): void => [inspections.lookNow, lookNow].forEach((look) => look());
   await retrying(() => boss.getDb().listen!(jobChannel, hear, catchUp));

@@ -1,7 +1,7 @@
 /**
- * Decides whose job is judged next. Everyone gets one job running before anyone gets two. Within a turn, pressing jobs
- * go first: submissions against the clock, and other jobs that have waited long enough. Among equals, the oldest job
- * goes first, unless its account has just had a turn. So one person's many jobs do not hold the others up.
+ * Decides whose job is judged next. Everyone gets one submission and one run going before anyone gets a second. Within
+ * a turn, each job is due some time after its arrival, and the one that is due first goes first. So an exam's jobs and
+ * runs overtake other work, but only work that is not much older, and nothing starves.
  *
  * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
  * even after one dies. A worker that lacks a job's language orders the queue as if that job were not there.
@@ -14,10 +14,16 @@ import { jobQueue } from './queue.ts';
 export const budgetMs = 20_000;
 
 /**
- * How long a run, or a submission without a clock, gives way to timed submissions. A run takes a tenth of a
- * submission's time, so letting it in sooner costs them little.
+ * How long after its arrival a job is due. A run takes a tenth of a verdict's time, so letting it pass costs the others
+ * little. Other work gives way to an exam for at least five minutes, in which a hall's last submissions are judged.
  */
-export const givesWayMs = { run: 30_000, submission: 120_000 } as const;
+export const dueAfterMs = {
+  examRun: 0,
+  examSubmission: 2 * 60_000,
+  run: 7 * 60_000,
+  timedSubmission: 9 * 60_000,
+  submission: 11 * 60_000,
+} as const;
 
 /**
  * After a job begins, its account's next one gives way to all that arrive within this time. Without a limit, a learner
@@ -27,9 +33,18 @@ const afterTurnMs = 30_000;
 
 /** Overtime has no clock. The deadline's own submission is dated at the deadline, so it has. */
 const isTimed = `coalesce(submission."createdAt" <= submission."deadlineAt" + interval '${graceMs} ms', false)`;
-const isPressing = `
-  ${isTimed} or job.created_on < now() - case when submission."accountId" is null
-      then interval '${givesWayMs.run} ms' else interval '${givesWayMs.submission} ms' end`;
+
+/** Only a sitting counts, which nobody can start at will, unlike a timed attempt or an instructor's trial. */
+const isExamRun = `(
+  select true from "Attempt"
+  where "accountId" = run."accountId" and kata = run.kata and sitting is not null and "endedAt" is null
+    and "startedAt" <= run."createdAt" limit 1)`;
+
+const dueAfter = `interval '1 ms' * case
+  when submission."accountId" is null then case when ${isExamRun} then ${dueAfterMs.examRun} else ${dueAfterMs.run} end
+  when submission.sitting is not null then ${dueAfterMs.examSubmission}
+  when ${isTimed} then ${dueAfterMs.timedSubmission}
+  else ${dueAfterMs.submission} end`;
 
 /** An SQL array of the optional languages that a worker with these lacks. */
 export const lackedWith = (own: readonly string[]): string =>
@@ -45,36 +60,40 @@ export const lackedByAll = `array(
  * above. Its columns:
  *
  * - `id`, and the `account` that owns the job;
+ * - `isRun`, which a replay is too;
  * - `inHand`: a worker has it;
  * - `lacks`: its language if it waits and that is `lacked`, otherwise null. Such jobs come last, and hold nobody up;
- * - `turn`: 1 for the first unfinished job of its account, 2 for the second, and so on;
+ * - `turn`: 1 for the first unfinished job of its account and kind, 2 for the second, and so on;
  * - `overBudget`;
  * - `ahead`: how many jobs are running or come before it.
  *
  * Each `limit 1` keeps its lookup per job. As a plain join, PostgreSQL might hash every submission ever made.
  */
 export const lineSql = (lacked: string): string => `
-  select id, account, "inHand", lacks, turn, "overBudget",
+  select id, account, "isRun", "inHand", lacks, turn, "overBudget",
     (row_number() over (
-      order by "inHand" desc, lacks is not null, "overBudget", turn, pressing desc,
-        greatest("createdAt", "begunAt" + interval '${afterTurnMs} ms'), "createdAt", id
+      order by "inHand" desc, lacks is not null, "overBudget", turn,
+        greatest("queuedAt", "begunAt" + interval '${afterTurnMs} ms') + "dueAfter", "queuedAt", id
     ) - 1)::int as ahead
   from (
-    select unfinished.*, share."begunAt",
+    select unfinished.*, case when "isRun" then share."begunAt" else share."submissionBegunAt" end as "begunAt",
       (row_number() over (
-        partition by account order by "inHand" desc, lacks is not null, timed desc, "createdAt", id))::int as turn,
+        partition by account, "isRun" order by "inHand" desc, lacks is not null, "queuedAt" + "dueAfter", id))::int as turn,
       coalesce(share."usedMs" > ${budgetMs} and share."minuteFrom" > now() - interval '1 minute', false) as "overBudget"
     from (
-      select job.id, job.state = 'active' as "inHand", ${isTimed} as timed, ${isPressing} as pressing,
+      select job.id, job.state = 'active' as "inHand", submission."accountId" is null as "isRun",
         case when job.state <> 'active' and coalesce(submission.language, run.language) = any(${lacked})
           then coalesce(submission.language, run.language) end as lacks,
         coalesce(submission."accountId", run."accountId", job.id) as account,
-        coalesce(submission."createdAt", run."createdAt", job.created_on) as "createdAt"
+        -- Not the row's own time, or practice that is retried hours later would overtake an exam.
+        job.created_on as "queuedAt", ${dueAfter} as "dueAfter"
       from pgboss.job
       left join lateral (
-        select "accountId", language, "createdAt", (select "deadlineAt" from "Attempt" where id = "attemptId")
-        from "Submission" where id = job.id limit 1) submission on true
-      left join lateral (select "accountId", language, "createdAt" from "Run" where id = job.id limit 1) run on true
+        select own."accountId", language, "createdAt", "deadlineAt", sitting
+        from "Submission" as own, lateral (select * from "Attempt" where id = "attemptId" limit 1) as attempt
+        where own.id = job.id limit 1) submission on true
+      left join lateral (
+        select "accountId", kata, language, "createdAt" from "Run" where id = job.id limit 1) run on true
       -- Only a list of states matches pg-boss's index of unfinished jobs.
       where job.name = '${jobQueue}' and job.state in ('created', 'retry', 'active')
     ) unfinished

@@ -70,6 +70,26 @@ describe('a worker’s slots', () => {
     await slots.stop(0);
   });
 
+  it('a run starts while verdicts fill every other slot, and no verdict takes the runs’ slot', async () => {
+    const x = await learner('x');
+    await flood(x, 3);
+    const { begun, judge } = held();
+    const slots = slotsOf(2, async (job) => {
+      if (job.kind === 'submission') return judge(job);
+      begun.push('run');
+      await boss.complete(jobQueue, job.id);
+    });
+    await eventually(() => expect(begun).toEqual(['x', 'x']));
+    for (const name of ['y', 'z']) await send(await learner(name));
+    slots.lookNow('submission');
+    await eventually(() => expect(begun).toEqual(['x', 'x', 'y']));
+    await send(x, 'run');
+    await send(x, 'run');
+    slots.lookNow('run');
+    await eventually(() => expect(begun).toEqual(['x', 'x', 'y', 'run', 'run']));
+    await slots.stop(0);
+  });
+
   it('a job’s start, progress and end cost one statement each, however many slots are free', async () => {
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
     onTestFinished(() => void vi.useRealTimers());

@@ -1,13 +1,13 @@
 /**
  * A worker's slots. While one is free and a job may be waiting, the worker takes the job whose turn it is.
  *
- * One extra slot serves only newcomers. It opens when all others are busy and either one learner holds two of them or
- * all are slow: an endless loop, for example, runs for five seconds. It judges alongside the others, because a busy
- * machine makes a job slower but never changes a verdict.
+ * Two extra slots open only when those are busy. One serves runs, which therefore wait for no verdict. The other serves
+ * newcomers, if one learner holds two slots or all are slow: an endless loop, for example, runs for five seconds. Both
+ * judge alongside the others, because a busy machine makes a job slower but never changes a verdict.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
-import { jobQueue } from '#contract/job/queue.ts';
+import { jobQueue, type Job } from '#contract/job/queue.ts';
 import { takeTurn, type JobInput, type Taking, type TakenJob, type Whose } from './job-store.ts';
 
 export interface SlotContext extends Taking {
@@ -20,13 +20,16 @@ export interface SlotContext extends Taking {
 }
 
 export interface JobSlots {
-  /** Says that a job may be waiting. */
-  lookNow(): void;
+  /** Says that a job may be waiting, and its kind if that is known. */
+  lookNow(kind?: Job['kind']): void;
   /** How many slots are free, with no job that may be waiting for them. */
   idleCount(): number;
   /** Stops taking jobs. Resolves when all current jobs have finished, or have been handed back after `graceMs`. */
   stop(graceMs: number): Promise<void>;
 }
+
+/** For runners and for newcomers. */
+export const extraSlots = 2;
 
 /** How often a worker with a free slot polls for jobs that it was not notified of. */
 const lookMs = 2000;
@@ -41,23 +44,26 @@ const pauseAfterFailureMs = 1000;
 
 export function startSlots(slots: number, context: SlotContext): JobSlots {
   const { boss, log } = context;
-  /** The current jobs and their start times, including the newcomers' slot. */
+  /** The current jobs and their start times, including the extra slots. */
   const inHand = new Map<TakenJob, { whose: Whose; since: number }>();
   let stopping = false;
   let handedBack = false;
   let isTaking = false;
   /** False while the queue is known to hold nothing for such a slot, which spares asking it. */
-  const mayWait: Record<Whose, boolean> = { anybody: true, newcomers: true };
+  const mayWait: Record<Whose, boolean> = { anybody: true, runners: true, newcomers: true };
   let wake = (): void => undefined;
 
-  const lookNow = (): void => {
+  const lookNow: JobSlots['lookNow'] = (kind) => {
+    mayWait.runners ||= kind !== 'submission';
     mayWait.anybody = mayWait.newcomers = true;
     wake();
   };
+  const isFree = (extra: Whose): boolean => [...inHand.values()].every(({ whose }) => whose !== extra);
   const freeSlot = (): Whose | null => {
     const others = [...inHand].filter(([, { whose }]) => whose === 'anybody');
     if (others.length < slots) return 'anybody';
-    if (inHand.size > others.length) return null;
+    if (mayWait.runners && isFree('runners')) return 'runners';
+    if (!isFree('newcomers')) return null;
     const people = new Set(others.map(([{ account }]) => account));
     const areHeldUp = people.size < slots || others.every(([, { since }]) => performance.now() - since > longMs);
     return areHeldUp ? 'newcomers' : null;
@@ -87,18 +93,20 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
 
   async function fill(whose: Whose): Promise<void> {
     // Before the statement, because news that arrives during it may be of a job that it cannot see.
-    mayWait[whose] = mayWait.newcomers = false;
+    mayWait[whose] = false;
+    if (whose === 'anybody') mayWait.runners = mayWait.newcomers = false;
     isTaking = true;
     const job = await takeTurn(whose, context).finally(() => (isTaking = false));
     if (job === null) return;
-    if (job.more) lookNow();
+    if (job.more) lookNow(job.moreRuns ? 'run' : 'submission');
     inHand.set(job, { whose, since: performance.now() });
     const work = seeThrough(job)
       .catch(note)
       .finally(() => {
         inHand.delete(job);
         working.delete(work);
-        // Its owner's next job may now count as a newcomer's.
+        // Its owner's next job may now suit an extra slot.
+        mayWait.runners ||= mayWait.anybody && job.input?.kind !== 'submission';
         mayWait.newcomers ||= mayWait.anybody;
         wake();
       });

@@ -50,6 +50,12 @@ const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"` };
 const telling = (news: PieceOfNews): Prisma.Sql =>
   Prisma.sql`pg_notify(${pagesChannel}, ${JSON.stringify(news)})::text`;
 
+/**
+ * Lets a statement commit without waiting for the disk, so that it holds NOTIFY's server-wide lock only for an instant.
+ * If the database crashes and forgets a start, a note of progress or a run's report, the queue delivers the job again.
+ */
+const withoutFlush = Prisma.sql`set_config('synchronous_commit', 'off', true)`;
+
 type TakenRow = Omit<JobInput, 'id' | 'source' | 'part'> & { source: Uint8Array; fromMemory: boolean };
 
 /** The mode of a row's attempt. For a run, that is the attempt that was open or in overtime when it was sent. */
@@ -92,8 +98,11 @@ export interface Taking {
   languages?(): readonly Language[];
 }
 
-/** `newcomers`: only learners who have no job in progress and are within their budget. */
-export type Whose = 'anybody' | 'newcomers';
+/**
+ * The last two serve only learners within their budget. `runners`: a run, if its learner has no other in progress.
+ * `newcomers`: any job, if its learner has none in progress.
+ */
+export type Whose = 'anybody' | 'runners' | 'newcomers';
 
 /** A job in progress. */
 export interface TakenJob {
@@ -106,10 +115,17 @@ export interface TakenJob {
   input: JobInput | null;
   /** Whether other jobs were waiting. */
   more: boolean;
+  /** Whether a run was among them. */
+  moreRuns: boolean;
 }
 
 const queue = Prisma.raw(`'${jobQueue}'`);
-const onlyNewcomers = Prisma.sql`and line.turn = 1 and not line."overBudget"`;
+const isFirstTurn = Prisma.sql`line.turn = 1 and not line."overBudget"`;
+const admits: Record<Whose, Prisma.Sql> = {
+  anybody: Prisma.sql`true`,
+  runners: Prisma.sql`${isFirstTurn} and line."isRun"`,
+  newcomers: Prisma.sql`${isFirstTurn} and line.account not in (select account from unfinished where "inHand")`,
+};
 const fetchedId = Prisma.sql`(select id from fetched)`;
 
 /**
@@ -117,15 +133,15 @@ const fetchedId = Prisma.sql`(select id from fetched)`;
  * next learner. `fetched` does what pg-boss's `fetch` does, which cannot be told which job to take.
  */
 const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): Prisma.Sql => Prisma.sql`
-  with line as materialized (
-    select * from (${Prisma.raw(lineSql(lackedWith(own)))}) as line where not "inHand" and lacks is null),
+  with unfinished as materialized (${Prisma.raw(lineSql(lackedWith(own)))}),
+  line as (select * from unfinished where not "inHand" and lacks is null),
   chosen as materialized (
     select job.id, line.account from (select * from line order by ahead) as line,
       lateral (
         select id from pgboss.job
         where name = ${queue} and id = line.id and state < 'active' and start_after <= now()
         for update skip locked) as job
-    where true ${whose === 'newcomers' ? onlyNewcomers : Prisma.empty}
+    where ${admits[whose]}
     order by line.ahead limit 1
   ), fetched as (
     update pgboss.job set state = 'active', started_on = now(), heartbeat_on = now(),
@@ -135,12 +151,15 @@ const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): P
   ), submission as (${takingRow('submission', fetchedId, workerId)}
   ), run as (${takingRow('run', fetchedId, workerId)}
   ), begun as (
-    insert into "JudgingShare" ("accountId", "begunAt")
-    select id, clock_timestamp() from "Account" where id = (select account from chosen)
-    on conflict ("accountId") do update set "begunAt" = excluded."begunAt"
+    insert into "JudgingShare" as share ("accountId", "begunAt", "submissionBegunAt")
+    select id, clock_timestamp(), (select clock_timestamp() from submission)
+    from "Account" where id = (select account from chosen)
+    on conflict ("accountId") do update set "begunAt" = excluded."begunAt",
+      "submissionBegunAt" = coalesce(excluded."submissionBegunAt", share."submissionBegunAt")
   )
   select id, retry_count as "retryCount", (select account from chosen), (select count(*) > 1 from line) as more,
-    kind, kata, language, source, "fromMemory", "order"
+    exists (select from line where "isRun" and line.id <> fetched.id) as "moreRuns",
+    kind, kata, language, source, "fromMemory", "order", ${withoutFlush}
   from fetched left join (select * from submission union all select * from run) as taken on true`;
 
 type Row = Omit<TakenJob, 'input'> & (TakenRow | { kind: null });
@@ -152,8 +171,8 @@ type Row = Omit<TakenJob, 'input'> & (TakenRow | { kind: null });
 export async function takeTurn(whose: Whose, { database, workerId, languages }: Taking): Promise<TakenJob | null> {
   const [row] = await database.$queryRaw<Row[]>(takingTurn(whose, workerId, languages?.() ?? []));
   if (row === undefined) return null;
-  const { id, retryCount, account, more } = row;
-  return { id, retryCount, account, more, input: row.kind === null ? null : inputOf(id, row) };
+  const { id, retryCount, account, more, moreRuns } = row;
+  return { id, retryCount, account, more, moreRuns, input: row.kind === null ? null : inputOf(id, row) };
 }
 
 /** Past the array's end, PostgreSQL gives null. */
@@ -183,7 +202,8 @@ const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
     update pgboss.job set state = 'completed', completed_on = now()
     where name = ${queue} and id = ${finished.id}::uuid and state = 'active'
   )
-  select ${telling({ kind: finished.kind, id: finished.id })} from done`;
+  select ${telling({ kind: finished.kind, id: finished.id })}, ${finished.kind === 'run' ? withoutFlush : Prisma.sql`null`}
+  from done`;
 
 export function createJobStore(database: PrismaClient, ownId: string): JobStore {
   return {
@@ -197,7 +217,7 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
       await database.$executeRaw`
         update "Submission" set "schedulesExplored" = ${schedules}::int, "schedulesPlanned" = ${of}::int
         where id = ${id}::uuid and state = 'running' and "workerId" = ${ownId}::uuid
-        returning ${telling({ kind, id, progress: { schedules, of } })}`;
+        returning ${telling({ kind, id, progress: { schedules, of } })}, ${withoutFlush}`;
     },
 
     finish: async (finished, cpuMs = 0) => (await database.$executeRaw(finishing(finished, Math.round(cpuMs)))) > 0,

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
-import { budgetMs, givesWayMs } from '#contract/job/turns.ts';
+import { budgetMs, dueAfterMs } from '#contract/job/turns.ts';
 import { internalErrorReport } from '#contract/verdict/internal-error.ts';
 import { queueJob } from '#domain/queue.ts';
 import {
@@ -84,20 +84,26 @@ describe('a learner who sends a lot', () => {
 it.each([
   [1, ['newcomer', 'x']],
   [31, ['x', 'newcomer']],
-])('a learner whose last job began %i s ago gives way to newcomers only for 30 s', async (seconds, order) => {
+])('a learner whose last submission began %i s ago gives way to newcomers only for 30 s', async (seconds, order) => {
   const [x, newcomer] = [await learner('x'), await learner('newcomer')];
   await database.jobShare.create({
-    data: { accountId: x.accountId, begunAt: new Date(Date.now() - seconds * 1000) },
+    data: { accountId: x.accountId, begunAt: new Date(), submissionBegunAt: new Date(Date.now() - seconds * 1000) },
   });
   await send(x);
   await send(newcomer);
   expect(await next(2)).toEqual(order);
 });
 
-it('each learner’s jobs are judged in order of arrival', async () => {
+it('each learner’s submissions are judged in order of arrival', async () => {
   const x = await learner('x');
-  const sent = [await send(x), await send(x, 'run'), await send(x)];
+  const sent = [await send(x), await send(x), await send(x)];
   expect([await take(), await take(), await take()].map((job) => job?.id)).toEqual(sent);
+});
+
+it('a learner’s many runs take turns with another’s', async () => {
+  const x = await learner('x');
+  for (const who of [x, x, x, await learner('y')]) await send(who, 'run');
+  expect(await next(4)).toEqual(['x', 'y', 'x', 'x']);
 });
 
 it('a worker takes a job from the queue even if its run is gone', async () => {
@@ -106,55 +112,76 @@ it('a worker takes a job from the queue even if its run is gone', async () => {
   expect(await take()).toMatchObject({ id, input: null });
 });
 
-describe('a submission in a timed attempt', () => {
+describe('urgent jobs', () => {
   /** `leftMs` is the time until the deadline. */
-  async function timed(name: string, mode: 'timed' | 'from_memory' = 'timed', leftMs = 600_000): Promise<Learner> {
+  async function timed(name: string, over = {}, leftMs = 600_000): Promise<Learner> {
     const one = await learner(name);
-    const data = { mode, limitSeconds: 1200, deadlineAt: new Date(Date.now() + leftMs) };
+    const data = { mode: 'timed' as const, limitSeconds: 1200, deadlineAt: new Date(Date.now() + leftMs), ...over };
     await database.attempt.update({ where: { id: one.attemptId }, data });
     return one;
+  }
+  async function examinee(name: string, over = {}): Promise<Learner> {
+    const cohort = await database.cohort.create({ data: { name, joinCode: randomUUID() } });
+    return timed(name, { examCohortId: cohort.id, sitting: 1, sessionId: randomUUID(), ...over });
   }
   const wait = (id: string, ms: number) =>
     database.$executeRaw`update pgboss.job set created_on = now() - ${ms}::int * interval '1 ms' where id = ${id}::uuid`;
 
-  it('a timed submission goes before practice, overtime and runs, even just after its owner’s turn', async () => {
-    const [exam, memory] = [await timed('exam'), await timed('memory', 'from_memory')];
-    await send(exam);
-    await next(1);
+  it('an exam’s jobs go first, then runs, then timed submissions, and then the rest', async () => {
     await send(await learner('practice'));
-    await send(await timed('run'), 'run');
-    await send(await timed('overtime', 'timed', -graceMs - 1000));
-    await send(exam);
-    await send(memory);
-    expect(await next(5)).toEqual(['memory', 'exam', 'practice', 'run', 'overtime']);
+    await send(await timed('overtime', {}, -graceMs - 1000));
+    await send(await timed('memory', { mode: 'from_memory' }));
+    await send(await examinee('trial', { sitting: null, sessionId: null }));
+    await send(await learner('run'), 'run');
+    await send(await examinee('exam'));
+    await send(await examinee('exam’s run'), 'run');
+    expect(await next(7)).toEqual(['exam’s run', 'exam', 'run', 'memory', 'trial', 'practice', 'overtime']);
   });
 
-  it.each([0, givesWayMs.run + 1])(
-    'a timed submission goes before its owner’s run that has waited %i ms',
-    async (ms) => {
-      const exam = await timed('exam');
-      const [run, submission] = [await send(exam, 'run'), await send(exam)];
-      await wait(run, ms);
-      expect([(await take())?.id, (await take())?.id]).toEqual([submission, run]);
-    },
-  );
+  it('an ended exam’s submission goes first on every try, but its learner’s later runs do not', async () => {
+    const exam = await examinee('exam', { endedAt: new Date(), end: 'expired' });
+    await send(await learner('run'), 'run');
+    await send({ ...exam, name: 'later run' }, 'run');
+    await send(exam);
+    await boss.fail(jobQueue, (await take())!);
+    expect(await next(3)).toEqual(['exam', 'run', 'later run']);
+  });
 
-  it('a timed submission has no priority if its owner has a job running or is over budget', async () => {
-    const [exam, greedy] = [await timed('exam'), await timed('greedy')];
-    await spend(greedy, budgetMs + 1);
-    await send(greedy);
-    await send(exam);
-    await send(exam);
-    await send(await learner('practice'), 'run');
-    expect(await next(4, { kept: true })).toEqual(['exam', 'practice', 'exam', 'greedy']);
+  it('old practice that is judged again does not overtake an exam', async () => {
+    const id = await send(await learner('practice'));
+    await database.submission.update({ where: { id }, data: { createdAt: new Date(0) } });
+    await send(await examinee('exam'));
+    expect(await next(2)).toEqual(['exam', 'practice']);
+  });
+
+  it('a run does not wait for its learner’s own verdict, and costs that no place', async () => {
+    const x = await learner('x');
+    await send(x);
+    await send(await learner('y'));
+    await send({ ...x, name: 'run' }, 'run');
+    expect(await next(3, { kept: true })).toEqual(['run', 'x', 'y']);
   });
 
   it.each(['run', 'submission'] as const)(
-    'a timed submission overtakes another learner’s %s only until that has waited long enough',
+    'even an exam’s %s has no priority if its owner has another going or is over budget',
     async (kind) => {
-      await wait(await send(await learner('short'), kind), givesWayMs[kind] / 2);
-      await wait(await send(await learner('long'), kind), givesWayMs[kind] + 1);
-      await send(await timed('exam'));
+      const exam = await examinee('exam');
+      const greedy = await examinee('greedy');
+      await spend(greedy, budgetMs + 1);
+      for (const who of [greedy, exam, exam]) await send(who, kind);
+      await send(await learner('practice'));
+      expect(await next(4, { kept: true })).toEqual(['exam', 'practice', 'exam', 'greedy']);
+      await send(greedy, 'run');
+      expect(await take('runners')).toBeNull();
+    },
+  );
+
+  it.each(['run', 'submission'] as const)(
+    'an exam overtakes another learner’s %s only until that has waited long enough',
+    async (kind) => {
+      await send(await examinee('exam'), 'run');
+      await wait(await send(await learner('short'), kind), dueAfterMs[kind] / 2);
+      await wait(await send(await learner('long'), kind), dueAfterMs[kind] + 60_000);
       expect(await next(3)).toEqual(['long', 'exam', 'short']);
     },
   );
@@ -208,7 +235,7 @@ describe('a learner’s CPU budget', () => {
     await database.$executeRaw`update "JudgingShare" set "minuteFrom" = "minuteFrom" - interval '1 minute'`;
     await send(x);
     await flood(y, 2);
-    expect(await next(3)).toEqual(['y', 'x', 'y']);
+    expect(await next(3)).toEqual(['x', 'y', 'y']);
     await spend(x, 1);
     expect(await database.jobShare.findUnique({ where: { accountId: x.accountId } })).toMatchObject({ usedMs: 1 });
   });

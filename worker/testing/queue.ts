@@ -54,9 +54,9 @@ export async function send({ name, accountId, attemptId }: Learner, kind: Job['k
   owners.set(id, name);
   return id;
 }
-/** Alternates runs and submissions. */
+
 export async function flood(who: Learner, jobs: number): Promise<void> {
-  for (let job = 0; job < jobs; job += 1) await send(who, job % 2 === 0 ? 'run' : 'submission');
+  for (let job = 0; job < jobs; job += 1) await send(who);
 }
 
 export const workerId = randomUUID();

@@ -144,9 +144,9 @@ describe('a submission', () => {
     ids.push(await submit(flooding), await submit(actor));
     const stateOf = async (id: string): Promise<unknown> =>
       submissionState(await database().submission.findUniqueOrThrow({ where: { id } }));
-    expect(await Promise.all(ids.map(stateOf))).toEqual([0, 5, 1].map((ahead) => ({ kind: 'queued', ahead })));
+    expect(await Promise.all(ids.map(stateOf))).toEqual([1, 4, 2].map((ahead) => ({ kind: 'queued', ahead })));
     await database().$executeRaw`update pgboss.job set state = 'completed' where id = ${ids[0]}::uuid`;
-    expect(await stateOf(ids[1]!)).toEqual({ kind: 'queued', ahead: 4 });
+    expect(await stateOf(ids[1]!)).toEqual({ kind: 'queued', ahead: 1 });
     const share = { accountId: actor.id, begunAt: new Date(), usedMs: budgetMs + 1 };
     await database().jobShare.create({ data: share });
     expect(await stateOf(ids[2]!)).toEqual({ kind: 'queued', ahead: 4, overBudget: true });

@@ -1,0 +1,1 @@
+ALTER TABLE "JudgingShare" ADD COLUMN "submissionBegunAt" TIMESTAMPTZ(3);
