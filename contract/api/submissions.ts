@@ -42,5 +42,6 @@ export const submissionSchema = listedSubmissionSchema.extend({
   mode: z.enum(modes).describe('Of its attempt.'),
   inTime: z.boolean().describe('False in overtime.'),
   source: z.string(),
+  ahead: z.int().nonnegative().optional().describe('While `state` is `queued`: how many jobs come before it.'),
   verdict: verdictSchema.nullable(),
 });

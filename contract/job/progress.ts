@@ -8,8 +8,11 @@ import { ruleOutcomes, verdictSchema } from '../verdict/verdict.ts';
 
 const queued = z.object({
   kind: z.literal('queued'),
-  /** How many jobs, of any account, are being judged or queued before this one. */
-  ahead: z.number().int().nonnegative(),
+  /**
+   * How many jobs, of any account, are being judged or queued before this one. A run counts only runs. The server
+   * always sends it, but a page that has just sent its job does not know it yet.
+   */
+  ahead: z.number().int().nonnegative().optional(),
   /** Others go first, because the sender has recently used too much judging time (turns.ts). */
   overBudget: z.boolean().optional(),
   /** The job's language, if no running worker has it. The job waits until one does. */

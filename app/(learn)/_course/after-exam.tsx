@@ -11,7 +11,13 @@ const askAgainMs = 20_000;
 
 const reopenMsMax = reopenHoursMax * 3_600_000;
 
-export function AfterExam({ stakes }: { stakes: readonly Stake[] }) {
+interface AfterExamProps {
+  stakes: readonly Stake[];
+  /** Whether the page follows an unjudged submission, and refreshes itself at its verdict. */
+  hearsVerdict?: boolean;
+}
+
+export function AfterExam({ stakes, hearsVerdict = false }: AfterExamProps) {
   const [last] = stakes
     .flatMap(({ exam, readMs }) => (exam?.sat && readMs - exam.sat.endedMs < reopenMsMax ? exam.sat : []))
     .toSorted((one, other) => other.endedMs - one.endedMs);
@@ -19,6 +25,7 @@ export function AfterExam({ stakes }: { stakes: readonly Stake[] }) {
     // A new document, so that nothing that was read in between stays in the router's cache.
     if (attemptNewsSchema.safeParse(news).data?.state.kind === 'open') location.replace('/exam');
   });
+  if (hearsVerdict) return null;
   const awaited = stakes.find(({ exam }) => exam?.awaits);
   return awaited && <TurnPage atMs={awaited.readMs + askAgainMs} readMs={awaited.readMs} />;
 }

@@ -75,7 +75,12 @@ it('the API shows a learner’s work only to their instructor’s read token, an
   const [reading, practising] = [await clientOf(instructor, 'read'), await clientOf(instructor, 'practise')];
   const [one, list] = [`/submissions/${id}`, `/submissions?account=${ada.id}`];
   expect((await reading.ask(list)).body.items).toMatchObject([{ id, account: ada.id }]);
-  expect((await reading.ask(one)).body).toMatchObject({ account: ada.id, state: 'queued', verdict: null });
+  expect((await reading.ask(one)).body).toMatchObject({
+    account: ada.id,
+    state: 'queued',
+    ahead: expect.any(Number),
+    verdict: null,
+  });
   expect((await reading.submit()).said).toBe('403 wrong-scope');
   expect(await practising.said(one)).toBe('404 not-found');
   for (const path of [list, '/cohorts', `/cohorts/${cohortId}/gradebook`, `/cohorts/${cohortId}/export/matrix.csv`])

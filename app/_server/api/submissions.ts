@@ -54,6 +54,7 @@ export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) =>
     mode: attempt.mode,
     inTime: attempt.inTime,
     state: state.kind,
+    ahead: state.kind === 'queued' ? state.ahead : undefined,
     outcome: verdict?.kind ?? null,
     verdict,
   };

@@ -69,6 +69,18 @@ it('waiting pages share one read of the queue, which puts a timed submission ahe
   expect(statements.filter((text) => text.includes('string_agg'))).toHaveLength(1);
 });
 
+it('a run’s place counts only the runs before it, because it waits for no verdict', async () => {
+  await submitted(await someActor(), startedAt);
+  await take();
+  for (const ahead of [0, 1]) {
+    const actor = await someActor();
+    const run = await submitJob('run', actor, { kata, language: 'typescript', source: '' });
+    const states = statesOf(await ask(actor, run.kind === 'accepted' ? run.id : '', 'run'));
+    expect(await states.next()).toEqual({ kind: 'queued', ahead });
+    await states.close();
+  }
+});
+
 it.each([
   [
     'its owner signs out everywhere',

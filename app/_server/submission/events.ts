@@ -23,7 +23,7 @@ const tickMs = 1000;
 const checkMs = 13_000;
 
 /** The wait for the next place. Far back in a long queue it is longer, because each message costs a little. */
-const placeDelayMs = (ahead: number): number => Math.max(1, Math.ceil(ahead / 4)) * tickMs - (Date.now() % tickMs);
+const placeDelayMs = (ahead = 0): number => (ahead < 20 ? 1 : 3) * tickMs - (Date.now() % tickMs);
 
 /**
  * Answers GET /api/submissions/:id/events and /api/runs/:id/events. 401 if signed out; 404 if the actor may see no such
@@ -47,18 +47,26 @@ function watching(session: Session, job: Job): Streamed<JobState> {
   /** When the queue last changed, and whether that is why the next read happens. */
   let movedAt = performance.now();
   let hasMoved = false;
+
+  async function readState(): Promise<JobState | null> {
+    const at = performance.now();
+    const onlyPlace = hasMoved && isQueued && checkedAt !== null && at - checkedAt < checkMs;
+    // A budget that renews also changes the order, without any news.
+    const since = Math.max(movedAt, at - checkMs);
+    hasMoved = false;
+    if (onlyPlace) return placeOf(job.id, since);
+    checkedAt = at;
+    isQueued = false;
+    const state = await selectJobState(session, job, since);
+    isQueued = state?.kind === 'queued';
+    return state;
+  }
+
   return {
     async read() {
-      const at = performance.now();
-      const onlyPlace = hasMoved && isQueued && checkedAt !== null && at - checkedAt < checkMs;
-      // Waiting also changes the order, without any news.
-      const since = Math.max(movedAt, at - checkMs);
-      hasMoved = false;
-      if (onlyPlace) return placeOf(job.id, since);
-      [checkedAt, isQueued] = [at, false];
-      const state = await selectJobState(session, job, since);
-      isQueued = state?.kind === 'queued';
-      return state;
+      const state = await readState();
+      // A job that left the queue during the read would seem to be last in it.
+      return state?.kind === 'queued' && checkedAt === null ? readState() : state;
     },
     isDone: (state) => state.kind === 'done',
     amend({ id, progress }, state) {

@@ -1,4 +1,5 @@
 /** Places in the queue. Each read sorts the whole queue, so all pages that wait in this process share one. */
+import { setTimeout as pause } from 'node:timers/promises';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { lackedByAll, lineSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -9,27 +10,45 @@ export type Queued = Extract<SubmissionState, { kind: 'queued' }>;
 interface Line {
   /** How many jobs are ahead of each, by id. */
   ahead: Map<string, number>;
+  /** How many runs are ahead of each run within its budget. Those have a slot of their own, and wait for no verdict. */
+  runsAhead: Map<string, number>;
   overBudget: Set<string>;
   /** The language of each job that no running worker can judge, by id. */
   lacks: Record<string, Language>;
 }
 
-type Row = { ahead: string | null; overBudget: string | null; lacks: Line['lacks'] | null };
+type Row = { ahead: string | null; runs: string | null; overBudget: string | null; lacks: Line['lacks'] | null };
 
+/** `begunAt` is infinite while the read has yet to begin. */
 let latest: { begunAt: number; line: Promise<Line> } | undefined;
+/** After a read, the next waits a millisecond per job, so that a hall's pages share reads even as they arrive. */
+let restsUntil = 0;
+const restMsMax = 250;
 
-/** Two texts cost far less to receive than a row per job. */
+const placesIn = (ids: string | null): Map<string, number> => new Map(ids?.split(' ').map((id, ahead) => [id, ahead]));
+
+/** A few texts cost far less to receive than a row per job. */
 async function readLine(): Promise<Line> {
   const [row] = await database().$queryRawUnsafe<Row[]>(`
     select string_agg(id::text, ' ' order by ahead) as ahead,
+      string_agg(id::text, ' ' order by ahead) filter (where "isRun" and not "overBudget") as runs,
       string_agg(id::text, ' ') filter (where "overBudget") as "overBudget",
       json_object_agg(id, lacks) filter (where lacks is not null) as lacks
     from (${lineSql(lackedByAll)}) as line`);
   return {
-    ahead: new Map(row!.ahead?.split(' ').map((id, ahead) => [id, ahead])),
+    ahead: placesIn(row!.ahead),
+    runsAhead: placesIn(row!.runs),
     overBudget: new Set(row!.overBudget?.split(' ')),
     lacks: row!.lacks ?? {},
   };
+}
+
+async function readAfterRest(): Promise<Line> {
+  await pause(Math.max(0, restsUntil - performance.now()));
+  latest!.begunAt = performance.now();
+  const line = await readLine();
+  restsUntil = performance.now() + Math.min(line.ahead.size, restMsMax);
+  return line;
 }
 
 /**
@@ -37,11 +56,11 @@ async function readLine(): Promise<Line> {
  * If its job is lost, it waits behind all others until a worker notices.
  */
 export async function placeOf(id: string, since: number = performance.now()): Promise<Queued> {
-  if (latest === undefined || latest.begunAt <= since) latest = { begunAt: performance.now(), line: readLine() };
-  const { ahead, overBudget, lacks } = await latest.line;
+  if (latest === undefined || latest.begunAt <= since) latest = { begunAt: Infinity, line: readAfterRest() };
+  const { ahead, runsAhead, overBudget, lacks } = await latest.line;
   return {
     kind: 'queued',
-    ahead: ahead.get(id) ?? ahead.size,
+    ahead: runsAhead.get(id) ?? ahead.get(id) ?? ahead.size,
     ...(overBudget.has(id) && { overBudget: true }),
     ...(lacks[id] && { lacks: lacks[id] }),
   };

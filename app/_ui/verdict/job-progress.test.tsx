@@ -7,6 +7,7 @@ import { JobProgress, type Progress } from './job-progress.tsx';
 const read = (view: ReactElement) => pageTextOf(renderToStaticMarkup(view));
 
 it.each<[Progress, RegExp]>([
+  [{ kind: 'queued' }, /^Queued Waiting for the judge\.$/],
   [{ kind: 'queued', ahead: 0 }, /^Queued Next in line\.$/],
   [{ kind: 'queued', ahead: 1 }, /^Queued 1 ahead in the queue\.$/],
   [{ kind: 'queued', ahead: 3, overBudget: true }, /so others go first\. 3 ahead in the queue\.$/],

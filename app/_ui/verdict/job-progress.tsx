@@ -54,6 +54,7 @@ function describe(progress: Progress): { word: string; sentence: string; part: n
 function placeInLine({ ahead, overBudget, lacks }: Extract<Waiting, { kind: 'queued' }>): string {
   if (lacks)
     return `No judge for ${languageTraits[lacks].name} is running right now. Your code waits until one is back, and the wait costs you nothing.`;
+  if (ahead === undefined) return 'Waiting for the judge.';
   if (ahead === 0) return 'Next in line.';
   const place = `${grouped(ahead)} ahead in the queue.`;
   if (!overBudget) return place;

@@ -64,6 +64,13 @@ test.each([
   expect(err).toBe(`Submitted as practice: ${site}/submissions/${id}\n`);
 });
 
+test('submit tells a waiting learner their place when it changes, but not at every look', async () => {
+  const places = [12, 11, 9, 9].map((ahead) => answer(200, { verdict: null, ahead }));
+  const { out, err } = await run([accepted, ...places, judged(passed)], [...usual, '--json']);
+  expect(err.split('\n').slice(1)).toEqual(['12 ahead in the queue.', '9 ahead in the queue.', '']);
+  expect(JSON.parse(out)).toEqual(passed);
+});
+
 test('submit reads a file that PowerShell saved', async () => {
   const source = '# Zoë\r\nclass Process: ...\r\n';
   const file = saved('My Clocks.PY', Buffer.from(`\uFEFF${source}`, 'utf16le'));

@@ -1,6 +1,7 @@
 /** Submits a file, waits for its verdict and prints it. Nothing that the site says can drive the terminal. */
 import { randomUUID } from 'node:crypto';
 import { receiptSchema, submissionSchema } from '#contract/api/submissions.ts';
+import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { exitCodeOf, exitCodes, UsageError } from '../grade/exit-code.ts';
@@ -16,6 +17,10 @@ interface Terminal extends Pick<Site, 'clock' | 'warn'> {
 }
 
 const waitMinutesMax = 10;
+/** The least time between two lines about the queue. */
+const placeEveryMs = 5000;
+
+const progressSchema = submissionSchema.pick({ verdict: true, ahead: true });
 
 /** Resolves to the exit code. Only the verdict goes to `print`. */
 export async function submit(args: string[], terminal: Terminal): Promise<number> {
@@ -36,10 +41,15 @@ export async function submit(args: string[], terminal: Terminal): Promise<number
 /** Most verdicts take under a second. A long wait means a busy site, so the pauses grow. */
 async function awaitVerdict(site: Site, id: string): Promise<Verdict> {
   const endMs = site.clock.nowMs() + waitMinutesMax * 60_000;
+  let told = { ahead: 0, atMs: -Infinity };
   for (let pauseMs = 300; site.clock.nowMs() < endMs; pauseMs = Math.min(pauseMs * 1.3, 3000)) {
     await site.clock.pause(pauseMs);
-    const { verdict } = await askSite(site, `/submissions/${id}`, submissionSchema.pick({ verdict: true }));
+    const { verdict, ahead } = await askSite(site, `/submissions/${id}`, progressSchema);
     if (verdict !== null) return verdict;
+    const atMs = site.clock.nowMs();
+    if (!ahead || ahead === told.ahead || atMs - told.atMs < placeEveryMs) continue;
+    site.warn(`${grouped(ahead)} ahead in the queue.`);
+    told = { ahead, atMs };
   }
   throw new Error(`No verdict came in ${waitMinutesMax} minutes. The submission is kept, and its page will show it.`);
 }

@@ -48,11 +48,11 @@ import './workbench.css';
 export function Workbench(props: WorkbenchProps) {
   const arrivals = useRef(0);
   useFreshPage();
-  const { attempt, stakes } = props;
+  const { attempt, stakes, shown } = props;
   return (
     <ExamSeat exam={attempt?.exam ? { attempt: attempt.id, trial: attempt.exam.isTrial } : null}>
       <AttemptDesk key={attempt?.id ?? 'none'} page={props} arrivals={arrivals} />
-      <AfterExam stakes={stakes} />
+      <AfterExam stakes={stakes} hearsVerdict={!attempt && shown !== null && shown.state.kind !== 'done'} />
     </ExamSeat>
   );
 }

@@ -16,7 +16,7 @@ export function useJobs(page: WorkbenchProps, runHere: RunHere, isOver: boolean)
   const submission = useJob({
     address: jobAddresses.submission,
     schema: submissionStateSchema,
-    queued: { kind: 'queued', ahead: 0 },
+    queued: { kind: 'queued' },
     initial: page.shown,
   });
   const runs = useRuns(runHere, isOver);

@@ -13,7 +13,7 @@ import type { RunHere } from './use-run-here.ts';
 const onServer: JobWiring<RunState> = {
   address: jobAddresses.run,
   schema: runStateSchema,
-  queued: { kind: 'queued', ahead: 0 },
+  queued: { kind: 'queued' },
   initial: null,
 };
 
