@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { PrismaPg } from '@prisma/adapter-pg';
-import { poolMs, poolOptions, type Program } from './connection.ts';
+import { poolMs, poolOptions, poolSize, type Program } from './connection.ts';
 import { PrismaClient } from './generated/client.ts';
 
 type PrismaPgOptions = ConstructorParameters<typeof PrismaPg>[1];
@@ -22,8 +22,8 @@ export const createPrisma = (databaseUrl: string, program: Program = 'command'):
   new PrismaClient({
     adapter:
       program === 'command'
-        ? new PrismaPg({ ...poolOptions(databaseUrl, program), max: 10 })
-        : new PrismaPg({ ...poolOptions(databaseUrl, program), max: 10, ...lasting }, preparing),
+        ? new PrismaPg({ ...poolOptions(databaseUrl, program), max: poolSize })
+        : new PrismaPg({ ...poolOptions(databaseUrl, program), max: poolSize, ...lasting }, preparing),
     // Prisma's own 2 s would refuse saves and submissions just when a whole class is at work.
     transactionOptions: { maxWait: poolMs },
   });

@@ -10,6 +10,9 @@ import { withIdleTimeout } from './idle-timeout.ts';
  * Not counting this process's own work: a cold site under load can compute for longer than this between two packets.
  */
 const connectMs = 10_000;
+/** The most connections in a Prisma client's pool, and in that of a worker's pg-boss. */
+export const poolSize = 10;
+export const queuePoolSize = (slots: number): number => slots + 3;
 /** How long a query may wait for a free connection in its pool. */
 export const poolMs = 30_000;
 /** An idle connection sends TCP probes after this long. The system's default is two hours. */

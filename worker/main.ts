@@ -22,7 +22,7 @@ import { readSeedKey } from '#domain/seed-key.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import { createJudge } from '#grader/judge.ts';
 import { createPrisma } from '#prisma/client.ts';
-import { poolOptions } from '#prisma/connection.ts';
+import { poolOptions, queuePoolSize } from '#prisma/connection.ts';
 import { expire, expireOverdue } from './deadlines/expire.ts';
 import { startInspections, sweepInspections } from './inspections.ts';
 import { estimatePasting } from './jobs/estimate-pasting.ts';
@@ -91,7 +91,7 @@ const judgeLog = createCalmLog((line) => void (stopping.signal.aborted || alert(
 const judge = createJudge({ katas, children, spares: extraSlots, log: judgeLog, seedKey: () => seedKey.promise });
 const boss = new PgBoss({
   ...poolOptions(databaseUrl, 'worker'),
-  max: children + 3,
+  max: queuePoolSize(children),
   migrate: false,
   schedule: false,
   useListenNotify: true,

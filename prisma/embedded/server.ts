@@ -55,7 +55,7 @@ const serverSettings = {
   listen_addresses: '127.0.0.1',
   unix_socket_directories: '',
   shared_buffers: '64MB',
-  // The largest site opens 56, and a worker 14 and one for each of its at most 64 slots.
+  // Enough for the largest start: ops/server/database/connection-limit.ts.
   max_connections: '150',
   fsync: 'on',
   log_min_messages: 'warning',

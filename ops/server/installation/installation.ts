@@ -13,6 +13,7 @@ import { startDailyBackups } from '../backup/daily.ts';
 import { keepErased } from '../backup/keep-erased.ts';
 import { precautions } from '../backup/precautions.ts';
 import { writeNote } from '../data-directory.ts';
+import { connectionsOf, declareConnections } from '../database/connection-limit.ts';
 import { type OpenDatabase, openDatabase } from '../database/database.ts';
 import { pageProcessCount } from '../pages/page-process-count.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
@@ -62,14 +63,21 @@ export async function startInstallation({
   const running: Partial<Record<'web' | 'worker' | 'mail', Supervised>> = {};
   let backups: { stop(): Promise<void> } | undefined;
   let erasures: Disposable | undefined;
+  let connections: { end(): Promise<void> } | undefined;
   const stop = async () => {
     erasures?.[Symbol.dispose]();
     await Promise.all([running.web?.stop(), running.worker?.stop(), running.mail?.stop(), backups?.stop()]);
+    await connections?.end();
     await database.close();
   };
   try {
     const applied = await applyMigrations(database.url, precautions(settings, log));
     if (applied.length > 0) log(`Applied ${applied.length} ${applied.length === 1 ? 'migration' : 'migrations'}.`);
+    const needed = connectionsOf({
+      site: parts.includes('web') ? { pageProcesses, sendsMail: settings.smtpUrl !== undefined } : undefined,
+      worker: parts.includes('worker') ? { slots: settings.judgeChildren } : undefined,
+    });
+    connections = await declareConnections(database.url, needed, (line) => log(`Warning: ${line}`));
     // A worker by itself shows nobody anything, and may have no folder of its own.
     if (parts.includes('web'))
       erasures = await keepErased({ settings, databaseUrl: database.url, log }, (line) => note(line, 'warn'));
