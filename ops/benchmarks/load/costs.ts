@@ -5,11 +5,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { OperatorError } from '#contract/command/failure.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
-import { gather, type TouredSite } from './gather.ts';
+import { gather } from './gather.ts';
 import type { Options } from './options.ts';
 import { type Learner, pagesOf } from './people/learner.ts';
 import { createLedger } from './people/ledger.ts';
+import { chooseFailing } from './people/programs.ts';
 import { openWorkbench, type Workbench } from './people/workbench.ts';
+import type { TouredSite } from './tours.ts';
 
 export const requestKinds = ['save', 'page', 'first-visit', 'run', 'submission'] as const;
 export type RequestKind = (typeof requestKinds)[number];
@@ -19,6 +21,8 @@ export type Costs = Record<RequestKind, { count: number; cpuMs: CpuTime; receive
 
 /** Two for each kata, so that jobs meet a queue. */
 const mostLearners = 6;
+/** Each makes only one first visit, and the kernel counts in steps of 10 ms. */
+const mostNewcomers = 30;
 /** The first round only warms up. */
 const rounds = 3;
 /** For echoes and clean-ups that follow the last answer. */
@@ -37,8 +41,11 @@ const batches: Record<Exclude<RequestKind, 'first-visit'>, (learner: Learner, wo
   // A run in the browser costs the server only the runner's files, which are part of a first visit.
   run: ({ edit, solution }, workbench) => Array.from({ length: 4 }, () => () => workbench.runOnServer(edit(solution))),
   // The lesson's share of solutions.
-  submission: ({ edit, solution, mistakes, random }, workbench) =>
-    [random.pick(mistakes), solution, random.pick(mistakes)].map((work) => () => workbench.submit(edit(work), false)),
+  submission(learner, workbench) {
+    const { edit, solution, random } = learner;
+    const programs = [chooseFailing(learner, random), solution, chooseFailing(learner, random)];
+    return programs.map((work) => () => workbench.submit(edit(work), false));
+  },
 };
 
 /** The sites take turns at each batch, so that a busy minute on the machine affects them all. */
@@ -57,32 +64,25 @@ export async function warmUp(site: TouredSite, options: Options): Promise<void> 
   costing.finish();
 }
 
-async function openCosting(site: TouredSite, { learners, seed }: Options) {
+async function openCosting(site: TouredSite, options: Options) {
   const ledger = createLedger();
-  const newcomers = async () => (await gather(site, Math.min(learners, mostLearners), seed, ledger)).everybody;
-  const seated = await newcomers();
+  const newcomers = async (most: number) =>
+    (await gather(site, Math.min(options.learners, most), options, ledger)).everybody;
+  const seated = await newcomers(mostLearners);
   const workbenches = await Promise.all(seated.map(openWorkbench));
   const measured: { kind: RequestKind; count: number; cpuMs: CpuTime; bytes: number }[] = [];
-  const requireNoErrors = (): void => {
-    const [error] = Object.keys(ledger.errors);
-    if (error !== undefined) throw new OperatorError(`a request to ${site.name} failed before the lesson (${error}).`);
-  };
 
   async function batch(kind: RequestKind, counts: boolean): Promise<void> {
-    const people = kind === 'first-visit' ? await newcomers() : seated;
+    const people = kind === 'first-visit' ? await newcomers(mostNewcomers) : seated;
     const lanes = people.map((learner, index): Requests =>
       kind === 'first-visit' ? [() => openWorkbench(learner)] : batches[kind](learner, workbenches[index]!),
     );
     const received = (): number => people.reduce((sum, { browser }) => sum + browser.receivedBytes(), 0);
     const bytesBefore = received();
-    // Saves and streams retry for ever, and a batch with retries would give a wrong figure.
-    const watch = setInterval(() => Object.keys(ledger.errors).length > 0 && leave(people), 1000);
-    const cpuMs = await site.meter
-      .during(() => Promise.all(lanes.map(inTurn)).then(() => sleep(settleMs)))
-      .finally(() => {
-        clearInterval(watch);
-        requireNoErrors();
-      });
+    const cpuMs = await site.meter.during(async () => {
+      await withoutErrors(site, people, (_learner, index) => inTurn(lanes[index]!));
+      await sleep(settleMs);
+    });
     if (counts) measured.push({ kind, count: lanes.flat().length, cpuMs, bytes: received() - bytesBefore });
     if (people !== seated) leave(people);
   }
@@ -102,6 +102,20 @@ async function openCosting(site: TouredSite, { learners, seed }: Options) {
       return Object.fromEntries(requestKinds.map((kind) => [kind, costOf(kind)])) as Costs;
     },
   };
+}
+
+/** Lets all act at once. Saves and streams retry for ever, and retries would give a wrong figure, so any error throws. */
+export async function withoutErrors(
+  { name }: TouredSite,
+  people: readonly Learner[],
+  act: (learner: Learner, index: number) => Promise<void>,
+): Promise<void> {
+  const findError = (): string | undefined => Object.keys(people[0]!.ledger.errors)[0];
+  const watch = setInterval(() => findError() && leave(people), 1000);
+  await Promise.all(people.map(act)).finally(() => {
+    clearInterval(watch);
+    if (findError()) throw new OperatorError(`a request to ${name} failed before the lesson (${findError()}).`);
+  });
 }
 
 const leave = (people: readonly Learner[]): void => people.forEach(({ browser }) => browser.close());

@@ -1,66 +1,39 @@
-/** Gets people ready to use a site: their accounts, their programs, and the requests of their browsers. */
-import { chromium } from '@playwright/test';
-import { languageOfFile } from '#contract/language/languages.ts';
+/** Gets people ready to use a site: their accounts, their programs and their browsers. */
 import { randomOf } from '#grader/sim/random.ts';
-import { approaches } from '#ops/commands/demo/approaches.ts';
-import { type Source, sourcesOf } from '#ops/commands/demo/programs.ts';
-import { sessionCookie } from '#ops/server/installation/measured-site.ts';
+import { candidateOf } from './exam.ts';
+import type { Options } from './options.ts';
 import { type Browser, openBrowser } from './people/browser.ts';
 import type { Learner } from './people/learner.ts';
 import type { Ledger } from './people/ledger.ts';
-import { bareTour, recordTour, type Tour } from './people/tour.ts';
+import { editsBy, programsOf } from './people/programs.ts';
 import { type Cohort, enrol } from './rows.ts';
 import type { RunningSite } from './running-site.ts';
-
-export interface TouredSite extends RunningSite {
-  /** By kata. */
-  tours: ReadonlyMap<string, Tour>;
-}
+import type { TouredSite } from './tours.ts';
 
 export interface Class extends Cohort {
   everybody: Learner[];
 }
 
-/** The published figures are for a class that writes TypeScript and JavaScript. */
-const measured = approaches.filter(({ solution }) => languageOfFile(solution) !== 'python');
-const katas = [...new Set(approaches.map(({ kata }) => kata))];
+export const signIn = async ({ urls, sessionOf }: RunningSite, account: string): Promise<Browser> =>
+  openBrowser(urls, await sessionOf(account));
 
-/** Lets Chromium, if there is one, walk a learner's way to each kata. */
-export async function tourSite(site: RunningSite, executablePath: string | undefined): Promise<TouredSite> {
-  if (executablePath === undefined) return { ...site, tours: new Map(katas.map((kata) => [kata, bareTour(kata)])) };
-  const { learners } = await enrol(site.database, katas.length);
-  const args = ['--disable-background-networking', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])];
-  const browser = await chromium.launch({ executablePath, args });
-  try {
-    const tours = katas.map(async (kata, index) => {
-      const context = await browser.newContext({ baseURL: site.url, viewport: { width: 1440, height: 900 } });
-      context.setDefaultTimeout(120_000);
-      await context.addCookies([{ name: sessionCookie, value: await site.sessionOf(learners[index]!), url: site.url }]);
-      return [kata, await recordTour(await context.newPage(), kata, site.dialect)] as const;
-    });
-    return { ...site, tours: new Map(await Promise.all(tours)) };
-  } finally {
-    await browser.close();
-  }
-}
-
-export const signIn = async ({ url, sessionOf }: RunningSite, account: string): Promise<Browser> =>
-  openBrowser(url, `${sessionCookie}=${await sessionOf(account)}`);
-
-/** Signs a new cohort's learners in, and gives each a solution and its mutants. The katas alternate. */
-export async function gather(site: TouredSite, size: number, seed: number, ledger: Ledger): Promise<Class> {
-  const programs = Map.groupBy(await Promise.all(measured.map(sourcesOf)), ([first]) => first!.kata);
+/** A new cohort, in which the katas alternate. Its learners are signed in, unless they sit an exam. */
+export async function gather(
+  site: TouredSite,
+  size: number,
+  { katas, language, seed }: Options,
+  ledger: Ledger,
+): Promise<Class> {
+  const tasks = await Promise.all(
+    katas.map(async (kata) => ({ kata, language, tour: site.tours.get(kata)!, ...(await programsOf(kata, language)) })),
+  );
   const cohort = await enrol(site.database, size);
   const everybody = cohort.learners.map(async (id, index): Promise<Learner> => {
-    const [kata, random] = [katas[index % katas.length]!, randomOf(seed).split(index)];
-    const [solution, , ...mistakes] = random.pick(programs.get(kata)!);
-    let edits = 0;
-    const edit = (work: Source): Source => ({
-      ...work,
-      source: `${work.source}\n// Learner ${index}, edit ${++edits}\n`,
-    });
-    const seat = { browser: await signIn(site, id), ledger, dialect: site.dialect, kata, tour: site.tours.get(kata)! };
-    return { ...seat, random, solution: solution!, mistakes, edit };
+    const task = tasks[index % tasks.length]!;
+    const candidate = task.tour.exam && candidateOf(cohort, id);
+    const browser = candidate ? openBrowser(site.urls, null) : await signIn(site, id);
+    const random = randomOf(seed).split(index);
+    return { ...task, browser, ledger, dialect: site.dialect, candidate, random, edit: editsBy(id) };
   });
   return { ...cohort, everybody: await Promise.all(everybody) };
 }

@@ -1,7 +1,9 @@
-/** Kills an installation's parts, one after another, and waits for its own supervision to bring each back. */
+/** Kills an installation's parts during a lesson. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Role } from './cpu-time.ts';
+import { openMeter } from './meter.ts';
 import type { RunningSite } from './running-site.ts';
 
 const victims = ['postgres', 'worker', 'site'] as const;
@@ -13,6 +15,8 @@ export interface Kill {
   atSeconds: number;
   /** Null if it never came back. */
   backAfterSeconds: number | null;
+  /** Set if it was meant to stay dead. */
+  forGood?: true;
 }
 
 /** The sandbox must notice by itself that its worker has gone. */
@@ -23,19 +27,55 @@ const rolesOf: Record<Victim, [Role, ...Role[]]> = {
 };
 const timeoutMs = 60_000;
 
-/** Each victim gets a third of the time, and dies in the first half of it, which leaves time to see it recover. */
-export const killMoments = (from: number, to: number, random: Random): { victim: Victim; atSeconds: number }[] =>
-  victims.map((victim, index) => ({
-    victim,
-    atSeconds: from + ((to - from) * (index + random.fraction() / 2)) / victims.length,
-  }));
+/** In seconds from now: when everybody has arrived, and when the work ends. */
+interface Span {
+  from: number;
+  to: number;
+}
 
-/** The moments count from this call. */
-export async function killInTurn(site: RunningSite, moments: ReturnType<typeof killMoments>): Promise<Kill[]> {
+const seconds = (since: number): number => Math.round((performance.now() - since) / 100) / 10;
+
+/**
+ * Kills the second machine's site and then its worker, each with its supervisor, so that the first machine must take
+ * over. In an exam, the worker dies among the deadline's submissions.
+ */
+export async function killSecond(
+  site: RunningSite,
+  { from, to }: Span,
+  isExam: boolean,
+  random: Random,
+): Promise<Kill[]> {
   const began = performance.now();
-  const seconds = (since: number): number => Math.round((performance.now() - since) / 100) / 10;
+  const until = (atSeconds: number) => sleep(Math.max(0, began + atSeconds * 1000 - performance.now()));
+  function kill(victim: 'site' | 'worker'): Kill {
+    const command = openMeter(new Map([[site.second![victim], 'supervisor']]));
+    if (command.pidsOf(...rolesOf[victim]).length === 0) throw new Error(`The second ${victim} was not running.`);
+    command.pidsOf('supervisor', ...rolesOf[victim]).forEach(killOne);
+    return { victim, atSeconds: seconds(began), backAfterSeconds: null, forGood: true };
+  }
+  await until(from + ((to - from) * (1 + random.fraction())) / 3);
+  const first = kill('site');
+  await until(isExam ? to + (graceMs + settleMs) / 1000 : to - (to - from) / 3);
+  await untilBothJudge(site);
+  return [first, kill('worker')];
+}
+
+/** An idle worker's death would prove little. A tiny class may never occupy both, so this gives up after 10 s. */
+async function untilBothJudge({ database }: RunningSite): Promise<void> {
+  for (let tries = 0; tries < 100; tries += 1) {
+    const workers = await database.submission.groupBy({ by: ['workerId'], where: { state: 'running' } });
+    if (workers.length > 1) return;
+    await sleep(100);
+  }
+}
+
+/** Kills the parts one after another, and waits for the installation's own supervision to bring each back. */
+export async function killInTurn(site: RunningSite, { from, to }: Span, random: Random): Promise<Kill[]> {
+  const began = performance.now();
   const kills: Kill[] = [];
-  for (const { victim, atSeconds } of moments) {
+  for (const [index, victim] of victims.entries()) {
+    // Each victim gets a third of the time, and dies in the first half of it, which leaves time to see it recover.
+    const atSeconds = from + ((to - from) * (index + random.fraction() / 2)) / victims.length;
     await sleep(Math.max(0, began + atSeconds * 1000 - performance.now()));
     const killed = site.meter.pidsOf(...rolesOf[victim]);
     if (killed.length === 0) throw new Error(`The benchmark found no process to kill for ${victim}.`);

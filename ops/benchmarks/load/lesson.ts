@@ -2,17 +2,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { randomOf } from '#grader/sim/random.ts';
 import { type CpuTime, cpuTimeOf } from './cpu-time.ts';
-import { gather, signIn, type TouredSite } from './gather.ts';
-import { type Kill, killInTurn, killMoments } from './kills.ts';
+import { countUnsubmitted, type ExamFigures, readExam, setExam } from './exam.ts';
+import { type Class, gather, signIn } from './gather.ts';
+import { type Kill, killInTurn, killSecond } from './kills.ts';
 import { canMeter } from './meter.ts';
 import type { Options } from './options.ts';
 import { habitsByName } from './people/habits.ts';
 import { watchCohort } from './people/instructor.ts';
-import { work } from './people/learner.ts';
-import { createLedger, type WaitKind, waitKinds } from './people/ledger.ts';
-import { type Faults, findFaults, type Spread, spreadOf } from './people/tally.ts';
+import { lastSaveMs, work } from './people/learner.ts';
+import { createLedger, type Ledger, type WaitKind, waitKinds } from './people/ledger.ts';
+import { type Faults, findFaults, type Judging, type Spread, spreadOf, sumJudging } from './people/tally.ts';
 import { pause } from './people/visit.ts';
 import { readStored, recordWrites } from './rows.ts';
+import type { TouredSite } from './tours.ts';
 
 export interface LessonFigures {
   waits: Record<WaitKind, Spread | null>;
@@ -21,59 +23,116 @@ export interface LessonFigures {
   pace: Spread | null;
   /** Within the lesson's `seconds`. Null on systems other than Linux. */
   cpuMs: CpuTime | null;
+  /** From the lesson's end until everybody had their results. */
+  afterwards: { seconds: number; cpuMs: CpuTime | null };
+  /** All jobs, including those before and after the lesson's `seconds`. */
+  judging: Judging;
+  checksPostponed: number;
+  exam?: ExamFigures;
   receivedBytes: number;
   kills: Kill[];
   /** Jobs that a worker began more than once. */
   begunAgain: number;
-  faults: Faults;
+  faults: Faults & { lastDraftsUnsubmitted?: number };
   errors: Record<string, number>;
 }
 
-/** How long learners wait for their last results once the lesson is over. */
-const timeoutSeconds = 300;
+/** How long learners wait for their last results. A deadline submits a whole hall's work at once. */
+const timeoutSeconds = { lesson: 300, exam: 900 };
 
-export async function holdLesson(
-  site: TouredSite,
-  options: Options,
-  log: (line: string) => void,
-): Promise<LessonFigures> {
-  const { seconds, seed } = options;
-  const [ledger, habits] = [createLedger(), habitsByName[options.habits]];
-  const [first, last] = habits.arrival(seconds);
-  const { everybody, ...cohort } = await gather(site, options.learners, seed, ledger);
-  const instructor = { browser: await signIn(site, cohort.instructor), ledger };
-  await recordWrites(site.database);
-  await site.database.$disconnect();
+type Log = (line: string) => void;
 
-  log(`Working for ${seconds - first} s, then waiting up to ${timeoutSeconds} s for the last results …`);
-  const over = AbortSignal.timeout((seconds - first) * 1000);
-  const outOfTime = AbortSignal.timeout((seconds - first + timeoutSeconds) * 1000);
-  // Every pause listens for the end, and a signal searches all its listeners each time.
-  const ownOver = (): AbortSignal => AbortSignal.any([over]);
-  const leave = (): void => [instructor, ...everybody].forEach(({ browser }) => browser.close());
-  outOfTime.addEventListener('abort', leave);
-  const started = sleep(-first * 1000);
-  const [cpuMs, kills] = await Promise.all([
-    started.then(() => site.meter.during(() => sleep(seconds * 1000))),
-    started.then(() => killInTurn(site, options.kill ? killMoments(last, seconds, randomOf(seed)) : [])),
-    watchCohort(instructor, cohort.id, over),
-    ...everybody.map((learner) => work(learner, { habits, arrivalMs: (last - first) * 1000, over: ownOver() })),
-  ]);
-  leave();
+export async function holdLesson(site: TouredSite, options: Options, log: Log): Promise<LessonFigures> {
+  const { database } = site;
+  const ledger = createLedger();
+  const cohort = await gather(site, options.learners, options, ledger);
+  await recordWrites(database);
+  const deadlineMs = options.habits === 'exam' ? await openExam(site, cohort, options, log) : undefined;
+  await database.$disconnect();
+  const { outOfTime, ...watched } = await letWork({ site, cohort, ledger, deadlineMs }, options, log);
 
   // Nobody follows a job whose acceptance was lost on the way, but it needs a result all the same.
-  let stored = await readStored(site.database, cohort.learners);
+  let stored = await readStored(database, cohort.learners);
   while (stored.jobs.some(({ outcome }) => outcome === null) && (await pause(1000, outOfTime)))
-    stored = await readStored(site.database, cohort.learners);
+    stored = await readStored(database, cohort.learners);
+  const faults = findFaults(ledger, stored, watched.kills.filter(({ victim }) => victim !== 'site').length);
+  const exam = deadlineMs === undefined ? undefined : await readExam(database, cohort, deadlineMs);
   return {
     waits: Object.fromEntries(waitKinds.map((kind) => [kind, spreadOf(ledger.waits[kind])])) as LessonFigures['waits'],
     acknowledged: { drafts: ledger.drafts.length, jobs: ledger.jobs.length },
     pace: spreadOf(ledger.paces.filter((ms) => ms > 0)),
-    cpuMs: canMeter ? cpuTimeOf((part) => Math.round(cpuMs[part])) : null,
-    receivedBytes: everybody.reduce((sum, { browser }) => sum + browser.receivedBytes(), 0),
-    kills,
+    ...watched,
+    judging: sumJudging(stored.jobs),
+    checksPostponed: ledger.checksPostponed,
+    exam,
+    receivedBytes: cohort.everybody.reduce((sum, { browser }) => sum + browser.receivedBytes(), 0),
     begunAgain: stored.jobs.filter(({ taken }) => taken > 1).length,
-    faults: findFaults(ledger, stored, kills.filter(({ victim }) => victim !== 'site').length),
+    faults: exam ? { ...faults, lastDraftsUnsubmitted: await countUnsubmitted(database, cohort) } : faults,
     errors: ledger.errors,
   };
+}
+
+/** Resolves to the deadline, once that is `seconds` away. */
+async function openExam({ database }: TouredSite, cohort: Class, options: Options, log: Log): Promise<number> {
+  const deadlineMs = await setExam(database, cohort, { ...options, kata: options.katas[0]! });
+  const waitMs = Math.max(0, deadlineMs - options.seconds * 1000 - Date.now());
+  log(`Waiting ${Math.round(waitMs / 1000)} s, because an exam closes on the minute …`);
+  return sleep(waitMs, deadlineMs);
+}
+
+interface Room {
+  site: TouredSite;
+  cohort: Class;
+  ledger: Ledger;
+  deadlineMs: number | undefined;
+}
+
+async function letWork({ site, cohort, ledger, deadlineMs }: Room, options: Options, log: Log) {
+  const { seconds, katas } = options;
+  const habits = habitsByName[options.habits];
+  const [first, last] = habits.arrival(seconds);
+  const isExam = deadlineMs !== undefined;
+  const patience = timeoutSeconds[isExam ? 'exam' : 'lesson'];
+  const instructor = { browser: await signIn(site, cohort.instructor), ledger };
+
+  log(`Working for ${seconds - first} s, then waiting up to ${patience} s for the last results …`);
+  const workMs = isExam ? Math.max(0, deadlineMs - lastSaveMs - Date.now()) : (seconds - first) * 1000;
+  const over = AbortSignal.timeout(workMs);
+  const outOfTime = AbortSignal.timeout(workMs + patience * 1000);
+  const leave = (): void => [instructor, ...cohort.everybody].forEach(({ browser }) => browser.close());
+  outOfTime.addEventListener('abort', leave);
+  const lesson = { habits, arrivalMs: (last - first) * 1000, deadlineMs };
+  const finished = new AbortController();
+  // Every pause listens for the end, and a signal searches all its listeners each time.
+  const working = cohort.everybody.map((learner) => work(learner, { ...lesson, over: AbortSignal.any([over]) }));
+  const done = Promise.all(working).finally(() => finished.abort());
+  const watching = isExam
+    ? watchCohort(instructor, cohort.id, `/cohorts/${cohort.id}/exams/${katas[0]}`, finished.signal)
+    : watchCohort(instructor, cohort.id, `/cohorts/${cohort.id}`, over);
+
+  await sleep(-first * 1000);
+  const [used, kills] = await Promise.all([
+    meterLesson(site, seconds, done),
+    killDuring(site, last, options),
+    watching,
+  ]);
+  leave();
+  return { ...used, kills, outOfTime };
+}
+
+async function meterLesson({ meter }: TouredSite, seconds: number, done: Promise<unknown>) {
+  const rounded = (time: CpuTime) => (canMeter ? cpuTimeOf((part) => Math.round(time[part])) : null);
+  const during = await meter.during(() => sleep(seconds * 1000));
+  const endedAt = performance.now();
+  const after = await meter.during(() => done);
+  const afterwards = { seconds: Math.round(performance.now() - endedAt) / 1000, cpuMs: rounded(after) };
+  return { cpuMs: rounded(during), afterwards };
+}
+
+async function killDuring(site: TouredSite, from: number, { kill, seconds, seed, habits }: Options): Promise<Kill[]> {
+  if (!kill) return [];
+  const span = { from, to: seconds };
+  return site.second
+    ? killSecond(site, span, habits === 'exam', randomOf(seed))
+    : killInTurn(site, span, randomOf(seed));
 }

@@ -3,42 +3,68 @@ import { availableParallelism, cpus, loadavg, totalmem, type } from 'node:os';
 import { OperatorError } from '#contract/command/failure.ts';
 import { findChromium } from '#ops/build/chromium.ts';
 import { type Costs, measureCosts, warmUp } from './costs.ts';
-import { type TouredSite, tourSite } from './gather.ts';
+import { type Flushes, measureFlushes } from './flushes.ts';
 import { holdLesson, type LessonFigures } from './lesson.ts';
 import { canMeter } from './meter.ts';
 import type { Options } from './options.ts';
 import { requireDurable } from './rows.ts';
-import { type RunningSite, startSite } from './running-site.ts';
+import { type RunningSite, startSite, untilOffered } from './running-site.ts';
 import { compareCosts, sizeClasses, type Sizing } from './sizing.ts';
+import { type TouredSite, tourExam, tourSite } from './tours.ts';
 import { buildVersions, type Version } from './versions.ts';
 
 /** What was not measured is missing. */
-export interface LoadFigures extends Pick<Options, 'learners' | 'seconds' | 'seed' | 'habits'>, Partial<LessonFigures> {
+export interface LoadFigures
+  extends
+    Pick<Options, 'learners' | 'seconds' | 'seed' | 'habits' | 'language' | 'katas' | 'machines'>,
+    Partial<LessonFigures> {
   machine: string;
   /** False on a machine without Chromium, where learners fetch no files and no prefetches. */
   fetchesFiles: boolean;
   costs?: Costs;
+  flushes?: Flushes;
   sizing?: Sizing[];
-  against?: { commit: string; costs: Costs; ratios: ReturnType<typeof compareCosts> };
+  against?: { commit: string; costs: Costs; flushes: Flushes; ratios: ReturnType<typeof compareCosts> };
 }
 
 type Log = (line: string) => void;
 
 export async function measureLoad(options: Options, log: Log): Promise<LoadFigures> {
-  const { learners, seconds, seed, habits, phases } = options;
+  const { learners, seconds, seed, habits, language, katas, machines, phases } = options;
   if (!canMeter && (options.kill || options.against !== undefined || !phases.includes('lesson')))
     throw new OperatorError('only the lesson runs on this system, without --kill or --against; the rest needs Linux.');
-  const [machine, chromium] = [describeMachine(), findChromium()];
+  const machine = describeMachine();
+  const chromium = findChromium();
   const [own, other] = await buildVersions(options.against, log);
-  const { costs: [costs, otherCosts] = [], lesson } = await measureSites(own, other, chromium, options, log);
+  const { costed, lesson } = await measureSites(own, other, chromium, options, log);
+  const [here, there] = costed;
   return {
-    ...{ learners, seconds, seed, habits, machine, fetchesFiles: chromium !== undefined },
+    learners,
+    seconds,
+    seed,
+    habits,
+    language,
+    katas,
+    machines,
+    machine,
+    fetchesFiles: chromium !== undefined,
     ...lesson,
-    ...{ costs, sizing: costs && sizeClasses(costs) },
-    against: other &&
-      costs &&
-      otherCosts && { commit: other.name, costs: otherCosts, ratios: compareCosts(costs, otherCosts) },
+    ...here,
+    sizing: here && sizeClasses(here.costs, language),
+    against: other && here && there && { commit: other.name, ...there, ratios: compareCosts(here.costs, there.costs) },
   };
+}
+
+type Costed = Required<Pick<LoadFigures, 'costs' | 'flushes'>>;
+
+async function costSites(sites: readonly TouredSite[], options: Options, log: Log): Promise<Costed[]> {
+  log('Warming up, and measuring what each kind of request costs …');
+  const costs = await measureCosts(sites, options);
+  log('Counting disk flushes …');
+  const costed: Costed[] = [];
+  for (const [index, site] of sites.entries())
+    costed.push({ costs: costs[index]!, flushes: await measureFlushes(site, options) });
+  return costed;
 }
 
 async function measureSites(
@@ -47,32 +73,36 @@ async function measureSites(
   chromium: string | undefined,
   options: Options,
   log: Log,
-): Promise<{ costs?: Costs[]; lesson?: LessonFigures }> {
-  const [wantsCosts, wantsLesson] = [options.phases.includes('costs') && canMeter, options.phases.includes('lesson')];
+): Promise<{ costed: Costed[]; lesson?: LessonFigures }> {
+  const wantsCosts = options.phases.includes('costs') && canMeter;
   const running: RunningSite[] = [];
   const start = async (version: Version): Promise<TouredSite> => {
     log(`Starting ${version.name}${chromium ? ', and recording what Chromium fetches from it' : ''} …`);
-    const site = await startSite(version, version === own ? 'built-in' : 'lent');
+    const site = await startSite(version, version === own && options.machines === 1 ? 'built-in' : 'lent', options);
     running.push(site);
     await requireDurable(site.database);
-    return tourSite(site, chromium);
+    await untilOffered(site.database, options.language);
+    return tourSite(site, options, chromium);
   };
   try {
     const site = await start(own);
     const sites = other ? [site, await start(other)] : [site];
-    log(wantsCosts ? 'Warming up, and measuring what each kind of request costs …' : 'Warming up …');
-    const costs = wantsCosts ? await measureCosts(sites, options) : void (await warmUp(site, options));
+    const costed = wantsCosts ? await costSites(sites, options, log) : [];
     for (const finished of running.splice(1)) await finished.stop();
-    return { costs, lesson: wantsLesson ? await holdLesson(site, options, log) : undefined };
+    if (!options.phases.includes('lesson')) return { costed };
+    log('Warming up …');
+    if (!wantsCosts) await warmUp(site, options);
+    const room = options.habits === 'exam' ? await tourExam(site, options, chromium) : site;
+    return { costed, lesson: await holdLesson(room, options, log) };
   } finally {
     await Promise.all(running.map((site) => site.stop()));
   }
 }
 
-/** Whether the database is wrong, or a killed part stayed dead. */
+/** Whether the database is wrong, or a killed part failed to come back. */
 export const hasFailed = ({ faults, kills = [] }: LoadFigures): boolean =>
   Object.values(faults ?? {}).some((count) => count !== 0) ||
-  kills.some(({ backAfterSeconds }) => backAfterSeconds === null);
+  kills.some(({ backAfterSeconds, forGood }) => backAfterSeconds === null && !forGood);
 
 function describeMachine(): string {
   const processors = `${availableParallelism()} × ${cpus()[0]?.model.trim() ?? 'unknown processor'}`;

@@ -1,7 +1,9 @@
 /** The command's options. */
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
+import { halfBuiltKatas } from '#content/testing/half-built/programs.ts';
 import { OperatorError } from '#contract/command/failure.ts';
+import { languages } from '#contract/language/languages.ts';
 import { habitsNames } from './people/habits.ts';
 
 function whole(least: number, most: number, usual: number) {
@@ -9,21 +11,38 @@ function whole(least: number, most: number, usual: number) {
   return z.coerce.number(message).int(message).min(least, message).max(most, message).default(usual);
 }
 
+const oneOf = <Name extends string>(names: readonly Name[]) =>
+  z.enum(names, `must be ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(names)}`);
+
+/** A lesson mixes the katas, but a hall sits one exam. */
+const examKata = 'idempotent-payments';
+
 const phases = ['costs', 'lesson'] as const;
 
 const optionsSchema = z
   .object({
     learners: whole(1, 2000, 200),
-    /** Short enough that no attempt reaches its deadline. */
+    /** Short enough that no attempt runs out of minutes. */
     seconds: whole(1, 600, 180),
     seed: whole(0, 1_000_000, 1),
-    habits: z.enum(habitsNames, `must be ${habitsNames.join(' or ')}`).default('busy'),
-    only: z.enum(phases, 'must be costs or lesson').optional(),
+    habits: oneOf(habitsNames).default('busy'),
+    language: oneOf(languages).default('typescript'),
+    kata: oneOf(halfBuiltKatas).optional(),
+    /** More would not fit the built-in PostgreSQL's connections. */
+    machines: whole(1, 2, 1),
+    only: oneOf(phases).optional(),
     against: z.string().min(1, 'must name a commit').optional(),
     kill: z.boolean().default(false),
     json: z.boolean().default(false),
   })
-  .transform(({ only, ...rest }) => ({ ...rest, phases: only ? [only] : [...phases] }))
+  .transform(({ only, kata, ...rest }) => {
+    const usualKatas = rest.habits === 'exam' ? [examKata] : halfBuiltKatas;
+    return { ...rest, katas: kata ? [kata] : usualKatas, phases: only ? [only] : [...phases] };
+  })
+  .refine(({ against, machines }) => against === undefined || machines === 1, {
+    path: ['against'],
+    message: 'compares costs on one machine; leave out --machines',
+  })
   .refine(({ kill, phases }) => !kill || phases.includes('lesson'), {
     path: ['kill'],
     message: 'needs the lesson; leave out --only',
@@ -42,13 +61,14 @@ export function readOptions(args: string[]): Options {
 }
 
 function flagsOf(args: string[]): unknown {
-  const [text, flag] = [{ type: 'string' }, { type: 'boolean' }] as const;
-  const texts = { learners: text, seconds: text, seed: text, habits: text, only: text, against: text };
+  const flag = { type: 'boolean' } as const;
+  const names = ['learners', 'seconds', 'seed', 'habits', 'language', 'kata', 'machines', 'only', 'against'];
+  const texts = Object.fromEntries(names.map((name) => [name, { type: 'string' } as const]));
   try {
     return parseArgs({ args, options: { ...texts, kill: flag, json: flag } }).values;
   } catch {
     throw new OperatorError(
-      'the options are --learners N, --seconds N, --seed N, --habits NAME, --only PHASE, --against COMMIT, --kill and --json.',
+      'the options are --learners N, --seconds N, --seed N, --habits NAME, --language NAME, --kata SLUG, --machines N, --only PHASE, --against COMMIT, --kill and --json.',
     );
   }
 }

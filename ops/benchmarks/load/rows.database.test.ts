@@ -5,8 +5,12 @@ import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { createJobStore } from '#worker/jobs/job-store.ts';
+import type { RunOutcome } from '#contract/verdict/run-report.ts';
+import type { Actor } from '#server/session/actor.ts';
+import { examMinute, storeSitting } from '#server/testing/exam.ts';
+import { countUnsubmitted } from './exam.ts';
 import { digestOf } from './people/ledger.ts';
-import { findFaults } from './people/tally.ts';
+import { findFaults, sumJudging } from './people/tally.ts';
 import { enrol, readStored, recordWrites } from './rows.ts';
 
 withServerDatabase();
@@ -22,7 +26,7 @@ it('the load benchmark counts each time a worker takes a job, but not its progre
   await worker.take(job);
   await worker.progress(job, 1, 2);
   expect((await readStored(database(), learners)).jobs).toEqual([
-    { id: job.id, digest: digestOf(''), outcome: null, taken: 1, finished: 0 },
+    { id: job.id, digest: digestOf(''), kind: 'submission', outcome: null, taken: 1, finished: 0, cpuMs: 0 },
   ]);
   await createJobStore(database(), randomUUID()).take(job);
   expect((await readStored(database(), learners)).jobs).toMatchObject([{ taken: 2 }]);
@@ -50,4 +54,37 @@ it('the load benchmark tells a replaced draft from one that was never committed'
     return findFaults({ drafts, jobs: [] }, stored).draftsLost;
   };
   expect([lostOf(1, 3), lostOf(1, 2, 3)]).toEqual([0, 1]);
+});
+
+it('the load benchmark tells a replay from a run, and knows what each cost the judge', async () => {
+  const { learners } = await enrol(database(), 1);
+  const data = { accountId: learners[0]!, kata: 'raft-election', language: 'python', source: new Uint8Array() };
+  const worker = createJobStore(database(), randomUUID());
+  const report = { kind: 'ran' } as RunOutcome;
+  const run = await database().run.create({ data });
+  const replay = await database().run.create({ data: { ...data, report: { seed: 1 } } });
+  await worker.finish({ kind: 'run', id: run.id, report }, 200);
+  await worker.finish({ kind: 'run', id: replay.id, report }, 30);
+  expect(sumJudging((await readStored(database(), learners)).jobs)).toMatchObject({
+    runs: { count: 1, cpuMs: 200 },
+    replays: { count: 1, cpuMs: 30 },
+  });
+});
+
+it('the load benchmark notices if an exam’s last timely draft was not submitted', async () => {
+  const cohort = await enrol(database(), 1);
+  const accountId = cohort.learners[0]!;
+  const { id: attemptId, kata } = await storeSitting({ id: accountId } as Actor, cohort.id, {
+    sessionId: randomUUID(),
+  });
+  const workAt = (minute: number) => ({ attemptId, language: 'python', source: new Uint8Array([minute]) });
+  const submit = (minute: number) => database().submission.create({ data: { accountId, kata, ...workAt(minute) } });
+  for (const minute of [29, 30, 31])
+    await database().draft.create({
+      data: { ...workAt(minute), revision: minute, tab: randomUUID(), savedAt: examMinute(minute) },
+    });
+  await submit(29);
+  expect(await countUnsubmitted(database(), cohort)).toBe(1);
+  await submit(30);
+  expect(await countUnsubmitted(database(), cohort)).toBe(0);
 });

@@ -46,13 +46,27 @@ export async function requireDurable(database: PrismaClient): Promise<void> {
  */
 export async function recordWrites(database: PrismaClient): Promise<void> {
   const statements = [
-    `create table benchmark_step (id uuid not null, state text not null)`,
+    `create table benchmark_step (id uuid not null, state text not null, transaction xid8 default pg_current_xact_id())`,
     `create function benchmark_note_step() returns trigger language plpgsql
      as 'begin insert into benchmark_step values (new.id, new.state::text); return null; end'`,
     ...['Submission', 'Run'].map(
       (table) =>
         `create trigger benchmark_step after update of state on "${table}" for each row execute function benchmark_note_step()`,
     ),
+    // Only a replay begins with a report, which holds its schedule.
+    `create table benchmark_replay (id uuid primary key)`,
+    `create function benchmark_note_replay() returns trigger language plpgsql
+     as 'begin insert into benchmark_replay values (new.id); return null; end'`,
+    `create trigger benchmark_replay after insert on "Run"
+     for each row when (jsonb_typeof(new.report) = 'object') execute function benchmark_note_replay()`,
+    // The statement that writes a result also charges its learner for the CPU time.
+    `create table benchmark_charge (ms int not null, transaction xid8 default pg_current_xact_id())`,
+    `create function benchmark_note_charge() returns trigger language plpgsql
+     as 'begin insert into benchmark_charge
+       values (new."usedMs" - case when new."minuteFrom" = old."minuteFrom" then old."usedMs" else 0 end);
+     return null; end'`,
+    `create trigger benchmark_charge after insert or update of "usedMs" on "JudgingShare"
+     for each row execute function benchmark_note_charge()`,
     `create table benchmark_draft (attempt uuid not null, revision int not null, digest bytea not null)`,
     `create function benchmark_note_draft() returns trigger language plpgsql
      as 'begin insert into benchmark_draft values (new."attemptId", new.revision, sha256(new.source)); return null; end'`,
@@ -70,14 +84,16 @@ export async function readStored(database: PrismaClient, accounts: readonly stri
     select attempt, revision, encode(digest, 'base64') as digest from benchmark_draft`;
   const jobs = await database.$queryRaw<Stored['jobs']>`
     select id, encode(sha256(source), 'base64') as digest, outcome,
-      coalesce(taken, 0)::int as taken, coalesce(finished, 0)::int as finished
+      case when id in (select id from benchmark_replay) then 'replay' else kind end as kind,
+      coalesce(taken, 0)::int as taken, coalesce(finished, 0)::int as finished, coalesce(ms, 0)::int as "cpuMs"
     from (
-      select id, "accountId", source, outcome from "Submission"
-      union all select id, "accountId", source, report ->> 'kind' from "Run"
+      select id, "accountId", source, outcome, 'submission' as kind from "Submission"
+      union all select id, "accountId", source, report ->> 'kind', 'run' from "Run"
     ) as job
     left join (
-      select id, count(*) filter (where state = 'running') as taken, count(*) filter (where state = 'done') as finished
-      from benchmark_step group by id
+      select id, count(*) filter (where state = 'running') as taken, count(*) filter (where state = 'done') as finished,
+        sum(ms) filter (where state = 'done') as ms
+      from benchmark_step left join benchmark_charge using (transaction) group by id
     ) as steps using (id)
     where "accountId" = any(${accounts}::uuid[])`;
   // Without this check, a change to how workers take jobs could blind the triggers and let the benchmark pass.

@@ -1,16 +1,20 @@
 /** Computes from the costs of requests what a class needs, and how two versions compare. */
+import type { Language } from '#contract/language/languages.ts';
 import { pageProcessesMax } from '#ops/server/pages/page-process-count.ts';
 import type { Costs } from './costs.ts';
 import { type CpuTime, cpuTimeOf, outsideSandbox, siteOf } from './cpu-time.ts';
 import {
+  examArrivalSeconds,
   habitsByName,
   type HabitsName,
   habitsNames,
   perSecond,
   shareOfServerRuns,
+  shareOfSolutions,
   type Step,
   steps,
 } from './people/habits.ts';
+import { examTargetsMs } from './targets.ts';
 
 export interface Sizing {
   learners: number;
@@ -33,18 +37,35 @@ const memoryGb = { machine: 1.2, pageProcess: 0.4, slot: 0.6 };
 
 const classSizes = [100, 500, 4000];
 
-/** Milliseconds per second, for one learner who takes these steps, and sends this share of their runs. */
-function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[], shareOfRuns: number): CpuTime {
-  const rate = (step: Step): number => perSecond(habitsByName[habits], step) * (step === 'run' ? shareOfRuns : 1);
+/** Milliseconds per second, for one learner who takes these steps, and sends this many jobs per run. */
+function demandOf(costs: Costs, habits: HabitsName, taken: readonly Step[], jobsPerRun: number): CpuTime {
+  const rate = (step: Step): number => perSecond(habitsByName[habits], step) * (step === 'run' ? jobsPerRun : 1);
   return cpuTimeOf((part) => taken.reduce((sum, step) => sum + rate(step) * costs[step].cpuMs[part], 0));
 }
 
-/** Assumes cores as fast as the measured ones, and the saves' full pace. */
-export function sizeFor(costs: Costs, learners: number, habits: HabitsName): Sizing {
-  const demand = demandOf(costs, habits, steps, shareOfServerRuns);
+/** The pages that an exam adds: for signing in and starting, and for the result before and after its verdict. */
+const examPages = { start: 3, end: 2 };
+
+/** One learner's demand at each of the times when it is highest. */
+function peaksOf(costs: Costs, habits: HabitsName, language: Language): CpuTime[] {
+  // After a failure, each run also sends a replay, which counts as another run.
+  const steady = demandOf(costs, habits, steps, shareOfServerRuns(language) + 1 - shareOfSolutions);
+  if (habits !== 'exam') return [steady];
+  const { 'first-visit': visit, page, submission } = costs;
+  const endSeconds = examTargetsMs.lastVerdict / 1000;
+  return [
+    cpuTimeOf((part) => steady[part] + (visit.cpuMs[part] + examPages.start * page.cpuMs[part]) / examArrivalSeconds),
+    cpuTimeOf((part) => (submission.cpuMs[part] + examPages.end * page.cpuMs[part]) / endSeconds),
+  ];
+}
+
+/** Assumes cores as fast as the measured ones, and the saves' full pace. Checks of Go use only idle slots. */
+export function sizeFor(costs: Costs, learners: number, habits: HabitsName, language: Language): Sizing {
+  const peaks = peaksOf(costs, habits, language);
+  const demand = cpuTimeOf((part) => Math.max(...peaks.map((peak) => peak[part])));
   const busy = (ms: number): number => (learners * ms) / 1000;
   const needed = (ms: number): number => Math.max(1, Math.ceil(busy(ms) / mostBusy));
-  const all = outsideSandbox(demand) + demand.sandbox;
+  const all = Math.max(...peaks.map((peak) => outsideSandbox(peak) + peak.sandbox));
   // A machine has one front and one worker, and each of them can use only one core.
   const machines = Math.max(
     needed(demand.front),
@@ -62,8 +83,8 @@ export function sizeFor(costs: Costs, learners: number, habits: HabitsName): Siz
   return { learners, habits, busyCores, cores, machines, pageProcesses, slots, memoryGb: Math.ceil(memory) };
 }
 
-export const sizeClasses = (costs: Costs): Sizing[] =>
-  classSizes.flatMap((learners) => habitsNames.map((habits) => sizeFor(costs, learners, habits)));
+export const sizeClasses = (costs: Costs, language: Language): Sizing[] =>
+  classSizes.flatMap((learners) => habitsNames.map((habits) => sizeFor(costs, learners, habits, language)));
 
 export interface Compared {
   ownMs: number;
@@ -72,10 +93,13 @@ export interface Compared {
 }
 
 /**
- * A save's cost to the site, and a job's cost outside the sandbox. `job` is the mean over busy learners' jobs if the
- * server plays every run, so that it compares the same work in every version.
+ * What a save and a first visit cost the site, and a job's cost outside the sandbox. `job` is the mean over busy
+ * learners' jobs if the server plays every run, so that it compares the same work in every version.
  */
-export function compareCosts(own: Costs, other: Costs): Record<'save' | 'run' | 'submission' | 'job', Compared> {
+export function compareCosts(
+  own: Costs,
+  other: Costs,
+): Record<'save' | 'first-visit' | 'run' | 'submission' | 'job', Compared> {
   const by = (ms: (costs: Costs) => number): Compared => ({
     ownMs: ms(own),
     otherMs: ms(other),
@@ -84,6 +108,7 @@ export function compareCosts(own: Costs, other: Costs): Record<'save' | 'run' | 
   const jobsPerSecond = perSecond(habitsByName.busy, 'run') + perSecond(habitsByName.busy, 'submission');
   return {
     save: by(({ save }) => siteOf(save.cpuMs)),
+    'first-visit': by((costs) => siteOf(costs['first-visit'].cpuMs)),
     run: by(({ run }) => outsideSandbox(run.cpuMs)),
     submission: by(({ submission }) => outsideSandbox(submission.cpuMs)),
     job: by((costs) => outsideSandbox(demandOf(costs, 'busy', ['run', 'submission'], 1)) / jobsPerSecond),

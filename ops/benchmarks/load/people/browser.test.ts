@@ -8,7 +8,7 @@ import { type Browser, openBrowser } from './browser.ts';
 async function browserAt(answer: RequestListener): Promise<Browser> {
   const server = createServer(answer);
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const browser = openBrowser(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, '');
+  const browser = openBrowser([`http://127.0.0.1:${(server.address() as AddressInfo).port}`], null);
   onTestFinished(() => {
     browser.close();
     server.close();

@@ -9,6 +9,8 @@ import { finished } from 'node:stream/promises';
 import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { sessionCookie } from '#ops/server/installation/measured-site.ts';
+import { balancer } from './balancer.ts';
 import { returnedBy } from './dialect.ts';
 
 /** A GET request. */
@@ -20,6 +22,10 @@ export interface Fetch {
 export interface Sent extends Fetch {
   method: string;
   body?: unknown;
+  /** Sends the body as a form's fields, not as JSON. */
+  isForm?: boolean;
+  /** Further statuses that are no error. */
+  refusals?: readonly number[];
   /** How long the connection may be silent. */
   timeoutMs?: number;
 }
@@ -27,6 +33,7 @@ export interface Sent extends Fetch {
 export interface Browser {
   /** Resolves once the whole answer has arrived, or at once if the cache has it. */
   load(fetch: Fetch): Promise<void>;
+  text(sent: Sent): Promise<string>;
   json(sent: Sent): Promise<unknown>;
   /** Calls a server action from the page at `path`. */
   act(path: string, actionId: string, input: unknown): Promise<unknown>;
@@ -34,6 +41,7 @@ export interface Browser {
   follow(path: string, signal?: AbortSignal): AsyncIterable<string>;
   /** Of answers' bodies as they travelled, except event streams. */
   receivedBytes(): number;
+  isSignedIn(): boolean;
   closed: AbortSignal;
   close(): void;
 }
@@ -48,27 +56,41 @@ const decoders: Record<string, (bytes: Buffer) => Buffer> = {
   zstd: zstdDecompressSync,
 };
 
-/** `onSend` sees every request that leaves. */
-export function openBrowser(url: string, cookie: string, onSend?: (sent: Sent) => void): Browser {
+/** All browsers arrive by the same requests. If they began at one site, that would hold all their streams. */
+let opened = 0;
+
+/**
+ * The first of `urls` is the site's public address. `session` is its cookie's value, or null before signing in.
+ * `onSend` sees every request that leaves.
+ */
+export function openBrowser(urls: readonly string[], session: string | null, onSend?: (sent: Sent) => void): Browser {
   const agent = new Agent({ keepAlive: true, maxSockets: 6 });
-  const usual = { cookie, origin: url, 'sec-fetch-site': 'same-origin', 'accept-encoding': 'gzip, deflate, br, zstd' };
+  const usual = { origin: urls[0], 'sec-fetch-site': 'same-origin', 'accept-encoding': 'gzip, deflate, br, zstd' };
+  const cookies = new Map(session === null ? [] : [[sessionCookie, `${sessionCookie}=${session}`]]);
+  const balance = balancer(urls, opened++);
   const closing = new AbortController();
   /** By path: null while an answer is fresh, which is the whole lesson, or else the ETag to ask about. */
   const cache = new Map<string, string | null>();
   let receivedBytes = 0;
 
-  const send = (sent: Sent, signal?: AbortSignal) =>
+  function send(sent: Sent, signal?: AbortSignal): Promise<IncomingMessage> {
+    onSend?.(sent);
+    return balance((url) => sendTo(url, sent, signal));
+  }
+
+  const sendTo = (url: string, sent: Sent, signal?: AbortSignal) =>
     new Promise<IncomingMessage>((resolve, reject) => {
       if (closing.signal.aborted) return reject(new Error('out of time'));
-      onSend?.(sent);
-      const { method, path, headers, body, timeoutMs = usualTimeoutMs } = sent;
-      const outgoing = request(url + path, { method, agent, signal, headers: { ...usual, ...headers } }, (response) => {
-        if (expectedStatuses.includes(response.statusCode!)) return resolve(response);
+      const { method, path, refusals = [], timeoutMs = usualTimeoutMs } = sent;
+      const headers = { ...usual, cookie: [...cookies.values()].join('; '), ...sent.headers };
+      const outgoing = request(url + path, { method, agent, signal, headers }, (response) => {
+        for (const line of response.headers['set-cookie'] ?? []) cookies.set(line.split('=')[0]!, line.split(';')[0]!);
+        if ([...expectedStatuses, ...refusals].includes(response.statusCode!)) return resolve(response);
         response.resume();
         reject(new Error(`status ${response.statusCode}`));
       });
       outgoing.setTimeout(timeoutMs, () => outgoing.destroy(new Error('no answer')));
-      outgoing.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body));
+      outgoing.on('error', reject).end(bodyOf(sent));
     });
 
   async function read(sent: Sent): Promise<string> {
@@ -90,8 +112,10 @@ export function openBrowser(url: string, cookie: string, onSend?: (sent: Sent) =
       if (/\bmax-age=[1-9]/.test(control) && !control.includes('no-cache')) cache.set(path, null);
       else if (etag !== undefined) cache.set(path, etag);
     },
+    text: read,
     async json(sent) {
-      const headers = sent.body === undefined ? undefined : { 'content-type': 'application/json' };
+      const type = sent.isForm ? 'application/x-www-form-urlencoded' : 'application/json';
+      const headers = sent.body === undefined ? undefined : { 'content-type': type };
       return JSON.parse(await read({ ...sent, headers })) as unknown;
     },
     async act(path, actionId, input) {
@@ -109,6 +133,7 @@ export function openBrowser(url: string, cookie: string, onSend?: (sent: Sent) =
       }
     },
     receivedBytes: () => receivedBytes,
+    isSignedIn: () => cookies.has(sessionCookie),
     closed: closing.signal,
     close() {
       closing.abort();
@@ -116,6 +141,9 @@ export function openBrowser(url: string, cookie: string, onSend?: (sent: Sent) =
     },
   };
 }
+
+const bodyOf = ({ body, isForm }: Sent): string | undefined =>
+  isForm ? new URLSearchParams(body as Record<string, string>).toString() : JSON.stringify(body);
 
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as NodeJS.GCFunction;

@@ -1,4 +1,4 @@
-/** An instructor who keeps the cohort's page open. */
+/** An instructor who keeps the cohort's page open, or an exam's room. */
 import { noteError } from './ledger.ts';
 import { bareRefresh } from './tour.ts';
 import { listen, pause, refresh, visit, type Visitor } from './visit.ts';
@@ -7,8 +7,7 @@ import { listen, pause, refresh, visit, type Visitor } from './visit.ts';
 const everyMs = 1000;
 
 /** Resolves once `over` aborts. Failures go into the ledger. */
-export async function watchCohort(visitor: Visitor, cohort: string, over: AbortSignal): Promise<void> {
-  const path = `/cohorts/${cohort}`;
+export async function watchCohort(visitor: Visitor, cohort: string, path: string, over: AbortSignal): Promise<void> {
   const note = (error: unknown): void => noteError(visitor.ledger, 'cohort’s page', error);
   let told: string | undefined;
   let shown: string | undefined;

@@ -1,16 +1,17 @@
 /** What one learner does, and when. */
+import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Source } from '#ops/commands/demo/programs.ts';
-import { type Habits, intervals, shareOfServerRuns, shareOfSolutions, type Step, steps } from './habits.ts';
-import { noteError } from './ledger.ts';
+import { checkGapMs } from './checker.ts';
+import { type Habits, intervals, shareOfServerRuns, type Step, steps } from './habits.ts';
+import { digestOf, noteError } from './ledger.ts';
+import { chooseProgram, type Programs } from './programs.ts';
+import type { Seat } from './seat.ts';
 import { pause, retryMs, visit } from './visit.ts';
-import { openWorkbench, type Seat, type Workbench } from './workbench.ts';
+import { openWorkbench, type Workbench } from './workbench.ts';
 
-export interface Learner extends Seat {
-  random: Random;
-  solution: Source;
-  mistakes: readonly Source[];
-  /** Makes every text unique, so that it can be identified in the database. */
+export interface Learner extends Seat, Programs {
+  /** Makes every text unique. */
   edit(program: Source): Source;
 }
 
@@ -20,7 +21,12 @@ export interface Lesson {
   arrivalMs: number;
   /** Once it aborts, nobody starts anything new. */
   over: AbortSignal;
+  /** An exam's, since 1970. */
+  deadlineMs?: number;
 }
+
+/** An editor saves this long before a deadline, even if its learner is still typing (deadline-saves.ts). */
+export const lastSaveMs = 700;
 
 /** The workbench, which is reloaded, or one of the other pages, which open beside it. */
 export const pagesOf = (learner: Learner, workbench: Workbench): (() => Promise<void>)[] => [
@@ -29,25 +35,35 @@ export const pagesOf = (learner: Learner, workbench: Workbench): (() => Promise<
 ];
 
 /** Resolves once the lesson is over and the learner has every answer. Failures go into the ledger. */
-export async function work(learner: Learner, { habits, arrivalMs, over }: Lesson): Promise<void> {
-  const { ledger, random, solution, mistakes, edit } = learner;
+export async function work(learner: Learner, { habits, arrivalMs, over, deadlineMs }: Lesson): Promise<void> {
+  const { ledger, random, language, solution, edit } = learner;
   let opened: Workbench | void = undefined;
   for (let ms = random.below(arrivalMs); !opened && (await pause(ms, over)); ms = retryMs)
     opened = await openWorkbench(learner).catch((error: unknown) => noteError(ledger, 'start', error));
   if (!opened) return;
   const workbench = opened;
 
-  const choose = (random: Random): Source => (random.chance(shareOfSolutions) ? solution : random.pick(mistakes));
-  let program = choose(random);
-  const take: Record<Step, (random: Random) => Promise<void> | void> = {
-    save: () => workbench.change(edit(program)),
+  let program = chooseProgram(learner, random);
+  let text = edit(program);
+  workbench.check(text);
+  function type(): Source {
+    text = edit(program);
+    workbench.check(text);
+    workbench.change(text);
+    return text;
+  }
+
+  const take: Record<Step, (random: Random) => Promise<void>> = {
+    // We assume one hesitation in each burst of typing, so Go's editor asks for two checks per save.
+    async save() {
+      workbench.check(edit(program));
+      if (await pause(checkGapMs, over)) type();
+    },
     page: (random) => random.pick(pagesOf(learner, workbench))(),
-    run: (random) => (random.chance(shareOfServerRuns) ? workbench.runOnServer(edit(program)) : undefined),
+    run: (random) => workbench.run(text, random.chance(shareOfServerRuns(language)) ? 'server' : 'browser'),
     async submission(random) {
-      const text = edit(program);
-      workbench.change(text);
-      await workbench.submit(text, program === solution);
-      program = choose(random);
+      await workbench.submit(type(), program === solution);
+      program = chooseProgram(learner, random);
     },
   };
 
@@ -57,9 +73,25 @@ export async function work(learner: Learner, { habits, arrivalMs, over }: Lesson
     for (const ms of intervals(habits, step, random)) {
       if (!(await pause(from + ms - performance.now(), over))) return;
       from = performance.now();
-      await take[step](random)?.catch((error: unknown) => noteError(ledger, step, error));
+      await take[step](random).catch((error: unknown) => noteError(ledger, step, error));
     }
   }
-  await Promise.all(steps.map((step, index) => keepUp(step, random.split(index))));
+
+  /** Everybody types to the last moment, so the deadline has a new draft to submit. */
+  async function meetDeadline(atMs: number): Promise<void> {
+    await pause(atMs - Date.now(), over);
+    const last = { digest: digestOf(type().source), mustPass: program === solution };
+    const isInTime = workbench.flush().then(() => Date.now() <= atMs + graceMs);
+    for (const ms of [0, graceMs / 2]) setTimeout(() => void workbench.flush(), Math.max(0, atMs + ms - Date.now()));
+    const id = await workbench.sitOut();
+    ledger.waits.result.push(Date.now() - atMs);
+    if (await isInTime) ledger.jobs.push({ id, ...last });
+    else noteError(ledger, 'last save', 'no answer within the grace period');
+  }
+
+  const working = steps.map((step, index) => keepUp(step, random.split(index)));
+  if (deadlineMs !== undefined)
+    await meetDeadline(deadlineMs).catch((error: unknown) => noteError(ledger, 'deadline', error));
+  await Promise.all(working);
   await workbench.flush();
 }

@@ -3,13 +3,29 @@ import { hash } from 'node:crypto';
 import type { Acknowledged } from './tally.ts';
 
 /** `hand-in`, the wait until the site accepts a job, is a released key of `--json`. */
-export const waitKinds = ['page', 'save', 'hand-in', 'run', 'verdict', 'first-visit', 'editor', 'cohort'] as const;
+export const waitKinds = [
+  'page',
+  'save',
+  'hand-in',
+  'run',
+  'replay',
+  'verdict',
+  'check',
+  'sign-in',
+  'first-visit',
+  'start',
+  'editor',
+  'result',
+  'cohort',
+] as const;
 export type WaitKind = (typeof waitKinds)[number];
 
 export interface Ledger extends Acknowledged {
   waits: Record<WaitKind, number[]>;
   /** For each saved draft, the milliseconds that the site asked the editor to leave before the next. */
   paces: number[];
+  /** Checks of Go for which no worker had time. */
+  checksPostponed: number;
   /** How often each thing went wrong. */
   errors: Record<string, number>;
 }
@@ -17,8 +33,9 @@ export interface Ledger extends Acknowledged {
 export const createLedger = (): Ledger => ({
   drafts: [],
   jobs: [],
-  waits: { page: [], save: [], 'hand-in': [], run: [], verdict: [], 'first-visit': [], editor: [], cohort: [] },
+  waits: Object.fromEntries(waitKinds.map((kind) => [kind, [] as number[]])) as Ledger['waits'],
   paces: [],
+  checksPostponed: 0,
   errors: {},
 });
 

@@ -10,6 +10,8 @@ export interface Saver {
   change(work: Source): void;
   /** Saves any unsaved text at once. Resolves when the site has it, or the browser has closed. */
   flush(): Promise<void>;
+  /** The attempt has ended, and takes no more drafts. */
+  giveUp(): void;
   unsavedMs(): number;
 }
 
@@ -59,6 +61,7 @@ export function createSaver({ browser, ledger }: Visitor, attempt: string): Save
           wake = () => resolve(clearTimeout(timer));
         });
       hurried = false;
+      if (!unsaved) break;
       notBefore = await save(unsaved).catch((error: unknown) => {
         noteError(ledger, 'save', error);
         return performance.now() + retriesMs[Math.min(tries++, retriesMs.length - 1)]!;
@@ -78,6 +81,10 @@ export function createSaver({ browser, ledger }: Visitor, attempt: string): Save
       hurried = true;
       wake();
       await saving;
+    },
+    giveUp() {
+      unsaved = null;
+      wake();
     },
     unsavedMs,
   };

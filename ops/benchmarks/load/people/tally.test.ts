@@ -5,6 +5,8 @@ const draft = (revision: number, attempt = 'a', digest = `text ${revision}`) => 
 const job = (id: string, more: Partial<Stored['jobs'][number]> = {}) => ({
   id,
   digest: `source ${id}`,
+  kind: 'submission' as const,
+  cpuMs: 100,
   outcome: 'passed',
   taken: 1,
   finished: 1,
@@ -26,6 +28,7 @@ function faultsWith(changed: Partial<Stored>, crashes = 0): Record<string, numbe
 describe('the tally after a lesson', () => {
   it.each<[string, Partial<Stored>]>([
     ['everything is there', {}],
+    ['a replay has another job’s text', { jobs: [job('x'), job('y', { kind: 'replay', digest: 'source x' })] }],
     ['drafts were merged into a later one', { drafts: [draft(3)] }],
     ['something was stored whose answer never arrived', { drafts: [draft(4)], jobs: [job('x'), job('y')] }],
   ])('the tally finds no fault if %s', (_where, stored) => expect(faultsWith(stored)).toEqual({}));

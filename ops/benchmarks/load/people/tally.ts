@@ -7,7 +7,7 @@ export interface DraftEntry {
   digest: string;
 }
 
-/** A submission or a run. No two that a learner sends have the same text. */
+/** A submission, a run or a replay. No two of one kind have the same text. */
 interface JobEntry {
   id: string;
   digest: string;
@@ -23,10 +23,18 @@ export interface Stored {
   drafts: DraftEntry[];
   /** Every draft that was ever committed, including those that a later one has replaced. */
   draftWrites: DraftEntry[];
-  /**
-   * `outcome` is null until it is judged. `taken` and `finished` count how often a worker began it and wrote a result.
-   */
-  jobs: (JobEntry & { outcome: string | null; taken: number; finished: number })[];
+  jobs: StoredJob[];
+}
+
+interface StoredJob extends JobEntry {
+  kind: 'submission' | 'run' | 'replay';
+  /** Null until it is judged. */
+  outcome: string | null;
+  /** How often a worker began it, and wrote a result. */
+  taken: number;
+  finished: number;
+  /** What the worker charged its learner for it. */
+  cpuMs: number;
 }
 
 /** All are 0 if the database is correct. */
@@ -48,7 +56,7 @@ export function findFaults(acknowledged: Acknowledged, stored: Stored, crashes =
   const wasWritten = (draft: DraftEntry): boolean =>
     writes.get(revisionOf(draft))?.some(({ digest }) => digest === draft.digest) ?? false;
   const isFailed = (id: string): boolean => (jobs.get(id)?.outcome ?? 'passed') !== 'passed';
-  const jobsTwice = stored.jobs.length - new Set(stored.jobs.map(({ digest }) => digest)).size;
+  const jobsTwice = stored.jobs.length - new Set(stored.jobs.map(({ kind, digest }) => `${kind} ${digest}`)).size;
   return {
     draftsLost: count(
       acknowledged.drafts,
@@ -75,6 +83,22 @@ function isKept({ revision, digest }: DraftEntry, stored: readonly DraftEntry[])
 }
 
 const count = <T>(items: readonly T[], counts: (item: T) => boolean): number => items.filter(counts).length;
+
+export type Judging = Record<'passes' | 'failures' | 'runs' | 'replays', { count: number; cpuMs: number }>;
+
+/** Where the judge's CPU time went. */
+export function sumJudging(jobs: readonly StoredJob[]): Judging {
+  const sum = (counts: (job: StoredJob) => boolean) => {
+    const own = jobs.filter((job) => job.outcome !== null && counts(job));
+    return { count: own.length, cpuMs: own.reduce((all, { cpuMs }) => all + cpuMs, 0) };
+  };
+  return {
+    passes: sum(({ kind, outcome }) => kind === 'submission' && outcome === 'passed'),
+    failures: sum(({ kind, outcome }) => kind === 'submission' && outcome !== 'passed'),
+    runs: sum(({ kind }) => kind === 'run'),
+    replays: sum(({ kind }) => kind === 'replay'),
+  };
+}
 
 /** Milliseconds. */
 export interface Spread {

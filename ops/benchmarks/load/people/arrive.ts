@@ -1,0 +1,49 @@
+/** A learner's way from an empty browser to the editor. */
+import { z } from 'zod';
+import { timed } from './ledger.ts';
+import type { Seat } from './seat.ts';
+import { type Candidate, inAttempt } from './tour.ts';
+import { visit } from './visit.ts';
+
+const startedSchema = z.union([z.object({ attempt: z.object({ id: z.uuid() }) }), z.object({ message: z.string() })]);
+const csrfSchema = z.object({ csrfToken: z.string() });
+const signedInSchema = z.object({ url: z.url() });
+
+/** Goes from the home page to the kata, and starts the exam or a timed attempt. Resolves to the attempt's id. */
+export async function arrive(seat: Seat): Promise<string> {
+  const { browser, ledger, tour, candidate } = seat;
+  const began = performance.now();
+  // After a failure further on, a second session would have to wait for an instructor.
+  if (candidate && !browser.isSignedIn()) await signIn(seat, candidate);
+  await timed(ledger, 'first-visit', () => visit(seat, tour.arrive));
+  await visit(seat, tour.enter);
+  const attempt = await timed(ledger, 'start', () => pressStart(seat));
+  await Promise.all(inAttempt(tour.begin, attempt).then.map((fetch) => browser.load(fetch)));
+  ledger.waits.editor.push(performance.now() - began);
+  return attempt;
+}
+
+/** Resolves once the editor's page has arrived. */
+async function pressStart({ browser, ledger, dialect, kata, language, tour, candidate }: Seat): Promise<string> {
+  const act = (name: string, input: unknown) => browser.act(tour.address, dialect.actionIds.get(name)!, input);
+  const answer = candidate
+    ? await act('beginExam', { cohort: candidate.cohort, kata, code: candidate.roomCode, language })
+    : await act('startAttempt', { kata, mode: 'timed', language });
+  const started = startedSchema.parse(answer);
+  if ('message' in started) throw new Error(started.message);
+  await timed(ledger, 'page', () => browser.load(tour.begin.page));
+  return started.attempt.id;
+}
+
+/** As app/_ui/shell/auth-client.ts does. */
+async function signIn(seat: Seat, { email, password }: Candidate): Promise<void> {
+  const { browser, ledger, tour } = seat;
+  await visit(seat, tour.exam!.signIn);
+  await timed(ledger, 'sign-in', async () => {
+    const { csrfToken } = csrfSchema.parse(await browser.json({ method: 'GET', path: '/api/auth/csrf' }));
+    const body = { email, password, csrfToken, json: 'true' };
+    const answer = await browser.json({ method: 'POST', path: '/api/auth/callback/credentials', body, isForm: true });
+    const refusal = new URL(signedInSchema.parse(answer).url).searchParams.get('error');
+    if (refusal !== null) throw new Error(refusal);
+  });
+}

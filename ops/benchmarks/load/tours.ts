@@ -1,0 +1,66 @@
+/** Finds out what browsers fetch from a site. `executablePath` is Chromium's, if the machine has one. */
+import { chromium, type Page } from '@playwright/test';
+import { sessionCookie } from '#ops/server/installation/measured-site.ts';
+import { candidateOf, endExam, setExam } from './exam.ts';
+import type { Options } from './options.ts';
+import { recordExamTour, recordTour } from './people/record-tour.ts';
+import { bareExamTour, bareTour, type Tour } from './people/tour.ts';
+import { enrol } from './rows.ts';
+import type { RunningSite } from './running-site.ts';
+
+export interface TouredSite extends RunningSite {
+  /** By kata. */
+  tours: ReadonlyMap<string, Tour>;
+}
+
+export async function tourSite(
+  site: RunningSite,
+  { katas, language }: Options,
+  executablePath: string | undefined,
+): Promise<TouredSite> {
+  if (executablePath === undefined)
+    return { ...site, tours: new Map(katas.map((kata) => [kata, bareTour(kata, language)])) };
+  const { url, database, dialect } = site;
+  const { learners } = await enrol(database, katas.length);
+  return withChromium(site, executablePath, async (newPage) => {
+    const tours = katas.map(async (kata, index) => {
+      const page = await newPage();
+      await page.context().addCookies([{ name: sessionCookie, value: await site.sessionOf(learners[index]!), url }]);
+      return [kata, await recordTour(page, { kata, language, dialect })] as const;
+    });
+    return { ...site, tours: new Map(await Promise.all(tours)) };
+  });
+}
+
+/** The site as an exam's candidates use it. */
+export async function tourExam(
+  site: RunningSite,
+  { katas, language }: Options,
+  executablePath: string | undefined,
+): Promise<TouredSite> {
+  const kata = katas[0]!;
+  if (executablePath === undefined) return { ...site, tours: new Map([[kata, bareExamTour(kata, language)]]) };
+  const { database, dialect } = site;
+  const cohort = await enrol(database, 1);
+  await setExam(database, cohort, { kata, language, seconds: 600 });
+  const candidate = candidateOf(cohort, cohort.learners[0]!);
+  const tour = await withChromium(site, executablePath, async (newPage) =>
+    recordExamTour(await newPage(), { kata, language, dialect }, candidate, () => endExam(database, cohort)),
+  );
+  return { ...site, tours: new Map([[kata, tour]]) };
+}
+
+async function withChromium<T>(
+  { url }: RunningSite,
+  executablePath: string,
+  walk: (newPage: () => Promise<Page>) => Promise<T>,
+): Promise<T> {
+  const args = ['--disable-background-networking', ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])];
+  const browser = await chromium.launch({ executablePath, args });
+  async function newPage(): Promise<Page> {
+    const context = await browser.newContext({ baseURL: url, viewport: { width: 1440, height: 900 } });
+    context.setDefaultTimeout(120_000);
+    return context.newPage();
+  }
+  return walk(newPage).finally(() => browser.close());
+}
