@@ -34,6 +34,7 @@ export interface KitSuite extends Required<Omit<Suite, 'reset'>>, Pick<Suite, 'r
   /** How many directed schedules it has. */
   directed: number;
   ceiling: number;
+  scenarios: readonly Scenario[];
   stages: readonly Stage[];
 }
 
@@ -62,6 +63,7 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
     rules: ids.filter((id) => !bonus.has(id)),
     directed: directedCountOf(definition.scenarios),
     ceiling,
+    scenarios: definition.scenarios,
     stages,
     reset: definition.reset,
     open: (program, options) =>

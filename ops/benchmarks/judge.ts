@@ -2,15 +2,16 @@
  * `npm run bench`: measures the judge on this machine, and prints each figure beside its target.
  *
  *     npm run --silent bench -- [--json] [--thorough] [--each] [--shortest] [--against COMMIT] [--kata SLUG]
- *                               [--only languages|python|go|variants|tickers]
+ *                               [--only languages|python|go|variants|tickers|seeded|mix]
  *
  * - `--against` measures only what a verdict costs: here, at that commit, and in a fresh `node` process. It takes about
- *   a quarter of an hour.
- * - `--each` adds a row for each counterexample of each mutant: its length, and twice the shortest known.
+ *   a quarter of an hour. With `--only mix` it compares one pass to two failures instead, in every language.
+ * - `--each` adds a row for the first counterexample of each mutant's verdicts: its length, and twice the shortest known.
  * - `--only languages` measures only what Python, Go and `grade --exec` cost, in a few minutes per kata.
  *   `--only python` or `--only go` measures one of them and its mutants, and with `--shortest` searches only those.
  *   `--only variants` measures only what a variant or a sequel costs beside its kata, in about a minute each.
  *   `--only tickers` measures only how near its limits the fastest allowed ticker comes.
+ *   `--only seeded` counts only the mutants that die without the directed schedules.
  * - `--shortest` measures nothing. It searches for shorter counterexamples for about twenty minutes, and keeps them in
  *   each kata's mutants folder.
  * - `--thorough` judges every correct solution over a million schedules, 200,000 with each of five seeds, which takes
@@ -26,11 +27,14 @@ import { createJudge } from '#grader/judge.ts';
 import { tryBuildGo } from '../build/try-go.ts';
 import { measureAgainst } from './judge/against.ts';
 import { checkOut } from './judge/check-out.ts';
+import { commonLanguages } from './judge/common-languages.ts';
 import { measureExec } from './judge/exec.ts';
 import { table, type Figure } from './judge/figures.ts';
 import { measuredKatas, type MeasuredKata } from './judge/katas.ts';
 import { measureLanguage } from './judge/languages.ts';
 import * as measure from './judge/measure.ts';
+import { measureMix } from './judge/mix.ts';
+import { measureSeededKills } from './judge/seeded-kills.ts';
 import { searchShortest } from './judge/shortest-known.ts';
 import * as speed from './judge/speed.ts';
 import { measureTickers } from './judge/tickers.ts';
@@ -47,19 +51,24 @@ const print = (figures: readonly Figure[]) =>
   console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const furtherLanguages = languages.filter(isFurtherLanguage);
-const parts = ['languages', ...furtherLanguages, 'variants', 'tickers'];
+const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix'];
 if (values.only !== undefined && !parts.includes(values.only)) {
   say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
 }
+if (values.only === 'mix' && values.against === undefined) {
+  say('The mix compares two commits. Add --against COMMIT.');
+  process.exit(2);
+}
 const onlyLanguage = furtherLanguages.find((language) => language === values.only);
-const measuresFurther = values.only !== 'variants' && values.against === undefined;
+const measuresFurther = values.only !== 'variants' && values.only !== 'seeded' && values.against === undefined;
 const wanted = onlyLanguage ? [onlyLanguage] : measuresFurther ? furtherLanguages : [];
 const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
 if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
 const measured = wanted.filter((language) => language !== 'go' || whyNoGo === undefined);
 if (onlyLanguage && measured.length === 0) process.exit(2);
-const katas = (await measuredKatas(measured)).filter(({ slug }) => values.kata === undefined || slug === values.kata);
+const isChosen = ({ slug }: MeasuredKata): boolean => values.kata === undefined || slug === values.kata;
+const katas = (await measuredKatas(measured)).filter(isChosen);
 if (katas.length === 0) {
   say(`No open kata is named "${values.kata}".`);
   process.exit(2);
@@ -76,7 +85,10 @@ if (values.against !== undefined) {
     say(`This repository has no commit "${values.against}" that contains a judge.`);
     process.exit(2);
   }
-  print(await measureAgainst(earlier, katas, say));
+  if (values.only === 'mix') {
+    const inEveryLanguage = await measuredKatas(await commonLanguages(earlier, say));
+    print(await measureMix(earlier, inEveryLanguage.filter(isChosen), say));
+  } else print(await measureAgainst(earlier, katas, say));
   process.exit(0);
 }
 
@@ -103,6 +115,7 @@ if (values.only === undefined || values.only === 'variants')
   for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
 if (values.only === undefined || values.only === 'tickers')
   for (const kata of katas) await take(`${kata.slug}, tickers`, measureTickers(judge, kata));
+if (values.only === 'seeded') for (const kata of katas) await take(kata.slug, measureSeededKills(kata));
 if (values.only === undefined) {
   await judge.warm();
   for (const kata of katas) await ofKata(kata);

@@ -7,28 +7,11 @@ import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
 import { seedSchema } from '#contract/judge/request.ts';
-import type { Language } from '#contract/language/languages.ts';
 import { createJudge } from '#grader/judge.ts';
-import { checkOut, type EarlierJudge } from '../benchmarks/judge/check-out.ts';
+import { checkOut } from '../benchmarks/judge/check-out.ts';
+import { commonLanguages } from '../benchmarks/judge/common-languages.ts';
 import { measuredKatas } from '../benchmarks/judge/katas.ts';
-import { ensureGo } from '../build/ensure-go.ts';
-import { NoGo } from '../build/find-go.ts';
-import { tryFindGo } from '../build/try-go.ts';
 import { compareKata } from './same-verdicts.ts';
-
-/** Makes both judges ready for the further languages that both can judge, and names the others. */
-async function commonLanguages({ commit, judgesPython, buildGo }: EarlierJudge): Promise<Language[]> {
-  const python: Language[] = judgesPython ? ['python'] : [];
-  if (!judgesPython) console.log(`Skipping Python, which ${commit} cannot judge.`);
-  const go = buildGo && (await tryFindGo(console.log));
-  if (!buildGo || !go || go instanceof NoGo) {
-    console.log(go instanceof NoGo ? `Skipping Go: ${go.message}` : `Skipping Go, which ${commit} cannot judge.`);
-    return python;
-  }
-  await ensureGo(console.log, { usesModuleProxy: false });
-  await buildGo(go.executable);
-  return [...python, 'go'];
-}
 
 await runCommand(async () => {
   const { values, positionals } = parseArgs({
@@ -42,7 +25,7 @@ await runCommand(async () => {
   const earlier = await checkOut(positionals[0]!);
   if (!earlier) throw new OperatorError(`this repository has no commit "${positionals[0]}" that contains a judge.`);
 
-  const furtherLanguages = await commonLanguages(earlier);
+  const furtherLanguages = await commonLanguages(earlier, console.log);
   const options = { children: 1, log: console.error };
   const judges = { before: earlier.createJudge(options), now: createJudge({ ...options, katas: suiteFiles() }) };
   let differing = 0;

@@ -2,8 +2,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import type { EngineKind } from '#content/testing/solutions.ts';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
-import type { Judge, JudgeOptions } from '#grader/judge.ts';
+import type { billed, Judge, JudgeOptions } from '#grader/judge.ts';
 import type * as Toolchain from '#grader/sandbox/go/toolchain/index.ts';
 import { root } from '#ops/build/root.ts';
 
@@ -14,11 +15,15 @@ export interface EarlierJudge {
   judgesPython: boolean;
   /** Builds that commit's toolchain with this Go. Undefined if it has no Go engine. */
   buildGo: ((executable: string) => Promise<void>) | undefined;
-  /** Whether that commit has the kata's suite. */
-  judges(kata: string): boolean;
+  /** Whether that commit has the kata's suite, and this engine for it. */
+  judges(kata: string, engine?: EngineKind): boolean;
+  /** Undefined if that commit does not count a job's CPU time. */
+  billed: typeof billed | undefined;
   /** With that commit's katas. */
   createJudge(options: Omit<JudgeOptions, 'katas'>): Judge;
 }
+
+type JudgeModule = Pick<EarlierJudge, 'billed'> & { createJudge(options: object): Judge };
 
 /** Undefined if there is no such commit, or it has no judge. Its files are removed when this process exits. */
 export async function checkOut(name: string): Promise<EarlierJudge | undefined> {
@@ -28,16 +33,24 @@ export async function checkOut(name: string): Promise<EarlierJudge | undefined> 
   const folder = folderUntilExit(join(root, '.checkout-'));
   const paths = ['contract', 'grader', 'content', 'package.json'].filter((path) => resolve(`${commit}:${path}`));
   unpack(commit, folder, paths);
-  const { createJudge } = (await import(join(folder, 'grader/judge.ts'))) as { createJudge(options: object): Judge };
+  const { createJudge, billed } = (await import(join(folder, 'grader/judge.ts'))) as JudgeModule;
   const katas = await katasIn(folder);
   const judgesPython = existsSync(join(folder, 'grader/sandbox/python'));
   const toolchain = join(folder, 'grader/sandbox/go/toolchain/index.ts');
   const buildGo = existsSync(toolchain)
     ? async (executable: string) => ((await import(toolchain)) as typeof Toolchain).buildToolchain(executable, katas!)
     : undefined;
-  const judges = (kata: string): boolean =>
-    katas?.some(({ slug }) => slug === kata) ?? existsSync(join(folder, 'content/katas', kata, 'suite/index.ts'));
-  return { commit, judgesPython, buildGo, judges, createJudge: (options) => createJudge({ ...options, katas }) };
+  const judges = (kata: string, engine: EngineKind = 'javascript'): boolean =>
+    katas?.some((one) => one.slug === kata && (engine === 'javascript' || one[engine] !== undefined)) ??
+    existsSync(join(folder, 'content/katas', kata, 'suite/index.ts'));
+  return {
+    commit,
+    judgesPython,
+    buildGo,
+    judges,
+    billed,
+    createJudge: (options) => createJudge({ ...options, katas }),
+  };
 }
 
 /** Undefined for an older judge, which reads the catalogue itself. */

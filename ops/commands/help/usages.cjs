@@ -151,7 +151,7 @@ const forContributors = {
     does: 'measures the judge, and prints each figure beside its target',
     options: {
       ...oneKata,
-      '--only PART': 'measures only languages, python, go, variants or tickers',
+      '--only PART': 'measures only languages, python, go, variants, tickers, seeded or mix',
       '--against COMMIT': 'compares only a verdict’s cost, here and at that commit',
       '--each': 'adds a row for each counterexample',
       '--shortest': 'searches for shorter counterexamples instead, and keeps them',
