@@ -79,7 +79,7 @@ test('a new operator creates the first account and passes a kata', async ({
     // The stream ends with the verdict.
     await context.request.get(`${jobAddresses.submission}/${id}/events`);
     await page.goto(`/submissions/${id}`);
-    await expect(page.locator('[data-verdict=passed]')).toContainText('in 1,000 executions');
+    await expect(page.locator('[data-verdict=passed]')).toContainText('in 400 executions');
   });
 
   expect(elsewhere).toEqual([]);

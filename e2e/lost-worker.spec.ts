@@ -24,7 +24,7 @@ test('the verdict still reaches the page if the worker dies while judging', asyn
   expect(before).toMatchObject({ state: 'running' });
 
   const verdict = await workbench.expectVerdict('passed');
-  await expect(verdict).toContainText('in 1,000 executions');
+  await expect(verdict).toContainText('in 400 executions');
   const [after, ...more] = await database.submission.findMany({ where: { accountId: account.id } });
   expect(after).toMatchObject({ id: before!.id, state: 'done' });
   expect(after!.workerId).not.toBe(before!.workerId);

@@ -110,7 +110,7 @@ test('a learner sees why code was rejected, threw or hit a limit, and the next s
     const { page } = workbench;
     const verdict = await workbench.judge(atLoad("const wrong: number = 'a word';"), 'passed');
     await expect(verdict.getByRole('heading', { name: 'Passed' })).toBeVisible();
-    await expect(verdict).toContainText(/\d\d rules passed in 1,000 executions, \d\d,\d{3} events\./);
+    await expect(verdict).toContainText(/\d\d rules passed in 400 executions, \d\d,\d{3} events\./);
     await expect(verdict).toContainText(/in \d+\.\d\d s at /);
     await expect(page).toHaveTitle('Passed · Lamport and vector clocks · Quorum Dojo');
     await expect(page.locator('#__next-route-announcer__'), 'The title is not read out over the verdict').toBeEmpty();

@@ -2,6 +2,7 @@
 import { afterAll, expect } from 'vitest';
 import type { Language } from '#contract/language/languages.ts';
 import { byDepth, isFull } from '#contract/testing/depth.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -170,7 +171,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
       expect(outcomeOf(verdict)).toMatch(/^failed/);
       const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
       if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
-      expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
+      expect(timesTheShortest(known, slug, file, leadOf(verdict)!), advice).toBeLessThanOrEqual(2);
       expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
       for (const { cause } of verdict.violations)
         if (cause?.within && cause.line) expect(mutant.source.split('\n')[cause.line - 1]).toContain(cause.within);

@@ -36,7 +36,7 @@ describe('the Java starter @java', () => {
     const source = readFileSync(kataFile(kata, 'solutions/plain.js'), 'utf8');
     const { traceHash } = await judge.grade({ kata, source, language: 'javascript', seed: 7 });
     const { verdict } = await grade({ kata, command: running(javaNode()) });
-    expect(verdict).toMatchObject({ kind: 'passed', schedules: 1_000, traceHash });
+    expect(verdict).toMatchObject({ kind: 'passed', schedules: 400, traceHash });
   }, 600_000);
 
   test.each([

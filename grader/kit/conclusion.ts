@@ -45,9 +45,13 @@ export interface Found {
   first: Trace;
 }
 
-/** Executions, and events in them, spent on making one counterexample smaller. */
-const shrinkTries = 1_000;
-const shrinkEvents = 40_000;
+/** Executions, and events in them, spent on shrinking the counterexample that a verdict opens with. */
+const thorough = { triesMax: 1_000, eventsMax: 40_000 };
+/**
+ * The others get their turn once that mistake is mended. They still need a first try, which writes a schedule's
+ * decisions out for replays, and the boldest cuts cost less than storing what they remove.
+ */
+const brief = { triesMax: 12, eventsMax: 1_000 };
 
 /** A crash or a broken rule comes before any stage that is not started. A replay is never unfinished. */
 export function* conclusionOf(options: Concluding, found: Found): Steps<SessionResult> {
@@ -111,11 +115,13 @@ function* shownViolations(options: Concluding, { tally, failures }: Found): Step
 
   const shrinking = shrinkingOf(options);
   const told: Told[] = [];
-  for (const { invariant, bonus, stage } of shown) {
-    const breaches = failures.get(invariant)!;
-    // A later stage's counterexample lies in the fold, and gets the full effort once the learner has come that far.
-    const shortest = stage === lead?.stage ? breaches.shortest : breaches.shortest.slice(0, effort);
-    told.push(yield* violationOf(shrinking, invariant, { ...breaches, shortest }, bonus));
+  for (const rule of shown) {
+    const breaches = failures.get(rule.invariant)!;
+    // A pass has no lead, but may show a missed bonus.
+    const isFirst = rule === (lead ?? shown[0]);
+    const shortest = isFirst ? breaches.shortest : breaches.shortest.slice(0, 1);
+    const budget = isFirst ? shrinking : shrinkingOf(options, brief);
+    told.push(yield* violationOf(budget, rule.invariant, { ...breaches, shortest }, rule.bonus));
   }
   const violations: LocatedViolation[] = [];
   for (const [index, rule] of shown.entries())
@@ -123,11 +129,11 @@ function* shownViolations(options: Concluding, { tally, failures }: Found): Step
   return violations;
 }
 
-const shrinkingOf = ({ program, subject, stages, replay, effort = 1 }: Concluding): Shrinking => ({
+const shrinkingOf = ({ program, subject, stages, replay, effort = 1 }: Concluding, budget = thorough): Shrinking => ({
   program,
   subject,
-  triesMax: replay ? 0 : shrinkTries * effort,
-  eventsMax: shrinkEvents * effort,
+  triesMax: replay ? 0 : budget.triesMax * effort,
+  eventsMax: budget.eventsMax * effort,
   stageOf: (play, rule, finding) => stageOf(stages, play, rule, finding),
 });
 

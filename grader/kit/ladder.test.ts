@@ -141,3 +141,22 @@ test('a rule that broke only in another execution is no cause', () => {
 test('a suite does not load if a stage names an unknown rule', () => {
   expect(() => judge(`''`, { last: { rules: ['z'] } })).toThrow('stage hundreds names rule z');
 });
+
+test('a verdict shrinks its first mistake to the end, and the others only briefly', () => {
+  const plan = { directed: [99], smaller: (number: number) => [number - 1] };
+  const { violations } = judge(`n >= 10 && n < 100 ? 'abh' : ''`, { plan });
+  const shrunk = violations.map(({ invariant, counterexample }) => [invariant, counterexample.schedule[0]!.number]);
+  expect(Object.fromEntries(shrunk)).toEqual({ h: 10, a: 93, b: 93 });
+});
+
+/** Every schedule gives the same execution. */
+const repeats = { keyOf: () => '', testFrom: () => ({ isRepeatedBy: () => true }) };
+
+test('a directed schedule that would repeat an execution counts without being played', () => {
+  const result = judge(`''`, { plan: { repeats } });
+  expect(result).toMatchObject({ schedules: 10, events: 1 + 4, outcomes: ['held', 'held', 'held'] });
+});
+
+test('a repeated breach still breaks each stage in which it comes', () => {
+  expect(judge(`'a'`, { plan: { repeats } })).toMatchObject({ events: 3, outcomes: judge(`'a'`).outcomes });
+});

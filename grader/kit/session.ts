@@ -2,9 +2,8 @@
  * A session judges one submission, from its first schedule to its verdict. The result depends only on the suite,
  * program, seed and number of schedules, never on how many are explored at a time.
  *
- * A pass plays every schedule that its budget allows, because seeded ones still find new bugs after the 700th. They are
- * short, because many short ones find more bugs than a few long ones. One process plays them all: if idle slots shared
- * them, a program that leaks memory would get another verdict on a busy machine.
+ * Seeded schedules are short and varied, because those find more bugs per event than long ones. One process plays them
+ * all: if idle slots shared them, a program that leaks memory would get another verdict on a busy machine.
  */
 import type { Exploration, Explored, JudgeSession, SessionResult } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
@@ -15,6 +14,7 @@ import { type Broken, noteBreach } from './counterexample/breaches.ts';
 import { stageBehindCrash } from './crash-stage.ts';
 import { eventBudget, seededMin } from './event-limits.ts';
 import { maskedBreach } from './masked-breach.ts';
+import { repeatSheet } from './repeats.ts';
 import { rebuilt } from './replay.ts';
 import { type ListedRule, ruleSheet } from './rule-sheet.ts';
 import { playOnce } from './scenario/playing.ts';
@@ -52,6 +52,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   const stages = options.stages.filter(({ staticRules }) => !replayed || staticRules);
   const directed = directedCountOf(options.scenarios);
   const compulsory = directed + seededMin;
+  const repeats = repeatSheet((play) => stageOf(stages, play));
   const failures = new Map<string, Broken>();
   let crashed: Found['crashed'];
   let reached: CeilingReached | undefined;
@@ -100,14 +101,18 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   }
 
   function* exploreOne(scheduled: Scheduled, staging: StageSheet): Steps<void> {
-    const hasFailed = yield* playAndNote(scheduled, staging);
-    if (!hasFailed || reached || replayed || stageOf(stages, scheduled.play) >= staging.firstBroken()) return;
-    const plainer = yield* maskedBreach(options, scheduled, staging);
+    if (next <= directed && repeats.isRepeat(scheduled.play)) {
+      explored += 1;
+      return staging.note(scheduled.play, new Map());
+    }
+    const broken = yield* playAndNote(scheduled, staging);
+    if (broken.length === 0 || reached || replayed || stageOf(stages, scheduled.play) >= staging.firstBroken()) return;
+    const plainer = yield* maskedBreach(options, scheduled, Math.min(...broken), staging);
     if (plainer) yield* playAndNote(plainer, staging);
   }
 
-  /** Returns whether the schedule crashed or broke a required rule. */
-  function* playAndNote({ play, seed }: Scheduled, staging: StageSheet): Steps<boolean> {
+  /** Returns the indices of the stages whose required rules it broke. A crash may be due to any stage. */
+  function* playAndNote({ play, seed }: Scheduled, staging: StageSheet): Steps<number[]> {
     const before = log.events;
     const outcome = yield* playOnce(options, play, seed, log);
     explored += 1;
@@ -115,11 +120,12 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (busiest === undefined || played > busiest.events) busiest = { play, seed, events: played };
     if (outcome.kind === 'crashed' && outcome.crash instanceof Overrun) {
       reached = { ceiling: played - 1, per: 'execution', busiest };
-      return true;
+      return [];
     }
     // Later schedules do not count, so that asking for more of them changes no verdict.
     if (next <= compulsory && log.events > ceiling) reached = { ceiling, per: 'verdict', busiest };
     sheet.note(outcome);
+    if (next <= directed) repeats.note(play, outcome);
     const brokenBefore = staging.firstBroken();
     if (outcome.kind === 'played') staging.note(play, outcome.findings);
     else if (replayed || stageOf(stages, play) >= brokenBefore) staging.noteCrash(play);
@@ -128,7 +134,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     // consequence, and says less.
     if (staging.firstBroken() < brokenBefore)
       crashed = outcome.kind === 'crashed' ? { play, seed, crash: outcome.crash } : undefined;
-    if (outcome.kind === 'crashed') return true;
+    if (outcome.kind === 'crashed') return [Infinity];
     if (explored === 1) first = outcome.trace();
     for (const [id, finding] of outcome.findings) {
       const stage = stageOf(stages, play, id, finding);
@@ -141,7 +147,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
       firstFailure = next;
       eventsAtFailure = log.events;
     }
-    return staging.brokenBy(play, outcome.findings).length > 0;
+    return staging.brokenBy(play, outcome.findings);
   }
 
   const session = {

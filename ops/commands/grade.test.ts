@@ -50,7 +50,7 @@ describe('the grade command', () => {
     const { code, stdout, stderr } = await grade('logical-clocks', solutions[0]!);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^● Passed: all \d+ rules held\.\n/);
-    expect(stdout).toMatch(/1,000 schedules, [\d,]+ events, \d+ ms · seed \d+ · suite [0-9a-f]{12}\n$/);
+    expect(stdout).toMatch(/400 schedules, [\d,]+ events, \d+ ms · seed \d+ · suite [0-9a-f]{12}\n$/);
   });
 
   test('grade --json prints only the verdict, which is the same for the same seed @slow', async () => {

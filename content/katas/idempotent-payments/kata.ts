@@ -13,7 +13,7 @@ export const kata: Kata = {
   prose: 'argument',
   status: 'open',
   source: 'IETF draft 07, Idempotency-Key header',
-  schedules: 1400,
+  schedules: 950,
   lineLimit: handlerLimit,
   steerable: true,
   concepts: ['failure-models', 'idempotency'],

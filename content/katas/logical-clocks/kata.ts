@@ -11,7 +11,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'Lamport 1978; Fidge 1988; Mattern 1988',
-  schedules: 1000,
+  schedules: 400,
   fromMemory: { part: 'process', asks: 'only the first stage, `Process`' },
   concepts: ['happens-before', 'vector-clocks'],
   explanation: {

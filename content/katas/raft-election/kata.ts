@@ -10,7 +10,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'Raft, Figure 2 and §5.2',
-  schedules: 1000,
+  schedules: 400,
   steerable: true,
   concepts: [
     'failure-models',

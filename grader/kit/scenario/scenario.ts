@@ -29,6 +29,17 @@ export interface Hints<Schedule> {
   displaced?: Schedule | undefined;
 }
 
+/** Tells which schedules would only repeat an execution, because the program never reaches what sets them apart. */
+export interface Repeats<Schedule, Observed> {
+  /** Only schedules with the same key are compared. They may belong to different scenarios. */
+  keyOf(schedule: Schedule): string;
+  /**
+   * Returns a test of whether another schedule with its key would make the same decisions. The test must say no when in
+   * doubt. A session keeps it, so it must hold little memory, and nothing of the program.
+   */
+  testFrom(observed: Observed): { isRepeatedBy(other: Schedule): boolean };
+}
+
 /** One way to test a submission: its schedules, how to play one, and the rules that it must keep. */
 export interface Plan<Schedule, Observed> {
   /** Kebab case. */
@@ -66,6 +77,8 @@ export interface Plan<Schedule, Observed> {
    * stage instead, so a right program must pass them.
    */
   without?(schedule: Schedule): [stage: string, Schedule][];
+  /** For directed schedules that sweep a fault over every call, or try every order. */
+  repeats?: Repeats<Schedule, Observed>;
   /** Smaller schedules that might fail in the same way, boldest first. */
   smaller(schedule: Schedule, shown: Shown<Observed>): Iterable<Schedule>;
   /** Schedules that are no smaller, but might fail in the same way in fewer events. */
@@ -113,7 +126,7 @@ export type Outcome =
 /** A schedule bound to its scenario, so that a session can hold schedules of different shapes in one list. */
 export interface Play {
   /** Identifies its scenario. */
-  plan: { id: string; play: unknown };
+  plan: { id: string; play: unknown; repeats?: Repeats<unknown, unknown> };
   schedule: unknown;
   programSeed?: number | undefined;
   /** Checks every rule, or `only` this one. */

@@ -33,7 +33,7 @@ export async function measureExec(log: (line: string) => void): Promise<Figure[]
 async function rowOf(language: string, command: string): Promise<Row> {
   const costs = [];
   for (const seed of seeds) costs.push(await processorMsOf(command, seed));
-  return [`CPU time, 1,000 schedules with --exec in ${language}`, median(costs), 'ms', atMost(20_000)];
+  return [`CPU time, a pass with --exec in ${language}`, median(costs), 'ms', atMost(20_000)];
 }
 
 /** The last line of the shell's `times` has the user and system time of all that it waited for: `0m9.5s 0m2.1s`. */

@@ -3,6 +3,7 @@
  * noisy.
  */
 import { languageTraits } from '#contract/language/languages.ts';
+import { leadOf } from '#contract/verdict/lead.ts';
 import { violationsOf } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 import { type Figure, median, worst, atLeast, atMost, figuresOf, type Row } from './figures.ts';
@@ -15,8 +16,8 @@ import { lengthOf, readShortestKnown, timesTheShortest } from './shortest-known.
 const fiveSeeds = [1, 2, 3, 4, 5];
 
 /**
- * Measures whether each mutant is killed by its named rule with five seeds, how soon, and how long its counterexamples
- * are. `each` adds a row per counterexample.
+ * Measures whether each mutant is killed by its named rule with five seeds, how soon, and how long the counterexample
+ * is that its verdict opens with. `each` adds a row per verdict.
  */
 export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boolean): Promise<Figure[]> {
   const known = readShortestKnown();
@@ -38,21 +39,14 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
       const verdict = await grade(judge, kata, mutant, { seed });
       judged++;
       verdictMs.push(verdict.elapsedMs);
-      if (verdict.kind !== 'failed') continue;
-      for (const violation of verdict.violations) {
-        const times = timesTheShortest(known, kata.slug, mutant.file, violation);
-        const length = lengthOf(violation);
-        rows.push([
-          `${mutant.file}, seed ${seed}, ${violation.invariant}`,
-          length,
-          'events',
-          atMost((2 * length) / times),
-        ]);
-        if (violation.invariant !== mutant.killedBy) continue;
-        killed++;
-        lengths.push(length);
-        ratios.push(times);
-      }
+      if (violationsOf(verdict).some(({ invariant }) => invariant === mutant.killedBy)) killed++;
+      const lead = leadOf(verdict);
+      if (!lead) continue;
+      const times = timesTheShortest(known, kata.slug, mutant.file, lead);
+      const length = lengthOf(lead);
+      rows.push([`${mutant.file}, seed ${seed}, ${lead.invariant}`, length, 'events', atMost((2 * length) / times)]);
+      lengths.push(length);
+      ratios.push(times);
     }
   }
   return figuresOf(kata.slug, [

@@ -39,7 +39,7 @@ function notesOn(
   { seed, replay }: ExecRequest,
   args: string[],
 ): string[] {
-  // After a thousand schedules, the end of a log explains nothing but a crash.
+  // After hundreds of schedules, the end of a log explains nothing but a crash.
   const helps = stderr.trim() !== '' && ((verdict.kind === 'crashed' && !verdict.unfinished) || replay !== undefined);
   const tail = stderr.trimEnd().split(/\r?\n/).slice(-stderrLinesMax);
   const again = seed === undefined ? [...args, '--seed', String(verdict.seed)] : args;

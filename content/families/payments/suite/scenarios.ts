@@ -8,6 +8,7 @@ import type { Store } from '../world/store.ts';
 import { toldOf, traceOf } from '../world/trace/trace.ts';
 import { causeOf } from './causes.ts';
 import { finished } from './finishing.ts';
+import { repeats } from './repeats.ts';
 import { withinTheDay } from './rules/next-day.ts';
 import type { PaymentRule } from './rules/order.ts';
 import { calendar } from './schedules/directed-calendar.ts';
@@ -66,6 +67,7 @@ export function scenariosOn(store: Store, rules: readonly PaymentRule[], own: Ow
     play: (schedule, subject, log) => playSchedule(store, schedule, subject, log),
     rules: rules.map(withinTheDay).map(finished),
     causeOf,
+    repeats,
     smaller: (schedule, { observed }) => smallerSchedules(schedule, observed),
     shorter: (schedule, { observed }) => withShorterWaits(schedule, observed),
     asData,

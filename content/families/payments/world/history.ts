@@ -3,6 +3,7 @@ import type { Call, Run } from './runs.ts';
 import type { Schedule } from './schedule.ts';
 import type { Entry } from './store-service.ts';
 import type { Store } from './store.ts';
+import type { Decisions } from './turns.ts';
 
 export interface Failover {
   kind: 'failover';
@@ -45,4 +46,8 @@ export interface History {
   unwritten: ReadonlyMap<number, Unwritten>;
   /** What handlers printed, by event. Only recorded if the execution is observed. */
   printed: ReadonlyMap<Happening, string>;
+  /** Only recorded if the schedule has turns. */
+  decisions: Decisions;
+  /** Set if the schedule was played at another pace before. */
+  isSecondTry?: true;
 }

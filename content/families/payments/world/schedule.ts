@@ -84,6 +84,13 @@ export type Trouble =
   /** The call takes `ms` to settle. */
   | { kind: 'slow'; request: number; on: 'store' | 'charge'; nth: number; ms: number };
 
+/** A trouble that hits one call. */
+export type AimedTrouble = Extract<Trouble, { nth: number }>;
+
+/** Which of a request's calls its `nth` counts. */
+export const targetOf = (trouble: AimedTrouble): 'store' | 'charge' | 'sleep' =>
+  'on' in trouble ? trouble.on : trouble.kind === 'charge-fails' ? 'charge' : 'store';
+
 export interface Schedule {
   requests: readonly RequestPlan[];
   troubles: readonly Trouble[];

@@ -34,8 +34,8 @@ test('the same seed always gives the same events in 500 schedules', async () => 
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "3b460845fb0852a9",
-      6775,
+      "4be1e0c8c925f82f",
+      3444,
     ]
   `);
   expect(await judge(plain, { seed: 7301, schedules: 500 })).toEqual(result);

@@ -39,8 +39,8 @@ test('the same seed always gives the same events in 500 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "7a3fc6ebfe3cce9e",
-      58207,
+      "9f6ac004d90c4c48",
+      26532,
     ]
   `);
   if (isFull) expect(judge(solution, { schedules: 500 })).toEqual(result);
@@ -369,7 +369,7 @@ describe('mutants @slow', async () => {
     if (result.kind !== 'explored') throw new Error(result.error);
     expect(result.violations[0]?.invariant).toBe(named);
     expect(result.violations.length).toBeLessThanOrEqual(5);
-    for (const { message, counterexample } of result.violations) {
+    for (const { message, counterexample, lead } of result.violations) {
       const { causes, trace, violatedAt, shrunkFrom } = counterexample;
       expect(message).toMatch(/^[A-Zcsv0-9].*\.$/s);
       // The page puts a numbered mark after each cited event, and no other number may crowd it.
@@ -380,7 +380,7 @@ describe('mutants @slow', async () => {
       // A message mentions events in the order of its causes. It describes events that have no tick in other words.
       const mentioned = [...message.matchAll(/(?:at tick|event) (\d+)/g)].map(([, event]) => Number(event));
       expect(inOrderWithin(causes, mentioned)).toBe(true);
-      expect(trace.events.length).toBeLessThanOrEqual(eventsNeeded[file] ?? 12);
+      if (lead) expect(trace.events.length).toBeLessThanOrEqual(eventsNeeded[file] ?? 12);
       expect(shrunkFrom).toBeGreaterThanOrEqual(trace.events.length);
     }
   });

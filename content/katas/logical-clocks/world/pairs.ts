@@ -42,14 +42,22 @@ export interface ReadPairs {
 export function readPairs(subject: Subject, value: unknown, most: number): ReadPairs {
   const pairs: Pair[] = [];
   try {
-    for (const [index, entry] of readList(subject, 'the answer', value, most).entries()) {
-      const ends = readList(subject, `entry ${index}`, entry, 16);
-      if (ends.length !== 2) throw new Malformed(`entry ${index} has ${ends.length} indices, not 2`);
-      pairs.push([readCount(`entry ${index}[0]`, ends[0]), readCount(`entry ${index}[1]`, ends[1])]);
-    }
+    for (const entry of readList(subject, 'the answer', value, most))
+      pairs.push(readPair(subject, entry, pairs.length));
     return { pairs, malformed: null };
   } catch (error) {
     if (!(error instanceof Malformed)) throw error;
     return { pairs, malformed: error.message };
+  }
+}
+
+/** Naming an entry costs more than reading it, so only a bad one gets its name. */
+function readPair(subject: Subject, entry: unknown, index: number): Pair {
+  try {
+    const ends = readList(subject, '', entry, 16);
+    if (ends.length !== 2) throw new Malformed(` has ${ends.length} indices, not 2`);
+    return [readCount('[0]', ends[0]), readCount('[1]', ends[1])];
+  } catch (error) {
+    throw error instanceof Malformed ? new Malformed(`entry ${index}${error.message}`) : error;
   }
 }

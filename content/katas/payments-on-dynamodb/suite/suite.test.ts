@@ -8,7 +8,7 @@ testVariant({
   suite,
   store: dynamodb,
   directed: [...repeatedWrites, ...staleReads, ...expiredItems],
-  pinned: 'f71e233e054e9f0b',
+  pinned: 'b0844c3c486bdea3',
   sentences: {
     'release-without-a-condition': 'deleted B’s claim with the second attempt of its deleteItem',
     'expired-item-blocks-the-claim': 'had expired but was still there',

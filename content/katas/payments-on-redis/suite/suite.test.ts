@@ -8,7 +8,7 @@ testVariant({
   suite,
   store: redis,
   directed: failovers,
-  pinned: '5364805d397270ea',
+  pinned: '82c328be23902447',
   sentences: {
     'stores-over-any-value': 'A failover undid 1 write at 8 ms. Request B stored its success',
     'answer-removes-the-ttl': 'had left the record without a time to live',

@@ -39,8 +39,8 @@ test('the same seed always gives the same events in 300 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "c69b0d459e00a69d",
-      28545,
+      "bdd9c788239fc4c7",
+      23085,
     ]
   `);
   expect(judge(solution)).toEqual(result);

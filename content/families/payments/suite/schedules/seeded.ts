@@ -4,7 +4,9 @@
  */
 import type { Random } from '#grader/sim/random.ts';
 import {
+  after,
   type Arrival,
+  bodies,
   callMsMax,
   type ChargeFailure,
   request,
@@ -14,7 +16,7 @@ import {
   type Trouble,
 } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
-import { nextDay } from './building-blocks.ts';
+import { killedAtCharge, nextDay } from './building-blocks.ts';
 
 /** Draws a store's own troubles for a schedule with that many requests. */
 export type OwnTroubles = (random: Random, requests: number) => Trouble[];
@@ -34,27 +36,45 @@ export function seededOn(store: Store, random: Random, own: OwnTroubles = () => 
   };
 }
 
+/** Each is close to the usual key, or no key at all. */
+const otherKeys = ['order-82', 'order-82', 'order-8', 'ORDER-81', '', null];
+
+/** A retry comes at once, on either side of the age at which a claim is abandoned, or hours later. */
+const retryDelaysMs = [1, 1_000, 10_000, 10_000, staleMs - 30_000, staleMs + 30_000, 2 * 3_600_000];
+
 /** Draws one schedule. The same state of `random` gives the same schedule. */
 export function seededSchedule(random: Random): Schedule {
-  const count = random.between(2, 4);
+  const count = random.pick([2, 2, 3, 3, 4]);
   // Swarm testing (Groce et al. 2012): what a schedule leaves out matters as much as what it has.
   const swarm = {
     concurrent: random.pick([0.2, 0.6, 0.9]),
     otherBody: random.pick([0, 0, 0.4]),
     otherKey: random.pick([0, 0, 0.3]),
-    troubles: random.pick([0, 1, 1, 2]),
+    troubles: random.pick([0, 1, 1, 1, 2, 2]),
   };
   const requests = Array.from({ length: count }, (_, index): RequestPlan =>
     request(index === 0 ? { kind: 'after', ms: 0 } : arrival(random, swarm.concurrent), {
-      body: random.chance(swarm.otherBody) ? random.between(1, 3) : 0,
-      ...(random.chance(swarm.otherKey) ? { key: 'order-82' } : {}),
+      body: random.chance(swarm.otherBody) ? random.between(1, bodies.length - 1) : 0,
+      ...(random.chance(swarm.otherKey) ? { key: random.pick(otherKeys) } : {}),
       reordered: random.chance(0.2),
+      proxied: random.chance(0.1),
       lost: random.chance(0.2),
     }),
   );
   const troubles = Array.from({ length: swarm.troubles }, () => trouble(random, count));
   const turns = Array.from({ length: random.pick([0, 4, 8, 14]) }, () => random.below(count));
-  return { requests, troubles, turns };
+  const schedule = { requests, troubles, turns };
+  return random.chance(0.12) ? withAbandonedClaim(random, schedule) : schedule;
+}
+
+/** Takeovers hold many bugs, but independent draws seldom line up a dead handler with a late retry. */
+function withAbandonedClaim(random: Random, { requests, troubles, turns }: Schedule): Schedule {
+  const arrives = after(staleMs + random.pick([-30_000, 30_000, 30_000]));
+  return {
+    requests: requests.with(1, { ...requests[1]!, arrives }),
+    troubles: [killedAtCharge(random.chance(0.5)), ...troubles.slice(1)],
+    turns,
+  };
 }
 
 function arrival(random: Random, concurrent: number): Arrival {
@@ -64,31 +84,37 @@ function arrival(random: Random, concurrent: number): Arrival {
       { kind: 'during-charge' },
       { kind: 'later', ms: random.between(1, 200) },
     ]);
-  return { kind: 'after', ms: random.pick([1, 1_000, 10_000, 10_000, staleMs + 30_000]) };
+  return { kind: 'after', ms: random.pick(retryDelaysMs) };
 }
 
 function trouble(random: Random, count: number): Trouble {
-  const of = random.below(count);
+  // A trouble for a call that nobody makes is wasted. Most handlers make few calls, and only the first one charges.
+  const of = random.chance(0.6) ? 0 : random.below(count);
+  const nthCall = (): number => random.pick([0, 0, 1, 1, 1, 2, 3, 4]);
+  const nthCharge = (): number => (random.chance(0.85) ? 0 : 1);
+  const aim = <Place extends string>(on: Place) => ({
+    request: of,
+    on,
+    nth: on === 'charge' ? nthCharge() : nthCall(),
+  });
   const codes: ChargeFailure[] = ['CARD_DECLINED', 'CHARGE_UNAVAILABLE', 'CHARGE_TIMEOUT', 'CHARGE_TIMEOUT'];
-  switch (random.below(7)) {
+  switch (random.below(8)) {
     case 0:
     case 1:
-      return { kind: 'store-fails', request: of, nth: random.below(5) };
+      return { kind: 'store-fails', request: of, nth: nthCall() };
     case 2:
+    case 3:
       return {
         kind: 'charge-fails',
         request: of,
-        nth: random.below(2),
+        nth: nthCharge(),
         code: random.pick(codes),
         applied: random.chance(0.5),
       };
-    case 3:
     case 4:
       return {
         kind: 'killed',
-        request: of,
-        on: random.pick(['store', 'store', 'charge', 'sleep'] as const),
-        nth: random.below(4),
+        ...aim(random.pick(['store', 'store', 'charge', 'charge', 'sleep'] as const)),
         applied: random.chance(0.5),
       };
     case 5:
@@ -101,9 +127,7 @@ function trouble(random: Random, count: number): Trouble {
     default:
       return {
         kind: 'slow',
-        request: of,
-        on: random.pick(['store', 'charge'] as const),
-        nth: random.below(3),
+        ...aim(random.pick(['store', 'charge'] as const)),
         ms: random.between(100, callMsMax - 1_000),
       };
   }

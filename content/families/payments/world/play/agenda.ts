@@ -3,17 +3,25 @@
  */
 import type { Process } from '#grader/sim/service/process.ts';
 import type { Call, Run } from '../runs.ts';
-import { answerMsMax, callMsMax, dayMs, toleranceMs } from '../schedule.ts';
+import { answerMsMax, dayMs, toleranceMs } from '../schedule.ts';
+import type { Candidate } from '../turns.ts';
 import type { BackEnd } from './back-end.ts';
 import type { Deeds } from './deeds.ts';
 import type { Asked } from './environment.ts';
 
 /** A call that is waiting to be carried out, with the functions that settle its promise. */
-export interface Pending {
+export interface Pending extends Candidate {
   asked: Asked;
   call: Call;
-  dueAt: number;
 }
+
+export const pendingCall = (asked: Asked, call: Call, dueAt: number): Pending => ({
+  asked,
+  call,
+  dueAt,
+  request: call.request,
+  issuedAt: call.name === 'sleep' ? null : (call.repeats ?? call).issuedAt,
+});
 
 /** A request being handled. */
 export interface Invocation {
@@ -71,39 +79,4 @@ export function nextArrival(
   const lastMinute = invocations[0]!.run.arrivedAt + dayMs - 60_000;
   const isWithinTheDay = endedAt < lastMinute && plan.arrives.ms < dayMs;
   return Math.min(endedAt + plan.arrives.ms, isWithinTheDay ? lastMinute : Infinity);
-}
-
-/**
- * Picks the next call to carry out, and its time. Follows the schedule's turns while any remain, then goes by due time.
- * Never delays a call beyond its limit.
- */
-export function choose(
-  turns: readonly number[],
-  from: number,
-  arrived: number,
-  pending: readonly Pending[],
-  now: number,
-  until: number,
-): { next: Pending | null; at: number; turn: number } {
-  let latest = until;
-  for (const { call } of pending)
-    if (call.name !== 'sleep') latest = Math.min(latest, (call.repeats ?? call).issuedAt + callMsMax);
-  if (pending.length === 0) return { next: null, at: Infinity, turn: from };
-  for (let turn = from; turn < turns.length; turn++) {
-    // Hold the turn of a request that has not arrived yet.
-    if (turns[turn]! >= arrived) return { next: earliest(pending), at: earliest(pending)!.dueAt, turn };
-    const next = earliest(pending.filter(({ call }) => call.request === turns[turn]));
-    if (!next) continue;
-    const at = next.call.name === 'sleep' ? Math.max(now, next.dueAt) : now + 1;
-    if (at <= latest) return { next, at, turn: turn + 1 };
-  }
-  const next = earliest(pending);
-  return { next, at: next?.dueAt ?? Infinity, turn: Math.max(from, turns.length) };
-}
-
-/** The call that is due first. Ties go to the call that was made first. */
-function earliest(pending: readonly Pending[]): Pending | null {
-  let first: Pending | null = null;
-  for (const one of pending) if (!first || one.dueAt < first.dueAt) first = one;
-  return first;
 }

@@ -7,6 +7,7 @@ import type { Call, End, Run } from '../runs.ts';
 import { type RequestPlan, type Schedule, startOf } from '../schedule.ts';
 import type { Outcome } from '../store-service.ts';
 import type { Store, Watch } from '../store.ts';
+import { Decisions } from '../turns.ts';
 import type { BackEnd } from './back-end.ts';
 import { Chronicle, isPoll } from './chronicle.ts';
 
@@ -30,9 +31,10 @@ export class Books {
   constructor(world: World<BackEnd>, store: Store, schedule: Schedule) {
     const { happenings, unwritten } = this.#chronicle;
     const [runs, calls, ledger, printed] = [this.#runs, this.#calls, this.#ledger, this.#printed];
+    const decisions = new Decisions();
     this.#world = world;
     this.watch = store.watch(runs);
-    this.history = { store, schedule, runs, calls, ledger, loss: null, happenings, unwritten, printed };
+    this.history = { store, schedule, runs, calls, ledger, loss: null, happenings, unwritten, printed, decisions };
   }
 
   arrival(plan: RequestPlan): Run {

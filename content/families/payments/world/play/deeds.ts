@@ -5,7 +5,7 @@ import { placeOf } from '../book-entries.ts';
 import { entryOf } from '../entries.ts';
 import type { ChargeAnswer, ChargeRequest } from '../processor.ts';
 import type { Call } from '../runs.ts';
-import type { ChargeFailure, Schedule, Trouble } from '../schedule.ts';
+import { type ChargeFailure, type Schedule, targetOf, type Trouble } from '../schedule.ts';
 import { type Outcome, resolvesTo, type StoreAnswer, type StoreCall } from '../store-service.ts';
 import type { Store } from '../store.ts';
 import type { BackEnd } from './back-end.ts';
@@ -37,8 +37,7 @@ export function troubleWith<Kind extends Trouble['kind']>(
   for (let index = 0; index < schedule.troubles.length; index++) {
     const one = schedule.troubles[index]!;
     if (one.kind !== kind || !('request' in one) || one.request !== call.request || one.nth !== call.nth) continue;
-    const on = 'on' in one ? one.on : kind === 'charge-fails' ? 'charge' : 'store';
-    if (on === placeOf(call)) return one as Extract<Trouble, { kind: Kind }>;
+    if (targetOf(one) === placeOf(call)) return one as Extract<Trouble, { kind: Kind }>;
   }
   return undefined;
 }

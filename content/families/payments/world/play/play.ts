@@ -8,7 +8,8 @@ import { newProcessor } from '../processor.ts';
 import type { Run } from '../runs.ts';
 import type { Schedule } from '../schedule.ts';
 import type { Store } from '../store.ts';
-import { choose, deadlineOf, nextArrival } from './agenda.ts';
+import { choose } from '../turns.ts';
+import { deadlineOf, nextArrival } from './agenda.ts';
 import { type BackEnd, backEndOf } from './back-end.ts';
 import { Books } from './books.ts';
 import type { Deeds, Pace } from './deeds.ts';
@@ -19,7 +20,8 @@ import { Servers } from './servers.ts';
 /** A handler's error is recorded as a rejection, not thrown. */
 export function* playSchedule(store: Store, schedule: Schedule, subject: Subject, log: Log): Steps<History> {
   const history = yield* playAt('hurried', store, schedule, subject, log);
-  return history.runs.some(mayBeHeldUp) ? yield* playAt('fast', store, schedule, subject, log) : history;
+  if (!history.runs.some(mayBeHeldUp)) return history;
+  return { ...(yield* playAt('fast', store, schedule, subject, log)), isSecondTry: true };
 }
 
 /** Whether the request may have run out of time only because the store slowed down for its polls. */
@@ -63,22 +65,18 @@ export function* playAt(
     const { now } = world;
     const arrival = nextArrival(deeds, invocations, pending) ?? Infinity;
     const deadline = deadlineOf(invocations, pending);
-    const { next, at, turn } = choose(
-      schedule.turns,
-      turnsTaken,
-      invocations.length,
-      pending,
-      now,
-      Math.min(arrival, deadline),
-    );
-    const dueAt = Math.max(now, at);
+    const fork = { candidates: pending, arrived: invocations.length, now, until: Math.min(arrival, deadline) };
+    const choice = choose(schedule.turns, turnsTaken, fork);
+    const next = pending.at(choice.next);
+    const dueAt = Math.max(now, choice.at);
     const soonest = Math.min(arrival, dueAt, deadline);
+    if (schedule.turns.length > 0) books.history.decisions.note(fork, choice, soonest !== arrival && soonest === dueAt);
     // Each handler's calls are limited, so this comes.
     if (soonest === Infinity) return world.end();
     world.at(Math.max(now, soonest), () => {
       if (soonest === arrival) return servers.start(schedule.requests[invocations.length]!);
       if (soonest === dueAt) {
-        turnsTaken = turn;
+        turnsTaken = choice.turn;
         if (servers.step(next!) === 'resumes') return;
       } else servers.giveUpOnTheLate();
       planNext();

@@ -6,7 +6,7 @@ import { placeOf } from '../book-entries.ts';
 import { withKeyChosen } from '../clashing-keys.ts';
 import type { Call, Run } from '../runs.ts';
 import { callMsMax, type RequestPlan } from '../schedule.ts';
-import { type Invocation, limitOf, type Pending } from './agenda.ts';
+import { type Invocation, limitOf, type Pending, pendingCall } from './agenda.ts';
 import type { BackEnd } from './back-end.ts';
 import { isPoll } from './chronicle.ts';
 import { errorOf, listen, requestOf } from './crossing.ts';
@@ -114,7 +114,7 @@ export class Servers {
     const { sights } = this.#subject;
     const call = this.#deeds.books.issue(run, asked.name, asked.args, this.pending);
     sights?.set(call, sights.get(asked));
-    this.pending.push({ asked, call, dueAt: call.issuedAt + durationOf(call, run, this.#deeds) });
+    this.pending.push(pendingCall(asked, call, call.issuedAt + durationOf(call, run, this.#deeds)));
   }
 
   /** Whether the client library misses this write's answer, and repeats it within the call's time limit. */
@@ -123,7 +123,7 @@ export class Servers {
     if (!trouble || first.faulted || first.repeats) return false;
     const call = this.#deeds.books.repeat(first);
     this.#subject.sights?.set(call, this.#subject.sights.get(asked));
-    this.pending.push({ asked, call, dueAt: Math.min(call.issuedAt + trouble.ms, first.issuedAt + callMsMax - 1) });
+    this.pending.push(pendingCall(asked, call, Math.min(call.issuedAt + trouble.ms, first.issuedAt + callMsMax - 1)));
     this.#log.event(5, call.request, call.issuedAt);
     this.#log.reached('Writes sent twice');
     return true;

@@ -58,7 +58,7 @@ export const verification = scenario<Schedule, Answer>({
   share: 10,
   seeded: (random: Random) => {
     const schedule = seededSchedule(random, size);
-    return random.chance(0.3) ? schedule : tampered(random, schedule);
+    return random.chance(0.15) ? schedule : tampered(random, schedule);
   },
   play: (schedule, subject, log) => put('verify', schedule, subject, log, deniedPairs),
   rules: [

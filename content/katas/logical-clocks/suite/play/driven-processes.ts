@@ -23,7 +23,7 @@ export const drivenProcesses = scenario<Schedule, Driven>({
   title: 'Processes driven one by one, messages delayed and reordered',
   directed: [...directedSchedules, longLife],
   share: 60,
-  seeded: (random) => seededSchedule(random, { processes: [1, 6], events: [3, 32] }),
+  seeded: (random) => seededSchedule(random, { processes: [1, 6], events: [3, random.pick([12, 32])] }),
   play: drive,
   rules: [
     own.clocksStartAtZero,

@@ -49,10 +49,10 @@ export const simulatedRuns = scenario<Call, own.Simulated>({
   share: 20,
   seeded: (random: Random) => ({
     processes: random.between(1, 5),
-    ticks: random.between(0, 48),
+    ticks: random.between(0, random.pick([12, 48])),
     draws: random.chance(0.6) ? 'seeded' : random.pick(sequenceNames),
     seed: random.uint32(),
-    between: random.chance(0.2) ? random.between(1, 5) : null,
+    between: random.chance(0.4) ? random.between(1, 5) : null,
   }),
   play,
   rules: [

@@ -1,5 +1,5 @@
 /** Rules over many traces: randomness must really decide, and must reach every possibility. */
-import { at, Citation, finding } from '#grader/check/finding.ts';
+import { at, Citation, finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { kinds } from '../../world/kinds.ts';
 import { sendsOf, type Line } from '../../world/simulated.ts';
@@ -85,23 +85,25 @@ export const anyProcessMayComeNext = defineRule<Runs>({
   explanation: 'Real processes don’t take turns. Any of them can act next, including the one that just did.',
   source: 'the task: “every process acts directly after every process”',
   reached: hasChoices,
-  check({ ticks, processes, traces }) {
-    const after = Array.from({ length: processes }, () => new Array<number>(processes).fill(0));
-    for (const lines of traces)
-      for (let index = 1; index < lines.length; index++) after[lines[index - 1]!.process]![lines[index]!.process]! += 1;
-    for (let process = 0; process < processes && traces.length > 0; process++) {
-      const turns = after[process]!.reduce((sum, times) => sum + times, 0);
-      for (let next = 0; next < processes; next++) {
-        const times = after[process]![next]!;
-        if (times > 0 && times * processes >= turns * leastShare) continue;
-        const share = times === 0 ? 'none' : `only ${times}`;
-        const whose = next === process ? 'another of its own' : `one of process ${next}`;
-        return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, ${share} of process ${process}’s ${turns} events came right before ${whose} (${beginning}): each tick must pick a random process.`;
-      }
-    }
-    return null;
-  },
+  check: (runs) => rareSuccessorIn(runs, leastShare),
 });
+
+function rareSuccessorIn({ ticks, processes, traces }: Runs, shareMin: number): Finding | null {
+  const after = Array.from({ length: processes }, () => new Array<number>(processes).fill(0));
+  for (const lines of traces)
+    for (let index = 1; index < lines.length; index++) after[lines[index - 1]!.process]![lines[index]!.process]! += 1;
+  for (let process = 0; process < processes && traces.length > 0; process++) {
+    const turns = after[process]!.reduce((sum, times) => sum + times, 0);
+    for (let next = 0; next < processes; next++) {
+      const times = after[process]![next]!;
+      if (times > 0 && times * processes >= turns * shareMin) continue;
+      const share = times === 0 ? 'none' : `only ${times}`;
+      const whose = next === process ? 'another of its own' : `one of process ${next}`;
+      return finding`In ${traces.length} runs of ${ticks} ticks with processes = ${processes}, ${share} of process ${process}’s ${turns} events came right before ${whose} (${beginning}): each tick must pick a random process.`;
+    }
+  }
+  return null;
+}
 
 /** Identifies a trace. Its stamps follow from the rest, and would take longer to write out. */
 const choicesIn = (lines: readonly Line[]): string =>
@@ -138,43 +140,51 @@ export const queuedMessagesArrive = defineRule<Runs>({
     'Messages that wait, pile up and still arrive are what makes events concurrent, and what a merge has to cope with.',
   source: 'the task: “receives one of its queued messages”',
   reached: ({ processes, traces }) => processes === 2 && traces.length > 0,
-  check({ ticks, processes, traces }) {
-    // Only with two processes does a trace reveal the receiver of a message that never arrives.
-    if (processes !== 2 || traces.length === 0) return null;
-    const taken = traces.map(takenFromQueues);
-    const never = (what: string, rule = 'a process must be able to receive a queued message') =>
-      finding`In ${traces.length} runs of ${ticks} ticks with processes = 2, ${what} (${beginning}): ${rule}.`;
-    const count = (what: keyof Taken) => taken.reduce((sum, of) => sum + of[what], 0);
-    if (count('alone') === 0) return never('no process ever received the only message in its queue');
-    if (count('otherwise') === 0)
-      return never(
-        'no process ever had a local event or a send while a message was queued for it',
-        'a process must be free to leave a message waiting',
-      );
-    if (count('crowded') === 0)
-      return never(
-        'no queue ever held two messages',
-        'a process must be free to send while earlier messages are still in flight',
-      );
-    if (count('olderLeft') + count('newerLeft') === 0)
-      return never('no process ever received from a queue that held several messages');
-    if (count('older') + count('newer') === 0)
-      return never(
-        'a process that received one of several queued messages never received the others',
-        'neither a send nor a receive may drop them from the queue',
-      );
-    // A simulation that always takes the oldest message skips only newer ones, and vice versa.
-    for (const [which, left] of [
-      ['older', 'olderLeft'],
-      ['newer', 'newerLeft'],
-    ] as const)
-      if (count(which) === 0 && count(left) > leftMany)
-        return never(
-          `no process ever received a message that it had skipped for ${which === 'older' ? 'a newer' : 'an older'} one`,
-        );
-    return null;
-  },
+  check: (runs) => stuckQueueIn(runs, leftMany),
 });
+
+function stuckQueueIn({ ticks, processes, traces }: Runs, leftMax: number): Finding | null {
+  // Only with two processes does a trace reveal the receiver of a message that never arrives.
+  if (processes !== 2 || traces.length === 0) return null;
+  const taken = traces.map(takenFromQueues);
+  const never = (what: string, rule = 'a process must be able to receive a queued message') =>
+    finding`In ${traces.length} runs of ${ticks} ticks with processes = 2, ${what} (${beginning}): ${rule}.`;
+  const count = (what: keyof Taken) => taken.reduce((sum, of) => sum + of[what], 0);
+  if (count('alone') === 0) return never('no process ever received the only message in its queue');
+  if (count('otherwise') === 0)
+    return never(
+      'no process ever had a local event or a send while a message was queued for it',
+      'a process must be free to leave a message waiting',
+    );
+  if (count('crowded') === 0)
+    return never(
+      'no queue ever held two messages',
+      'a process must be free to send while earlier messages are still in flight',
+    );
+  if (count('olderLeft') + count('newerLeft') === 0)
+    return never('no process ever received from a queue that held several messages');
+  if (count('older') + count('newer') === 0)
+    return never(
+      'a process that received one of several queued messages never received the others',
+      'neither a send nor a receive may drop them from the queue',
+    );
+  // A simulation that always takes the oldest message skips only newer ones, and vice versa.
+  for (const [which, left] of [
+    ['older', 'olderLeft'],
+    ['newer', 'newerLeft'],
+  ] as const)
+    if (count(which) === 0 && count(left) > leftMax)
+      return never(
+        `no process ever received a message that it had skipped for ${which === 'older' ? 'a newer' : 'an older'} one`,
+      );
+  return null;
+}
+
+/** Whether a batch's first runs keep the rules above, with a wide margin for those that count. */
+export const keepsRulesEasily = (runs: Runs): boolean =>
+  [randomnessDecides, everyKindOccurs, everyPairExchangesMessages].every((rule) => !rule.check(runs)) &&
+  !rareSuccessorIn(runs, 2 * leastShare) &&
+  !stuckQueueIn(runs, 0);
 
 export const everyTickIsRandom = defineRule<Runs>({
   id: 'every-tick-is-random',

@@ -5,14 +5,14 @@ import type { Stamp } from '../../world/stamp.ts';
 import { givenBy } from './given-trace.ts';
 import { writtenOut } from './written-out.ts';
 
-/** Gives one to three of the schedule's events wrong stamps. Returns a schedule without events unchanged. */
+/** Gives a few of the schedule's events wrong stamps, or most of them. Returns a schedule without events unchanged. */
 export function tampered(random: Random, seeded: Schedule): Schedule {
   const schedule = writtenOut(seeded);
   const times = timesOf(schedule);
   if (times.length === 0) return schedule;
   const { stamps } = givenBy(schedule);
   const claims = new Map<number, Claim>();
-  for (let left = random.between(1, 3); left > 0; left--) {
+  for (let left = random.pick([1, 2, 3, times.length, 2 * times.length]); left > 0; left--) {
     const event = random.below(times.length);
     const at = times[event]!;
     claims.set(at, { at, ...claims.get(at), ...lie(random, stamps[event]!, random.pick(stamps)) });
@@ -23,7 +23,7 @@ export function tampered(random: Random, seeded: Schedule): Schedule {
 function lie(random: Random, truth: Stamp, other: Stamp): Omit<Claim, 'at'> {
   const entry = random.chance(0.4) ? truth.vector.length - 1 : random.below(truth.vector.length);
   const moved = (by: number) => truth.vector.with(entry, Math.max(0, truth.vector[entry]! + by));
-  switch (random.below(7)) {
+  switch (random.below(8)) {
     case 0:
       return { lamport: Math.max(0, truth.lamport - random.between(1, 3)) };
     case 1:
@@ -36,6 +36,8 @@ function lie(random: Random, truth: Stamp, other: Stamp): Omit<Claim, 'at'> {
       return { vector: moved(random.between(1, 3)) };
     case 5:
       return { vector: [...other.vector] };
+    case 6:
+      return { vector: truth.vector.map(() => 0) };
     default:
       return { lamport: other.lamport, vector: [...other.vector] };
   }

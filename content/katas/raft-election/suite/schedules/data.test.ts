@@ -53,7 +53,7 @@ test('a stored counterexample still finds a seeded origin whose place a directed
     const random = randomOf(verdictSeed).split(index);
     const seed = random.uint32();
     const origin = random.pick([seededNode, seededCluster])(random);
-    if (origin.peers.kind === 'submission') continue;
+    if (origin.peers.kind !== 'scripted' || origin.peers.moves.length === 0) continue;
     // The data has none of the peers' moves.
     const result = await judged(suite, mended, { seed, schedule: asData(origin) });
     expect(result.kind === 'explored' && result.sample.events.some(({ kind }) => kind === 'receive')).toBe(true);

@@ -3,7 +3,8 @@ import { seededCrashes, seededCuts, seededIds, swarmNetwork } from '#content/fam
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { RaftDisk } from '../../world/protocol.ts';
-import type { Move, RaftSchedule, Trigger } from './schedule.ts';
+import type { RaftSchedule, Trigger } from './schedule.ts';
+import { seededManners, seededMoves } from './seeded-peers.ts';
 
 const sizes = [1, 2, 3, 3, 3, 4, 4, 5, 5, 7];
 
@@ -15,13 +16,20 @@ const idleTicksMax = 1_000;
 const playedInFullOneIn = 16;
 const idleTicksFor = (seed: number): number => (seed % playedInFullOneIn === 0 ? Infinity : idleTicksMax);
 
-/** A cluster of the submission's nodes: faults, then calm. */
+/** Waiting for a leader and watching it takes most of a cluster's events, and finds few bugs. */
+const watchedShare = 0.25;
+
+/**
+ * A cluster of the submission's nodes: faults, then calm. Keep the draws up to the network's, because a stored
+ * counterexample gets its delays from here.
+ */
 export function seededCluster(random: Random): RaftSchedule {
   const size = random.pick(sizes);
   const calmAt = random.pick([300, 600, 900]);
   const network = swarmNetwork(random);
   const faults = [...seededCrashes(random, size, calmAt), ...seededCuts(random, size, calmAt)];
   const [ids, disks, seed] = [seededIds(random, size), seededDisks(random, size), random.uint32()];
+  const isWatched = random.chance(watchedShare);
   return {
     world: {
       ids,
@@ -33,42 +41,21 @@ export function seededCluster(random: Random): RaftSchedule {
       moments: [],
       fates: null,
       calmAt,
-      endAt: calmAt + network.delayMaxMs + network.spikeMs + 6_000,
+      endAt: calmAt + network.delayMaxMs + (isWatched ? network.spikeMs + 6_000 : 0),
     },
     triggers: random.chance(0.6) ? [seededTrigger(random)] : [],
     peers: { kind: 'submission' },
-    liveness: { connected: range(size), rule: 'leader-elected' },
+    liveness: isWatched ? { connected: range(size), rule: 'leader-elected' } : null,
     idleTicksMax: idleTicksFor(seed),
   };
 }
 
 /** One of the submission's nodes, among peers that the judge plays. */
 export function seededNode(random: Random): RaftSchedule {
-  const size = random.pick([2, 3, 3, 4, 5]);
+  const size = random.pick([2, 3, 3, 4, 5, 5]);
   const endAt = random.pick([500, 900, 1_500]);
-  const pace = random.pick([15, 40, 90, 200]);
-  const moves: Move[] = [];
-  const odds = {
-    requests: random.pick([0.2, 0.5, 0.8]),
-    older: random.pick([0, 0.15, 0.4]),
-    higher: random.pick([0.05, 0.2, 0.5]),
-  };
-  for (let at = random.between(1, pace); at < endAt; at += random.between(1, 2 * pace)) {
-    const kind = random.fraction();
-    const move: Move = {
-      at,
-      from: random.between(1, size - 1),
-      type: random.chance(odds.requests) ? 'RequestVote' : 'AppendEntries',
-      termOffset:
-        kind < odds.older ? -random.between(1, 2) : kind < odds.older + odds.higher ? random.between(1, 3) : 0,
-      log: random.pick(['equal', 'equal', 'longer', 'shorter', 'older-term', 'newer-term']),
-    };
-    moves.push(move);
-    // The network delivers a request twice, or a candidate asks again.
-    if (random.chance(0.2))
-      moves.push({ ...move, at: at + random.between(0, 30), termOffset: Math.min(move.termOffset, 0) });
-  }
-  moves.sort((a, b) => a.at - b.at);
+  const manners = seededManners(random, size);
+  const moves = seededMoves(random, size, endAt, manners);
   const [ids, disks, seed] = [seededIds(random, size), seededDisks(random, size), random.uint32()];
   return {
     world: {
@@ -84,17 +71,7 @@ export function seededNode(random: Random): RaftSchedule {
       endAt,
     },
     triggers: random.chance(0.4) ? [{ ...seededTrigger(random), then: random.pick(['crash', 'crash', 'pause']) }] : [],
-    peers: {
-      kind: 'scripted',
-      moves,
-      manners: {
-        grant: random.pick([0, 0.3, 0.7, 1]),
-        higher: random.pick([0, 0.05, 0.2]),
-        lost: random.pick([0, 0.2]),
-        twice: random.pick([0, 0.3, 0.6]),
-        delayMaxMs: random.pick([10, 60, 400]),
-      },
-    },
+    peers: { kind: 'scripted', moves, manners },
     liveness: null,
     idleTicksMax: idleTicksFor(seed),
   };
@@ -113,10 +90,13 @@ function seededTrigger(random: Random): Trigger {
 /** Fresh disks, or logs and terms left by an earlier life. */
 function seededDisks(random: Random, size: number): (RaftDisk | null)[] {
   if (random.chance(0.5)) return range(size).map(() => null);
-  const term = random.between(1, 6);
+  // Some terms and logs are about to gain a digit or a byte.
+  const firstTerm = random.pick([1, 1, 1, 8, 8, 98, 65_530]);
+  const lengthMin = random.pick([0, 0, 8]);
+  const term = firstTerm + random.between(0, 5);
   return range(size).map(() => {
-    const log: number[] = [];
-    let entry = 1;
+    const log = new Array<number>(lengthMin).fill(1);
+    let entry = firstTerm;
     for (let left = random.between(0, 4); left > 0; left--) {
       entry = Math.min(term, entry + random.between(0, 2));
       log.push(entry);
