@@ -1,6 +1,5 @@
 /** One instance of the learner's module: its memory, its imports, and the line to the life that it serves. */
 import type { Frame, Listener } from '#contract/judge/program-protocol.ts';
-import { type Clear, clearerOf } from './clearing.ts';
 import { type Reader, type Views, viewsOf, type Writer } from './slots.ts';
 import { systemFor } from './system.ts';
 
@@ -32,7 +31,6 @@ const ignore: Listener = () => undefined;
 export class Instance {
   readonly exports: Exports;
   readonly globals: WebAssembly.Global[];
-  readonly clear: Clear;
   #views: Views;
   #listener = ignore;
   #watched = false;
@@ -62,7 +60,6 @@ export class Instance {
     const { exports } = new WebAssembly.Instance(module, { dojo, wasi_snapshot_preview1: system });
     this.exports = exports as unknown as Exports;
     this.globals = Object.values(exports).filter((one) => one instanceof WebAssembly.Global);
-    this.clear = clearerOf(this.exports.memory);
     this.#views = viewsOf(this.exports.memory.buffer);
   }
 

@@ -3,6 +3,7 @@
  * is used again: its memory and its globals are restored from a snapshot, which holds none of the learner's work.
  */
 import { Instance, type Shared } from './instance.ts';
+import { pageBytes, type Restore, Snapshot } from './snapshot.ts';
 
 export interface Instances {
   take(): Instance;
@@ -11,15 +12,8 @@ export interface Instances {
   areTainted(): boolean;
 }
 
-const wasmPageBytes = 65_536;
-const runBytes = 4_096;
-
-/** A stretch of the snapshot. Most of it is zero, and stays so. */
-interface Run {
-  from: number;
-  to: number;
-  isZero: boolean;
-}
+/** The linker begins the segment of Go's variables at a multiple of this. */
+const segmentBytes = 4_096;
 
 export function startInstances(shared: Shared): Instances {
   const first = new Instance(shared);
@@ -28,38 +22,29 @@ export function startInstances(shared: Shared): Instances {
   shared.reader.words = words;
   shared.writer.learn(words);
 
-  const snapshot = first.views().bytes.slice();
-  const halves = new Int32Array(snapshot.buffer);
+  const snapshot = new Snapshot(first.exports.memory);
   const globals = first.globals.map(({ value }) => value as unknown);
-  const restoredFrom = writable - (writable % runBytes);
-  const runs = runsOf(halves, restoredFrom).map((run) => ({ ...run, part: snapshot.subarray(run.from, run.to) }));
-  const all = [first];
+  const restoredFrom = writable - (writable % segmentBytes);
+  const restorers = new Map<Instance, Restore>([[first, snapshot.restorerOf(first.exports.memory)]]);
   const idle = [first];
+  let areTainted = false;
 
   const create = (): Instance => {
     const instance = new Instance(shared);
-    instance.exports.memory.grow((snapshot.length - instance.views().bytes.length) / wasmPageBytes);
-    instance.views().bytes.set(snapshot.subarray(0, restoredFrom));
-    all.push(instance);
+    const { memory } = instance.exports;
+    memory.grow((snapshot.size - memory.buffer.byteLength) / pageBytes);
+    const restore = snapshot.restorerOf(memory);
+    restore(0, restoredFrom);
+    restorers.set(instance, restore);
     return instance;
-  };
-  const restore = (instance: Instance): Instance => {
-    const { bytes, halves: own } = instance.views();
-    // Memory cannot shrink. What the last life grew is cleared, and Go's runtime treats it as not grown yet.
-    bytes.fill(0, snapshot.length, own[extentAt >>> 2]);
-    for (const { from, to, isZero, part } of runs)
-      if (isZero) instance.clear(from, to);
-      else bytes.set(part, from);
-    return instance;
-  };
-  const isTainted = (instance: Instance): boolean => {
-    const own = instance.views().halves;
-    for (let at = 0; at < restoredFrom / 4; at++) if (own[at] !== halves[at]) return true;
-    return false;
   };
   return {
     take() {
-      const instance = restore(idle.pop() ?? create());
+      const instance = idle.pop() ?? create();
+      const { bytes, halves } = instance.views();
+      // Memory cannot shrink. What the last life grew is cleared, and Go's runtime treats it as not grown yet.
+      bytes.fill(0, snapshot.size, halves[extentAt >>> 2]);
+      restorers.get(instance)!(restoredFrom, snapshot.size);
       for (let index = 0; index < globals.length; index++) instance.globals[index]!.value = globals[index];
       return instance;
     },
@@ -67,18 +52,6 @@ export function startInstances(shared: Shared): Instances {
       instance.retire();
       idle.push(instance);
     },
-    areTainted: () => all.some(isTainted),
+    areTainted: () => (areTainted ||= restorers.values().some((restore) => restore(0, restoredFrom))),
   };
-}
-
-function runsOf(halves: Int32Array, start: number): Run[] {
-  const runs: Run[] = [];
-  for (let from = start; from < halves.byteLength; from += runBytes) {
-    let isZero = true;
-    for (let at = from / 4; isZero && at < (from + runBytes) / 4; at++) isZero = halves[at] === 0;
-    const last = runs.at(-1);
-    if (last?.isZero === isZero) last.to += runBytes;
-    else runs.push({ from, to: from + runBytes, isZero });
-  }
-  return runs;
 }
