@@ -48,7 +48,7 @@ func main() {
 	if o.Link && len(a.Offences) == 0 && a.Unparsed == nil && a.Stopped == nil {
 		module, err := os.ReadFile("program.wasm")
 		must(err)
-		_, err = os.Stdout.Write(module)
+		_, err = os.Stdout.Write(tune(module))
 		must(err)
 	}
 }
