@@ -23,7 +23,8 @@ export function capModule(module: Buffer, memoryMib: number): Buffer | undefined
     if (id === sections.memory) {
       const [count, , least] = [number(), number(), number()];
       if (least > memoryMib * pagesPerMib) return undefined;
-      body = Buffer.from([1, 1, ...leb(least), ...leb(memoryMib * pagesPerMib)]);
+      // The linker adds a MiB for the runtime, and rounds down. Every life would have to restore the unused rest.
+      body = Buffer.from([1, 1, ...leb(least - pagesPerMib + 1), ...leb(memoryMib * pagesPerMib)]);
       isCapped = count === 1;
     } else if (id === sections.globals) globals = number();
     else if (id === sections.exports) {

@@ -61,7 +61,8 @@ func build(o order, parsed bool) *stop {
 	}
 	compile := []string{filepath.Join(o.Toolchain, "compile"), "-complete", "-pack", "-dwarf=false", "-lang", o.Language}
 	compile = append(compile, "-trimpath", workingFolder())
-	link := []string{filepath.Join(o.Toolchain, "link"), "-s", "-w", "-buildmode=c-shared"}
+	// Go's heap begins at a multiple of 512 KiB. If the variables do too, no gap between them needs restoring.
+	link := []string{filepath.Join(o.Toolchain, "link"), "-s", "-w", "-R", "0x80000", "-buildmode=c-shared"}
 	steps := []step{
 		// Without inlining, a verdict can name the function that never returns.
 		{"compile", slices.Concat(compile, []string{"-l", "-p", "solution", "-importcfg", "own.cfg", "-o", "solution.a", "solution.go"})},

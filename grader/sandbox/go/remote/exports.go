@@ -55,13 +55,13 @@ func Synchronous(name string, run func(Arguments) any) {
 func Awaited(name string, run func(Arguments) any) {
 	doing := capitalised(name)
 	exports[name] = func(number int, given Arguments) {
-		goRoomy(func() {
+		go func() {
 			wire.Awaited = runtime.DojoSelf()
 			wire.Doing(doing)
 			result := run(given)
 			wire.Awaited = nil
 			answer(number, result)
-		})
+		}()
 	}
 }
 

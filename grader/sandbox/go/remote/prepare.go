@@ -12,9 +12,6 @@ import (
 func init() {
 	prepareBasicTypes()
 	prepareStructs()
-	openSpans()
-	go workSpare()
-	runtime.Gosched()
 }
 
 func prepareBasicTypes() {
@@ -49,41 +46,5 @@ func prepareStructs() {
 			learners++
 			_, _ = json.Marshal(pointer)
 		}
-	}
-}
-
-var allocated any
-
-// openSpans has the allocator open a span for each small size, with and without pointers.
-func openSpans() {
-	for size := 8; size <= 1_024; size += 8 {
-		allocated = make([]byte, size)
-		allocated = make([]*byte, size/8)
-	}
-	allocated = nil
-}
-
-var spare = make(chan func())
-
-// workSpare is a goroutine whose stack has room for encoding/json. Each doubling of a stack copies every frame.
-func workSpare() {
-	growStack()
-	for work := range spare {
-		work()
-	}
-}
-
-//go:noinline
-func growStack() {
-	var room [20 << 10]byte
-	runtime.KeepAlive(&room)
-}
-
-// goRoomy is like the go statement, but uses the spare goroutine if that is idle.
-func goRoomy(work func()) {
-	select {
-	case spare <- work:
-	default:
-		go work()
 	}
 }

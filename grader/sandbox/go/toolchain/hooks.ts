@@ -16,11 +16,20 @@ interface Hook {
 
 const after = (find: string, statement: string): Hook => ({ find, replace: `${find} ${statement};` });
 const followed = (find: string, statement: string): Hook => ({ find, replace: `${find}; ${statement}` });
+/** Empties a function. The linker then drops all that only it called, which shortens every build. */
+const skipped = (find: string, result = ''): Hook => after(find, `if true { return ${result} }`);
+const inlined = (name: string): Hook => ({ find: `//go:noinline\nfunc ${name}(`, replace: `//\nfunc ${name}(` });
 
 const contend = 'runtime.DojoContend(sys.GetCallerPC())';
 
 /** By their files' paths in Go's `src`. */
 export const hooks: Readonly<Record<string, readonly Hook[]>> = {
+  // On one thread these are plain reads and writes, and a call costs far more.
+  'internal/runtime/atomic/atomic_wasm.go': [
+    ...['Load', 'Load8', 'Load64', 'Loadp', 'LoadAcq', 'Loadint64', 'Loaduintptr'].map(inlined),
+    ...['Store', 'Store8', 'Store64', 'StoreRel', 'Storeint64'].map(inlined),
+    ...['Cas', 'Cas64', 'CasRel', 'Casuintptr', 'Xadd', 'Xadd64', 'Xaddint32', 'Xaddint64'].map(inlined),
+  ],
   'runtime/chan.go': [
     after(
       'func chansend(c *hchan, ep unsafe.Pointer, block bool, callerpc uintptr) bool {',
@@ -31,10 +40,21 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
     after('func recv(c *hchan, sg *sudog, ep unsafe.Pointer, unlockf func(), skip int) {', 'c.dojoWasRead = true'),
   ],
   'runtime/lock_wasip1.go': [after('func beforeIdle(int64, int64) (*g, bool) {', 'if true { return dojoIdle() }')],
+  // Every life restores the allocator's tables, so they are sized for 512 MiB instead of 4 GiB, and packed closely.
+  'runtime/malloc.go': [
+    { find: '\theapAddrBits = ', replace: '\theapAddrBits = 29 // ' },
+    { find: 'maxAlloc = (1 << heapAddrBits)', replace: 'maxAlloc = (1 << 32)' },
+    { find: 'persistentChunkSize = 256 << 10', replace: 'persistentChunkSize = 128 << 10' },
+    { find: 'if mp != nil && mp.p != 0 {', replace: 'if false {' },
+  ],
+  'runtime/mheap.go': [{ find: 'n := 64 * 1024 / goarch.PtrSize', replace: 'n := pageSize / goarch.PtrSize' }],
+  'runtime/mem_sbrk.go': [{ find: 'alignUp(p, physPageSize)', replace: 'alignUp(p, pageSize)' }],
   'runtime/mem_wasm.go': [
+    { find: '(bl + n - blocMax) / physPageSize', replace: 'divRoundUp(bl+n-blocMax, physPageSize)' },
     after('func sbrk(n uintptr) unsafe.Pointer {', 'dojoReuse(bloc + memRound(n))'),
     after('if size < 0 {', 'dojoStarved()'),
   ],
+  'runtime/metrics.go': [skipped('func godebug_registerMetric(name string, read func() uint64) {')],
   'runtime/os_wasip1.go': [
     after('func nanotime1() int64 {', 'if true { return dojoNanos }'),
     after('func walltime1() (sec int64, nsec int32) {', 'if true { return dojoWall() }'),
@@ -43,12 +63,20 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
     after('func throw(s string) {', 'dojoFatal(s)'),
     after('func fatal(s string) {', 'dojoFatal(s)'),
     { find: '\tfatalpanic(&p)', replace: '\tdojoPanic(&p)' },
+    // Only `throw` and `fatal` call it, once they have ended the life.
+    skipped('func fatalthrow(t throwType) {'),
   ],
   'runtime/proc.go': [
     after('func doInit1(t *initTask) {', 'if dojoDefer(t) { return }'),
     followed('mp.waitunlockf = unlockf', 'gp.waitsince = dojoNanos'),
     after('func runqput(pp *p, gp *g, next bool) {', 'if dojoQueue(gp) { return }'),
     after('func runqget(pp *p) (gp *g, inheritTime bool) {', 'if gp = dojoDequeue(); gp != nil { return gp, false }'),
+    { find: 'if stksize != uintptr(', replace: 'if !dojoKeepsStack(gp) && stksize != uintptr(' },
+    { find: '&& gp.stack.hi-gp.stack.lo != ', replace: '&& !dojoKeepsStack(gp) && gp.stack.hi-gp.stack.lo != ' },
+    // There is no other thread to wake or to steal from, and nobody reads the scheduler's statistics.
+    skipped('func wakep() {'),
+    { find: 'if mp.spinning || 2*sched.nmspinning.Load() < gomaxprocs-sched.npidle.Load() {', replace: 'if false {' },
+    { find: 'if !gp.tracking {', replace: 'if true {' },
   ],
   'runtime/runtime.go': [
     after('func syscall_Exit(code int) {', 'dojoFatal("the program exited, as log.Fatal makes it do")'),
@@ -69,6 +97,13 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
       'if dojoTimersHeld { return now, 0, false }',
     ),
     after('func (t *timer) maybeRunChan(c *hchan) {', 'if dojoTimersHeld && t.when > dojoReadable { return }'),
+  ],
+  // No program can start Go's tracer.
+  'runtime/traceruntime.go': [
+    skipped('func traceEnabled() bool {', 'false'),
+    skipped('func traceAllocFreeEnabled() bool {', 'false'),
+    skipped('func traceShuttingDown() bool {', 'false'),
+    skipped('func (tl traceLocker) ok() bool {', 'false'),
   ],
   // A mutex remembers where it was locked, for ../runtime/dojo_deadlock.go.
   'sync/mutex.go': [

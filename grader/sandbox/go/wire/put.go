@@ -8,10 +8,10 @@ import (
 // Each of these functions adds a value to the call that Begin started.
 
 // PutNull adds null.
-func PutNull() { out = append(out, tagNull) }
+func PutNull() { put(tagNull) }
 
 // PutFloat adds a finite number.
-func PutFloat(value float64) { out = append(out, math.Float64bits(value)) }
+func PutFloat(value float64) { put(math.Float64bits(value)) }
 
 // PutInt adds a whole number.
 func PutInt(value int) { PutFloat(float64(value)) }
@@ -28,17 +28,17 @@ func PutIntUnless(value, absent int) {
 // PutBool adds a truth value.
 func PutBool(value bool) {
 	if value {
-		out = append(out, tagBool|1)
+		put(tagBool | 1)
 	} else {
-		out = append(out, tagBool)
+		put(tagBool)
 	}
 }
 
 // PutWord adds a word's text.
-func PutWord(word Word) { out = append(out, tagWord|uint64(word)) }
+func PutWord(word Word) { put(tagWord | uint64(word)) }
 
 // PutList adds the head of a list. That many values must follow.
-func PutList(length int) { out = append(out, tagList|uint64(length)) }
+func PutList(length int) { put(tagList | uint64(length)) }
 
 // PutInts adds a list of whole numbers.
 func PutInts(list []int) {
@@ -54,8 +54,13 @@ func PutText(text string) { putBytes(tagText, text) }
 // PutForeign stands in for a value that the contract does not allow, such as "State(7)". The suite's rules then name it.
 func PutForeign(description string) { putBytes(tagForeign, description) }
 
+// Inlined, this would make up most of a driver's code, which V8 compiles for each job.
+//
+//go:noinline
+func put(slot uint64) { out = append(out, slot) }
+
 func putBytes(tag uint64, text string) {
-	out = append(out, tag|uint64(len(text)))
+	put(tag | uint64(len(text)))
 	if from := len(out); text != "" {
 		out = append(out, make([]uint64, (len(text)+7)/8)...)
 		copy(unsafe.Slice((*byte)(unsafe.Pointer(&out[from])), len(text)), text)

@@ -1,9 +1,6 @@
 package wire
 
-import (
-	"sync"
-	"unsafe"
-)
+import "unsafe"
 
 // A frame is a run of 8-byte slots, as ../transport/slots.ts describes.
 const (
@@ -45,8 +42,10 @@ func write(from unsafe.Pointer, slots int32) (answerSlots int32)
 var (
 	in, out = make([]uint64, 0, 256), make([]uint64, 0, 256)
 	at      int
-	// The collector may switch goroutines in the middle of a frame.
-	writing sync.Mutex
+	// The collector may switch goroutines in the middle of a frame. A mutex would cost more than most frames do, so
+	// a count finds the rare goroutine that must wait. Goroutines share one thread, and switch only in a call.
+	writers  int
+	nextTurn = make(chan struct{}, 1)
 )
 
 func receive(slots int32) {
@@ -59,22 +58,31 @@ func receive(slots int32) {
 
 // Begin starts a call. None of the learner's code may run before End or Ask.
 func Begin(call Word) {
-	writing.Lock()
-	out = append(out[:0], tagWord|uint64(call))
+	if writers++; writers > 1 {
+		<-nextTurn
+	}
+	out = out[:0]
+	PutWord(call)
 }
 
 // End sends a call that has no answer.
 func End() {
 	send()
-	writing.Unlock()
+	release()
 }
 
 // Ask sends a call, and reads its answer.
 func Ask[T any](readAnswer func() T) T {
 	receive(send())
 	answer := readAnswer()
-	writing.Unlock()
+	release()
 	return answer
+}
+
+func release() {
+	if writers--; writers > 0 {
+		nextTurn <- struct{}{}
+	}
 }
 
 func send() int32 { return write(unsafe.Pointer(unsafe.SliceData(out)), int32(len(out))) }
