@@ -101,16 +101,25 @@ class _Guard(ast.NodeTransformer):
         before = self.text.split("\n")[node.lineno - 1].encode()[: node.col_offset].decode(errors="ignore")
         return Refused(reason, message, node.lineno, len(before.encode("utf-16-le")) // 2 + 1)
 
+    def visit(self, node: ast.AST) -> Any:
+        # Most nodes are leaves, for which the general way takes five calls.
+        if type(node) is ast.Name:
+            self.check_name(node, node.id)
+        elif node._fields and type(node) is not ast.Constant:
+            return getattr(self, f"visit_{type(node).__name__}", self.generic_visit)(node)
+        return node
+
     def generic_visit(self, node: ast.AST) -> Any:
-        for field in ("id", "name", "asname", "arg", "rest"):
-            name = getattr(node, field, None)
-            if type(name) is not str:
-                continue
-            if name in _INTERNAL:
-                raise self.refuse(node, f"The name {name} is not available here. It exposes the interpreter.")
-            if name == "__del__":
-                raise self.refuse(node, "__del__ is not available here, as runs must repeat. Use a plain method.")
+        for field in node._fields:
+            if field in {"name", "asname", "arg", "rest"} and type(name := getattr(node, field)) is str:
+                self.check_name(node, name)
         return super().generic_visit(node)
+
+    def check_name(self, node: ast.AST, name: str) -> None:
+        if name in _INTERNAL:
+            raise self.refuse(node, f"The name {name} is not available here. It exposes the interpreter.")
+        if name == "__del__":
+            raise self.refuse(node, "__del__ is not available here, as runs must repeat. Use a plain method.")
 
     def visit_If(self, node: ast.If | ast.Try) -> ast.AST:
         before = self.skippable
