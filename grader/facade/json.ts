@@ -15,6 +15,8 @@ export function jsonIn(text: Value | undefined): unknown {
   if (typeof text !== 'string') throw unknownCall(notJson);
   if (text.length > jsonUnitsMax)
     throw new Fault(`Your program passed a value whose JSON has over ${grouped(jsonUnitsMax)} characters.`);
+  // A node's id is the commonest argument, and needs no parser.
+  if (text.length === 1 && text >= '0' && text <= '9') return Number(text);
   const value = parsed(text);
   if (text.length > 2 * jsonDepthMax && depthOf(value) > jsonDepthMax)
     throw new Fault(`Your program passed a value that is nested over ${grouped(jsonDepthMax)} levels deep.`);

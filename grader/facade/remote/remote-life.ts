@@ -166,6 +166,6 @@ export class RemoteLife {
   #report(fields: unknown): void {
     if (typeof fields !== 'object' || fields === null || Array.isArray(fields))
       throw unknownCall('The only value that `done` takes is an object with the fields.');
-    for (const [name, value] of Object.entries(fields)) this.fields.set(name, value);
+    for (const name of Object.keys(fields)) this.fields.set(name, (fields as Record<string, unknown>)[name]);
   }
 }

@@ -26,7 +26,8 @@ class LogValues(Values):
 
 class Environment(contract.Environment):
     def send(self, to: int, message: Message) -> None:
-        if not isinstance(message, (AppendEntries, AppendEntriesReply)):
+        # Each class that does not fit makes `isinstance` look up `__class__`.
+        if type(message) is not AppendEntriesReply and not isinstance(message, (AppendEntries, AppendEntriesReply)):
             raise refusal(message, "send takes an AppendEntries or an AppendEntriesReply")
         tell(None, "send", (to, message))
 

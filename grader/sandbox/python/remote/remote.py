@@ -65,12 +65,20 @@ class RemoteLife(AsyncLife):
         self.failure: Frame | None = None
 
     def on_invoke(self, number: int, name: str, text: str) -> Frame:
-        export, values = self.EXPORTS[name], parsed(text)
-        given = _read_all(export.readers, values)
+        export = self.EXPORTS[name]
+        given = [] if text == "[]" else parsed(text)
         if export.starts_life:
-            self.constants: dict[str, Any] = values[-1]
+            self.constants: dict[str, Any] = given[-1]
+        if len(given) > export.count:
+            del given[export.count :]
+        for at, read in export.readers:
+            if at < len(given):
+                given[at] = read(given[at])
+        if export.starts_life:
             given.append(self.PROXIES.environment(None))
-        function = self.namespace[export.name] if export.starts_life else getattr(self.instance, export.name)
+            function = self.namespace[export.name]
+        else:
+            function = getattr(self.instance, export.name)
         if "asyncio" not in self.OFFERED:
             # There can be no tasks, so the event is spared the loop.
             if (result := function(*given)) is not None:

@@ -8,6 +8,7 @@ from types import CoroutineType, MethodType
 from typing import Any
 
 import wire
+from remote_records import DIGITS
 from remote_values import Reader, parsed
 from tasks import Future
 
@@ -64,7 +65,7 @@ def _arguments(given: Iterable[object]) -> list[str | int]:
         if type(one) is str:
             arguments.append(encode_basestring_ascii(one))
         elif type(one) is int:
-            arguments.append(f"{one}")
+            arguments.append(DIGITS[one] if 0 <= one < len(DIGITS) else f"{one}")
         else:
             arguments.append(_id_of(one) if type(one) is Callback else wire.life.VALUES.json_of(one))
     return arguments

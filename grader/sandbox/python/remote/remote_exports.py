@@ -7,15 +7,16 @@ from types import FunctionType
 from typing import Any
 
 from remote_proxies import Proxies
-from remote_values import Reader
 
 
 @dataclass(slots=True)
 class Export:
     name: str
     """Python's."""
-    readers: list[Reader]
-    """For its arguments. If it starts the life, the environment follows them."""
+    count: int
+    """Of its arguments. If it starts the life, the environment follows them."""
+    readers: list[tuple[int, Callable[[Any], Any]]]
+    """For the arguments that need one, with their places."""
     starts_life: bool
     is_awaited: bool
     has_result: bool
@@ -34,7 +35,8 @@ def exports_of(proxies: Proxies) -> dict[str, Export]:
         kinds = [one.annotation for one in signature.parameters.values() if one.name != "self"]
         readers = [values.reader_of(kind) for kind in kinds if kind is not contract.Environment]
         is_awaited, has_result = inspect.iscoroutinefunction(stub), signature.return_annotation is not None
-        return Export(name, readers, contract.Environment in kinds, is_awaited, has_result)
+        needed = [(at, read) for at, read in enumerate(readers) if read]
+        return Export(name, len(readers), needed, contract.Environment in kinds, is_awaited, has_result)
 
     found: dict[str, Export] = {}
     for name, stub in vars(contract).items():

@@ -29,15 +29,22 @@ class Fields:
             return DONE
         told = [*self.told]
         changed = []
-        for at, value in enumerate(now):
-            if value != told[at]:
+        for at in range(len(now)):
+            value = now[at]
+            if value is not told[at] and value != told[at]:
                 changed.append(f'"{self.keys[at]}":{self.values.json_of(value)}')
-                told[at] = self.copy_of(value)
+                told[at] = value if type(value) is int else self.copy_of(value)
         self.told = tuple(told)
         return ("done", f"{{{','.join(changed)}}}")
 
     def copy_of(self, value: Any) -> object:
         """A value that could change in place together with its copy is written after every event."""
-        if type(value) is list or type(value) is tuple:
-            return value[:] if self.values.frozen.issuperset(map(type, value)) else _UNKNOWN
-        return value if value is None or isinstance(value, (int, str)) else _UNKNOWN
+        if type(value) is not list and type(value) is not tuple:
+            return value if value is None or isinstance(value, (int, str)) else _UNKNOWN
+        frozen = None
+        for item in value:
+            if type(item) is not frozen:
+                frozen = type(item)
+                if id(frozen) not in self.values.frozen:
+                    return _UNKNOWN
+        return value[:]

@@ -9,18 +9,31 @@ from collections.abc import Callable, Mapping
 from dataclasses import Field
 from typing import Any
 
-_USUAL: dict[object, str] = {int: "value", str: "quoted(value)", bool: "('true' if value else 'false')"}
+type Writer = Callable[[Any], str]
+
+DIGITS = tuple(map(str, range(256)))
+"""CPython takes several allocations to format even the smallest int."""
+_USUAL: dict[object, str] = {
+    int: f"(digits[value] if 0 <= value < {len(DIGITS)} else value)",
+    str: "quoted(value)",
+    bool: "('true' if value else 'false')",
+}
 """By a field's annotation: the JSON of a value that has exactly this type."""
 
 
-def compiled_writer(
-    fields: Mapping[str, Field[Any]], tag: str | None, json_of: Callable[[object], str]
-) -> Callable[[Any], str]:
-    """`fields` go by their names in JSON. `json_of` writes every other value, so that the suite can judge it."""
+def compiled_writers(
+    kind: type, fields: Mapping[str, Field[Any]], tag: str | None, json_of: Writer, encoded: Writer
+) -> tuple[Writer, Writer]:
+    """For a record, and for a list of them. `fields` go by their names in JSON.
+
+    `json_of` writes any other value in a field, and `encoded` any other item, so that the suite can judge it.
+    """
     members = [f'"type":"{tag}"'] if tag else []
     members += [f'"{key}":{{{_expression_for(field)}}}' for key, field in fields.items()]
-    source = "lambda record: f'{{" + ",".join(members) + "}}'"
-    return eval(source, {"json_of": json_of, "quoted": encode_basestring_ascii})
+    text = "f'{{" + ",".join(members) + "}}'"
+    texts = f"[{text} if type(record) is kind else encoded(record) for record in records]"
+    names = {"kind": kind, "json_of": json_of, "encoded": encoded, "quoted": encode_basestring_ascii, "digits": DIGITS}
+    return eval(f"lambda record: {text}", names), eval(f"lambda records: '[' + ','.join({texts}) + ']'", names)
 
 
 def _expression_for(field: Field[Any]) -> str:

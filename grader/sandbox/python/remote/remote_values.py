@@ -11,7 +11,7 @@ from typing import Any, Literal, Union, get_args, get_origin
 import identity
 import wire
 from missing import lacking
-from remote_records import compiled_reader, compiled_writer
+from remote_records import compiled_reader, compiled_writers
 from values import foreign
 
 type Reader = Callable[[Any], Any] | None
@@ -54,33 +54,34 @@ class Values:
         records = [one for one in vars(contract).values() if isinstance(one, type) and dataclasses.is_dataclass(one)]
         self.writers = {kind: self.writer_of(kind) for kind in records} | dict(writers or {})
         self.encode = make_encoder(None, self.written, encode_basestring_ascii, None, ":", ",", False, False, False)
-        self.frozen = {kind for kind in records if vars(kind)["__dataclass_params__"].frozen}
-        self.shortcuts: dict[type, Callable[[Any], str]] = {
-            int: repr,
-            str: encode_basestring_ascii,
-            list: self.list_json,
+        self.frozen = {id(kind) for kind in records if vars(kind)["__dataclass_params__"].frozen}
+        self.shortcuts: dict[int, Callable[[Any], str]] = {
+            id(int): repr,
+            id(str): encode_basestring_ascii,
+            id(list): self.list_json,
         }
-        """By exact type: what writes the same JSON as `encode`, but sooner."""
+        """What writes the same JSON as `encode`, but sooner. By an exact type's id, because a class's hash is slow."""
+        self.list_shortcuts: dict[int, Callable[[Any], str]] = {}
+        """The same for a list, by its first item."""
         for kind in filter(_is_plain, records):
             if kind not in (writers or ()):
                 fields = {self.spelt(kind, field.name): field for field in dataclasses.fields(kind)}
-                self.shortcuts[kind] = compiled_writer(fields, self.tags.get(kind), self.json_of)
+                compiled = compiled_writers(kind, fields, self.tags.get(kind), self.json_of, self.encoded)
+                self.shortcuts[id(kind)], self.list_shortcuts[id(kind)] = compiled
 
     def spelt(self, owner: type | None, name: str) -> str:
         own = self.spelling.get(f"{owner.__name__}.{name}" if owner else name) or self.spelling.get(name)
         return own or re.sub("_([a-z])", lambda found: found[1].upper(), name)
 
     def json_of(self, value: object) -> str:
-        return self.shortcuts.get(type(value), self.encoded)(value)
+        write = self.shortcuts.get(id(type(value)))
+        return self.encoded(value) if write is None else write(value)
 
     def list_json(self, items: list[object]) -> str:
         if not items:
             return "[]"
-        kind = type(items[0])
-        if kind is list or kind not in self.shortcuts:
-            return self.encoded(items)
-        write = self.shortcuts[kind]
-        return f"[{','.join([write(item) if type(item) is kind else self.encoded(item) for item in items])}]"
+        write = self.list_shortcuts.get(id(type(items[0])))
+        return self.encoded(items) if write is None else write(items)
 
     def encoded(self, value: object) -> str:
         try:

@@ -19,8 +19,8 @@ const nameLengthMax = 20;
 /** Far below the number of arguments that a call can take. */
 const oneCallLengthMax = 1_000;
 
-/** By a hash of length, first and last character. */
-const names: string[] = Array.from({ length: 256 }, () => '');
+/** By the low bits of the length, the first letter and the last. Two names with one place keep evicting each other. */
+const names = new Array<string>(2 ** 12).fill('');
 let memory: Memory;
 let words: Int32Array;
 let known: Addresses;
@@ -95,9 +95,15 @@ function readText(at: number): string | undefined {
   return length <= nameLengthMax ? readName(start, length) : decode(start, length, 1);
 }
 
+const isLetter = (byte: number): boolean => (byte | 0x20) >= 0x61 && (byte | 0x20) <= 0x7a;
+
 function readName(start: number, length: number): string {
   const { bytes } = memory;
-  const hash = (length * 29 + bytes[start]! * 7 + bytes[start + length - 1]!) & 255;
+  const first = bytes[start]!;
+  const last = bytes[start + length - 1]!;
+  // A number, a key or JSON seldom comes again.
+  if (!isLetter(first) || !isLetter(last)) return decode(start, length, 1);
+  const hash = ((length & 3) << 10) | ((first & 31) << 5) | (last & 31);
   const name = names[hash]!;
   if (name.length === length) {
     let same = 0;
