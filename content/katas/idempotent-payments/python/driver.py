@@ -17,7 +17,7 @@ from failure import failed
 from idempotent_payments import Charge, FailureMode, IdempotencyRecord, Request, Response
 from tasks import Future
 from unawaited import unawaited_calls
-from values import foreign, real
+from values import foreign
 from wire import DONE, Frame, call
 
 type Call[Result] = CoroutineType[Any, Any, Result]
@@ -53,8 +53,12 @@ scan = make_scanner(JSONDecoder())  # pyright: ignore[reportArgumentType]
 
 
 def quantity(value: object) -> object:
-    """JSON would turn NaN and infinity into null, and the verdict would then speak of None."""
-    return foreign(value) if type(value) is float and not isfinite(value) else real(value)
+    """A frame would describe 3.0. JSON would turn NaN and infinity into null, and the verdict would speak of None."""
+    if type(value) is not float:
+        return value
+    if value.is_integer():
+        return int(value)
+    return value if isfinite(value) else foreign(value)
 
 
 def listed_response(response: object) -> object:
@@ -204,11 +208,13 @@ class Driver(AsyncLife):
         return unawaited_calls(source, COROUTINES)
 
     def report(self) -> Frame:
-        last = super().report()
+        self.loop.run()
         handler = self.handler
         if handler is None or (error := handler._error) is None:
-            return last
+            return self.review()
+        # Retrieving it first spares the review from describing it too.
         handler._retrieve()
+        self.review()
         if type(error) is NotImplementedError:
             call(("unwritten",))
         return failed(error)

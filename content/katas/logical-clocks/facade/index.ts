@@ -17,7 +17,7 @@
  * modified a trace that it was given, counted from 0. `unwritten` says that the `failed` which follows comes from the
  * function's own placeholder.
  */
-import type { Value } from '#contract/judge/program-protocol.ts';
+import type { Frame, Value } from '#contract/judge/program-protocol.ts';
 import { defineFacade } from '#grader/facade/facade.ts';
 import type { Message, TraceEvent } from '../api.d.ts';
 import { Instance } from './instance.ts';
@@ -57,10 +57,11 @@ class AnyProcess {
   }
 
   #act(event: readonly Value[]): Value | undefined {
-    const [, clocks, answer] = this.#instance.ask(event);
+    const done = this.#instance.ask(event);
+    const clocks = done[1];
     this.lamport = isList(clocks) ? clocks[0] : undefined;
     this.vector = isList(clocks) ? clocks[1] : undefined;
-    return answer;
+    return done[2];
   }
 }
 
@@ -93,7 +94,7 @@ export default defineFacade((launch) => ({
         const [, trace, leaks] = instance.ask(['simulate', 0, processes, ticks], draws);
         // Hundreds of calls would fill the memory. The suite looks for kept state only in a module's first two.
         if (++simulations >= 2 && leaks === true) instance.endLife();
-        return isList(trace) ? trace.map(eventOf) : trace;
+        return isList(trace) ? eventsOf(trace) : trace;
       },
       concurrentPairs: (trace: TraceEvent[]) => pairsOf('concurrentPairs', trace),
       verify: (trace: TraceEvent[]) => pairsOf('verify', trace),
@@ -109,8 +110,16 @@ const rowOf = (event: TraceEvent): Value => [
   event.message ?? null,
 ];
 
+/** The rows come from another realm, for which `map` and destructuring take a slow path. */
+function eventsOf(rows: Frame): unknown[] {
+  const events = [];
+  for (let index = 0; index < rows.length; index++) events.push(eventOf(rows[index]!));
+  return events;
+}
+
 function eventOf(row: Value): unknown {
   if (!isList(row)) return row;
-  const [process, kind, lamport, vector, message] = row;
-  return { process, kind, lamport, vector, message: kind === 'local' ? (message ?? undefined) : message };
+  const kind = row[1];
+  const message = kind === 'local' ? (row[4] ?? undefined) : row[4];
+  return { process: row[0], kind, lamport: row[2], vector: row[3], message };
 }

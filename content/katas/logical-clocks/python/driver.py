@@ -1,7 +1,7 @@
 """The frames of logical clocks (facade/index.ts) as calls on the learner's module."""
 
 import copy
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from operator import attrgetter
 from types import CoroutineType
 from typing import Any
@@ -38,6 +38,19 @@ def reader(*fields: str) -> Reader:
 read_stamp = reader("lamport", "vector")
 read_message = reader("lamport", "vector", "sender", "receiver")
 read_event = reader("process", "kind", "lamport", "vector", "message")
+
+
+def rows_of(trace: Iterable[object]) -> list[object]:
+    """Spares the contract's own events a call each, unless one has lost a field."""
+    try:
+        return [
+            (one.process, one.kind, one.lamport, one.vector, one.message)
+            if type(one) is TraceEvent
+            else read_event(one)
+            for one in trace
+        ]
+    except AttributeError:
+        return [*map(read_event, trace)]
 
 
 def copy_record(original: Any, memo: dict[int, object]) -> object:
@@ -82,7 +95,7 @@ def clocks_of(process: object) -> Frame:
 
 
 def first_change(trace: list[TraceEvent], rows: list[Frame]) -> int | None:
-    now = [*map(read_event, trace)]
+    now = rows_of(trace)
     if now == rows:
         return None
     common = min(len(now), len(rows))
@@ -135,9 +148,10 @@ class Driver(Life):
             if not ready:
                 if not running:
                     raise RuntimeError("random() was called after simulate() had returned")
-                # A frame turns 0.0 into an int.
-                ready.extend(map(float, reversed(wire.ask(("draws",)))))
-            return ready.pop()
+                ready.extend(wire.ask(("draws",)))
+                ready.reverse()
+            # A frame turns 0.0 into an int.
+            return ready.pop() + 0.0
 
         # The suite cannot see a generator that makes only some of the choices, if random() has seeded it.
         seeded_random.refusal = OWN_GENERATOR
@@ -151,7 +165,7 @@ class Driver(Life):
             running = False
             seeded_random.refusal = None
             ready.clear()
-        return ("done", [*map(read_event, trace)] if isinstance(trace, list | tuple) else foreign(trace))
+        return ("done", rows_of(trace) if isinstance(trace, (list, tuple)) else foreign(trace))
 
     def on_concurrent_pairs(self, rows: list[list[Any]]) -> Frame:
         return self.pairs("concurrent_pairs", rows)

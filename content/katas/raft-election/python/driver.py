@@ -21,7 +21,7 @@ def base_of(message: object) -> type | None:
 
 def terms_of(log: object) -> object:
     # `list | tuple` would build a union each time.
-    if not isinstance(log, (list, tuple)):
+    if type(log) is not list and not isinstance(log, (list, tuple)):
         return foreign(log)
     return [entry.term if isinstance(entry, LogEntry) else foreign(entry) for entry in log]
 
@@ -67,7 +67,8 @@ class Environment(contract.Environment):
 
     def send(self, to: int, message: Any) -> None:
         kind: type | None = type(message)
-        if kind not in KINDS:
+        # `in` calls a comparison for each class that it passes, so the usual two go first.
+        if kind is not AppendEntries and kind is not AppendEntriesReply and kind not in KINDS:
             kind = base_of(message)
         if kind is AppendEntries:
             entries = message.entries

@@ -48,5 +48,8 @@ class AsyncLife(Life):
     def report(self) -> Frame:
         """Runs every task until it waits for the judge."""
         self.loop.run()
+        return self.review()
+
+    def review(self) -> Frame:
         errors = self.unretrieved
         return errors.review(fails=self.FAILS_ON_FORGOTTEN_ERROR) if errors.fresh or errors.overdue else DONE

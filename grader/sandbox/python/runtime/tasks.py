@@ -57,7 +57,8 @@ class Task(Work):
         self._must_cancel = False
         self._cancel_requests = 0
         self._coroutine = coro
-        if coro.cr_code.co_filename != wire.SOLUTION:
+        # Only a driver can name the loop, and none of the learner's frames is then on the stack.
+        if loop is not own and coro.cr_code.co_filename != wire.SOLUTION:
             self._start_line = wire.current_line()
         own.ready.append((self._step, None))
 

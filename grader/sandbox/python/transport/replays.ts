@@ -59,6 +59,9 @@ export function createReplays(count: number): Replays {
   };
 }
 
+/** One error serves every turn, because making one captures the stack. */
+const replayed = new Error('Replayed');
+
 function differs(interpreter: Interpreter, life: number, { event, calls, answers }: RecordedTurn): boolean {
   let made = 0;
   let different = false;
@@ -66,7 +69,7 @@ function differs(interpreter: Interpreter, life: number, { event, calls, answers
     interpreter.enter(life, event, (call) => {
       different ||= !same(call, calls[made]);
       // The judge stopped the event at the last recorded call, unless that was `done`.
-      if (different || made === calls.length - 1) throw new Error('Replayed');
+      if (different || made === calls.length - 1) throw replayed;
       return answers[made++];
     });
     return true;
@@ -76,7 +79,12 @@ function differs(interpreter: Interpreter, life: number, { event, calls, answers
 }
 
 /** A facade may hand a list to the suite, which may change it. */
-const copyOf = (value: Value): Value => (typeof value === 'object' && value !== null ? value.map(copyOf) : value);
+function copyOf(value: Value): Value {
+  if (typeof value !== 'object' || value === null) return value;
+  const copy = new Array<Value>(value.length);
+  for (let index = 0; index < value.length; index++) copy[index] = copyOf(value[index]!);
+  return copy;
+}
 
 function same(one: Value | undefined, other: Value | undefined): boolean {
   if (typeof one === 'symbol' && typeof other === 'symbol') return one.description === other.description;
