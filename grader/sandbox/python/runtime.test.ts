@@ -68,6 +68,15 @@ def live():
   });
 
   test.each([
+    ['a default', 'def f(seen=[1]): seen[0] = 2', 'f()', true],
+    ['a key', 'known = {(1,): 0}', 'known[2,] = known.pop((1,))', false],
+    ['a function’s name', 'def f(): ...', 'f.__name__ = "g"', false],
+    ['a member of a set', 'known = {1}', 'known.pop(); known.add(2)', false],
+  ])('after a life has changed %s, its module serves another only if that was undone', (_, top, change, isUndone) => {
+    expect(isLentAgain(`${top}\ndef live(): ${change}`)).toBe(isUndone);
+  });
+
+  test.each([
     ['its life’s time', 'import logging\nborn = logging.makeLogRecord({}).created'],
     ['a bytearray that calls itself a tuple', 'raw = type("tuple", (bytearray,), {})(1)'],
     ['a time zone of its own', 'from datetime import *\nclass Zone(tzinfo): ...\nnoon = time(12, tzinfo=Zone())'],

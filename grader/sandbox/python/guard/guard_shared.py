@@ -38,6 +38,12 @@ class _Word(_ctypes._SimpleCData):
     _type_ = "I"
 
 
+def view_of_memory() -> memoryview:
+    """Every byte, by its address."""
+    words = _Word * (sys.maxsize // 4)
+    return memoryview(words.from_address(0)).toreadonly().cast("B")
+
+
 def flags_of(cls: type) -> Any:
     """The type's flags, as a writable word."""
     flags = _Word.from_address(id(cls) + _FLAGS_OFFSET)

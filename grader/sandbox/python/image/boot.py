@@ -22,7 +22,7 @@ def load_runtime(sources: dict[str, str]) -> None:
 
         @staticmethod
         def exec_module(module: ModuleType) -> None:
-            exec(compile(sources[module.__name__], f"{module.__name__}.py", "exec"), vars(module))
+            exec(compile(sources.pop(module.__name__), f"{module.__name__}.py", "exec"), vars(module))
 
     sys.meta_path.insert(0, Runtime)  # pyright: ignore[reportArgumentType]
     for name in (*importlib.import_module("guard").PRELOADED, "turns"):
@@ -36,11 +36,12 @@ def load_kata(name: str, stub: str, driver: str) -> None:
     import wire
 
     classes: list[int] = []
-    turns.install(name, stub, driver, lambda kind: classes.append(id(kind)))
+    events = turns.install(name, stub, driver, lambda kind: classes.append(id(kind)))
     # Nothing can be imported from here on, and a look for files would only fail.
     sys.meta_path.clear()
     entry_points = {"turn": turns.turn, "command": turns.command, "simplify": wire.simplify}
     constants = {"calls": wire.calls, "none": None, "true": True, "false": False}
     types = {"int": int, "float": float, "str": str, "tuple": tuple, "list": list, "foreign": values.Foreign}
     addresses = {key: id(one) for key, one in {**entry_points, **constants, **types}.items()}
-    os.write(1, json.dumps({"addresses": addresses, "inbox": id(wire.inbox), "classes": classes}).encode())
+    sealed = {"addresses": addresses, "events": events, "inbox": id(wire.inbox), "classes": classes}
+    os.write(1, json.dumps(sealed).encode())

@@ -4,15 +4,16 @@
  */
 import { chmodSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { withChecksum } from '../../checksum.ts';
-import type { Addresses, ImageHead } from '../transport/image.ts';
+import type { ImageHead } from '../transport/image.ts';
 import { type Exports, instantiate } from '../transport/instance.ts';
 import { bootSystem } from './boot-system.ts';
 import { type Order, pyodideFile, readKata, readRuntime } from './inputs.ts';
+import { alignment, fillHoles, type Heap, regionsAround } from './regions.ts';
 import { slimModule } from './slim-module.ts';
 
-interface BootExports extends Exports {
+interface BootExports extends Exports, Heap {
   __wasm_call_ctors(): void;
-  malloc(bytes: number): number;
+  free(address: number): void;
   Py_InitializeEx(signals: 0): void;
   PyRun_SimpleString(text: number): number;
   PyByteArray_AsString(object: number): number;
@@ -61,6 +62,7 @@ function run(code: string): string {
   memory().write(`${code}\0`, at);
   printed = '';
   if (python.PyRun_SimpleString(at) !== 0) throw new Error(`Python failed:\n${printed}`);
+  python.free(at);
   return printed;
 }
 
@@ -73,21 +75,24 @@ function write(file: string, bytes: Uint8Array): void {
   renameSync(draft, file);
 }
 
-function imageOf({ addresses, ...found }: { addresses: Addresses; inbox: number; classes: number[] }): Buffer {
+/** What `load_kata` prints. */
+type Sealed = Pick<ImageHead, 'addresses' | 'events'> & { inbox: number; classes: number[] };
+
+function imageOf({ addresses, events, ...found }: Sealed): Buffer {
   for (const kind of found.classes)
     memory().writeUInt32LE((memory().readUInt32LE(kind + flagsOffset) | immutableFlag) >>> 0, kind + flagsOffset);
   const stackStart = (python.__stack_high.value as number) - stackBytes;
   if (python.PyUnstable_ThreadState_SetStackProtection(python.PyThreadState_Get(), stackStart, stackBytes) !== 0)
     throw new Error('Python did not accept the limit for its stack.');
   const inbox = { at: python.PyByteArray_AsString(found.inbox), length: python.PyByteArray_Size(found.inbox) };
-  const regions = [
-    [0, python.__stack_low.value as number],
-    [python.__stack_high.value as number, inbox.at],
-    [inbox.at + inbox.length, python.sbrk(0)],
-  ].map(([at, end]) => ({ at: at!, length: end! - at! }));
-  const head: ImageHead = { addresses, inbox, regions, trampoline: [...trampoline] };
+  const stackLow = python.__stack_low.value as number;
+  const stack = { at: stackLow, length: (python.__stack_high.value as number) - stackLow };
+  const regions = regionsAround([stack, inbox, ...fillHoles(python)], python.sbrk(0));
+  const head: ImageHead = { addresses, events, inbox, regions, trampoline: [...trampoline] };
   const parts = regions.map(({ at, length }) => memory().subarray(at, at + length));
-  return Buffer.concat([Buffer.from(`${JSON.stringify(head)}\n`), ...parts]);
+  const line = JSON.stringify(head);
+  const padded = line.padEnd(line.length | (alignment - 1));
+  return Buffer.concat([Buffer.from(`${padded}\n`), ...parts]);
 }
 
 const trampolineOffset = memory().readUInt32LE(python._PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET.value as number);

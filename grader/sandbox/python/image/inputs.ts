@@ -35,6 +35,8 @@ export const readKata = ({ module, stubFile, driverFile }: PythonKata): string[]
 export const commonInputs = (): string[] => [
   (JSON.parse(read(pyodideFile('package.json'))) as { version: string }).version,
   JSON.stringify(readRuntime()),
-  ...['boot-system.ts', 'build-images.ts', 'slim-module.ts'].map((file) => read(engineFolder, 'image', file)),
+  ...['boot-system.ts', 'build-images.ts', 'regions.ts', 'slim-module.ts'].map((file) =>
+    read(engineFolder, 'image', file),
+  ),
   ...['calendar.ts', 'instance.ts'].map((file) => read(engineFolder, 'transport', file)),
 ];

@@ -7,7 +7,6 @@ from typing import Any, ClassVar
 
 import namespaces
 import wire
-from values import real
 from wire import DONE, Frame, call, calls
 
 
@@ -46,7 +45,7 @@ class Life:
         self.seed = seed
         self.epoch_ms = epoch_ms
         self.watched = wire.watched = watched
-        self.lent = namespaces.borrow(watched, lambda: self.had_effects or self.generator is not None)
+        self.lent = namespaces.borrow(watched)
         self.namespace: dict[str, Any] = self.lent.namespace
         return DONE
 
@@ -73,8 +72,9 @@ class Life:
             raise TypeError(_no_callback(milliseconds, callback))
         self.last_timer = timer = self.last_timer + 1
         self.timers[timer] = callback
-        if type(milliseconds) is not int:
-            milliseconds = real(milliseconds)
+        # 3.0 would reach the suite as a description, since it is not an int.
+        if type(milliseconds) is float and milliseconds.is_integer():
+            milliseconds = int(milliseconds)
         if self.watched:
             call(("setTimer", timer, milliseconds, _name_of(callback)))
         elif calls:

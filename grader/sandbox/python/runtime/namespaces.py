@@ -9,23 +9,23 @@ import gc
 import marshal
 import re
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable
 from functools import _lru_cache_wrapper
-from itertools import chain
-from operator import attrgetter, is_
-from types import CellType, CodeType, MemberDescriptorType
+from operator import attrgetter
+from types import CellType, CodeType, FunctionType, MemberDescriptorType
 from typing import Any
 
 import guard
 import missing
 import restoring
 import wire
+from addresses import addresses_in, is_frozen
 from clockless_datetime import is_constant
 from guard_shared import SHARED, dict_of, mro_of
 from restoring import EMPTY, Slot, Undo, value_in
 
 _HEAP_TYPE = 1 << 9
-_UNCHANGING = frozenset((int, float, complex, str, bytes, bool, range, type(None), type(...), CodeType, re.Pattern))
+_UNCHANGING = {*map(id, (int, float, complex, str, bytes, bool, range, type(None), type(...), CodeType, re.Pattern))}
+"""Classes go by their ids here, because the guard has made their hash a call into Python code."""
 _SIZED = (dict, list, set, deque)
 _FIXED = {
     *("tuple", "frozenset", "method", "mappingproxy", "GenericAlias", "Union", "builtin_function_or_method"),
@@ -61,20 +61,27 @@ class Lent:
         self.undos: list[Undo] = []
         self.needed: list[Undo] = []
         """The few undos that an earlier life has made necessary."""
-        self.state: tuple[list[object], list[object]] | None = None
-        """None if it cannot be lent again."""
+        self.state: tuple[list[object], bytes, list[object]] | None = None
+        """What it held, at which addresses and in which shape. None if it cannot be lent again."""
 
     def read(self) -> tuple[list[object], list[object]]:
         """The objects that it holds, how they are divided among lists and slots, and its classes' names."""
         held = gc.get_referents(*self.holders)
-        held.extend(chain.from_iterable(self.dicts))
-        return held, [*map(len, self.sized), *map(_name_of, self.classes), *map(_is_empty, self.empty)]
+        for keys in self.dicts:
+            held.extend(keys)
+        shape: list[object] = [len(one) for one in self.sized]
+        shape += map(_name_of, self.classes)
+        if self.empty:
+            shape += map(_is_empty, self.empty)
+        return held, shape
 
     def is_unchanged(self) -> bool:
         if self.state is None:
             return False
-        (held, shape), (held_before, shape_before) = self.read(), self.state
-        return len(held) == len(held_before) and shape == shape_before and all(map(is_, held, held_before, strict=True))
+        held, shape = self.read()
+        # The state keeps its objects alive, so an equal address means the same object.
+        held_before, addresses, shape_before = self.state
+        return len(held) == len(held_before) and shape == shape_before and addresses.startswith(addresses_in(held))
 
 
 def prepare(code: CodeType) -> None:
@@ -82,26 +89,28 @@ def prepare(code: CodeType) -> None:
     _code = marshal.dumps(code)
 
 
-def borrow(watched: bool, had_effects: Callable[[], bool]) -> Lent:
-    """A watched life executes the module, so that its output shows.
-
-    `had_effects` tells whether the module has just used the life's seed, which each life must then do for itself.
-    """
+def borrow(watched: bool) -> Lent:
+    """For the running life. A watched one executes the module, so that its output shows, and keeps it to itself."""
     global _hits, _misses
     if _idle and not watched:
         _hits += 1
         return _idle.pop()
-    _misses += 1
+    life = wire.life
     lent = Lent(guard.new_namespace())
     # `logging` keeps its variables there, and the module may use it at once.
-    wire.life.namespace = lent.namespace
+    life.namespace = lent.namespace
     noted = missing.count()
     # Each instance gets its own code, because the interpreter specialises code for the classes that it meets.
     exec(marshal.loads(_code), lent.namespace)
     # A module that has loaded can do without what it found missing.
     missing.excuse_since(noted)
-    if _misses <= _MISSES_MAX + _hits and not had_effects() and _find_holders(lent):
-        lent.state = lent.read()
+    # If the module has used the life's seed, each life must do that for itself.
+    if watched or life.had_effects or life.generator is not None:
+        return lent
+    _misses += 1
+    if _misses <= _MISSES_MAX + _hits and _find_holders(lent):
+        held, shape = lent.read()
+        lent.state = (held, bytes(addresses_in(held)), shape)
         _prepare_undos(lent)
     return lent
 
@@ -137,21 +146,30 @@ def _prepare_undos(lent: Lent) -> None:
     lent.undos += [restoring.of_class(cls, attributes[id(cls)]) for cls in lent.classes if id(type(cls)) in SHARED]
     of_classes = set(map(id, attributes.values()))
     lent.undos += [restoring.of_collection(one) for one in lent.sized if id(one) not in of_classes]
-    lent.undos += [restoring.of_slot(slot) for one in lent.holders for slot in _slots_of(one)]
+    lent.undos += [
+        restoring.of_slot(slot) for one in lent.holders if type(one) is not FunctionType for slot in _slots_of(one)
+    ]
 
 
 def _find_holders(lent: Lent) -> bool:
     """Lists everything that could change. False if some of it cannot be watched."""
-    # The image's objects are frozen, so the collector lists only this submission's.
-    recent = set(map(id, gc.get_objects()))
     seen: set[int] = set()
     pending: list[Any] = [lent.namespace]
     while pending:
         one = pending.pop()
         kind = type(one)
-        if kind in _UNCHANGING or id(one) in seen or _is_shared(one, recent) or is_constant(one):
+        if id(kind) in _UNCHANGING or (address := id(one)) in seen:
             continue
-        seen.add(id(one))
+        seen.add(address)
+        if _is_shared(one):
+            continue
+        if kind is FunctionType:
+            # Most holders are functions, which need none of the questions below.
+            lent.holders.append(one)
+            pending += gc.get_referents(one)
+            continue
+        if is_constant(one):
+            continue
         built_in = next(each for each in mro_of(kind) if not _is_written_in_python(each))
         # A learner's class can take any name, so only a shared one's counts.
         base = built_in.__name__ if id(built_in) in SHARED else None
@@ -173,16 +191,14 @@ def _find_holders(lent: Lent) -> bool:
             lent.classes.append(one)
         elif kind.__dictoffset__ and _is_written_in_python(kind):
             # An instance shows the collector its attributes' values, but neither their names nor its dict.
-            attributes = object.__getattribute__(one, "__dict__")
-            recent.add(id(attributes))
-            pending.append(attributes)
+            pending.append(object.__getattribute__(one, "__dict__"))
         pending.extend(gc.get_referents(one))
     return True
 
 
-def _is_shared(one: object, recent: set[int]) -> bool:
+def _is_shared(one: object) -> bool:
     if gc.is_tracked(one):
-        return id(one) not in recent
+        return is_frozen(id(one))
     return issubclass(type(one), type) or type(one) is object
 
 

@@ -7,6 +7,7 @@ from marshal import loads
 from types import ModuleType
 from typing import Any
 
+import addresses
 import endless
 import exports
 import forgotten
@@ -25,15 +26,16 @@ from life import Life
 from wire import DONE, Frame, calls, inbox
 
 _lives: dict[int, Life] = {}
-_handlers: dict[str, Callable[..., Frame]] = {}
+_handlers: list[Callable[..., Frame]] = []
 _offered: list[str] = []
+_source = ""
 _new_life: Callable[[], Life] = Life
 _shared: Any = vars(wire)
 """Setting a module's attribute through its dict is several times as fast."""
 
 
-def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[type], None]) -> None:
-    """Adds a kata, and seals the interpreter. The image is taken next."""
+def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[type], None]) -> list[str]:
+    """Adds a kata, seals the interpreter, and returns the events' names. The image is taken next."""
     global _new_life
     # The stub is the module, so the two cannot disagree.
     contract = sys.modules[name] = ModuleType(name)
@@ -43,33 +45,49 @@ def install(name: str, stub: str, driver_source: str, make_immutable: Callable[[
     exec(compile(driver_source, "driver.py", "exec"), vars(driver))
 
     _new_life = driver.Driver
+    events: list[str] = []
     for method in dir(driver.Driver):
         if method.startswith("on_"):
             first, *others = method.removeprefix("on_").split("_")
-            _handlers[first + "".join(map(str.capitalize, others))] = getattr(driver.Driver, method)
+            events.append(first + "".join(map(str.capitalize, others)))
+            _handlers.append(getattr(driver.Driver, method))
     standard = {"logging": own_logging.module(), "random": seeded_random.module(), "sys": small_sys.module()}
     offered = {name: contract, **standard, **driver.Driver.OFFERED}
     _offered.extend(offered)
     guard.seal(offered, {"print": output.print, **driver.Driver.BUILTINS}, make_immutable)
     gc.collect()
-    gc.freeze()
+    addresses.freeze()
     gc.set_threshold(10_000)
+    return events
 
 
 def turn() -> bool:
     """Returns True in place of the call `DONE`. It runs for every event, so each step in it counts."""
-    number, name, now, arguments = loads(inbox)
-    calls.clear()
-    try:
-        life = _shared["life"] = _lives[number]
-    except KeyError:
-        life = _shared["life"] = _lives[number] = _new_life()
-    life.now = now
+    event = loads(inbox)
+    if calls:
+        calls.clear()
+    if (life := _lives.get(event[0])) is None:
+        life = _lives[event[0]] = _new_life()
+    _shared["life"] = life
+    life.now = event[2]
     if life.watched is not wire.watched:
         wire.watched = life.watched
     try:
-        # Unpacking after `life` would build a list, and then a tuple.
-        last = _handlers[name](*((life,) + arguments))  # noqa: RUF005
+        handler = _handlers[event[1]]
+        # A call with `*` builds three sequences, which costs more than many events do.
+        match len(event):
+            case 4:
+                last = handler(life, event[3])
+            case 5:
+                last = handler(life, event[3], event[4])
+            case 6:
+                last = handler(life, event[3], event[4], event[5])
+            case 7:
+                last = handler(life, event[3], event[4], event[5], event[6])
+            case 8:
+                last = handler(life, event[3], event[4], event[5], event[6], event[7])
+            case _:
+                last = handler(life, *event[3:])
     except BaseException as error:
         last = failed(error)
     if life.watched:
@@ -81,7 +99,7 @@ def turn() -> bool:
 
 
 def command() -> None:
-    _, name, _, arguments = loads(inbox)
+    _, name, _, *arguments = loads(inbox)
     calls.clear()
     if name in ("end", "restart"):
         for number in arguments:
@@ -96,7 +114,8 @@ def command() -> None:
         if wait := life.wait():
             calls.append(("done", wait[0], life.now - wait[1]))
     elif name == "remarks":
-        calls.extend(("remark", *remark) for remark in (*forgotten.remarks(), *identity.remarks()))
+        remarks = (*_new_life().remarks(_source), *forgotten.remarks(), *identity.remarks())
+        calls.extend(("remark", *remark) for remark in remarks)
     elif name in ("sampler", "try"):
         calls.append(("done", id(endless.sample) if name == "sampler" else trials.succeeds(*arguments)))
     elif refusal := _load(*arguments):
@@ -104,6 +123,8 @@ def command() -> None:
 
 
 def _load(source: str, wanted: list[list[str]]) -> Frame | None:
+    global _source
+    _source = source
     try:
         namespaces.prepare(guard.admit(source, _offered))
     except guard.Refused as refused:
@@ -111,7 +132,7 @@ def _load(source: str, wanted: list[list[str]]) -> Frame | None:
     except SyntaxError as error:
         return ("refused", "syntax", f"{type(error).__name__}: {error.msg}", error.lineno, error.offset)
     if identity.doubted:
-        _handlers.update({name: identity.with_copied_numbers(handler) for name, handler in _handlers.items()})
+        _handlers[:] = map(identity.with_copied_numbers, _handlers)
     life: Any = _new_life()
     wire.life = life
     try:
@@ -120,6 +141,4 @@ def _load(source: str, wanted: list[list[str]]) -> Frame | None:
         return failed(error)
     complaint = exports.complaint(life.namespace, wanted)
     life.end()
-    if complaint is None:
-        calls.extend(("remark", *remark) for remark in life.remarks(source))
     return None if complaint is None else ("refused", "missing-export", complaint)

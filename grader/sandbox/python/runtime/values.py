@@ -52,11 +52,6 @@ def plain(value: object, depth: int = 0) -> object:
     return foreign(value)
 
 
-def real(value: object) -> object:
-    """For a field that may be a float. Elsewhere 3.0 reaches the suite as a description, since it is not an int."""
-    return int(value) if type(value) is float and value.is_integer() else value
-
-
 def attribute(holder: object, name: str) -> object:
     """Reads an attribute that the contract requires. An error inside a property is the learner's, and propagates."""
     try:

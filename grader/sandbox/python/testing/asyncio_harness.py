@@ -1,8 +1,8 @@
 """Plays a program's `main` as one life, behind the guard and with the judge's asyncio, for asyncio.test.ts."""
 
-import gc
 import json
 
+import addresses
 import forgotten
 import guard
 import namespaces
@@ -24,7 +24,7 @@ class Strict(AsyncLife):
 
 
 def load(source: str) -> None:
-    gc.freeze()
+    addresses.freeze()
     namespaces._idle.clear()
     namespaces._misses = 0
     namespaces.prepare(guard.admit(source, offered))

@@ -1,11 +1,11 @@
 """Seals a plain interpreter around a small kata, and runs programs in it for the tests beside this folder."""
 
-import gc
 import sys
 from dataclasses import dataclass, field
 from types import FunctionType, ModuleType
 from typing import Any, TypedDict
 
+import addresses
 import guard
 import guard_attributes
 import guard_modules
@@ -45,6 +45,7 @@ class Environment:
 class Life:
     epoch_ms = now = 0
     had_effects = False
+    generator = None
 
     def __init__(self, namespace: dict[str, object]) -> None:
         self.namespace = namespace
@@ -67,13 +68,13 @@ def run(*nodes: str) -> str:
 
 def is_lent_again(source: str) -> bool:
     """Whether a module serves a second life, after the first has called its function `live`."""
-    gc.freeze()
+    addresses.freeze()
     namespaces.prepare(guard.admit(source, offered))
-    wire.life = life = Life({})
-    first = namespaces.borrow(False, lambda: life.had_effects)
+    wire.life = Life({})
+    first = namespaces.borrow(False)
     first.namespace["live"]()
     namespaces.give_back(first)
-    return namespaces.borrow(False, lambda: True) is first
+    return namespaces.borrow(False) is first
 
 
 def writable_shared_objects() -> str:

@@ -6,11 +6,18 @@ type Type = 'int' | 'float' | 'str' | 'tuple' | 'list' | 'foreign';
 /** Where the objects lie that the transport calls, reads or recognises: see image/boot.py. */
 export type Addresses = Readonly<Record<EntryPoint | Constant | Type, number>>;
 
+export interface Region {
+  at: number;
+  length: number;
+}
+
 export interface ImageHead {
   addresses: Addresses;
-  inbox: { at: number; length: number };
-  /** The parts of the memory that follow the head. The stack and the inbox need no copy. */
-  regions: { at: number; length: number }[];
+  /** The driver's events. Each travels as its index here. */
+  events: string[];
+  inbox: Region;
+  /** The parts of the memory that follow the head. The stack, the inbox and the heap's holes need no copy. */
+  regions: Region[];
   /** The bytes of the module that `instantiate` needs. */
   trampoline: number[];
 }
@@ -24,6 +31,6 @@ export interface Image extends ImageHead {
 export function readImage(file: ArrayBufferLike): Image {
   const all = new Uint8Array(file);
   const newline = all.indexOf(0x0a);
-  const head = JSON.parse(String.fromCharCode(...all.subarray(0, newline))) as ImageHead;
+  const head = JSON.parse(Reflect.apply(String.fromCharCode, null, all.subarray(0, newline))) as ImageHead;
   return { ...head, bytes: all.subarray(newline + 1) };
 }

@@ -18,11 +18,6 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
   const interpreter = startInterpreter(module, readImage(image), limits.memoryMib / 2);
   const replays = createReplays(limits.isolatedReplays);
   let loading: Frame;
-  const remarks: LocatedRemark[] = [];
-  const noteRemark: Listener = (call) => {
-    if (call[0] === 'remark' && remarks.length < remarksMax) remarks.push(remarkOf(call));
-    return undefined;
-  };
   let lives = 0;
   const alive = new Set<number>();
   const command = (frame: Frame, listener = ignore): void => {
@@ -40,12 +35,16 @@ const openTransport: OpenTransport = ({ module, image, source, limits }) => {
       interpreter.enter(runtime, loading, (call) => {
         // A module that raises will do so again in its first life, which reports it.
         if (call[0] === 'refused') refusal ??= refusalOf(call);
-        return noteRemark(call);
+        return undefined;
       });
       return refusal;
     },
     remarks() {
-      command(['remarks', 0], noteRemark);
+      const remarks: LocatedRemark[] = [];
+      command(['remarks', 0], (call) => {
+        if (call[0] === 'remark' && remarks.length < remarksMax) remarks.push(remarkOf(call));
+        return undefined;
+      });
       return [...missed().map(({ error, line }) => ({ message: error, line })), ...remarks];
     },
     missed,

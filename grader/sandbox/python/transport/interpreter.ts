@@ -30,6 +30,7 @@ const done: Frame = ['done'];
 
 export function startInterpreter(python: WebAssembly.Module, image: Image, heapMib: number): Interpreter {
   const { addresses } = image;
+  const eventNumbers = new Map<unknown, number>(image.events.map((name, index) => [name, index]));
   let collapse: Collapse | undefined;
   let listener: Listener = () => undefined;
   /** What the listener threw. It must not unwind through the interpreter's frames. */
@@ -104,7 +105,8 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
   };
   return {
     enter(life, frame, hearing) {
-      if (!collapse) fitted(writeFrame(current(), image.inbox.at, life, frame));
+      const kind = life === runtime ? frame[0]! : (eventNumbers.get(frame[0]) ?? null);
+      if (!collapse) fitted(writeFrame(current(), image.inbox.at, life, kind, frame));
       listener = hearing;
       stop = undefined;
       const returned = call(life === runtime ? addresses.command : addresses.turn);

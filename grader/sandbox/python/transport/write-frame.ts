@@ -15,19 +15,13 @@ const code = {
   list: 0x5b,
 } as const;
 
-/** Writes `(life, name, clock, (the rest))` at `at`, which spares Python taking it apart. Returns where it ends. */
-export function writeFrame(memory: Memory, at: number, life: number, event: readonly Value[]): number {
-  at = writeValue(memory, beginTuple(memory, at, 4), life);
-  at = writeValue(memory, writeValue(memory, at, event[0]!), event[1]!);
-  at = beginTuple(memory, at, event.length - 2);
-  for (let index = 2; index < event.length; index++) at = writeValue(memory, at, event[index]!);
+/** Writes `(life, kind, clock, *the rest)` at `at`. `kind` stands for the event's name. Returns where it ends. */
+export function writeFrame(memory: Memory, at: number, life: number, kind: Value, event: readonly Value[]): number {
+  memory.bytes[at] = code.tuple;
+  memory.view.setInt32(at + 1, event.length + 1, true);
+  at = writeValue(memory, writeValue(memory, at + 5, life), kind);
+  for (let index = 1; index < event.length; index++) at = writeValue(memory, at, event[index]!);
   return at;
-}
-
-function beginTuple({ bytes, view }: Memory, at: number, length: number): number {
-  bytes[at] = code.tuple;
-  view.setInt32(at + 1, length, true);
-  return at + 5;
 }
 
 /** Returns where the value ends. A whole number becomes an int. */
@@ -60,7 +54,7 @@ export function writeValue(memory: Memory, at: number, value: Value): number {
 function writeLong({ bytes, view }: Memory, at: number, value: number): number {
   let digits = 0;
   for (let rest = Math.abs(value); rest > 0; rest = Math.floor(rest / 2 ** 15))
-    view.setUint16(at + 5 + 2 * digits++, rest % 2 ** 15, true);
+    view.setUint16(at + 5 + 2 * digits++, rest & 0x7fff, true);
   bytes[at] = code.long;
   view.setInt32(at + 1, Math.sign(value) * digits, true);
   return at + 5 + 2 * digits;
