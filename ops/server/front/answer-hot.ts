@@ -1,7 +1,7 @@
 /** Runs a hot route, which takes a Request and returns a Response, on Node's own objects. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { promisify } from 'node:util';
-import { gzip } from 'node:zlib';
+import { gzip, gzipSync } from 'node:zlib';
 import type { Body } from './admit-body.ts';
 import { chooseEncoding, compressedBytesMin } from './choose-encoding.ts';
 import type { Exchange } from './turn-away.ts';
@@ -38,11 +38,14 @@ function leaving(response: ServerResponse): AbortSignal {
   return controller.signal;
 }
 
+/** Handing this little to another thread would cost more than compressing it. */
+const quickBytesMax = 16 * 1024;
+
 async function sendWhole(answer: Response, request: IncomingMessage, response: ServerResponse): Promise<void> {
   let bytes: Uint8Array = new Uint8Array(await answer.arrayBuffer());
   const isLarge = bytes.length >= compressedBytesMin;
   const isCompressed = isLarge && chooseEncoding(request.headers['accept-encoding'], ['gzip']) === 'gzip';
-  if (isCompressed) bytes = await promisify(gzip)(bytes);
+  if (isCompressed) bytes = bytes.length <= quickBytesMax ? gzipSync(bytes) : await promisify(gzip)(bytes);
   response.setHeaders(answer.headers);
   if (isLarge) response.appendHeader('Vary', 'Accept-Encoding');
   if (isCompressed) response.setHeader('Content-Encoding', 'gzip');

@@ -3,18 +3,18 @@
  * send each one to another thread and then to the client.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { pipeline, Transform } from 'node:stream';
-import { createGzip } from 'node:zlib';
+import { pipeline } from 'node:stream';
+import { createGzip, gzipSync } from 'node:zlib';
 import { chooseEncoding, compressedBytesMin } from './choose-encoding.ts';
 
 /** A compressor would hold a stream's events back. */
 const textual = /^(?:text\/(?!event-stream)|application\/(?:json|javascript))/;
 
 /** Nearly every page fits, and a long download still streams. */
-const pieceBytes = 256 * 1024;
+const wholeBytesMax = 256 * 1024;
 
 /** A page is compressed for every request, so speed matters more than its last few bytes. */
-const quickly = { level: 3, chunkSize: 32 * 1024 };
+const quickly = { level: 2, chunkSize: 32 * 1024 };
 
 /** Sends the answer's status and body. `response` already has its headers. */
 export function sendCompressed(answer: IncomingMessage, response: ServerResponse): void {
@@ -23,25 +23,26 @@ export function sendCompressed(answer: IncomingMessage, response: ServerResponse
   const isCompressed = varies && chooseEncoding(response.req.headers['accept-encoding'], ['gzip']) !== null;
   if (varies) response.appendHeader('Vary', 'Accept-Encoding');
   if (isCompressed) response.setHeader('Content-Encoding', 'gzip').removeHeader('Content-Length');
-  response.writeHead(answer.statusCode!);
-  // Either way, a page that breaks off must not look complete.
-  if (isCompressed) pipeline(answer, gather(), createGzip(quickly), response, () => {});
-  else answer.once('error', () => response.destroy()).pipe(response);
+  response.statusCode = answer.statusCode!;
+  // A page that breaks off must not look complete.
+  answer.once('error', () => response.destroy());
+  if (isCompressed) gather(answer, response);
+  else answer.pipe(response.writeHead(response.statusCode));
 }
 
-function gather(): Transform {
+/** A page takes about a millisecond to compress, which is less than a stream and another thread would cost. */
+function gather(answer: IncomingMessage, response: ServerResponse): void {
   const pieces: Buffer[] = [];
   let bytes = 0;
-  const take = (): Buffer => {
-    bytes = 0;
-    return Buffer.concat(pieces.splice(0));
+  const sendWhole = (): void => void response.end(gzipSync(Buffer.concat(pieces), quickly));
+  const keep = (piece: Buffer): void => {
+    pieces.push(piece);
+    bytes += piece.length;
+    if (bytes < wholeBytesMax) return;
+    answer.off('data', keep).off('end', sendWhole);
+    const compressor = createGzip(quickly);
+    compressor.write(Buffer.concat(pieces));
+    pipeline(answer, compressor, response, () => {});
   };
-  return new Transform({
-    transform(piece: Buffer, _, done) {
-      pieces.push(piece);
-      bytes += piece.length;
-      done(null, bytes < pieceBytes ? undefined : take());
-    },
-    flush: (done) => done(null, take()),
-  });
+  answer.on('data', keep).once('end', sendWhole);
 }

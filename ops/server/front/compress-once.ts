@@ -17,15 +17,20 @@ const compressors: Record<Compression, (plain: Buffer) => Promise<Buffer>> = {
   gzip: (plain) => promisify(gzip)(plain),
 };
 
-/** Files take turns, because Node has four threads for such work, and signing in needs them too. */
-let previous: Promise<unknown> = Promise.resolve();
+/**
+ * Files take turns, because Node has four threads for such work, and signing in needs them too. The editor's large files
+ * take seconds, so they have a line of their own and hold up no page.
+ */
+const previous: Record<'small' | 'large', Promise<unknown>> = { small: Promise.resolve(), large: Promise.resolve() };
+const smallBytesMax = 2 ** 20;
 
 /** `copy` is where the result is kept if the folder is writable. Its name must follow from the content. */
 export async function compressOnce(plain: Buffer, compression: Compression, copy: string): Promise<Buffer> {
   const kept = await readFile(copy).catch(() => null);
   if (kept !== null) return kept;
-  const turn = previous.then(() => compressors[compression](plain));
-  previous = turn.catch(() => {});
+  const line = plain.length <= smallBytesMax ? 'small' : 'large';
+  const turn = previous[line].then(() => compressors[compression](plain));
+  previous[line] = turn.catch(() => {});
   const compressed = await turn;
   await keep(compressed, copy);
   return compressed;

@@ -33,6 +33,8 @@ import { turnAway } from './turn-away.ts';
  */
 const keepAliveMs = 75_000;
 
+const builtFiles = '/_next/static/';
+
 /** Resolves once the port is open. */
 export async function startFront(pages: PageProcesses): Promise<void> {
   const settings = readSettings();
@@ -70,14 +72,16 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
 
   return async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     response.setHeaders(secure);
-    request.headers[fromThisMachineHeader] = isFromThisMachine(request, settings) ? '1' : '0';
+    // Most requests are for the build's files, which are no routes and the same for everybody.
+    const isLocal = !request.url!.startsWith(builtFiles) && isFromThisMachine(request, settings);
+    request.headers[fromThisMachineHeader] = isLocal ? '1' : '0';
     normaliseForwarding(request, settings);
     const body = await turnAway(request, response);
     if (body === null) return;
     const exchange = { request, body, response };
 
     const path = pathOf(request.url!);
-    const route = path === null ? null : findRoute(path);
+    const route = path === null || path.startsWith(builtFiles) ? null : findRoute(path);
     if (route !== null) return answerHot((asked) => route(asked, front), exchange);
     const forRunner = runnerPolicy(path ?? '');
     const forWorker = forRunner ?? webAssemblyPolicy(path ?? '');

@@ -9,6 +9,7 @@ import { runCommand } from '#contract/command/failure.ts';
 import { root } from '#ops/build/root.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
 import { duringRequest } from '../watch-requests.ts';
+import { heldBytesMax, holdPieces } from './hold-pieces.ts';
 import { headerBytesMax, listenForFront, metricsMethod } from './page-socket.ts';
 
 async function main(): Promise<void> {
@@ -17,7 +18,7 @@ async function main(): Promise<void> {
   collectDefaultMetrics({ register: registry });
   // The front limits slow clients, and alone closes idle connections, so that it never uses one that is closing.
   const noTimeouts = { headersTimeout: 0, requestTimeout: 0, keepAliveTimeout: 0 };
-  const server = createServer({ ...noTimeouts, maxHeaderSize: headerBytesMax });
+  const server = createServer({ ...noTimeouts, maxHeaderSize: headerBytesMax, highWaterMark: heldBytesMax });
   stopWhenTold(server);
 
   // After a form's redirect, Next fetches the next page from this address, which is the front's.
@@ -29,6 +30,7 @@ async function main(): Promise<void> {
   if (isDevelopment) await (await import('#ops/build/editor-bundle.ts')).watchEditor();
   const handle = site.getRequestHandler();
   server.on('request', (request, response) => {
+    holdPieces(response);
     if (request.method === metricsMethod)
       void registry.getMetricsAsJSON().then((metrics) => response.end(JSON.stringify(metrics)));
     else duringRequest(String(request.headers['x-request-id']), response, () => void handle(request, response));
