@@ -16,6 +16,7 @@ import { writeNote } from '../data-directory.ts';
 import { connectionsOf, declareConnections } from '../database/connection-limit.ts';
 import { type OpenDatabase, openDatabase } from '../database/database.ts';
 import { pageProcessCount } from '../pages/page-process-count.ts';
+import { siteFlags } from '../pages/v8-flags.ts';
 import { processEnvironment, type Settings } from '../settings.ts';
 import { supervise, type Supervised } from '../supervise.ts';
 
@@ -112,7 +113,7 @@ export async function startInstallation({
         env: { ...workerEnv, SMTP_URL: settings.smtpUrl },
         log: note,
       });
-    const front = ['ops/server/front/main.ts', String(mode === 'development' ? 1 : pageProcesses)];
+    const front = [...siteFlags, 'ops/server/front/main.ts', String(mode === 'development' ? 1 : pageProcesses)];
     if (parts.includes('web')) await begin('web', 'The site', front, env).ready;
     // For commands that print links to the site (operator.ts). With an external database there may be no data
     // directory.

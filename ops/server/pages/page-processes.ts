@@ -3,6 +3,7 @@ import { Agent } from 'node:http';
 import { siteStartVariable } from '#contract/site/site-process.ts';
 import { supervise } from '../supervise.ts';
 import { type Listening, removeSocket } from './page-socket.ts';
+import { siteFlags } from './v8-flags.ts';
 
 /** A page process that listens. After a restart there is a new one. */
 export interface PageProcess extends Listening {
@@ -32,7 +33,8 @@ export function startPageProcesses(
     let pid = 0;
     return supervise({
       name: 'A page process',
-      arguments: [module],
+      // In development, Next hands its flags to workers through NODE_OPTIONS, which refuses these.
+      arguments: process.env.NODE_ENV === 'production' ? [...siteFlags, module] : [module],
       env: { ...process.env, [siteStartVariable]: String(performance.timeOrigin) },
       log,
       onStart: (started) => (pid = started),

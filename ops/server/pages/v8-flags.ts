@@ -1,0 +1,8 @@
+/** Node's flags for the front and the page processes. */
+export const siteFlags: readonly string[] = [
+  // V8 starts with a small nursery, and shrinks it when idle. A rush of half-rendered pages would be copied many times.
+  '--min-semi-space-size=32',
+  // Ten times the default. Pages run a lot of code a little, and optimising it fully took a tenth of the CPU time just
+  // when a class arrived. Maglev still compiles it early.
+  '--invocation-count-for-turbofan=30000',
+];
