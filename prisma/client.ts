@@ -1,9 +1,16 @@
 import { hash } from 'node:crypto';
 import { PrismaPg } from '@prisma/adapter-pg';
+import type pg from 'pg';
 import { poolMs, poolOptions, poolSize, type Program } from './connection.ts';
-import { PrismaClient } from './generated/client.ts';
+import { Prisma, PrismaClient } from './generated/client.ts';
 
-type PrismaPgOptions = ConstructorParameters<typeof PrismaPg>[1];
+export type Database = PrismaClient & {
+  /**
+   * As `$queryRaw`, on the same pool, but without Prisma's layers, which cost more CPU time than a small statement. It is
+   * for the reads that most pages make. A `bigint` or `numeric` arrives as text, and errors are the driver's.
+   */
+  $select<Rows extends readonly unknown[]>(strings: TemplateStringsArray, ...values: unknown[]): Promise<Rows>;
+};
 
 /** A long list of values gives a statement a text that may never come again. */
 const preparedValuesMax = 60;
@@ -12,18 +19,36 @@ const preparedValuesMax = 60;
  * PostgreSQL parses a named statement once per connection, and keeps it. An empty name keeps nothing. Idle connections
  * stay open for their statements' sake, and old ones are replaced so that these cannot pile up.
  */
-const preparing: PrismaPgOptions = {
-  statementNameGenerator: ({ sql, args }) => (args.length > preparedValuesMax ? '' : hash('sha1', sql, 'base64url')),
-};
+const nameOf = (text: string, values: readonly unknown[]): string =>
+  values.length > preparedValuesMax ? '' : hash('sha1', text, 'base64url');
 const lasting = { idleTimeoutMillis: 120_000, maxLifetimeSeconds: 1800 };
 
+/** Prisma makes a new pool each time that it connects. */
+class Adapter extends PrismaPg {
+  pool: pg.Pool | undefined;
+
+  override async connect(): ReturnType<PrismaPg['connect']> {
+    const connected = await super.connect();
+    this.pool = connected.underlyingDriver();
+    return connected;
+  }
+}
+
 /** A client with its own pool of at most ten connections, opened on first use. End it with `$disconnect()`. */
-export const createPrisma = (databaseUrl: string, program: Program = 'command'): PrismaClient =>
-  new PrismaClient({
-    adapter:
-      program === 'command'
-        ? new PrismaPg({ ...poolOptions(databaseUrl, program), max: poolSize })
-        : new PrismaPg({ ...poolOptions(databaseUrl, program), max: poolSize, ...lasting }, preparing),
-    // Prisma's own 2 s would refuse saves and submissions just when a whole class is at work.
-    transactionOptions: { maxWait: poolMs },
-  });
+export function createPrisma(databaseUrl: string, program: Program = 'command'): Database {
+  const options = { ...poolOptions(databaseUrl, program), max: poolSize };
+  const prepares = program !== 'command';
+  const adapter = prepares
+    ? new Adapter({ ...options, ...lasting }, { statementNameGenerator: ({ sql, args }) => nameOf(sql, args) })
+    : new Adapter(options);
+  // Prisma's own 2 s would refuse saves and submissions just when a whole class is at work.
+  const client = new PrismaClient({ adapter, transactionOptions: { maxWait: poolMs } });
+
+  async function $select<Rows>(strings: TemplateStringsArray, ...parts: unknown[]): Promise<Rows> {
+    if (adapter.pool === undefined || adapter.pool.ending) await client.$connect();
+    const { text, values } = Prisma.sql(strings, ...parts);
+    const { rows } = await adapter.pool!.query({ text, values, name: prepares ? nameOf(text, values) : '' });
+    return rows as Rows;
+  }
+  return Object.assign(client, { $select });
+}

@@ -1,9 +1,8 @@
 /** The site's only connection pool. It opens on first use, because a build has no database. */
-import { createPrisma } from '#prisma/client.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { createPrisma, type Database } from '#prisma/client.ts';
 
 /** Kept on globalThis, because the development server re-evaluates modules on every change and pools would pile up. */
-const shared = globalThis as typeof globalThis & { quorumDojoDatabase?: PrismaClient };
+const shared = globalThis as typeof globalThis & { quorumDojoDatabase?: Database };
 
 /** The URL that the launcher resolved and passed down. Throws if it is not set. */
 export function databaseUrl(): string {
@@ -13,4 +12,4 @@ export function databaseUrl(): string {
 }
 
 /** The shared Prisma client. The first call creates it, and throws if DATABASE_URL is not set. */
-export const database = (): PrismaClient => (shared.quorumDojoDatabase ??= createPrisma(databaseUrl(), 'site'));
+export const database = (): Database => (shared.quorumDojoDatabase ??= createPrisma(databaseUrl(), 'site'));

@@ -163,10 +163,10 @@ it.each([{ points: 0 }, { isSet: false }])('a kata with %o says nothing of point
   expect(start.checked()).toContain('practice');
 });
 
-it('points cost three statements besides the memberships, and none unless a cohort sets the kata', async () => {
+it('points cost one statement besides the memberships, and none unless a cohort sets the kata', async () => {
   const { learner } = await setKata(raft);
   const alone = await someActor();
-  expect(await statementsOf(() => listStakes(learner, raft))).toHaveLength(4);
+  expect(await statementsOf(() => listStakes(learner, raft))).toHaveLength(2);
   expect(await statementsOf(() => listStakes(learner, redis))).toHaveLength(1);
   expect(await statementsOf(() => listStakes(alone, raft))).toHaveLength(1);
 });

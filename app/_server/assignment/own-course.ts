@@ -1,6 +1,7 @@
 /** The courses of a learner's cohorts, with their dates as instants. */
 import { dueOf, type DatedCourse } from '#content/course/due.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
+import { remembered } from '#content/course/remembered.ts';
 import { momentOf, wallAt } from '#domain/cohort/moment-of.ts';
 import { datedCourseOf } from '#domain/grade/read-course.ts';
 import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
@@ -22,9 +23,10 @@ export interface OwnCourse extends DatedCourse {
 
 /** One per open cohort in which the user is a learner. No other cohort asks anything of them. */
 export const ownCoursesOf = (memberships: readonly OwnMembership[]): OwnCourse[] =>
-  memberships.filter(learnsIn).map(ownCourseOf);
+  memberships.filter(learnsIn).map((membership) => ownCourseOf(membership));
 
-function ownCourseOf(membership: OwnMembership): OwnCourse {
+/** A page asks several times. */
+const ownCourseOf = remembered((membership: OwnMembership): OwnCourse => {
   const course = datedCourseOf(membership);
   const { zone } = course;
   const enrolment = enrolmentsOf(membership.id, zone, [membership])[0]!;
@@ -35,7 +37,7 @@ function ownCourseOf(membership: OwnMembership): OwnCourse {
     return [kata, { opens: dateAt(opensMs), due: dateAt(dueOf(kata, course, enrolment).dueMs), locked }] as const;
   });
   return { ...course, cohort: membership.name, enrolment, terms: new Map(terms) };
-}
+});
 
 export const dateIn = ({ zone, cohort }: Pick<OwnCourse, 'zone' | 'cohort'>, atMs: number): DateAt => ({
   atMs,

@@ -15,7 +15,7 @@ import { now } from '#domain/clock.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import type { Attempt, Draft } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
-import { selectWork } from './work.ts';
+import { selectWork, untouchedWork } from './work.ts';
 
 export type AttemptSummary = Omit<AttemptItem, 'endedAt' | 'end'> & { state: AttemptState };
 
@@ -75,12 +75,14 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
   const mode = modeOf(row.mode);
   const { id, number, limitSeconds, examCohortId: cohort, sitting, hintsOff } = row;
   const languages = kata ? await readLanguages(database(), row, kata) : [];
-  const [{ grants, hintsOpened, ...draft }, work] = await Promise.all([
-    readParts(id),
-    kata && texts
-      ? selectWork(row.accountId, { ...kata, languages }, texts, { id, number, mode })
-      : { language: null, sources: {}, prose: null },
-  ]);
+  const { grants, hintsOpened, hasSubmissions, ...draft } = await readParts(id);
+  // Only practice continues from earlier attempts.
+  const isUntouched = draft.revision === null && !hasSubmissions && (mode !== 'practice' || number === 1);
+  let work: Work = { language: null, sources: {}, prose: null };
+  if (kata && texts)
+    work = isUntouched
+      ? untouchedWork({ ...kata, languages }, texts, mode)
+      : await selectWork(row.accountId, { ...kata, languages }, texts, { id, number, mode });
   const serverNow = now();
   return {
     ...attemptSummary(row, serverNow),
@@ -97,19 +99,21 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
 }
 
 type StoredDraft = Pick<Draft, keyof DraftDetail>;
-type Parts = { grants: { minutes: number; by: string; at: string }[]; hintsOpened: number[] } & (
-  | StoredDraft
-  | { revision: null }
-);
+type Parts = {
+  grants: { minutes: number; by: string; at: string }[];
+  hintsOpened: number[];
+  hasSubmissions: boolean;
+} & (StoredDraft | { revision: null });
 
 /** An attempt's grants, opened hints and newest draft. Prisma's `include` would send a statement for each. */
 async function readParts(id: string): Promise<Parts> {
-  const [parts] = await database().$queryRaw<[Parts]>`
+  const [parts] = await database().$select<[Parts]>`
     select revision, tab, language, source, prose, "savedAt",
       (select coalesce(json_agg(json_build_object('minutes', minutes, 'by', coalesce(name, ${erasedName}), 'at', "grantedAt")
           order by "grantedAt", "Grant".id), '[]')
         from "Grant" left join "Account" on "Account".id = "grantedById" where "attemptId" = attempt.id) as grants,
-      array(select hint from "HintUse" where "attemptId" = attempt.id order by hint) as "hintsOpened"
+      array(select hint from "HintUse" where "attemptId" = attempt.id order by hint) as "hintsOpened",
+      exists (select from "Submission" where "attemptId" = attempt.id) as "hasSubmissions"
     from (select ${id}::uuid as id) as attempt
     left join lateral (select * from "Draft" where "attemptId" = attempt.id order by revision desc limit 1) as draft on true`;
   return parts;

@@ -42,7 +42,7 @@ const askedSession = {
 
 async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)[]> {
   // With arrays, PostgreSQL would plan anew for each length. The last limit makes it look attempts up one by one.
-  const rows = await database().$queryRaw<(Row & NewestDraft & { place: number })[]>`
+  const rows = await database().$select<(Row & NewestDraft & { place: number })[]>`
     select place, found.*
     from json_to_recordset(${JSON.stringify(asked.map((one, place) => ({ ...one, place })))}::json)
       as asked(place int, "attemptId" uuid, id uuid, "accountId" uuid, version int),

@@ -18,6 +18,7 @@ const count = async (read: () => Promise<unknown>): Promise<number> => (await st
 
 /** A page reads these once for all its queries, but React's cache is off here. */
 const hidings = 1;
+const attempts = 1;
 
 /** A learner in the middle of an attempt that has a draft, a hint and extra time. */
 async function learnerAtWork(): Promise<Actor> {
@@ -44,15 +45,15 @@ it('a page reads an open attempt with its draft, hints, extra time and work in t
 
 it('a page reads the work in all languages in one statement, and a list of attempts in three', async () => {
   const actor = await learnerAtWork();
-  expect(await count(() => selectPracticeWork(actor, kata))).toBe(1 + hidings);
+  expect(await count(() => selectPracticeWork(actor, kata))).toBe(1 + hidings + attempts);
   expect(await count(() => listAttempts(actor, { limit: 40 }))).toBe(3);
 });
 
-it('a page reads a learner’s cohorts in one statement and their work in three, or four with texts', async () => {
+it('a page reads a learner’s cohorts in one statement and their work in one, or two with texts', async () => {
   const actor = await learnerAtWork();
   expect(await count(() => listOwnMemberships(actor.id))).toBe(1);
-  expect(await count(() => selectLearnerWork(actor))).toBe(3);
+  expect(await count(() => selectLearnerWork(actor))).toBe(1);
   const graduate = await someActor();
   await completeAlone(graduate);
-  expect(await count(() => selectLearnerWork(graduate))).toBe(4);
+  expect(await count(() => selectLearnerWork(graduate))).toBe(2);
 });

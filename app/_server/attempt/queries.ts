@@ -15,7 +15,8 @@ import { listHidings } from '../visibility/hiding.ts';
 import { readsWork } from '../visibility/own-incident.ts';
 import { hidingOf, maySeeWork, maySeeKataTexts, maySeeOldWork, recalls } from '../visibility/policy.ts';
 import { attemptDetail, type AttemptDetail } from './detail.ts';
-import { selectWork } from './work.ts';
+import { readAttempt, readKataAttempts } from './rows.ts';
+import { selectWork, untouchedWork } from './work.ts';
 
 export type { AttemptDetail } from './detail.ts';
 
@@ -24,11 +25,8 @@ export type { AttemptDetail } from './detail.ts';
  * next work opens a practice attempt, unless an exam has closed the kata.
  */
 export async function selectOpenAttempt(actor: Actor, kata: string): Promise<AttemptDetail | null> {
-  const row = await database().attempt.findFirst({
-    where: { accountId: actor.id, kata },
-    orderBy: { number: 'desc' },
-  });
-  if (row === null || !takesWork(row)) return null;
+  const [row] = await readKataAttempts(actor.id, kata);
+  if (row === undefined || !takesWork(row)) return null;
   return maySeeOldWork(await listHidings(actor), { kata, attempt: row.id }).kind === 'denied'
     ? null
     : attemptDetail(row);
@@ -37,7 +35,7 @@ export async function selectOpenAttempt(actor: Actor, kata: string): Promise<Att
 /** Null if the attempt does not exist or this actor may not see it now. */
 export async function selectOptionalAttempt(actor: Actor, id: string): Promise<AttemptDetail | null> {
   if (!isUuid(id)) return null;
-  const row = await database().attempt.findUnique({ where: { id } });
+  const row = await readAttempt(id);
   if (row === null) return null;
   const seen = maySeeWork(actor, row, { shared: await readsWork(actor, row) });
   if (seen.kind === 'denied') return null;
@@ -73,7 +71,8 @@ export async function selectPracticeWork(actor: Actor, slug: string): Promise<Wo
   if (kata === undefined) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
   if (hidingOf(await listHidings(actor), slug))
     return { language: kata.languages[0] ?? null, sources: {}, prose: null };
-  return selectWork(actor.id, kata, await readKataTexts(slug), null);
+  const [texts, attempts] = await Promise.all([readKataTexts(slug), readKataAttempts(actor.id, slug)]);
+  return attempts.length === 0 ? untouchedWork(kata, texts, 'practice') : selectWork(actor.id, kata, texts, null);
 }
 
 /**

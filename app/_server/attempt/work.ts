@@ -14,6 +14,14 @@ import type { Actor } from '../session/actor.ts';
 /** Programs that read a draft's route may rely on a source in each of these. */
 const alwaysSent: readonly Language[] = ['typescript', 'javascript'];
 
+/** What `selectWork` finds if the learner has written nothing. */
+export function untouchedWork(kata: Kata, texts: KataTexts, mode: Mode): Work {
+  const sent = kata.languages.filter((language) => alwaysSent.includes(language));
+  const starters = untouched(mode, texts);
+  const sources = Object.fromEntries(sent.map((language) => [language, starters[language]]));
+  return { language: kata.languages[0] ?? null, sources, prose: null };
+}
+
 /**
  * The newest draft or submission in each language, and the newest prose. Looks at this attempt and, in practice, at
  * earlier ones too. Only `alwaysSent` fall back on the starting text, so that a browser downloads no other starter.
@@ -32,7 +40,7 @@ export async function selectWork(
   // the draft wins. An analysis continues only from its own incident, so a private one never reaches other readers.
   // Code from the API was written elsewhere, and must not replace the editor's. Nor must an exam's, which began from
   // the starter: practice continues from it only if there is nothing else.
-  const rows = await database().$queryRaw<{ language: Language | null; text: Uint8Array<ArrayBuffer> }[]>`
+  const rows = await database().$select<{ language: Language | null; text: Uint8Array<ArrayBuffer> }[]>`
     with among as (
       select id, "examCohortId" is not null as exam from "Attempt"
       where "accountId" = ${accountId}::uuid and kata = ${kata.slug}
@@ -50,9 +58,7 @@ export async function selectWork(
         where prose is not null order by exam, "savedAt" desc, revision desc limit 1)
     ) as newest
     order by exam, at desc, array_position(${[...kata.languages]}::text[], language)`;
-  const sent = kata.languages.filter((language) => alwaysSent.includes(language));
-  const starters = untouched(mode, texts);
-  const sources: Work['sources'] = Object.fromEntries(sent.map((language) => [language, starters[language]]));
+  const { sources } = untouchedWork(kata, texts, mode);
   for (const { language, text } of rows) if (language !== null) sources[language] = decodeText(text);
   return {
     language: rows.find(({ language }) => language !== null)?.language ?? kata.languages[0] ?? null,
@@ -66,7 +72,7 @@ export async function selectWork(
  * learner has used none of this kata's.
  */
 export async function selectLastLanguage(actor: Actor, kata: Kata): Promise<Language | null> {
-  const [newest] = await database().$queryRaw<{ language: Language }[]>`
+  const [newest] = await database().$select<{ language: Language }[]>`
     select work.language from "Attempt" attempt, lateral (
       (select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id order by revision desc limit 1)
       union all

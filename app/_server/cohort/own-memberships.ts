@@ -2,7 +2,7 @@
 import { cache } from 'react';
 import { courseColumns, type CourseRow } from '#domain/grade/read-course.ts';
 import { enrolmentColumns, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
-import type { Prisma, CohortRole } from '#prisma/generated/client.ts';
+import { Prisma, type CohortRole } from '#prisma/generated/client.ts';
 import { database } from '../database.ts';
 
 export interface StoredNotice {
@@ -24,11 +24,7 @@ export interface OwnMembership extends CourseRow, EnrolmentRow, StoredNotice {
   extraById: string | null;
 }
 
-/** In the order of the cohorts' names, and without those that the user has left. */
-export const readMemberships = (
-  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
-  accountId: string,
-): Promise<OwnMembership[]> => reading.$queryRaw<OwnMembership[]>`
+const membershipsOf = (accountId: string): Prisma.Sql => Prisma.sql`
   select c.id, c.name, c."closedAt" is not null as archived, m.role::text, c."closedUntilPass",
     (m."gradesStaySince" is not null or m."gradesDeclinedAt" is not null) as "answeredSharing",
     m."sharesSince" is not null as shares,
@@ -37,9 +33,15 @@ export const readMemberships = (
   where m."accountId" = ${accountId}::uuid and m."leftAt" is null
   order by c.name, c.id`;
 
+/** In the order of the cohorts' names, and without those that the user has left. */
+export const readMemberships = (
+  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
+  accountId: string,
+): Promise<OwnMembership[]> => reading.$queryRaw(membershipsOf(accountId));
+
 /** Read once per page. */
 export const listOwnMemberships: (accountId: string) => Promise<readonly OwnMembership[]> = cache(
-  async (accountId) => await readMemberships(database(), accountId),
+  (accountId) => database().$select<OwnMembership[]>`${membershipsOf(accountId)}`,
 );
 
 export const learnsIn = ({ role, archived }: Place): boolean => role === 'learner' && !archived;

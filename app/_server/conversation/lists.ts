@@ -26,7 +26,7 @@ type UnreadRow = StoredPlace & Omit<UnreadComment, 'place' | 'opening'> & { text
 
 /** Newest first, without those that are hidden now. Checks no session. */
 export async function listUnread(accountId: string): Promise<UnreadComment[]> {
-  const rows = await database().$queryRaw<UnreadRow[]>`
+  const rows = await database().$select<UnreadRow[]>`
     select last.id, s.id as submission, s.kata, c.line, c.execution, c.step, last.by, last.text,
       exists (select from "Comment" where "conversationId" = c.id and "authorId" = s."accountId") as asked
     from "Conversation" c join "Submission" s on s.id = c."submissionId"

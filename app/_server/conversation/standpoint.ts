@@ -1,7 +1,6 @@
 /** Where a reader stands towards the conversations on a submission. Every read and every change starts here. */
 import type { Discussion, Side } from '#contract/teaching/conversation.ts';
 import { listOwnCohorts } from '../cohort/own-memberships.ts';
-import { sharing } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
 import type { Actor } from '../session/actor.ts';
 import { isUuid } from '../uuid.ts';
@@ -47,6 +46,6 @@ async function listCohorts(actor: Actor, accountId: string): Promise<Standpoint[
 
 /** Whether a learner can ask for help now, about any submission of theirs that they can see. */
 export async function canAsk(actor: Actor): Promise<boolean> {
-  if ((await listOwnCohorts(actor.id)).length === 0 || hidingOfComments(await listHidings(actor))) return false;
-  return (await database().membership.count({ where: { ...sharing, accountId: actor.id } })) > 0;
+  const cohorts = await listOwnCohorts(actor.id);
+  return cohorts.some(({ shares }) => shares) && !hidingOfComments(await listHidings(actor));
 }

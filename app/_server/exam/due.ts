@@ -18,7 +18,7 @@ export async function selectDueMark(accountId: string): Promise<string | null> {
 /** Answers GET /api/exam/due. A whole class asks all the time, so it is one statement unless a window has opened. */
 export async function answerDue(session: Session | null): Promise<Response> {
   if (session === null) return answerNothing(session);
-  const [row] = await database().$queryRaw<{ near: NearWindows }[]>`
+  const [row] = await database().$select<{ near: NearWindows }[]>`
     select ${nearWindows(session.accountId)} as near where ${sessionHolds(session)}`;
   if (row === undefined) return answerNothing(session);
   const mark = hasOpened(row.near) ? await selectDueMark(session.accountId) : null;

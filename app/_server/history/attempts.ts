@@ -6,11 +6,14 @@ import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { inTime, usedMs } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { attemptSummary, type AttemptSummary } from '../attempt/detail.ts';
+import { readKataAttempts } from '../attempt/rows.ts';
 import { database } from '../database.ts';
 import { isProse } from '../draft/queries.ts';
 import type { Actor } from '../session/actor.ts';
 import { listHidings, seenAttempts } from '../visibility/hiding.ts';
+import { maySeeOldWork } from '../visibility/policy.ts';
 
 export type AttemptRow = AttemptSummary & {
   examKind?: ExamKind;
@@ -79,6 +82,18 @@ export async function listAttempts(
     orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
     take: limit,
   });
+  return withTotals(rows);
+}
+
+/** As `listAttempts`, from the rows that a kata's page has read anyway. A reopened exam comes first. */
+export async function listKataAttempts(actor: Actor, kata: string, limit: number): Promise<AttemptRow[]> {
+  const rows = await readKataAttempts(actor.id, kata);
+  const hidings = await listHidings(actor);
+  const seen = rows.filter(({ id }) => maySeeOldWork(hidings, { kata, attempt: id }).kind !== 'denied');
+  return withTotals(seen.slice(0, limit));
+}
+
+async function withTotals(rows: readonly Attempt[]): Promise<AttemptRow[]> {
   const totals = await totalsOf(rows.map(({ id }) => id));
   const at = now();
   return rows.map((row) => {
@@ -116,7 +131,7 @@ function lastOutcome({ last, progress: column }: Pick<Totals, 'last' | 'progress
 async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
   if (attempts.length === 0) return new Map();
   // If PostgreSQL saw the array's length, it would plan anew each time, which takes longer than the query.
-  const rows = await database().$queryRaw<Totals[]>`
+  const rows = await database().$select<Totals[]>`
     select attempt.id, submitted.*,
       (select s.verdict->>'part' from "Submission" s join "Attempt" a on a.id = s."attemptId"
         where s.id = submitted.passed and a.mode = 'from-memory') as part,

@@ -25,10 +25,8 @@ export async function keepWin(accountId: string, kata: string, level: string, mo
 
 /** Each account's score on every current level, from one query. */
 export async function listScores(ids: readonly string[]): Promise<Map<string, KataScores[]>> {
-  const wins = await database().win.findMany({
-    where: { accountId: { in: [...ids] } },
-    select: { accountId: true, kata: true, level: true, moveCount: true },
-  });
+  const wins = await database().$select<Pick<Win, 'accountId' | 'kata' | 'level' | 'moveCount'>[]>`
+    select "accountId", kata, level, "moveCount" from "Win" where "accountId" = any(${ids}::uuid[])`;
   const byAccount = Map.groupBy(wins, ({ accountId }) => accountId);
   return new Map(ids.map((id) => [id, scoresOf(byAccount.get(id) ?? [])]));
 }

@@ -64,8 +64,8 @@ export async function selectSharedRecord(token: string, address: string): Promis
 const writingOf = (entry: RecordEntry) => (entry.kind === 'attempt' ? entry.argument : entry.writing);
 
 /** The learner's own valid record, or null. */
-export const selectOwnRecord = ({ id }: { id: string }): Promise<{ token: string; issuedAt: Date } | null> =>
-  database().completionRecord.findFirst({
-    where: { accountId: id, withdrawnAt: null },
-    select: { token: true, issuedAt: true },
-  });
+export async function selectOwnRecord({ id }: { id: string }): Promise<{ token: string; issuedAt: Date } | null> {
+  const [record] = await database().$select<{ token: string; issuedAt: Date }[]>`
+    select token, "issuedAt" from "CompletionRecord" where "accountId" = ${id}::uuid and "withdrawnAt" is null`;
+  return record ?? null;
+}

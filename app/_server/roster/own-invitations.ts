@@ -9,7 +9,7 @@ export interface OwnInvitation {
 }
 
 /** Newest first, in one statement. It leaves out a link that `mayAccept` would refuse. */
-export const listOwnInvitations = ({ id }: Actor): Promise<OwnInvitation[]> => database().$queryRaw`
+export const listOwnInvitations = ({ id }: Actor): Promise<OwnInvitation[]> => database().$select`
   select c.name as cohort, i.code
   from "Account" a
   join "Invitation" i on i.email = a.email and i."accountId" is null and i."unlistedAt" is null

@@ -43,7 +43,7 @@ export type Visitor = { address: string };
  */
 export async function actorOf(session: Session | null, during: DuringExam = 'closed'): Promise<Actor | null> {
   if (session === null) return null;
-  const [actor] = await database().$queryRaw<Actor[]>`
+  const [actor] = await database().$select<Actor[]>`
     select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages",
       ${session.id}::text as "sessionId", (
         select json_build_object('attempt', exam.id, 'kata', exam.kata, 'cohort', exam."examCohortId",

@@ -21,8 +21,9 @@ export async function selectSolutionAccess(account: { id: string }): Promise<(ka
 
 /** A cohort's rule outlasts a membership, or a learner could leave, read a solution and join again. */
 async function hasLeftStrictCohort(accountId: string): Promise<boolean> {
-  const cohort = { archivedAt: null, closedUntilPass: true };
-  return (
-    (await database().membership.count({ where: { accountId, role: 'learner', leftAt: { not: null }, cohort } })) > 0
-  );
+  const left = await database().$select<unknown[]>`
+    select from "Membership" m join "Cohort" c on c.id = m."cohortId"
+    where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is not null
+      and c."closedAt" is null and c."closedUntilPass"`;
+  return left.length > 0;
 }

@@ -277,7 +277,7 @@ describe('prose', () => {
 it('a learner’s work includes a submission whose attempt starts while it is being read', async () => {
   const actor = await someActor();
   const client = database();
-  const query = client.$queryRaw.bind(client);
+  const query = client.$select.bind(client);
   let arrival: Promise<unknown> | undefined;
   const late = async (...statement: Parameters<typeof query>) => {
     await (arrival ??= makeAttempt(actor).then((attempt) => addSubmission(actor, attempt, later(5))));
@@ -285,7 +285,7 @@ it('a learner’s work includes a submission whose attempt starts while it is be
   };
   vi.stubGlobal(
     'quorumDojoDatabase',
-    new Proxy(client, { get: (_, key) => (key === '$queryRaw' ? late : Reflect.get(client, key)) }),
+    new Proxy(client, { get: (_, key) => (key === '$select' ? late : Reflect.get(client, key)) }),
   );
   onTestFinished(() => void vi.unstubAllGlobals());
   const { work } = await selectLearnerWork(actor);

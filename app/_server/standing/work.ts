@@ -1,4 +1,4 @@
-/** Reads the work behind a learner's standing and repetition, in a few queries and without any source or trace. */
+/** Reads the work behind a learner's standing and repetition, without any source or trace. */
 import { findKata } from '#content/catalogue.ts';
 import { heldStages } from '#content/course/shares.ts';
 import type { RuleWords } from '#content/kata-files/read-rules.ts';
@@ -8,16 +8,15 @@ import type { Standing } from '#content/standing/standing.ts';
 import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
 import { endOf } from '#domain/attempt/mode.ts';
 import { usedMs } from '#domain/attempt/state.ts';
-import { erasedName } from '#domain/erasure/erased-name.ts';
-import { sameAsColumn } from '#domain/grade/work-rows.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
-import type { Writing } from '#prisma/generated/client.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { attemptFields } from '../attempt/detail.ts';
 import { isOfCohort } from '../cohort/sharing.ts';
 import { database } from '../database.ts';
-import { leadColumn, summaryOf, rulesForUntitled, type Gist } from '../submission/summary.ts';
+import { summaryOf, rulesForUntitled } from '../submission/summary.ts';
 import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
 import { selfAcceptance, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
+import { readWorkRows, type SubmissionRow, type WritingRow } from './work-rows.ts';
 
 export interface LearnerWork {
   /** Every attempt, oldest first, including those with nothing submitted. */
@@ -38,9 +37,8 @@ export const selectKataWork = ({ id }: { id: string }, kata: string): Promise<Le
 
 /** A null `kata` means all of them. */
 async function readLearnerWork(id: string, kata: string | null, hidings?: readonly Hiding[]): Promise<LearnerWork> {
-  const [submissions, writings] = await Promise.all([readSubmissions(id, kata), readWritings(id, kata)]);
-  // Only now, because work may open its attempt at any moment.
-  const attempts = await readAttempts(id, kata);
+  const { submissions, writings, attempts: rows } = await readWorkRows(id, kata);
+  const attempts = rows.map(attemptItem);
   const memberships = writings.length === 0 ? [] : await readMemberships(id);
   const today = await rulesForUntitled(submissions);
   const byId = new Map(attempts.map((attempt) => [attempt.id, attempt]));
@@ -66,36 +64,12 @@ const openFromMemory = (attempts: readonly AttemptItem[]): Hiding[] =>
     .filter(({ mode, end }) => mode === 'from-memory' && end === null)
     .map(({ kata, id, startedAt }) => ({ kind: 'from-memory', kata, attempt: id, since: startedAt }));
 
-async function readAttempts(accountId: string, kata: string | null): Promise<AttemptItem[]> {
-  const rows = await database().attempt.findMany({
-    where: { accountId, ...(kata !== null && { kata }) },
-    orderBy: [{ startedAt: 'asc' }, { id: 'asc' }],
-  });
-  return rows.map((row) => ({
-    ...attemptFields(row),
-    endedAt: row.endedAt,
-    end: row.end && endOf(row.end),
-    ...(row.standardDeadlineAt && { standardDeadlineAt: row.standardDeadlineAt }),
-  }));
-}
-
-type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
-  Omit<Gist, 'outcome'> & { attemptId: string };
-
-/** Unpacks each verdict once, for the few fields that we need. */
-const readSubmissions = (accountId: string, kata: string | null): Promise<SubmissionRow[]> =>
-  database().$queryRaw<SubmissionRow[]>`
-    select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
-      coalesce(v.kind, s.state::text) as outcome, v.part,
-      coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, ${leadColumn},
-      coalesce(v.schedules, s."schedulesExplored") as schedules,
-      coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
-    from "Submission" s
-    left join lateral jsonb_to_record(s.verdict) as v(
-      kind text, part text, violations jsonb, rules jsonb, stages jsonb, unfinished boolean, error text, message text, resource text,
-      schedules int, suite text, "traceHash" text, bonus text[]) on true
-    where s."accountId" = ${accountId}::uuid and s.kata = coalesce(${kata}, s.kata)
-    order by s."createdAt", s.id`;
+const attemptItem = (row: Attempt): AttemptItem => ({
+  ...attemptFields(row),
+  endedAt: row.endedAt,
+  end: row.end && endOf(row.end),
+  ...(row.standardDeadlineAt && { standardDeadlineAt: row.standardDeadlineAt }),
+});
 
 function submissionItem(
   { attemptId: _attemptId, unfinished, stages, lead, ...row }: SubmissionRow,
@@ -120,29 +94,8 @@ function submissionItem(
   };
 }
 
-type WritingRow = Omit<Writing, 'by' | 'text'> & {
-  /** Null unless it is an explanation, which is one sentence. */
-  text: Uint8Array | null;
-  /** The cohort whose own incident it analyses, and which alone reviews it. */
-  setBy: string | null;
-  sameAs: string | null;
-  reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
-};
-
-const readWritings = (accountId: string, kata: string | null): Promise<WritingRow[]> =>
-  database().$queryRaw<WritingRow[]>`
-    select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt", ${sameAsColumn},
-      case when kind = 'explanation' then text end as text,
-      case when incident like 'own-%' then (select "cohortId" from "OwnIncident" own where 'own-' || own.id = w.incident) end as "setBy",
-      (select coalesce(json_agg(json_build_object('id', r.id, 'outcome', outcome, 'selfAssessed', "selfAssessed",
-          'cohortIds', "cohortIds", 'reasons', reasons, 'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
-        from "Review" r left join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
-    from "Writing" w
-    where "accountId" = ${accountId}::uuid and kata = coalesce(${kata}, kata)
-    order by "createdAt", id`;
-
-function sentenceOf(bytes: Uint8Array): string | null {
-  const text = decodeWriting('explanation', bytes);
+function sentenceOf(base64: string): string | null {
+  const text = decodeWriting('explanation', Buffer.from(base64, 'base64'));
   return text.kind === 'explanation' ? text.sentence : null;
 }
 

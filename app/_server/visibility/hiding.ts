@@ -12,7 +12,7 @@ import { closingOf, type Hiding } from './policy.ts';
 export const listHidings = (reader: { id: string }): Promise<Hiding[]> => readHidings(reader.id);
 
 const readHidings = cache(async (accountId: string): Promise<Hiding[]> => {
-  const [row] = await database().$queryRaw<[HidingRow]>`select ${hidingColumn(accountId)}`;
+  const [row] = await database().$select<[HidingRow]>`select ${hidingColumn(accountId)}`;
   return hidingsFrom(accountId, row);
 });
 

@@ -6,7 +6,7 @@ import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
 import { canAsk } from '#server/conversation/standpoint.ts';
 import { selectOptionalTrial, selectOptionalTried } from '#server/exam/offer.ts';
 import { selectExtraMinutes } from '#server/extra-time/queries.ts';
-import { listAttempts } from '#server/history/attempts.ts';
+import { listKataAttempts, type AttemptRow } from '#server/history/attempts.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { mustPass, needsNoPass } from '#server/solution/policy.ts';
 import { listStakes } from '#server/standing/stakes.ts';
@@ -23,6 +23,12 @@ interface Context extends Pick<
   answer: Shown;
 }
 
+const nothingShown: Shown = { kind: 'known', shown: null, named: false, submissions: [] };
+
+/** True for a class that has just arrived, which so needs no list of submissions. */
+const hasSubmittedNothing = (attempts: readonly AttemptRow[]): boolean =>
+  attempts.length < attemptsMax && attempts.every(({ submissions }) => submissions === 0);
+
 /** `named` is the submission in the URL. */
 export async function selectContext(
   actor: Actor,
@@ -30,15 +36,13 @@ export async function selectContext(
   attempt: AttemptDetail | null,
   named: string | string[] | undefined,
 ): Promise<Context> {
-  const [texts, answer, attempts, extraMinutes, terms] = await Promise.all([
+  const attempts = await listKataAttempts(actor, kata.slug, attemptsMax);
+  const [texts, answer, extraMinutes, terms] = await Promise.all([
     selectKataTexts(actor, kata.slug),
-    selectShown(actor, kata.slug, attempt, named),
-    listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
+    named === undefined && hasSubmittedNothing(attempts) ? nothingShown : selectShown(actor, kata.slug, attempt, named),
     selectExtraMinutes(actor, kata),
     selectStartTerms(actor, kata),
   ]);
-  // A reopened exam follows the attempts that began after it.
-  attempts.sort((one, other) => other.number - one.number);
   const [newest] = attempts;
   // Only now, so that the points are never older than the verdict beside them.
   const [onward, stakes] = await Promise.all([selectOnward(actor, newest), listStakes(actor, kata.slug)]);
@@ -67,10 +71,10 @@ export async function selectExamContext(
   named: unknown,
 ): Promise<Context> {
   const { cohort, isTrial, languages } = attempt.exam!;
-  const [texts, answer, attempts, terms] = await Promise.all([
+  const attempts = await listKataAttempts(actor, kata.slug, attemptsMax);
+  const [texts, answer, terms] = await Promise.all([
     selectKataTexts(actor, kata.slug),
-    selectShownIn(actor, attempt, named),
-    listAttempts(actor, { kata: kata.slug, limit: attemptsMax }),
+    hasSubmittedNothing(attempts) ? nothingShown : selectShownIn(actor, attempt, named),
     selectStartTerms(actor, kata),
   ]);
   const stakes = isTrial ? [] : await listStakes(actor, kata.slug);
