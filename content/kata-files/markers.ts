@@ -1,4 +1,5 @@
 /** The invisible comments that tie a prompt's promises, and each hint, to the rules. See docs/adding-a-kata.md. */
+import { remembered } from '../course/remembered.ts';
 
 export type Marker =
   /** These rules judge the promise. */
@@ -38,7 +39,10 @@ export interface RuleGuide {
 }
 
 /** The rules that a verdict can link to: those that the prompt states. */
-export function guidedRules({ prompt, hints }: { prompt: string; hints: readonly string[] }): GuidedRule[] {
+export const guidedRules = ({ prompt, hints }: { prompt: string; hints: readonly string[] }): GuidedRule[] =>
+  rulesWith(hints, prompt);
+
+const rulesWith = remembered((hints: readonly string[], prompt: string): GuidedRule[] => {
   const helped = hints.map(rulesIn);
   return rulesIn(prompt).map((rule) => ({ rule, hint: helped.findIndex((rules) => rules.includes(rule)) + 1 || null }));
-}
+});

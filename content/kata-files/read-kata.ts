@@ -19,12 +19,23 @@ export interface KataTexts {
   signatures: Partial<Record<Language, string>>;
 }
 
+/** Most pages and many saves need these files, so we read each once. In development an author sees every edit. */
+function oncePerKata<Read>(read: (slug: string) => Promise<Read>): (slug: string) => Promise<Read> {
+  const known = new Map<string, Read>();
+  return async (slug) => {
+    if (known.has(slug)) return known.get(slug)!;
+    const found = await read(slug);
+    if (process.env.NODE_ENV !== 'development' && findKata(slug)) known.set(slug, found);
+    return found;
+  };
+}
+
 /** Throws for a slug outside the catalogue, so a caller can't reach any other path. A missing file reads as empty. */
-export async function readKataTexts(slug: string): Promise<KataTexts> {
+export const readKataTexts = oncePerKata(async (slug): Promise<KataTexts> => {
   const kata = findKata(slug);
   if (!kata) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
   const folder = folderOf(kata.slug);
-  const read = (file: string): Promise<string> => textOf(join(folder, file));
+  const read = (file: string): Promise<string> => readOrEmpty(join(folder, file));
   const inEveryLanguage = async (fileOf: (language: Language) => string) =>
     Object.fromEntries(
       await Promise.all(kata.languages.map(async (language) => [language, await read(fileOf(language))] as const)),
@@ -37,13 +48,13 @@ export async function readKataTexts(slug: string): Promise<KataTexts> {
     inEveryLanguage((language) => fileNameIn(language, 'memory')),
   ]);
   return { prompt, hints: hintsOf(hints), contracts, starters, signatures };
-}
+});
 
 /** Null if the kata has no opening, or is not in the catalogue. */
-export async function readOpening(slug: string): Promise<Opening | null> {
-  const json = findKata(slug) && (await textOf(join(folderOf(slug), 'opening.json')));
+export const readOpening = oncePerKata(async (slug): Promise<Opening | null> => {
+  const json = findKata(slug) && (await readOrEmpty(join(folderOf(slug), 'opening.json')));
   return json ? openingSchema.parse(JSON.parse(json)) : null;
-}
+});
 
 /** A kata's prompt and hints in one language's words. `slug` must be in the catalogue. */
 export function textsIn(language: Language, slug: string, { prompt, hints }: Worded): Worded {
@@ -67,15 +78,6 @@ const hintsOf = (markdown: string): string[] =>
     .split(/^(?=## )/m)
     .map((hint) => hint.trim())
     .filter((hint) => hint.startsWith('## '));
-
-const known = new Map<string, string>();
-
-/** Most pages and many saves need these files, so we read each once. In development an author sees every edit. */
-async function textOf(path: string): Promise<string> {
-  const text = known.get(path) ?? (await readOrEmpty(path));
-  if (process.env.NODE_ENV !== 'development') known.set(path, text);
-  return text;
-}
 
 async function readOrEmpty(path: string): Promise<string> {
   try {

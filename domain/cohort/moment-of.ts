@@ -6,6 +6,19 @@ import { Temporal } from 'temporal-polyfill';
 /** A date's purpose. It decides ambiguous times, so that a clock change never costs learners time. */
 export type DateRole = 'opens' | 'due';
 
+const conversionsMax = 10_000;
+
+/** The library is slow, and every page of a class converts the same few dates. */
+function convertOnce<Result>(known: Map<string, Result>, key: string, convert: () => Result): Result {
+  if (known.size >= conversionsMax) known.clear();
+  const result = known.get(key) ?? convert();
+  known.set(key, result);
+  return result;
+}
+
+const moments = new Map<string, number>();
+const walls = new Map<string, string>();
+
 /**
  * The instant, in ms since 1970, at which clocks in a zone show `wall`. In an hour that occurs twice, a kata opens at
  * the first occurrence and is due at the second. For a skipped time such as 02:30, it opens at 01:30 and is due at
@@ -13,15 +26,21 @@ export type DateRole = 'opens' | 'due';
  */
 export function momentOf(wall: string, zone: string, role: DateRole): number {
   const disambiguation = role === 'opens' ? 'earlier' : 'later';
-  return Temporal.PlainDateTime.from(wall).toZonedDateTime(zone, { disambiguation }).epochMilliseconds;
+  return convertOnce(
+    moments,
+    `${wall} ${role} ${zone}`,
+    () => Temporal.PlainDateTime.from(wall).toZonedDateTime(zone, { disambiguation }).epochMilliseconds,
+  );
 }
 
 /** The wall-clock time in a zone at an instant: `2027-02-12T23:59`. */
 export const wallAt = (ms: number, zone: string): string =>
-  Temporal.Instant.fromEpochMilliseconds(ms)
-    .toZonedDateTimeISO(zone)
-    .toPlainDateTime()
-    .toString({ smallestUnit: 'minute' });
+  convertOnce(walls, `${ms} ${zone}`, () =>
+    Temporal.Instant.fromEpochMilliseconds(ms)
+      .toZonedDateTimeISO(zone)
+      .toPlainDateTime()
+      .toString({ smallestUnit: 'minute' }),
+  );
 
 const minuteMs = 60_000;
 const dayMs = 86_400_000;

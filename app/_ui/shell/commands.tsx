@@ -3,7 +3,7 @@
 import { usePathname, useRouter } from 'next/navigation';
 import { createContext, type ReactNode, useContext, useEffect, useMemo, useRef, useState } from 'react';
 import { isWriting, isShortcut } from '../keyboard/shortcut.ts';
-import { type Destination, mainPages, type Teaching } from './destinations.ts';
+import { destinationsFor, mainPages, type OpenKata, type Teaching } from './destinations.ts';
 import { Examinee } from './examinee.ts';
 import { GoTo } from './go-to.tsx';
 import { KeySheet } from './key-sheet.tsx';
@@ -24,12 +24,14 @@ export const useCommands = () => useContext(CommandsContext);
 const chordMs = 1200;
 
 export function CommandsProvider({
-  destinations,
+  katas,
+  operator,
   teaching,
   examinee,
   children,
 }: {
-  destinations: readonly Destination[];
+  katas: readonly OpenKata[];
+  operator: boolean;
   teaching: Teaching;
   examinee: string | null;
   children: ReactNode;
@@ -73,7 +75,9 @@ export function CommandsProvider({
     <CommandsContext value={commands}>
       <Examinee value={examinee}>
         {children}
-        {open === 'go-to' && <GoTo destinations={destinations} onClose={() => setOpen(null)} />}
+        {open === 'go-to' && (
+          <GoTo destinations={destinationsFor(katas, operator, teaching)} onClose={() => setOpen(null)} />
+        )}
         {open === 'keys' && <KeySheet path={path} onClose={() => setOpen(null)} />}
       </Examinee>
     </CommandsContext>

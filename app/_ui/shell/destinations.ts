@@ -10,7 +10,7 @@ export interface Destination {
   keys?: readonly string[];
 }
 
-interface Open {
+export interface OpenKata {
   slug: string;
   title: string;
 }
@@ -51,7 +51,7 @@ export const isWithin = (path: string, { href, covers = [] }: { href: string; co
   [href, ...covers].some((page) => `${path}/`.startsWith(`${page}/`));
 
 /** Everywhere this person can go, in the order in which an empty query lists it. */
-export function destinationsFor(katas: readonly Open[], operator: boolean, teaching: Teaching): Destination[] {
+export function destinationsFor(katas: readonly OpenKata[], operator: boolean, teaching: Teaching): Destination[] {
   const taught = teachingPages(teaching);
   return [
     ...mainPages.map(({ title, href, key }) => ({ title, kind: 'Page', href, keys: ['G', key] })),

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { catalogue } from '#content/catalogue.ts';
 import { UntilExam } from '../browser/until-exam.tsx';
 import { CommandsProvider } from './commands.tsx';
-import { destinationsFor, type Teaching } from './destinations.ts';
+import type { Teaching } from './destinations.ts';
 
 interface SignedInProps {
   operator: boolean;
@@ -19,7 +19,7 @@ interface SignedInProps {
 export function SignedIn({ operator, teaching, examinee = null, children }: SignedInProps) {
   const open = catalogue.filter((kata) => kata.status === 'open').map(({ slug, title }) => ({ slug, title }));
   return (
-    <CommandsProvider destinations={destinationsFor(open, operator, teaching)} teaching={teaching} examinee={examinee}>
+    <CommandsProvider katas={open} operator={operator} teaching={teaching} examinee={examinee}>
       <a className="skip" href="#main">
         Skip to content
       </a>

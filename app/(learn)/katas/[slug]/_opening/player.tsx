@@ -1,19 +1,19 @@
 'use client';
 /** Steps through a correct execution. It never plays by itself. Without scripts, and on paper, it shows every step. */
+import { useMemo } from 'react';
 import type { Opening } from '#content/opening/opening.ts';
-import type { Logs } from '#contract/verdict/logs.ts';
 import { LogBoxes } from '#ui/execution/logs/log-boxes.tsx';
 import { StepBar, useSteps } from '#ui/opening/step-bar.tsx';
 import { Figure } from './figure.tsx';
-import type { Layouts } from './layouts.ts';
+import type { Drawings } from './layouts.ts';
 
 interface PlayerProps extends Pick<Opening, 'caption' | 'steps'> {
-  layouts: Layouts;
-  /** By step. */
-  logs?: readonly Logs[];
+  /** From `drawingsOf`. */
+  drawings: string;
 }
 
-export function Player({ caption, steps, layouts, logs }: PlayerProps) {
+export function Player({ caption, steps, drawings }: PlayerProps) {
+  const { layouts, logs } = useMemo(() => JSON.parse(drawings) as Drawings, [drawings]);
   const stepping = useSteps(steps.length);
   const { event } = steps[stepping.index]!;
   const sentences = steps.map(({ sentence }) => sentence);

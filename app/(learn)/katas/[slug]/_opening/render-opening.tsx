@@ -2,7 +2,6 @@
 import { Fragment, type ReactNode } from 'react';
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import { conceptOf } from '#content/concepts/concepts.ts';
-import { ofKata } from '#content/find-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Opening } from '#content/opening/opening.ts';
 import { readOpening } from '#content/kata-files/read-kata.ts';
@@ -10,7 +9,7 @@ import { findFirstLevel } from '#server/level/queries.ts';
 import type { Actor } from '#server/session/actor.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { OpeningFrame } from '#ui/opening/opening-frame.tsx';
-import { layoutsOf, logsOf } from './layouts.ts';
+import { drawingsOf } from './layouts.ts';
 import { LevelCard } from './level-card.tsx';
 import { Player } from './player.tsx';
 
@@ -29,11 +28,8 @@ export async function renderOpening(actor: Actor, kata: Kata): Promise<ReactNode
 
 function Idea({ kata, opening }: { kata: string; opening: Opening }) {
   const { paragraphs, concepts, caption, steps } = opening;
-  const own = ofKata(kata, opening);
   return (
-    <OpeningFrame
-      example={<Player caption={caption} steps={steps} layouts={layoutsOf(kata, own)} logs={logsOf(own)} />}
-    >
+    <OpeningFrame example={<Player caption={caption} steps={steps} drawings={drawingsOf(opening, kata)} />}>
       <div className="prose">
         <Markdown text={paragraphs.join('\n\n')} />
       </div>

@@ -22,9 +22,7 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
   const starters = shown && !fromMemory ? shown.starters : seen.signatures;
   const textsOf = (family: readonly Language[], first = family[0]!): FamilyTexts => {
     const contract = seen.contracts[first] ?? '';
-    const listing = (
-      <Markdown text={`~~~~${languageTraits[first].grammar}\n${flowingContract(first, contract)}\n~~~~`} />
-    );
+    const listing = listingOf(first, contract);
     return {
       rendered: shown && render(textsIn(first, kata.slug, shown), listing),
       listing,
@@ -40,6 +38,15 @@ export function renderTexts(kata: Kata, seen: SeenTexts, { languages, fromMemory
       return family.map((language) => [language, texts]);
     }),
   );
+}
+
+/** By the contract's text. Contracts are ours and few, so each is reflowed once. */
+const listings = new Map<string, string>();
+
+function listingOf(language: Language, contract: string): ReactNode {
+  const code = listings.get(contract) ?? flowingContract(language, contract);
+  listings.set(contract, code);
+  return <Markdown text={`~~~~${languageTraits[language].grammar}\n${code}\n~~~~`} />;
 }
 
 const render = ({ prompt, hints }: Pick<KataTexts, 'prompt' | 'hints'>, contract: ReactNode): RenderedTexts => ({
