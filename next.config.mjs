@@ -53,6 +53,14 @@ export default {
     turbopackMinify: { server: false, client: !development },
     turbopackSourceMaps: development,
     turbopackInputSourceMaps: development,
+    // Each script costs the site a request, and a line in every render of its page. Large libraries stay apart, so that
+    // pages share them.
+    turbopackChunking: {
+      minChunkSize: 200_000,
+      maxMergeChunkSize: 200_000,
+      maxChunkSize: 800_000,
+      requestCost: 200_000,
+    },
     // Each worker would load all the server's code, only to learn that every page is dynamic.
     cpus: 1,
   },

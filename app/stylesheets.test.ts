@@ -52,15 +52,22 @@ function readSheet(path: string): string[][] {
 }
 
 const modules = new Map(find('**/*.{ts,tsx}').map((path) => [path, readModule(path)]));
-const theme = ['globals.css', ...find('_ui/theme/*.css')];
+const importsOf = (sheet: string): string[] => read(sheet).match(/(?<=@import '\.\/)[^']+/g) ?? [];
+const theme = ['globals.css', 'arrival.css', ...find('_ui/theme/*.css')];
+const everywhere = [...theme, ...importsOf('arrival.css')];
 const sheets = find('**/*.css')
-  .filter((path) => !theme.includes(path))
+  .filter((path) => !everywhere.includes(path))
   .map((path) => ({ path, selectors: readSheet(path) }));
+
+function loadedBy(entries: string[]): Set<string> {
+  const loaded = new Set(entries);
+  for (const path of loaded) for (const next of modules.get(path)?.imports ?? []) loaded.add(next);
+  return loaded;
+}
 
 /** A lazy module may rely on its page's sheets, but the page cannot rely on the lazy module's. */
 function missingSheets(entries: string[]): string[] {
-  const loaded = new Set(entries);
-  for (const path of loaded) for (const next of modules.get(path)?.imports ?? []) loaded.add(next);
+  const loaded = loadedBy(entries);
   const code = [...loaded].flatMap((path) => modules.get(path) ?? []);
   const used = new Set(code.flatMap(({ classes }) => classes));
   const missing = sheets.flatMap(({ path, selectors }) => {
@@ -82,13 +89,19 @@ test('every page loads the stylesheet of every class that it can use', () => {
   expect(missing).toEqual([]);
 });
 
-test('every stylesheet outside the theme has a module that imports it', () => {
-  const imported = new Set([...modules.values()].flatMap(({ imports }) => imports));
-  expect(sheets.map(({ path }) => path).filter((path) => !imported.has(path))).toEqual([]);
+test('modules import exactly the stylesheets that do not come with the theme', () => {
+  const imported = [...modules.values()].flatMap(({ imports }) => imports).filter((path) => path.endsWith('.css'));
+  expect(new Set(imported)).toEqual(new Set(['globals.css', ...sheets.map(({ path }) => path)]));
 });
 
-test('the root layout loads the whole theme first, and no other stylesheet with it', () => {
-  const parts = read('globals.css').match(/(?<=@import '\.\/)[^']+/g) ?? [];
-  expect(['globals.css', ...parts].toSorted()).toEqual(theme.toSorted());
+test('the root layout loads the whole theme first', () => {
+  expect(['globals.css', ...importsOf('globals.css')].toSorted()).toEqual(theme.toSorted());
   expect(modules.get('layout.tsx')!.imports[0]).toBe('globals.css');
+});
+
+test('the pages from signing in to the editor share one stylesheet', () => {
+  const pages = ['(account)/sign-in/page.tsx', '(learn)/(home)/page.tsx', '(learn)/katas/[slug]/page.tsx'];
+  const loaded = loadedBy(['layout.tsx', '(learn)/layout.tsx', ...pages]);
+  expect(pages.filter((page) => !modules.has(page))).toEqual([]);
+  expect([...loaded].filter((path) => path.endsWith('.css'))).toEqual(['globals.css']);
 });

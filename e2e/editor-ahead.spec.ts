@@ -89,6 +89,10 @@ firstVisit(
       await expect
         .poll(editorFiles)
         .toEqual([...needed, 'frame.html', 'runner.js', 'world_idempotent-payments.js'].sort());
+      // Each file costs the site a request from everybody in the hall.
+      const chunks = asked.filter((path) => path.startsWith('/_next/static/chunks/'));
+      expect(chunks.filter((path) => path.endsWith('.css'))).toHaveLength(1);
+      expect(chunks.length).toBeLessThanOrEqual(15);
       // One schema that esbuild cannot drop would bring in all of zod, which the page has already.
       for (const path of asked.filter((one) => /editor\/(bundle|prettier|runner|world).+\.js$/.test(one)))
         expect((await (await page.request.get(path)).text()).includes('ZodError'), path).toBe(false);

@@ -19,7 +19,6 @@ import { textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
 import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
 import { Status } from '#ui/signs/status.tsx';
-import '#ui/prose/writing.css';
 
 interface SentenceFormProps {
   account: string;

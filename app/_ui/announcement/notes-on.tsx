@@ -7,7 +7,6 @@ import type { InstructorNote } from '#contract/teaching/announcements.ts';
 import { icon } from '../signs/icon.ts';
 import { PlainText } from '../text/plain-text.tsx';
 import { WithCode } from '../text/with-code.tsx';
-import './announcement.css';
 
 /** The notes for the verdict below it. */
 export const InstructorNotes = createContext<readonly InstructorNote[]>([]);

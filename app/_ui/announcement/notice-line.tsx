@@ -6,7 +6,6 @@ import type { Notice } from '#contract/teaching/announcements.ts';
 import { icon } from '../signs/icon.ts';
 import { PlainText } from '../text/plain-text.tsx';
 import { Moment } from '../time/moment.tsx';
-import './announcement.css';
 
 interface NoticeLineProps {
   /** The cohort's name. */

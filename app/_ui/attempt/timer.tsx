@@ -6,7 +6,6 @@ import { grantedText } from './mode-words.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import type { PageClock } from './server-clock.ts';
 import { useCountdown } from './use-countdown.ts';
-import './timer.css';
 
 interface RuleProps {
   attempt: PageAttempt;

@@ -2,7 +2,6 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { smallIcon } from '../signs/icon.ts';
-import './fold.css';
 
 interface FoldProps {
   title: string;

@@ -8,7 +8,6 @@ import { Link } from '../controls/link.tsx';
 import { icon } from '../signs/icon.ts';
 import { WithCode } from '../text/with-code.tsx';
 import { placeInKata } from './words.ts';
-import './unread-note.css';
 
 interface UnreadNoteProps {
   unread: UnreadComment;

@@ -7,8 +7,6 @@
 import { createContext, use, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { PaneSwitch, type PaneTab } from '../controls/pane-switch.tsx';
-import './desk.css';
-import './small-windows.css';
 
 export interface Front<Name extends string> {
   pane: Name;

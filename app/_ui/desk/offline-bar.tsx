@@ -11,7 +11,6 @@ import { RefusalText } from '../controls/refusal-text.tsx';
 import type { DraftState } from '../draft/draft-store.ts';
 import { troubleOf } from '../draft/draft-sync.ts';
 import { smallIcon } from '../signs/icon.ts';
-import './desk.css';
 
 interface OfflineBarProps {
   draft: DraftState;

@@ -5,7 +5,6 @@ import { Status, type Tone } from '../signs/status.tsx';
 import { LocalTime } from '../time/local-time.tsx';
 import type { DraftState } from './draft-store.ts';
 import { isUnsaved, type Trouble } from './draft-sync.ts';
-import './saved-state.css';
 
 interface Look {
   tone: Tone;

@@ -1,7 +1,6 @@
 /** The top of a kata's page: why the kata exists, beside an example to step through. */
 import type { ReactNode } from 'react';
 import { Fold } from '../prompt/prompt-view.tsx';
-import './opening.css';
 
 const title = 'The idea';
 

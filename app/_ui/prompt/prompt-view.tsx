@@ -3,7 +3,6 @@ import { ChevronRight } from 'lucide-react';
 import type { ComponentProps, ReactNode } from 'react';
 import { smallIcon } from '../signs/icon.ts';
 import { WithCode } from '../text/with-code.tsx';
-import './prompt.css';
 
 /** In the titles, backticks mark code. */
 export interface PromptParts {

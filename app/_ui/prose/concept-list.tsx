@@ -5,7 +5,6 @@ import { conceptOf } from '#content/concepts/concepts.ts';
 import { citedIn } from '#content/katas/outage-postmortem/citations.ts';
 import { Fold } from '../prompt/prompt-view.tsx';
 import { smallIcon } from '../signs/icon.ts';
-import './writing.css';
 
 interface ConceptListProps {
   ids: readonly ConceptId[];

@@ -12,7 +12,6 @@ import { piecesOf } from '#content/katas/outage-postmortem/citations.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { untranslated } from '../text/untranslated.tsx';
 import { fitsMarkdownBudget } from './markdown-budget.ts';
-import './writing.css';
 
 /** The parts of a Markdown tree node that are used here. */
 interface Node {

@@ -9,7 +9,6 @@ import { counted } from '#contract/text/counted.ts';
 import { ProseText } from './prose-text.tsx';
 import { QuotationFlag, QuotationState, ReportLink, type Quoted } from './quotation-state.tsx';
 import { RemarkNote, type Remark } from './remark-note.tsx';
-import './writing.css';
 
 /** Matches the type in app/_server/review. */
 export type WrittenText =

@@ -4,7 +4,6 @@
  */
 import { isSolved } from '#content/standing/family-steps.ts';
 import type { Evidence, RequirementStanding, RequirementState } from '#content/standing/standing.ts';
-import './standing.css';
 
 /** Draws the node at `x`, `y`, in the enclosing SVG's units. */
 export function RequirementNode({

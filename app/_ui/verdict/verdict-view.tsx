@@ -28,7 +28,6 @@ import { Changes, StageRow } from './stage-row.tsx';
 import { StepThrough } from './step-through.tsx';
 import { ViolationView } from './violation-view.tsx';
 import { headingOf, seconds, summarisePassed, summariseUnfinished } from './words.ts';
-import './verdict.css';
 
 export interface VerdictViewProps extends LineLinks {
   /** The submission's id, for the links to its executions. */

@@ -13,7 +13,6 @@ import { buttonClass } from '#ui/controls/button.tsx';
 import { Mark } from '#ui/shell/brand.tsx';
 import { LazyPlayer } from './lazy-player.tsx';
 import { fixedVersion, wrongVersion } from './versions.tsx';
-import '#ui/execution/diagram/svg/diagram.css';
 
 export async function FrontDoor() {
   const isNew = await installationIsNew();

@@ -14,7 +14,6 @@ import { promptParts } from '../_prompt/prompt.tsx';
 import { Incidents } from './_choose/incidents.tsx';
 import { selectIncidents } from './_choose/select-incidents.ts';
 import { Opening } from './_worked/opening.tsx';
-import '#ui/attempt/start/start.css';
 
 const slug = 'outage-postmortem';
 

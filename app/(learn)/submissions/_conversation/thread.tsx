@@ -12,7 +12,6 @@ import { PlainText } from '#ui/text/plain-text.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { CommentForm } from './comment-form.tsx';
 import { writesIn, type Talk } from './use-discussion.ts';
-import './conversation.css';
 
 interface ThreadProps {
   talk: Talk;

@@ -2,7 +2,6 @@
 /** A start form's choice of language. It keeps its own state, so it works before the page's scripts have loaded. */
 import { useCallback, useEffect, useId, useRef } from 'react';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
-import './start.css';
 
 interface LanguageFieldProps {
   languages: readonly Language[];

@@ -12,7 +12,6 @@ import { WithCode } from '#ui/text/with-code.tsx';
 import { modeNames, type Offer, type OpenPoints } from '../mode-words.ts';
 import { FromMemoryDialog } from './from-memory-dialog.tsx';
 import { LanguageField } from './language-field.tsx';
-import './start.css';
 
 /** How the form reaches the server without scripts. */
 interface StartPost {

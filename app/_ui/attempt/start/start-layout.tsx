@@ -9,7 +9,6 @@ import { Link } from '#ui/controls/link.tsx';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import type { Person } from '#ui/shell/account-menu.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import './start.css';
 
 interface StartLayoutProps {
   person: Person;

@@ -6,7 +6,6 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import { CauseNumber } from '../story/cause-number.tsx';
 import { causeNumber } from '../story/citations.ts';
 import { sceneOf } from '../story/scene.ts';
-import './event-table.css';
 
 interface EventTableProps {
   trace: Trace;

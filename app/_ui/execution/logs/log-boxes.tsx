@@ -3,7 +3,6 @@
 import { useEffect, useRef } from 'react';
 import { inLine } from '#content/words/reading.ts';
 import type { LogRow, Logs } from '#contract/verdict/logs.ts';
-import './log-boxes.css';
 
 /** The stylesheet has this many colours for terms. */
 const hues = 5;

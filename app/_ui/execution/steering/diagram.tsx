@@ -8,7 +8,6 @@ import { labelOf } from './labels.ts';
 import { bendOf, coneOf, type Layout, ticketMargin } from './layout.ts';
 import { Arrow, LostLine, MoveLine, pathOf, Sign, Words } from './signs.tsx';
 import type { Act } from './use-game.ts';
-import '../diagram/svg/diagram.css';
 
 interface DiagramProps {
   state: GameState;

@@ -31,7 +31,6 @@ import { useLook } from './use-look.ts';
 import { useViewerKeys } from './use-viewer-keys.ts';
 import { ViewMenu } from './view-menu.tsx';
 import { type Crumb, ViewerBar } from './viewer-bar.tsx';
-import './viewer.css';
 
 export interface ViewerProps {
   execution: Execution;

@@ -11,7 +11,6 @@ import { lineOfAnswer } from '../writing-text.tsx';
 import { withAnswer } from './analysis-draft.ts';
 import { AnswerField } from './answer-field.tsx';
 import { QuestionTerms } from './question-terms.tsx';
-import '../writing.css';
 
 export interface AnalysisSheetHandle {
   /** Goes to the last answer edited. */

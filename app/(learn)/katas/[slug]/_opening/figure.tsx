@@ -6,7 +6,6 @@ import { soFar } from '#ui/execution/diagram/layout/so-far.ts';
 import { Drawing } from '#ui/execution/diagram/svg/drawing.tsx';
 import { LegendMarks } from '#ui/execution/diagram/svg/legend-marks.tsx';
 import { PinnedHeads } from '#ui/execution/diagram/svg/pinned-heads.tsx';
-import './figure.css';
 
 /** Pixels. A taller diagram slides, so that it stays on one screen with its sentence. */
 const windowHeightMax = 400;

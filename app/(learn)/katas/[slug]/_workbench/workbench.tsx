@@ -42,7 +42,6 @@ import { useEnding } from './use-ending.ts';
 import { useHelp } from './use-help.tsx';
 import { useWorkbench, type WorkbenchState } from './use-workbench.ts';
 import { WorkbenchViewer } from './workbench-viewer.tsx';
-import './workbench.css';
 
 /** Remounts for each attempt, so that no state carries over to the next. */
 export function Workbench(props: WorkbenchProps) {

@@ -13,7 +13,6 @@ import { LaneMark } from './lane-mark.tsx';
 import { MessageMark, type Emphasis } from './message-mark.tsx';
 import { penOf, across, type Pen } from './pen.ts';
 import { Words } from './words-mark.tsx';
-import './diagram.css';
 
 export interface DrawingProps {
   layout: SpaceTimeLayout;

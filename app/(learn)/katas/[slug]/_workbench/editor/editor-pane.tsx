@@ -15,7 +15,6 @@ import { ResetDialog } from './reset-dialog.tsx';
 import { TypesLine } from './types-line.tsx';
 import { useEditorMenu } from './use-editor-menu.ts';
 import { argumentOf, type Solution } from './use-solution.ts';
-import './editor-pane.css';
 
 /** A kata with an argument switches the pane between that and the code. */
 export interface EditorTabs {

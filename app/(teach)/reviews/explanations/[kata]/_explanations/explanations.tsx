@@ -14,7 +14,6 @@ import { AcceptedNote } from './accepted-note.tsx';
 import { Sentences } from './sentences.tsx';
 import { useAcceptance, type Acceptance, type ShownPage } from './use-acceptance.ts';
 import '#app/(teach)/reviews/reviews.css';
-import '#ui/prose/writing.css';
 
 interface ExplanationsProps {
   /** The kata's. */
