@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import { duePath } from '#contract/exam/due.ts';
 import { presencePath } from '#contract/exam/presence.ts';
-import { randomOf } from '#grader/sim/random.ts';
 import { candidateOf, setExam } from '#ops/benchmarks/load/exam.ts';
 import { openBrowser, type Sent } from '#ops/benchmarks/load/people/browser.ts';
 import { readDialect } from '#ops/benchmarks/load/people/dialect.ts';
@@ -68,7 +67,7 @@ const test = base.extend<{ pair: Pair }>({
       imitated,
       simulate(session) {
         browser = openBrowser([url], session, (sent) => imitated.push(...shapeOf(sent)));
-        return { browser, ledger, random: randomOf(1) };
+        return { browser, ledger, random: { fraction: () => 0 } };
       },
       async expectTheSame() {
         await expect(() => expect(real.toSorted()).toEqual(imitated.toSorted())).toPass({ timeout: 60_000 });
@@ -155,7 +154,7 @@ test('the load benchmark’s candidates send what a browser sends in an exam in 
   const { halfBuilt, mutants } = await programsOf(kata, task.language);
   async function save(work: (typeof mutants)[number]) {
     simulated.change(work);
-    await Promise.all([simulated.flush(), editor.paste(work.source)]);
+    await Promise.all([simulated.flush(), editor.type(work.source)]);
     await editor.expectSaved('saved');
     return work;
   }

@@ -11,6 +11,7 @@ import { pause, retryMs, visit } from './visit.ts';
 import { openWorkbench, type Workbench } from './workbench.ts';
 
 export interface Learner extends Seat, Programs {
+  random: Random;
   /** Makes every text unique. */
   edit(program: Source): Source;
 }

@@ -126,8 +126,10 @@ function recorder(page: Page): (step: () => Promise<unknown>) => Promise<Visit> 
     const all = fetches.splice(0);
     const main = all.find(isPage);
     if (!main) throw new Error(`Chromium asked for no page at ${page.url()}.`);
-    const rest = new Map(all.filter((fetch) => fetch !== main).map((fetch) => [fetch.path, fetch]));
-    return { page: main, then: [...rest.values()] };
+    // The cache answers a second request for a file, but not one for data.
+    const isSent = (fetch: Fetch): boolean =>
+      fetch.path.startsWith('/api/') || fetch === all.findLast(({ path }) => path === fetch.path);
+    return { page: main, then: all.filter((fetch) => fetch !== main && isSent(fetch)) };
   };
 }
 

@@ -10,7 +10,8 @@ export interface Seat extends Visitor {
   kata: string;
   language: Language;
   tour: Tour;
-  random: Random;
+  /** Spreads the editor's retries. */
+  random: Pick<Random, 'fraction'>;
   /** Set if they sit an exam. Their browser is then not signed in yet. */
   candidate?: Candidate;
 }
