@@ -56,7 +56,7 @@ function isAboutLogs(schedule: RaftSchedule): boolean {
   );
 }
 
-/** See `Plan.without`. */
+/** See `Plan.without`. It leaves out a step that would change nothing. */
 export function withoutLaterStages(schedule: RaftSchedule): [stage: string, RaftSchedule][] {
   const { disks, faults } = schedule.world;
   const withoutLogs = withWorld(schedule, { disks: disks.map((disk) => disk && { ...disk, log: [] }) });
@@ -64,10 +64,12 @@ export function withoutLaterStages(schedule: RaftSchedule): [stage: string, Raft
     ...withWorld(schedule, { disks: disks.map(() => null), faults: faults.filter(({ kind }) => kind !== 'restart') }),
     triggers: schedule.triggers.filter(({ then }) => then !== 'crash'),
   };
-  return [
-    ['logs', withoutLogs],
-    ['restarts', withoutDisks],
-  ];
+  const restarts =
+    faults.some(({ kind }) => kind === 'restart') || schedule.triggers.some(({ then }) => then === 'crash');
+  const plainer: [string, RaftSchedule][] = [];
+  if (disks.some((disk) => disk?.log.length)) plainer.push(['logs', withoutLogs]);
+  if (restarts || disks.some((disk) => disk !== null)) plainer.push(['restarts', withoutDisks]);
+  return plainer;
 }
 
 /** The first stage that has all that a breach needed, if its schedule may not show that. `disks` are the first ones. */
