@@ -1,8 +1,4 @@
-'use client';
-/**
- * Draws a family's steps as nodes on a line, like events of a process. As a server component, it would be half of the
- * elements that React sends with the home page.
- */
+/** Draws a family's steps as nodes on a line, like events of a process. */
 import { Check } from 'lucide-react';
 import { type FamilyStep, stepNames } from '#content/standing/family-steps.ts';
 
