@@ -139,7 +139,7 @@ export default {
     packages(server, 'zod', 'next', 'next-auth', 'react', 'pg', 'pg-boss', 'rate-limiter-flexible', 'papaparse'),
     packages('^app/_server/session/', 'bowser'),
     packages('^app/_server/sign-on/', 'openid-client'),
-    packages('^app/_server/attempt/', 'dataloader'),
+    packages('^app/_server/(attempt|draft)/', 'dataloader'),
     packages('^app/_server/installation/', 'prom-client'),
     packages('^app/_server/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
     packages('^app/_server/gradebook/', 'write-excel-file'),
