@@ -2,6 +2,10 @@
 export const siteFlags: readonly string[] = [
   // V8 starts with a small nursery, and shrinks it when idle. A rush of half-rendered pages would be copied many times.
   '--min-semi-space-size=32',
+  // Below this many megabytes, a rush does not set off a collection of the whole heap.
+  '--initial-old-space-size=256',
+  // In a rush no core is free, so the collector's threads would only add the cost of working together.
+  '--single-threaded-gc',
   // Ten times the default. Pages run a lot of code a little, and optimising it fully took a tenth of the CPU time just
   // when a class arrived. Maglev still compiles it early.
   '--invocation-count-for-turbofan=30000',
