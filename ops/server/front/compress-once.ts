@@ -4,7 +4,8 @@ import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
-import type { Compression } from './choose-encoding.ts';
+
+export type Compression = 'br' | 'gzip';
 
 /** The first visitor waits for it. Quality 10 saves another 7 %, but takes sixteen times as long. */
 const brotliQuality = 7;

@@ -21,6 +21,7 @@ import { watchRequests } from '../watch-requests.ts';
 import { answerFailure, answerHot } from './answer-hot.ts';
 import { isFromThisMachine } from './from-this-machine.ts';
 import { passOn, passOnUpgrade } from './pass-on.ts';
+import { hasBody } from './read-up-to.ts';
 import { normaliseForwarding, pathOf, prepareForPage } from './request-headers.ts';
 import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 import { siteMetrics } from './site-metrics.ts';
@@ -33,7 +34,9 @@ import { turnAway } from './turn-away.ts';
  */
 const keepAliveMs = 75_000;
 
-const builtFiles = '/_next/static/';
+/** True for most requests. The files are the same for everybody, and such a request has nothing to refuse or decode. */
+const asksForBuiltFile = (request: IncomingMessage): boolean =>
+  request.method === 'GET' && /^\/_next\/static\/[\w./-]+$/.test(request.url!) && !hasBody(request);
 
 /** Resolves once the port is open. */
 export async function startFront(pages: PageProcesses): Promise<void> {
@@ -70,27 +73,29 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
     ? null
     : staticFiles({ build: resolve(root, process.env.NEXT_DIST_DIR ?? '.next'), public: resolve(root, 'public') });
 
+  function sendFile(path: string, request: IncomingMessage, response: ServerResponse): Promise<boolean> | undefined {
+    const forWorker = runnerPolicy(path) ?? webAssemblyPolicy(path);
+    if (forWorker !== null) response.setHeader('Content-Security-Policy', forWorker);
+    return serveFile?.(decodeURIComponent(path), request, response);
+  }
+
   return async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     response.setHeaders(secure);
-    // Most requests are for the build's files, which are no routes and the same for everybody.
-    const isLocal = !request.url!.startsWith(builtFiles) && isFromThisMachine(request, settings);
-    request.headers[fromThisMachineHeader] = isLocal ? '1' : '0';
+    if (asksForBuiltFile(request) && (await sendFile(request.url!, request, response))) return;
+    request.headers[fromThisMachineHeader] = isFromThisMachine(request, settings) ? '1' : '0';
     normaliseForwarding(request, settings);
     const body = await turnAway(request, response);
     if (body === null) return;
     const exchange = { request, body, response };
 
     const path = pathOf(request.url!);
-    const route = path === null || path.startsWith(builtFiles) ? null : findRoute(path);
+    const route = path === null ? null : findRoute(path);
     if (route !== null) return answerHot((asked) => route(asked, front), exchange);
-    const forRunner = runnerPolicy(path ?? '');
-    const forWorker = forRunner ?? webAssemblyPolicy(path ?? '');
-    if (forWorker !== null) response.setHeader('Content-Security-Policy', forWorker);
-    if (path !== null && (await serveFile?.(decodeURIComponent(path), request, response))) return;
+    if (path !== null && (await sendFile(path, request, response))) return;
 
     const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment);
     // In development, Next serves the runner's frame.
-    if (!isDevelopment || forRunner === null) response.setHeader('Content-Security-Policy', policy);
+    if (!isDevelopment || runnerPolicy(path ?? '') === null) response.setHeader('Content-Security-Policy', policy);
     prepareForPage(request, { policy, requestId: String(response.getHeader('X-Request-Id')) });
     await passOn(pages, exchange);
   };

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { Agent, createServer, type RequestListener } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { gunzipSync } from 'node:zlib';
+import { gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { PageProcess } from '../pages/page-processes.ts';
 import { newSocketPath, removeSocket } from '../pages/page-socket.ts';
@@ -99,7 +99,7 @@ describe('compression', () => {
   const html = { 'Content-Type': 'text/html; charset=utf-8', Vary: 'rsc' };
 
   test.each([0, 30, 3000])(
-    'the front compresses a page of %i pieces only for a client that accepts gzip',
+    'the front compresses a page of %i pieces only in a way that the client accepts',
     async (count) => {
       const pieces = Array.from({ length: count }, (_, nth) => `é${nth}`.repeat(50));
       const { ask } = await site((_request, response) => {
@@ -110,6 +110,9 @@ describe('compression', () => {
       const { status, headers, bytes } = await ask('/', accepting);
       expect([status, headers['content-encoding'], headers.vary]).toEqual([404, 'gzip', 'rsc, Accept-Encoding']);
       expect(String(gunzipSync(bytes))).toBe(pieces.join(''));
+      const newer = await ask('/', { headers: { 'accept-encoding': 'gzip, deflate, br, zstd' } });
+      expect(newer.headers['content-encoding']).toBe('zstd');
+      expect(String(zstdDecompressSync(newer.bytes))).toBe(pieces.join(''));
       expect(await ask('/')).toMatchObject({ text: pieces.join(''), headers: { vary: 'rsc, Accept-Encoding' } });
     },
   );

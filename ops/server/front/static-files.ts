@@ -4,8 +4,8 @@ import { existsSync, readdirSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { extname, join, relative } from 'node:path';
-import { chooseEncoding, type Compression } from './choose-encoding.ts';
-import { compressOnce } from './compress-once.ts';
+import { chooseEncoding } from './choose-encoding.ts';
+import { type Compression, compressOnce } from './compress-once.ts';
 
 /** Next serves any other kind of file. */
 const types: Record<string, string> = {
