@@ -1,11 +1,12 @@
 /** A stamp-sized counterexample: lanes, the cone and the rule's line, without labels. */
-import { useId } from 'react';
 import type { Trace } from '#contract/verdict/trace.ts';
 import { describeTrace } from '../story/describe.ts';
 import { layoutSpaceTime } from './layout/layout.ts';
 import { Drawing } from './svg/drawing.tsx';
 
 interface ThumbnailProps {
+  /** Unique on its page. */
+  id: string;
   trace: Trace;
   title: string;
   violatedAt?: number;
@@ -14,8 +15,7 @@ interface ThumbnailProps {
 
 const [width, height] = [168, 108];
 
-export function SpaceTimeThumbnail({ trace, title, violatedAt, causes }: ThumbnailProps) {
-  const id = useId();
+export function SpaceTimeThumbnail({ id, trace, title, violatedAt, causes }: ThumbnailProps) {
   const layout = layoutSpaceTime(trace, { size: 'thumb', width, height, violatedAt, causes });
   return (
     <svg

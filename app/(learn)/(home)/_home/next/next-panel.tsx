@@ -7,6 +7,14 @@ import { SpaceTimeThumbnail } from '#ui/execution/diagram/thumbnail.tsx';
 import type { NextStep } from './next-step.ts';
 import { nextWords } from './next-words.tsx';
 
+// Next refuses to bundle it for a server component, so Node loads it.
+const { renderToStaticMarkup } = await import(/* turbopackIgnore: true */ 'react-dom/server');
+
+/** The same for everybody, and a third of the page's elements, so it is drawn once. */
+const usualDiagram = renderToStaticMarkup(
+  <SpaceTimeThumbnail id="next-diagram" title="Space-time diagram of three processes" trace={exchange} />,
+);
+
 export function NextPanel({ next, violation }: { next: NextStep; violation: Violation | null }) {
   const { title, text, act, href } = nextWords(next, violation);
   const mend = next.kind === 'advance' ? next.mend : null;
@@ -15,13 +23,17 @@ export function NextPanel({ next, violation }: { next: NextStep; violation: Viol
       aria-labelledby="next"
       className="mt-5 mb-2 flex items-center gap-6 rounded-2 border border-line bg-panel px-5 py-4 max-wide:-mx-4 max-wide:mt-4 max-wide:flex-col max-wide:items-stretch max-wide:gap-3 max-wide:rounded-none max-wide:border-x-0 max-wide:px-4"
     >
-      <div className={`flex-none max-wide:order-2 max-wide:self-center ${violation ? '' : 'max-wide:hidden'}`}>
-        {violation ? (
-          <SpaceTimeThumbnail title="Space-time diagram of the counterexample" {...violation.counterexample} />
-        ) : (
-          <SpaceTimeThumbnail title="Space-time diagram of three processes" trace={exchange} />
-        )}
-      </div>
+      {violation ? (
+        <div className="flex-none max-wide:order-2 max-wide:self-center">
+          <SpaceTimeThumbnail
+            {...violation.counterexample}
+            id="next-diagram"
+            title="Space-time diagram of the counterexample"
+          />
+        </div>
+      ) : (
+        <div className="flex-none max-wide:hidden" dangerouslySetInnerHTML={{ __html: usualDiagram }} />
+      )}
       <div className="min-w-0 flex-1">
         <h2 id="next">{title}</h2>
         <p className="mt-0.5 max-w-[60ch] text-ink-2">{text}</p>
