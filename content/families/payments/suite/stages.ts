@@ -60,7 +60,10 @@ export function handlerStages(
       id: 'failures',
       title: 'Declines and failures',
       scenarios,
-      brings: (schedule) => hasTroubleOf('failures', schedule),
+      // A handler that takes a slow call for a failed one must not lose earlier stages by the luck of its seed.
+      brings: (schedule, scenario) =>
+        hasTroubleOf('failures', schedule) ||
+        (scenario === 'seeded' && schedule.troubles.some(({ kind }) => kind === 'slow')),
       rules: own.failures ?? [],
     },
     {

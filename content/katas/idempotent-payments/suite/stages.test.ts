@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { applied } from '#content/testing/mutants.ts';
+import { applied, mutantOf } from '#content/testing/mutants.ts';
+import { byDepth } from '#contract/testing/depth.ts';
 import { judge, run } from './testing/judge-in-process.ts';
 
 const read = (file: string) => readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
@@ -37,3 +38,11 @@ test('the static checks learn the length of the hash that the handler writes', a
     texts: { claimHash: expect.stringMatching(/^[0-9a-f]{32}$/) as string, claimResponse: 'null' },
   });
 });
+
+test.each(byDepth([2], [1, 2, 3, 4, 5]))(
+  'a handler that gives up on a slow read holds three stages with seed %i',
+  async (seed) => {
+    const { stages } = await judge((await mutantOf('idempotent-payments', 'gives-up-on-a-slow-read')).source, { seed });
+    expect(stages?.findIndex(({ outcome }) => outcome !== 'held')).toBe(3);
+  },
+);
