@@ -171,7 +171,9 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
       expect(outcomeOf(verdict)).toMatch(/^failed/);
       const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
       if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
-      expect(timesTheShortest(known, slug, file, leadOf(verdict)!), advice).toBeLessThanOrEqual(2);
+      // The others are shrunk only briefly.
+      if (killing === leadOf(verdict))
+        expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
       expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
       for (const { cause } of verdict.violations)
         if (cause?.within && cause.line) expect(mutant.source.split('\n')[cause.line - 1]).toContain(cause.within);

@@ -1,7 +1,7 @@
 /**
  * Decides whose job is judged next. Everyone gets one submission and one run going before anyone gets a second. Within
  * a turn, each job is due some time after its arrival, and the one that is due first goes first. So an exam's jobs and
- * runs overtake other work, but only work that is not much older, and nothing starves.
+ * runs overtake other work, but only work that is not much older.
  *
  * The site and the workers read this order from the queue with the same query, so it holds for any number of workers,
  * even after one dies. A worker that lacks a job's language orders the queue as if that job were not there.
@@ -15,7 +15,7 @@ export const budgetMs = 20_000;
 
 /**
  * How long after its arrival a job is due. A run takes a tenth of a verdict's time, so letting it pass costs the others
- * little. Other work gives way to an exam for at least five minutes, in which a hall's last submissions are judged.
+ * little. Within a turn, other work gives way to an exam for five minutes, in which a hall's last verdicts come.
  */
 export const dueAfterMs = {
   examRun: 0,

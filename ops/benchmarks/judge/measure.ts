@@ -16,8 +16,8 @@ import { lengthOf, readShortestKnown, timesTheShortest } from './shortest-known.
 const fiveSeeds = [1, 2, 3, 4, 5];
 
 /**
- * Measures whether each mutant is killed by its named rule with five seeds, how soon, and how long the counterexample
- * is that its verdict opens with. `each` adds a row per verdict.
+ * Measures whether each mutant is killed by its named rule with five seeds, how soon, and how long that rule's
+ * counterexample is if the verdict opens with it. `each` adds a row per verdict.
  */
 export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boolean): Promise<Figure[]> {
   const known = readShortestKnown();
@@ -41,7 +41,7 @@ export async function measureMutants(judge: Judge, kata: MeasuredKata, each: boo
       verdictMs.push(verdict.elapsedMs);
       if (violationsOf(verdict).some(({ invariant }) => invariant === mutant.killedBy)) killed++;
       const lead = leadOf(verdict);
-      if (!lead) continue;
+      if (lead?.invariant !== mutant.killedBy) continue;
       const times = timesTheShortest(known, kata.slug, mutant.file, lead);
       const length = lengthOf(lead);
       rows.push([`${mutant.file}, seed ${seed}, ${lead.invariant}`, length, 'events', atMost((2 * length) / times)]);

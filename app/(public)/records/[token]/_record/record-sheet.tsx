@@ -46,8 +46,8 @@ export function RecordSheet({ record, site }: { record: CheckedRecord; site: str
           Issued on {day.format(issuedAt)} by {whoIssued(site)}.
         </p>
         <p className="mt-2 text-ink-2">
-          Each piece of code passed an automatic test of hundreds of simulated runs. {whoAssessed(entries)} The
-          site does not check identity or supervise attempts.
+          Each piece of code passed an automatic test of hundreds of simulated runs. {whoAssessed(entries)} The site
+          does not check identity or supervise attempts.
         </p>
         <p className={`record-check ${holds ? 'text-held' : 'text-ochre'}`} data-holds={holds}>
           <Glyph {...smallIcon} />
