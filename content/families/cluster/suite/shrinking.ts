@@ -22,7 +22,8 @@ export function* smallerSchedules<D, A extends ClusterAction>(
   const { schedule, turns } = failed;
   const { world, actions, standIns } = schedule;
   const exact = writtenOut(failed, failedAt);
-  if (world.fates === null) return yield exact;
+  // A replay needs the fates listed, even if the execution ends differently once it is cut short.
+  if (world.fates === null) return yield* [exact, { ...schedule, world: listing(world, failed.fates) }];
   if (exact.world.endAt < world.endAt || callsIn(exact.actions) < callsIn(actions)) yield exact;
   if (standIns.length > 0) yield { ...schedule, standIns: [] };
   for (const fewer of withoutChunks(actions)) {
