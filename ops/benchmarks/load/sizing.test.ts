@@ -17,7 +17,7 @@ it('the sizing gives a class cores with headroom, and memory per page process an
   const measured = costs({ page: { pages: 50, generator: 900 }, submission: { sandbox: 750 } });
   expect(sizeFor(measured, 600, 'calm', 'typescript')).toEqual({
     ...{ learners: 600, habits: 'calm', busyCores: 2.5, cores: 4, machines: 1 },
-    ...{ pageProcesses: 2, slots: 3, memoryGb: 4 },
+    ...{ pageProcesses: 2, slots: 3, memoryGb: 5 },
   });
 });
 

@@ -32,8 +32,8 @@ export interface Sizing {
 /** The most that a core should be busy. The rest is for bursts, arrivals and instructors, and keeps waits short. */
 export const mostBusy = 0.7;
 export const coresPerMachine = 16;
-/** A machine's figure includes its front, one page process, its worker and a database. */
-const memoryGb = { machine: 1.2, pageProcess: 0.4, slot: 0.6 };
+/** A machine's figure includes its front, one page process, its worker with the extra slots, and a database. */
+const memoryGb = { machine: 2, pageProcess: 0.5, slot: 0.6 };
 
 const classSizes = [100, 500, 4000];
 
