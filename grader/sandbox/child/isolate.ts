@@ -18,6 +18,7 @@ import { driveRealm } from './drive-realm.ts';
 import { hostProgram } from './host-program.ts';
 import { type Pulse, startPulse } from './pulse.ts';
 import { describeThrownOut } from './thrown-out.ts';
+import { roomyIsolate } from './v8-flags.ts';
 
 export interface LoadedScript {
   code: string;
@@ -58,7 +59,7 @@ export async function judgeInIsolate(
   request: JudgeRequest,
   report: (progress: ChildReply) => void,
 ): Promise<Outcome> {
-  const isolate = new ivm.Isolate({ memoryLimit: request.limits.memoryMib });
+  const isolate = isolateFor(request);
   const pulse = startPulse(report);
   try {
     const { entry, compiled } = await enterWith(isolate, script, request);
@@ -78,6 +79,13 @@ export async function judgeInIsolate(
     if (!isolate.isDisposed) isolate.dispose();
   }
 }
+
+/**
+ * Room for the judge's garbage saves 6 % of a verdict in Python or Go, whose heaps have smaller limits of their own. In
+ * JavaScript it saves little, and would come out of the submission's memory.
+ */
+const isolateFor = ({ program, limits }: JudgeRequest): ivm.Isolate =>
+  program.kind === 'module' ? new ivm.Isolate({ memoryLimit: limits.memoryMib }) : roomyIsolate(limits.memoryMib, 8, 48);
 
 /** A hardened realm with the submission in it: a module, or the transport to a hosted program. */
 export async function enterWith(

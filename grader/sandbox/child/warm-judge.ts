@@ -10,10 +10,10 @@ import type ivm from 'isolated-vm';
 import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
 import type { Outcome } from '../outcome.ts';
 import type { RealmReply } from '../realm-protocol.ts';
-import { protectorsHold, roomyIsolate } from '../warm/v8-flags.ts';
 import { warmModuleOf } from '../warm/warm-module.ts';
 import { type Ask, driveRealm } from './drive-realm.ts';
 import { compileProgram, enter, type Entry, type LoadedScript } from './isolate.ts';
+import { protectorsHold, roomyIsolate } from './v8-flags.ts';
 
 type Report = (progress: ChildReply) => void;
 export type WarmJudge = (request: WarmRequest, report: Report) => Promise<WarmReply>;
@@ -29,6 +29,7 @@ interface WarmIsolate {
 
 /** MiB of heap and buffers, garbage included, above which an isolate retires. */
 const heapMibMax = 64;
+const nurseryMib = 16;
 
 /** Judges one kata's submissions, one at a time. It opens an isolate when it needs one. */
 export function createWarmJudge(script: LoadedScript, ownRealm: string): WarmJudge {
@@ -51,7 +52,7 @@ export function createWarmJudge(script: LoadedScript, ownRealm: string): WarmJud
 }
 
 async function open(script: LoadedScript, ownRealm: string, memoryMib: number): Promise<WarmIsolate> {
-  const isolate = roomyIsolate(memoryMib);
+  const isolate = roomyIsolate(memoryMib, nurseryMib);
   const { context, entry } = await enter(isolate, script);
   return {
     isolate,

@@ -117,6 +117,16 @@ const v8Flags = [
   '--max-inlined-bytecode-size-cumulative=300',
   // At the default of 3,000 it also optimises code that has nearly finished its work: 5 % to 10 % of a verdict.
   '--invocation-count-for-turbofan=20000',
+  // Helper threads find no free core in a rush, and meanwhile the verdict runs slow code. Doing their work in line saves
+  // a tenth of a verdict in a fresh isolate.
+  '--no-concurrent-recompilation',
+  '--no-concurrent-sparkplug',
+  '--single-threaded-gc',
+  // Each Go program is compiled anew, and only its hottest functions repay a quick optimisation: 5 % of its verdict.
+  '--wasm-tiering-budget=100000000',
+  '--no-wasm-inlining',
+  '--no-wasm-loop-peeling',
+  '--no-wasm-loop-unrolling',
 ];
 
 /** Starts child/child.ts behind the walls that the system and Node provide. Its environment has only the time zone. */

@@ -12,9 +12,9 @@ function youngMib(isolate: ivm.Isolate): number {
   return mib;
 }
 
-test('a warm isolate’s 16 MiB nursery does not change later fresh isolates', () => {
+test('one isolate’s large nursery does not change later isolates', () => {
   const usual = youngMib(new ivm.Isolate({ memoryLimit: 64 }));
-  expect(youngMib(roomyIsolate(64))).toBe(3 * 16);
+  expect(youngMib(roomyIsolate(64, 16))).toBe(3 * 16);
   expect(youngMib(new ivm.Isolate({ memoryLimit: 64 }))).toBe(usual);
 });
 

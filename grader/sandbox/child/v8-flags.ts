@@ -5,15 +5,14 @@
 import { setFlagsFromString } from 'node:v8';
 import ivm from 'isolated-vm';
 
-const nurseryMib = 16;
-
 /**
- * An isolate with a large nursery. A fresh isolate keeps the small one, because there it counts against the
- * submission's memory.
+ * An isolate that collects garbage less often. Its nursery takes twice `nurseryMib` of the process's memory. Its first
+ * full collection waits for `oldMib`, where 0 leaves that to V8.
  */
-export function roomyIsolate(memoryLimit: number): ivm.Isolate {
-  const nursery = (mib: number): string => `--min-semi-space-size=${mib} --max-semi-space-size=${mib}`;
-  return withFlags(nursery(nurseryMib), nursery(0), () => new ivm.Isolate({ memoryLimit }));
+export function roomyIsolate(memoryLimit: number, nurseryMib: number, oldMib = 0): ivm.Isolate {
+  const sizes = (nursery: number, old: number): string =>
+    `--min-semi-space-size=${nursery} --max-semi-space-size=${nursery} --initial-old-space-size=${old}`;
+  return withFlags(sizes(nurseryMib, oldMib), sizes(0, 0), () => new ivm.Isolate({ memoryLimit }));
 }
 
 /**
