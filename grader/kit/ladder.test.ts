@@ -149,6 +149,19 @@ test('a verdict shrinks its first mistake to the end, and the others only briefl
   expect(Object.fromEntries(shrunk)).toEqual({ h: 10, a: 93, b: 93 });
 });
 
+test('a later mistake gets a second try, however long its first took', () => {
+  const plan: Changes['plan'] = {
+    directed: [99],
+    smaller: (number) => (number === 99 ? [5, 50] : []),
+    play(number, _, log) {
+      for (let event = 0; event < 2000; event++) log.event(number);
+      return number === 99 || number === 50 ? 'ah' : '';
+    },
+  };
+  const { violations } = judge(`''`, { plan });
+  expect(violations.map(({ counterexample }) => counterexample.schedule[0]!.number)).toEqual([50, 50]);
+});
+
 /** Every schedule gives the same execution. */
 const repeats = { keyOf: () => '', testFrom: () => ({ isRepeatedBy: () => true }) };
 

@@ -195,13 +195,16 @@ function* again(shrinking: Shrinking, rule: string, best: Smaller<Finding>): Ste
   return seen && { play, seed, ...seen };
 }
 
+/** However many events they take. A schedule may need both to have its decisions written out for replays. */
+const triesMin = 2;
+
 /** One counterexample's budget. Each start may spend half of what is left, so that the first cannot take it all. */
 function budgetOf({ subject, triesMax, eventsMax }: Shrinking) {
   const log = tallyLog(subject.meter);
   let tries = 0;
   const within = (moreTries: number, moreEvents: number) => {
     const [triesEnd, eventsEnd] = [tries + moreTries, log.events + moreEvents];
-    return () => log.events >= eventsEnd || tries++ >= triesEnd;
+    return () => (tries >= triesMin && log.events >= eventsEnd) || tries++ >= triesEnd;
   };
   return {
     log,

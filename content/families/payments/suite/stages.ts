@@ -5,7 +5,7 @@ import { handlerStage } from '../world/play/payments-world.ts';
 import { answerMsMax, type RequestPlan, type Schedule, type Trouble } from '../world/schedule.ts';
 import type { Store } from '../world/store.ts';
 
-/** A call that is merely slow asks for nothing new: a handler awaits it like any other. */
+/** In a directed schedule, a call that is merely slow asks for nothing new: a handler awaits it like any other. */
 const stageOfTrouble: Record<Trouble['kind'], 'failures' | 'handler' | null> = {
   slow: null,
   'store-fails': 'failures',
