@@ -48,6 +48,15 @@ it('the queue’s figures tell a normal wait from one behind a learner’s own j
   });
 });
 
+it('a learner’s runs do not hide how long their submission has waited', async () => {
+  const { id: accountId } = await someActor();
+  const { id: attemptId } = await someAttempt(database(), accountId);
+  await database().submission.create({ data: { ...work, accountId, attemptId, createdAt: ago(5000) } });
+  await database().run.create({ data: { ...work, accountId, state: 'running', workerId: randomUUID() } });
+  await database().jobShare.create({ data: { accountId, begunAt: ago(0), submissionBegunAt: ago(3000) } });
+  expect((await read()).queue.oldestTurnSeconds).toBeCloseTo(3000, -3);
+});
+
 it('the Installation page counts verdicts and internal errors, and says where the judge’s time went', async () => {
   const { id: accountId } = await someActor();
   const { id: attemptId } = await someAttempt(database(), accountId);

@@ -12,7 +12,7 @@ export interface Queue {
   oldestWaitSeconds: number;
   /**
    * The longest that anyone has gone unserved. Excludes waits that say nothing of the judge's speed: behind their own
-   * jobs, over budget, or for a language.
+   * jobs of the same kind, over budget, or for a language.
    */
   oldestTurnSeconds: number;
   /** How many jobs each worker is judging, by worker id. */
@@ -33,9 +33,9 @@ export async function readQueue(): Promise<Queue> {
       select 'run', "accountId", language, state, "workerId", "createdAt" from "Run" where state in ('queued', 'running')
     ), line as (
       select unfinished.*, extract(epoch from now() - "queuedAt")::float8 as waited,
-        lacked, not lacked and row_number() over (partition by "accountId" order by state desc, lacked, "queuedAt") = 1
+        lacked, not lacked and row_number() over (partition by "accountId", kind order by state desc, lacked, "queuedAt") = 1
           and not coalesce("usedMs" > ${budgetMs} and "minuteFrom" > now() - interval '1 minute', false) as "hasTurn",
-        extract(epoch from now() - "begunAt")::float8 as "sinceServed"
+        extract(epoch from now() - case kind when 'run' then "begunAt" else "submissionBegunAt" end)::float8 as "sinceServed"
       from unfinished left join "JudgingShare" using ("accountId"),
         lateral (select language = any(${Prisma.raw(lackedByAll)}) as lacked) as its
     )
