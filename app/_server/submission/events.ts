@@ -63,11 +63,7 @@ function watching(session: Session, job: Job): Streamed<JobState> {
   }
 
   return {
-    async read() {
-      const state = await readState();
-      // A job that left the queue during the read would seem to be last in it.
-      return state?.kind === 'queued' && checkedAt === null ? readState() : state;
-    },
+    read: readState,
     isDone: (state) => state.kind === 'done',
     amend({ id, progress }, state) {
       if (id !== job.id || progress === undefined) return undefined;

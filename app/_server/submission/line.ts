@@ -51,6 +51,14 @@ async function readAfterRest(): Promise<Line> {
   return line;
 }
 
+/** A quick job may start and finish between the reads of its row and of the queue. */
+async function isDone(id: string): Promise<boolean> {
+  const rows = await database().$select<unknown[]>`
+    select from "Submission" where id = ${id}::uuid and state = 'done'
+    union all select from "Run" where id = ${id}::uuid and state = 'done'`;
+  return rows.length > 0;
+}
+
 /**
  * A job's place in the order in which workers take jobs, from a read that began after `since`, a `performance.now()`.
  * If its job is lost, it waits behind all others until a worker notices.
@@ -60,7 +68,7 @@ export async function placeOf(id: string, since: number = performance.now()): Pr
   const { ahead, runsAhead, overBudget, lacks } = await latest.line;
   return {
     kind: 'queued',
-    ahead: runsAhead.get(id) ?? ahead.get(id) ?? ahead.size,
+    ahead: runsAhead.get(id) ?? ahead.get(id) ?? ((await isDone(id)) ? 0 : ahead.size),
     ...(overBudget.has(id) && { overBudget: true }),
     ...(lacks[id] && { lacks: lacks[id] }),
   };

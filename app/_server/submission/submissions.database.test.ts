@@ -160,6 +160,16 @@ describe('a submission', () => {
     expect((await selectOptionalSubmission(actor, id))?.state).toEqual({ kind: 'queued', ahead: 1 });
   });
 
+  it('a submission that finishes while its place is read does not go to the back', async () => {
+    const actor = await someActor();
+    const id = await submit(actor);
+    await submit(actor);
+    const queued = await database().submission.findUniqueOrThrow({ where: { id } });
+    await database().$executeRaw`update pgboss.job set state = 'completed' where id = ${id}::uuid`;
+    await database().submission.update({ where: { id }, data: { state: 'done', verdict: {}, judgedAt: new Date() } });
+    expect(await submissionState(queued)).toEqual({ kind: 'queued', ahead: 0 });
+  });
+
   it('an unreadable verdict shows as an internal error, and is logged', async () => {
     const actor = await someActor();
     const id = await submit(actor);
