@@ -1,6 +1,6 @@
 /** Computes from the costs of requests what a class needs, and how two versions compare. */
 import type { Language } from '#contract/language/languages.ts';
-import { pageProcessesMax } from '#ops/server/pages/page-process-count.ts';
+import { pageProcessesMax, plannedBytes } from '#ops/server/pages/page-process-count.ts';
 import type { Costs } from './costs.ts';
 import { type CpuTime, cpuTimeOf, outsideSandbox, siteOf } from './cpu-time.ts';
 import {
@@ -32,8 +32,6 @@ export interface Sizing {
 /** The most that a core should be busy. The rest is for bursts, arrivals and instructors, and keeps waits short. */
 export const mostBusy = 0.7;
 export const coresPerMachine = 16;
-/** A machine's figure includes its front, one page process, its worker with the extra slots, and a database. */
-const memoryGb = { machine: 2, pageProcess: 0.5, slot: 0.6 };
 
 const classSizes = [100, 500, 4000];
 
@@ -77,10 +75,10 @@ export function sizeFor(costs: Costs, learners: number, habits: HabitsName, lang
   const [pageProcesses, slots] = [perMachine(demand.pages), perMachine(demand.sandbox)];
   // A machine starts one page process for every two cores.
   const cores = Math.max(needed(all), 2 * pageProcesses);
-  const memory =
-    machines * memoryGb.machine + (pageProcesses - machines) * memoryGb.pageProcess + slots * memoryGb.slot;
+  const bytes =
+    machines * plannedBytes.base + (pageProcesses - machines) * plannedBytes.pageProcess + slots * plannedBytes.slot;
   const busyCores = Math.round(busy(all) * 10) / 10;
-  return { learners, habits, busyCores, cores, machines, pageProcesses, slots, memoryGb: Math.ceil(memory) };
+  return { learners, habits, busyCores, cores, machines, pageProcesses, slots, memoryGb: Math.ceil(bytes / 1e9) };
 }
 
 export const sizeClasses = (costs: Costs, language: Language): Sizing[] =>

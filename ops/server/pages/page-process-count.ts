@@ -7,11 +7,8 @@ export interface Machine {
   judgeSlots: number;
 }
 
-const megabyte = 1e6;
-/** For the front, one page process, the database and the worker. */
-const baseBytes = 1200 * megabyte;
-const slotBytes = 600 * megabyte;
-const pageProcessBytes = 400 * megabyte;
+/** The base covers the front, one page process, the database, and the worker with its extra slots. */
+export const plannedBytes = { base: 2e9, slot: 0.6e9, pageProcess: 0.5e9 };
 
 /**
  * With more, the front would be the bottleneck. Each process of the site may also open 11 connections to PostgreSQL,
@@ -21,7 +18,7 @@ export const pageProcessesMax = 4;
 
 /** One for every two cores, because the front, PostgreSQL and the judge need the others, as far as memory allows. */
 export function pageProcessCount({ cores, memoryBytes, judgeSlots }: Machine): number {
-  const spareBytes = memoryBytes - baseBytes - judgeSlots * slotBytes;
-  const wanted = Math.min(cores / 2, 1 + spareBytes / pageProcessBytes, pageProcessesMax);
+  const spareBytes = memoryBytes - plannedBytes.base - judgeSlots * plannedBytes.slot;
+  const wanted = Math.min(cores / 2, 1 + spareBytes / plannedBytes.pageProcess, pageProcessesMax);
   return Math.max(1, Math.floor(wanted));
 }

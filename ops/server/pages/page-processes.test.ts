@@ -18,10 +18,10 @@ test.each([
   [1, 2, 1, 1],
   [2, 64, 2, 1],
   [3, 64, 3, 1],
-  [4, 4, 4, 2],
+  [4, 5, 4, 2],
   [8, 16, 8, 4],
   [64, 256, 64, 4],
-  [8, 6.5, 8, 2],
+  [8, 8, 8, 3],
   [8, 4, 8, 1],
   [8, 4, 0, 4],
 ])('%i cores and %d GB, with %i slots for the judge, run %i page processes', (cores, gigabytes, judgeSlots, count) => {
