@@ -9,7 +9,7 @@ import { canMeter } from '#ops/benchmarks/load/meter.ts';
 test('an exam on two sites and two workers loses nothing while one of each is killed @full', async () => {
   test.skip(!canMeter, 'The benchmark finds its processes only on Linux.');
   test.setTimeout(600_000);
-  const flags = '--habits exam --learners 8 --seconds 40 --machines 2 --kill --only lesson --json'.split(' ');
+  const flags = '--habits exam --learners 16 --seconds 40 --machines 2 --kill --only lesson --json'.split(' ');
   const { stdout } = await promisify(execFile)(process.execPath, ['ops/benchmarks/load.ts', ...flags], {
     cwd: join(import.meta.dirname, '..'),
     env: { ...process.env, TEST_KEEPS_BUILDS: '1' },
@@ -17,9 +17,9 @@ test('an exam on two sites and two workers loses nothing while one of each is ki
   const { kills, exam, waits, faults } = JSON.parse(stdout) as LoadFigures;
   expect(kills).toMatchObject([
     { victim: 'site', forGood: true },
-    { victim: 'worker', forGood: true },
+    { victim: 'worker', forGood: true, wasJudging: true },
   ]);
-  expect(exam).toMatchObject({ sittings: 8, submittedByDeadline: 8 });
-  expect(waits?.result?.count).toBe(8);
+  expect(exam).toMatchObject({ sittings: 16, submittedByDeadline: 16 });
+  expect(waits?.result?.count).toBe(16);
   expect(faults).toMatchObject({ draftsLost: 0, jobsLost: 0, neverJudged: 0, lastDraftsUnsubmitted: 0 });
 });

@@ -17,6 +17,8 @@ export interface Kill {
   backAfterSeconds: number | null;
   /** Set if it was meant to stay dead. */
   forGood?: true;
+  /** For a second worker: whether it had a submission just before. */
+  wasJudging?: boolean;
 }
 
 /** The sandbox must notice by itself that its worker has gone. */
@@ -56,17 +58,18 @@ export async function killSecond(
   await until(from + ((to - from) * (1 + random.fraction())) / 3);
   const first = kill('site');
   await until(isExam ? to + (graceMs + settleMs) / 1000 : to - (to - from) / 3);
-  await untilBothJudge(site);
-  return [first, kill('worker')];
+  const wasJudging = await untilBothJudge(site);
+  return [first, { ...kill('worker'), wasJudging }];
 }
 
 /** An idle worker's death would prove little. A tiny class may never occupy both, so this gives up after 10 s. */
-async function untilBothJudge({ database }: RunningSite): Promise<void> {
+async function untilBothJudge({ database }: RunningSite): Promise<boolean> {
   for (let tries = 0; tries < 100; tries += 1) {
     const workers = await database.submission.groupBy({ by: ['workerId'], where: { state: 'running' } });
-    if (workers.length > 1) return;
+    if (workers.length > 1) return true;
     await sleep(100);
   }
+  return false;
 }
 
 /** Kills the parts one after another, and waits for the installation's own supervision to bring each back. */
