@@ -42,8 +42,9 @@ import { measureVariant } from './judge/variants.ts';
 
 const flag = { type: 'boolean' } as const;
 const text = { type: 'string' } as const;
+const texts = { type: 'string', multiple: true } as const;
 const { values } = parseArgs({
-  options: { json: flag, thorough: flag, each: flag, shortest: flag, against: text, kata: text, only: text },
+  options: { json: flag, thorough: flag, each: flag, shortest: flag, against: text, kata: texts, only: text },
 });
 const children = 2;
 const say = (line: string) => void process.stderr.write(`${line}\n`);
@@ -67,10 +68,11 @@ const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
 if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
 const measured = wanted.filter((language) => language !== 'go' || whyNoGo === undefined);
 if (onlyLanguage && measured.length === 0) process.exit(2);
-const isChosen = ({ slug }: MeasuredKata): boolean => values.kata === undefined || slug === values.kata;
+const isChosen = ({ slug }: MeasuredKata): boolean => values.kata?.includes(slug) ?? true;
 const katas = (await measuredKatas(measured)).filter(isChosen);
-if (katas.length === 0) {
-  say(`No open kata is named "${values.kata}".`);
+const unknown = values.kata?.find((slug) => !katas.some((kata) => kata.slug === slug));
+if (unknown !== undefined) {
+  say(`No open kata is named "${unknown}".`);
   process.exit(2);
 }
 const judge = createJudge({ katas: suiteFiles(), children, log: say });

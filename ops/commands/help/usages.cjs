@@ -150,10 +150,10 @@ const forContributors = {
   bench: {
     does: 'measures the judge, and prints each figure beside its target',
     options: {
-      ...oneKata,
+      '--kata SLUG': 'measures only this kata; repeat it for several',
       '--only PART': 'measures only languages, python, go, variants, tickers, seeded or mix',
       '--against COMMIT': 'compares only a verdict’s cost, here and at that commit',
-      '--each': 'adds a row for each counterexample',
+      '--each': 'adds a row for each verdict’s first counterexample',
       '--shortest': 'searches for shorter counterexamples instead, and keeps them',
       '--thorough': 'judges every solution over a million schedules, which takes hours',
       ...json,
