@@ -31,7 +31,7 @@ interface Limit {
   needed: number;
 }
 
-/** A program that declares nothing counts with the connections that it has open now. */
+/** A program that declares nothing counts with its open connections. Under our role and database, they pass for ours. */
 const selectExceeded = `
   with clients as (
     select datname, usename,
