@@ -85,7 +85,9 @@ export async function judgeInIsolate(
  * JavaScript it saves little, and would come out of the submission's memory.
  */
 const isolateFor = ({ program, limits }: JudgeRequest): ivm.Isolate =>
-  program.kind === 'module' ? new ivm.Isolate({ memoryLimit: limits.memoryMib }) : roomyIsolate(limits.memoryMib, 8, 48);
+  program.kind === 'module'
+    ? new ivm.Isolate({ memoryLimit: limits.memoryMib })
+    : roomyIsolate(limits.memoryMib, 8, 48);
 
 /** A hardened realm with the submission in it: a module, or the transport to a hosted program. */
 export async function enterWith(
