@@ -48,7 +48,7 @@ export interface Found {
 /** Executions, and events in them, spent on shrinking the counterexample that a verdict opens with. */
 const thorough = { triesMax: 1_000, eventsMax: 40_000 };
 /**
- * The others get their turn once that mistake is mended. They still need a first try, which writes a schedule's
+ * The others get their turn once that mistake is mended. They still need the first tries, which write a schedule's
  * decisions out for replays, and the boldest cuts cost less than storing what they remove.
  */
 const brief = { triesMax: 12, eventsMax: 1_000 };

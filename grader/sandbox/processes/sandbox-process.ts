@@ -118,7 +118,7 @@ const v8Flags = [
   // At the default of 3,000 it also optimises code that has nearly finished its work: 5 % to 10 % of a verdict.
   '--invocation-count-for-turbofan=20000',
   // Helper threads find no free core in a rush, and meanwhile the verdict runs slow code. Doing their work in line saves
-  // a tenth of a verdict in a fresh isolate.
+  // up to a tenth of a JavaScript verdict in a fresh isolate.
   '--no-concurrent-recompilation',
   '--no-concurrent-sparkplug',
   '--single-threaded-gc',
