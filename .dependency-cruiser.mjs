@@ -32,8 +32,10 @@ const samples = `${kata}samples/`;
 const domain = '^domain/';
 const worker = '^worker/';
 const server = '^app/_server/';
+/** From the top. */
+const serverLayers = ['entrances', 'summaries', 'work', 'cohorts', 'people', 'requests'];
 /** What the site's front process answers itself. */
-const hotRoutes = '^app/_server/hot/';
+const hotRoutes = '^app/_server/entrances/hot/';
 const ui = '^app/_ui/';
 /** Next looks for some of the site's modules at the root. */
 const pages = '^(app/(?!_server/|_ui/)|[^/.]+[.]ts$)';
@@ -76,6 +78,13 @@ export default {
       'hot-routes-never-load-next',
       { path: hotRoutes, pathNot: test },
       { path: 'node_modules/next/', reachable: true },
+    ),
+    ...serverLayers.map((layer, at) =>
+      never(
+        `lower-layers-never-import-${layer}`,
+        { path: server, pathNot: [test, `${server}(${serverLayers.slice(0, at + 1).join('|')})/`] },
+        { path: `${server}${layer}/` },
+      ),
     ),
     never('tests-are-imported-by-nobody', { pathNot: [test, e2e, trials] }, { path: test }),
   ],
@@ -134,15 +143,15 @@ export default {
 
     may(server, contract, prisma, publicContent, keys, domain),
     // Solutions and levels are read behind their policy.
-    may('^app/_server/level/', levels),
-    may('^app/_server/solution/', solutionFiles),
+    may('^app/_server/work/level/', levels),
+    may('^app/_server/work/solution/', solutionFiles),
     packages(server, 'zod', 'next', 'next-auth', 'react', 'pg', 'pg-boss', 'rate-limiter-flexible', 'papaparse'),
-    packages('^app/_server/session/', 'bowser'),
-    packages('^app/_server/sign-on/', 'openid-client'),
-    packages('^app/_server/(attempt|draft)/', 'dataloader'),
-    packages('^app/_server/installation/', 'prom-client'),
-    packages('^app/_server/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
-    packages('^app/_server/gradebook/', 'write-excel-file'),
+    packages('^app/_server/requests/session/', 'bowser'),
+    packages('^app/_server/people/sign-on/', 'openid-client'),
+    packages('^app/_server/work/(attempt|draft)/', 'dataloader'),
+    packages('^app/_server/summaries/installation/', 'prom-client'),
+    packages('^app/_server/cohorts/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
+    packages('^app/_server/summaries/gradebook/', 'write-excel-file'),
     core(server),
     may(ui, contract, publicContent),
     may(pages, contract, publicContent, domain, server, ui),

@@ -11,7 +11,7 @@ export default {
     'ops/benchmarks/judge/fresh-process.ts',
     // Started or bundled by their paths.
     'domain/publication/reading/reader.ts',
-    'app/_server/roster/reading/reader.ts',
+    'app/_server/cohorts/roster/reading/reader.ts',
     'e2e/harness/installation/steady-nonce.ts',
     'grader/sandbox/child/{child,watch-parent}.ts',
     'grader/exec/{thread/main,testing/programs/*}.ts',

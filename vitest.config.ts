@@ -14,7 +14,7 @@ const judge = [
 const content = 'content/katas/*/content.test.ts';
 /** Unit tests that mock or reload a module of the lower floors, so vitest must load all that they import. */
 const mocking = [
-  'app/_server/assignment/added-kata.test.ts',
+  'app/_server/cohorts/assignment/added-kata.test.ts',
   'content/standing/required-katas.test.ts',
   'content/words/toy-kata.test.tsx',
   'contract/testing/depth.test.ts',
@@ -42,7 +42,7 @@ const shared = {
 const unoptimisedWasm = [...shared.execArgv, '--liftoff-only'];
 
 const root = import.meta.dirname.replace(/\W/g, '\\$&');
-const folders = '(content|contract|grader|prisma|domain|app/_server/roster/reading)';
+const folders = '(content|contract|grader|prisma|domain|app/_server/cohorts/roster/reading)';
 /** Vitest must still load the tests, their set-up, learners' TypeScript, and the modules whose imports a test mocks. */
 const ownFiles = '(\\.test|fresh-start|prompt-example|solutions/.*|processes/(helper|watch-process))';
 /**

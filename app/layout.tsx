@@ -2,7 +2,7 @@ import './globals.css';
 import type { Metadata, Viewport } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
-import { sessionCookie } from '#server/session/session-cookie.ts';
+import { sessionCookie } from '#server/requests/session/session-cookie.ts';
 import { publicUrl } from '#server/settings.ts';
 import { NoScriptsBar } from '#ui/shell/no-scripts.tsx';
 import { fontVariables } from '#ui/theme/fonts.ts';

@@ -6,7 +6,7 @@ import { workLimit } from '#contract/access/body-limits.ts';
 import { fitTo } from '#contract/api/testing/fit.ts';
 import { blocksOf } from '#ops/checks/manual/testing/pages.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { someToken } from '#server/token/testing/some-token.ts';
+import { someToken } from '#server/people/token/testing/some-token.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { correct } from './harness/data/sources.ts';

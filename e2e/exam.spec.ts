@@ -1,5 +1,5 @@
 // @slow
-/** app/_server/exam/fair-points.database.test.ts plays the ways around an exam that need no browser. */
+/** app/_server/work/exam/fair-points.database.test.ts plays the ways around an exam that need no browser. */
 import type { Page } from '@playwright/test';
 import { findKata } from '#content/catalogue.ts';
 import { jobAddresses } from '#contract/job/submit.ts';

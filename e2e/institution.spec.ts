@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { choosePort } from '#prisma/free-port.ts';
 import { allRows } from '#prisma/testing/tables.ts';
-import { startProvider, type TestProvider } from '#server/sign-on/testing/provider.ts';
+import { startProvider, type TestProvider } from '#server/people/sign-on/testing/provider.ts';
 import { type MailServer, startMailServer } from '#worker/mail/testing/mail-server.ts';
 import { makeCohort } from './harness/data/cohort.ts';
 import { makeCertificate, startHttpsProxy } from './harness/installation/https.ts';

@@ -1,4 +1,4 @@
-/** A further installation, with passwords off. app/_server/sign-on tests its rules at every depth. @slow */
+/** A further installation, with passwords off. app/_server/people/sign-on tests its rules at every depth. @slow */
 import { expect } from '@playwright/test';
 import { makePasswordLink } from '#domain/account/password-link.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';

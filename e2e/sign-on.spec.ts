@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 import { decodeText } from '#contract/text/codec.ts';
 import { makePasswordLink } from '#domain/account/password-link.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { type Member, startProvider } from '#server/sign-on/testing/provider.ts';
+import { type Member, startProvider } from '#server/people/sign-on/testing/provider.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeCohort } from './harness/data/cohort.ts';
 import { Workbench } from './harness/pages/workbench.ts';

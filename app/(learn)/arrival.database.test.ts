@@ -1,12 +1,12 @@
 /** A whole class takes this way in the same minute, so each further statement needs a good reason. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
-import { start as startAttempt } from '#server/attempt/start.ts';
 import { database } from '#server/database.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
+import { start as startAttempt } from '#server/work/attempt/start.ts';
 import RootPage from './(home)/page.tsx';
 import WorkbenchPage from './katas/[slug]/page.tsx';
 

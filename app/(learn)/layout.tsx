@@ -1,8 +1,8 @@
 import { headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { ownPathHeader } from '#contract/site/site-process.ts';
-import { selectTeaching } from '#server/review/teaching.ts';
-import { optionalActor, requireActor } from '#server/session/session.ts';
+import { optionalActor, requireActor } from '#server/requests/session/session.ts';
+import { selectTeaching } from '#server/work/review/teaching.ts';
 import { SignedIn } from '#ui/shell/signed-in.tsx';
 
 /**

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { requireTeacher, selectTeaching } from '#server/review/teaching.ts';
+import { requireTeacher, selectTeaching } from '#server/work/review/teaching.ts';
 import { SignedIn } from '#ui/shell/signed-in.tsx';
 
 /** For instructors and operators. Each page checks any further permission that it needs. */

@@ -1,12 +1,12 @@
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { cohortOf, learnerIn, sentence, writtenBy } from '#server/review/testing/classroom.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { completeAlone } from '#server/standing/testing/self-assessed.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { selectOptionalWriting } from '#server/writing/queries.ts';
+import { cohortOf, learnerIn, sentence, writtenBy } from '#server/work/review/testing/classroom.ts';
+import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
+import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import ChangesPage from './changes/page.tsx';
 import CohortChangesPage from './cohorts/[id]/changes/page.tsx';
 import ErasurePage from './people/[account]/erasure/page.tsx';

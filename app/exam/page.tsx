@@ -2,9 +2,9 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { selectWait } from '#server/seat/queries.ts';
-import { checkNumberOf } from '#server/seat/waiting.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectWait } from '#server/work/seat/queries.ts';
+import { checkNumberOf } from '#server/work/seat/waiting.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';
 import { WaitingPanel } from './waiting-panel.tsx';
 

@@ -1,6 +1,6 @@
 /**
  * Reads the solutions that a kata shows after a pass. It checks no policy, so pages must go through
- * app/_server/solution.
+ * app/_server/work/solution.
  */
 import { readFile } from 'node:fs/promises';
 import { join, parse } from 'node:path';

@@ -1,6 +1,6 @@
 /**
  * Appoints and dismisses operators. There is always one, because only another operator can dismiss an operator
- * (app/_server/account/policy.ts).
+ * (app/_server/people/account/policy.ts).
  */
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';

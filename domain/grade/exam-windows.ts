@@ -17,7 +17,7 @@ export const windowOf = ({ kata, opens, closes, sitting }: StoredWindow, zone: s
 
 /**
  * A table with a row per window and learner. If an account has used two invitations, its section is the one that
- * app/_server/roster/sections.ts reads.
+ * app/_server/cohorts/roster/sections.ts reads.
  */
 export const learnersWindows = Prisma.sql`(
   select "cohortId", "accountId", kata, opens, closes, sitting, section from "ExamWindow" where "accountId" is not null

@@ -1,4 +1,4 @@
-/** Finds a writing's rubric. Server only: app/_server/writing/policy.ts decides who sees it, and when. */
+/** Finds a writing's rubric. Server only: app/_server/work/writing/policy.ts decides who sees it, and when. */
 import { rubrics } from '#content/generated/rubric-key.ts';
 import type { Rubric, Rubrics } from '#content/prose/rubric.ts';
 import type { WritingKind } from './texts.ts';

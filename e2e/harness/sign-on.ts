@@ -1,7 +1,7 @@
 /** A `test` whose installation has a real provider, and the steps that people take there. */
 import type { Page } from '@playwright/test';
 import { choosePort } from '#prisma/free-port.ts';
-import { type Member, startProvider, type TestProvider } from '#server/sign-on/testing/provider.ts';
+import { type Member, startProvider, type TestProvider } from '#server/people/sign-on/testing/provider.ts';
 import { makeAccount } from './data/account.ts';
 import { test } from './test.ts';
 

@@ -4,7 +4,7 @@
  *
  *     PORT=4000 DATA_DIR=.data-mine NEXT_DIST_DIR=.next-mine npm run dev
  *
- * After a change to the worker, a hot route (app/_server/hot) or this command, stop it and start it again.
+ * After a change to the worker, a hot route (app/_server/entrances/hot) or this command, stop it and start it again.
  */
 import { runCommand } from '#contract/command/failure.ts';
 import { ensurePython } from '../build/build-python.ts';

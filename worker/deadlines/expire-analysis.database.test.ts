@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest';
 import { shortcomingsOf } from '#content/katas/outage-postmortem/shortcomings.ts';
 import { now, withClock } from '#domain/clock.ts';
-import { end } from '#server/attempt/end.ts';
-import { makeCohort } from '#server/cohort/cohorts.ts';
-import { joinCohort } from '#server/cohort/members.ts';
+import { makeCohort } from '#server/cohorts/cohort/cohorts.ts';
+import { joinCohort } from '#server/cohorts/cohort/members.ts';
+import * as own from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
-import * as own from '#server/incident/testing/own-incident.ts';
-import { recordReview } from '#server/review/record-review.ts';
-import { listWaiting } from '#server/review/waiting.ts';
-import { selectStanding } from '#server/standing/work.ts';
 import { saved } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalWriting } from '#server/writing/queries.ts';
+import { end } from '#server/work/attempt/end.ts';
+import { recordReview } from '#server/work/review/record-review.ts';
+import { listWaiting } from '#server/work/review/waiting.ts';
+import { selectStanding } from '#server/work/standing/work.ts';
+import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import { after, expireAt, startedAt, timed } from '../testing/timed-attempts.ts';
 
 withServerDatabase();

@@ -1,9 +1,9 @@
 /** An exam has no overtime, but loses nothing that arrived in time. */
 import { expect, it } from 'vitest';
 import { database } from '#server/database.ts';
-import { dueExam, refusal } from '#server/exam/testing/candidate.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examMinute } from '#server/testing/exam.ts';
+import { dueExam, refusal } from '#server/work/exam/testing/candidate.ts';
 import { expireAt, submissionsOf, text } from '../testing/timed-attempts.ts';
 
 withServerDatabase();

@@ -5,10 +5,10 @@ import { deadlineQueue } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { grant } from '#server/attempt/grant.ts';
-import { selectOptionalAttempt } from '#server/attempt/queries.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { grant } from '#server/work/attempt/grant.ts';
+import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { startWorking } from '../other-queues.ts';
 import {
   queue,

@@ -4,11 +4,11 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { selectOptionalAttempt } from '#server/attempt/queries.ts';
 import { database } from '#server/database.ts';
-import { listAttempts } from '#server/history/attempts.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
+import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import {
   queue,
   kata,

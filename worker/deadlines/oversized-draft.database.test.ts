@@ -1,10 +1,10 @@
 /** How an attempt ends if its last draft is too large to submit. */
 import { expect, it } from 'vitest';
 import { withClock } from '#domain/clock.ts';
-import { end } from '#server/attempt/end.ts';
-import { selectOptionalAttempt } from '#server/attempt/queries.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
+import { end } from '#server/work/attempt/end.ts';
+import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { after, closed, expireAt, save, startedAt, submissionsOf, text, timed } from '../testing/timed-attempts.ts';
 
 withServerDatabase();

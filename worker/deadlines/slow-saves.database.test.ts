@@ -4,13 +4,13 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
-import { start } from '#server/attempt/start.ts';
 import { database } from '#server/database.ts';
-import { answerDraftSave } from '#server/draft/requests.ts';
-import { saveDraft } from '#server/draft/save.ts';
-import { dueExam } from '#server/exam/testing/candidate.ts';
 import { sessionFor, withServerDatabase } from '#server/testing/database.ts';
 import { examMinute } from '#server/testing/exam.ts';
+import { start } from '#server/work/attempt/start.ts';
+import { answerDraftSave } from '#server/work/draft/requests.ts';
+import { saveDraft } from '#server/work/draft/save.ts';
+import { dueExam } from '#server/work/exam/testing/candidate.ts';
 import { after, expireAt, kata, queue, submissionsOf, submit, text, timed } from '../testing/timed-attempts.ts';
 
 withServerDatabase();

@@ -6,10 +6,10 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readVersions } from '#domain/grade/rows-by-learner.ts';
 import { readPasses } from '#domain/grade/work-rows.ts';
-import { end } from '#server/attempt/end.ts';
 import { database } from '#server/database.ts';
-import { selectStanding } from '#server/standing/work.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
+import { end } from '#server/work/attempt/end.ts';
+import { selectStanding } from '#server/work/standing/work.ts';
 import {
   after,
   closed,

@@ -5,12 +5,12 @@ import { afterAll, expect } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { deadlineQueue } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
-import { start } from '#server/attempt/start.ts';
 import { database } from '#server/database.ts';
-import { saveDraft } from '#server/draft/save.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { submitJob } from '#server/submission/submit.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
+import { start } from '#server/work/attempt/start.ts';
+import { saveDraft } from '#server/work/draft/save.ts';
+import { submitJob } from '#server/work/submission/submit.ts';
 import { expire, type Expiring, type Expiry } from '../deadlines/expire.ts';
 
 let opened: Promise<PgBoss> | undefined;

@@ -1,7 +1,7 @@
 /** Whom the provider has identified. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
-import type { Arrival } from '#server/sign-on/cookies.ts';
+import type { Arrival } from '#server/people/sign-on/cookies.ts';
 
 export function ArrivedAs({ arrival: { person, purpose, to, reset } }: { arrival: Arrival }) {
   return (

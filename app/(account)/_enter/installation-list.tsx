@@ -2,7 +2,7 @@
 import { Check, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import type { InstallationStatus } from '#server/installation/queries.ts';
+import type { InstallationStatus } from '#server/summaries/installation/queries.ts';
 import { Status } from '#ui/signs/status.tsx';
 
 export function InstallationList({ status }: { status: InstallationStatus }) {

@@ -2,7 +2,7 @@
 /** Sets a new password from a one-time link, signs in with it, and goes to the page that the user first wanted. */
 import { useActionState, useEffect, useRef, useState } from 'react';
 import { type FormState, idle } from '#contract/site/form-state.ts';
-import { setPasswordByLink } from '#server/account/password-actions.ts';
+import { setPasswordByLink } from '#server/people/account/password-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { NeedsScripts } from '#ui/shell/no-scripts.tsx';
 import { enterWith } from './enter-with.ts';

@@ -2,7 +2,7 @@
 /** Asks for a password link. The answer is the same whether or not the account exists. */
 import { useActionState, useEffect, useRef } from 'react';
 import { idle } from '#contract/site/form-state.ts';
-import { requestPasswordByForm } from '#server/account/password-actions.ts';
+import { requestPasswordByForm } from '#server/people/account/password-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { EmailField } from './field.tsx';
 import { Refusal } from './refusal.tsx';

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { ownPath, signInPath } from '#contract/account/own-path.ts';
 import { commandLine } from '#contract/command/command-line.ts';
-import { requestWords } from '#server/account/password-links.ts';
+import { requestWords } from '#server/people/account/password-links.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { RequestPasswordForm } from '../_enter/request-password-form.tsx';

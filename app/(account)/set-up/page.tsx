@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
-import { setUp } from '#server/account/actions.ts';
-import { selectOptionalSetUpLink } from '#server/account/queries.ts';
-import { installationStatus } from '#server/installation/queries.ts';
+import { setUp } from '#server/people/account/actions.ts';
+import { selectOptionalSetUpLink } from '#server/people/account/queries.ts';
+import { installationStatus } from '#server/summaries/installation/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { EnterPage } from '../_enter/enter-page.tsx';
 import { InstallationList } from '../_enter/installation-list.tsx';

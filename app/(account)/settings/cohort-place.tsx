@@ -3,8 +3,8 @@
  */
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { leaveCohortByForm } from '#server/cohort/actions.ts';
-import type { Place } from '#server/cohort/agreement.ts';
+import { leaveCohortByForm } from '#server/cohorts/cohort/actions.ts';
+import type { Place } from '#server/cohorts/cohort/agreement.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';

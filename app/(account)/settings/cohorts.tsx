@@ -3,8 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { useActionState, useState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
-import { answerSharingByForm } from '#server/cohort/actions.ts';
-import type { Place } from '#server/cohort/agreement.ts';
+import { answerSharingByForm } from '#server/cohorts/cohort/actions.ts';
+import type { Place } from '#server/cohorts/cohort/agreement.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { CohortPlace } from './cohort-place.tsx';

@@ -3,7 +3,7 @@
 import { useActionState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
-import { askForErasureByForm, withdrawErasureByForm } from '#server/erasure/actions.ts';
+import { askForErasureByForm, withdrawErasureByForm } from '#server/people/erasure/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { Moment } from '#ui/time/moment.tsx';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import { ownWaysIn } from '#server/account/proof.ts';
-import { selectTeaching } from '#server/review/teaching.ts';
-import { requireActor } from '#server/session/session.ts';
+import { ownWaysIn } from '#server/people/account/proof.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectTeaching } from '#server/work/review/teaching.ts';
 import { SignedIn } from '#ui/shell/signed-in.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { WithWaysIn } from './proof-field.tsx';

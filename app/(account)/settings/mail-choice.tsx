@@ -1,7 +1,7 @@
 /** Asks the user to confirm their address. Once they have, it lets them choose whether they get notices. */
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
-import { requestConfirmationByForm, setNoticesByForm } from '#server/mail/actions.ts';
-import type { OwnMail } from '#server/mail/queries.ts';
+import { requestConfirmationByForm, setNoticesByForm } from '#server/people/mail/actions.ts';
+import type { OwnMail } from '#server/people/mail/queries.ts';
 import { ButtonForm } from '#ui/mail/button-form.tsx';
 import { DeliveryStatus, FollowDeliveries } from '#ui/mail/delivery.tsx';
 

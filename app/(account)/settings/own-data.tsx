@@ -1,10 +1,10 @@
 /** How to download your data, and how to leave. */
 import { Download } from 'lucide-react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { selectOwnRequest } from '#server/erasure/queries.ts';
-import { mayAskForErasure } from '#server/erasure/requests.ts';
-import { listOperatorNames, whyNoDownload } from '#server/own-data/download.ts';
-import type { Actor } from '#server/session/actor.ts';
+import { selectOwnRequest } from '#server/people/erasure/queries.ts';
+import { mayAskForErasure } from '#server/people/erasure/requests.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listOperatorNames, whyNoDownload } from '#server/summaries/own-data/download.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { ErasureRequest } from './erasure-request.tsx';

@@ -2,7 +2,7 @@
 /** A new password, given the current one or the provider's word. */
 import { useActionState, useEffect } from 'react';
 import { idle } from '#contract/site/form-state.ts';
-import { changePassword } from '#server/account/actions.ts';
+import { changePassword } from '#server/people/account/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Held } from '#ui/signs/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';

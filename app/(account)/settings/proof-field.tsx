@@ -2,7 +2,7 @@
 /** The part of a form in which the user proves again who they are (account/proof.ts). */
 import { createContext, use, type ReactNode } from 'react';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
-import type { WaysIn } from '#server/account/proof.ts';
+import type { WaysIn } from '#server/people/account/proof.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { PasswordField } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** Lists the account's sessions, each with a button to end it. */
 import { useState } from 'react';
-import { endSessionByForm } from '#server/account/actions.ts';
+import { endSessionByForm } from '#server/people/account/actions.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { Moment } from '#ui/time/moment.tsx';

@@ -4,7 +4,7 @@ import { useActionState, useState } from 'react';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { idle, type FormState } from '#contract/site/form-state.ts';
 import type { Decision } from '#domain/decision.ts';
-import { unlinkSignOn } from '#server/sign-on/actions.ts';
+import { unlinkSignOn } from '#server/people/sign-on/actions.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { PasswordField } from '../_enter/field.tsx';

@@ -2,7 +2,7 @@
 /** Ends every session of the account, this one too, at once. */
 import { useActionState, useEffect } from 'react';
 import { idle } from '#contract/site/form-state.ts';
-import { signOutEverywhere } from '#server/account/actions.ts';
+import { signOutEverywhere } from '#server/people/account/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Refusal } from '../_enter/refusal.tsx';
 

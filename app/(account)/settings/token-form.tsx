@@ -4,7 +4,7 @@ import { ChevronDown } from 'lucide-react';
 import { useActionState, useEffect } from 'react';
 import { lifetimesDays, type Scope, scopes } from '#contract/api/token.ts';
 import { type FormState, idle } from '#contract/site/form-state.ts';
-import { createTokenByForm } from '#server/token/actions.ts';
+import { createTokenByForm } from '#server/people/token/actions.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Field } from '../_enter/field.tsx';
 import { Refusal } from '../_enter/refusal.tsx';

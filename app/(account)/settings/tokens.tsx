@@ -2,8 +2,8 @@
 /** Lists the account's personal tokens, and shows a new one once. */
 import { useEffect, useRef, useState } from 'react';
 import type { FormState } from '#contract/site/form-state.ts';
-import { revokeTokenByForm } from '#server/token/actions.ts';
-import type { OwnToken } from '#server/token/tokens.ts';
+import { revokeTokenByForm } from '#server/people/token/actions.ts';
+import type { OwnToken } from '#server/people/token/tokens.ts';
 import { copyText } from '#ui/browser/copy-text.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';

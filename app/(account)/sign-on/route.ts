@@ -1,3 +1,3 @@
-import { answerStart } from '#server/sign-on/requests.ts';
+import { answerStart } from '#server/people/sign-on/requests.ts';
 
 export const GET = (request: Request): Promise<Response> => answerStart(request);

@@ -1,8 +1,8 @@
 /** The site's root: the front door for a visitor, the katas for a learner, and the way to their cohort for an instructor. */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { optionalActor } from '#server/session/session.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { optionalActor } from '#server/requests/session/session.ts';
 import { FrontDoor } from './_door/front-door.tsx';
 import { Home } from './_home/home.tsx';
 import { landingOf } from './_home/landing.ts';

@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
-import { someClass } from '#server/announcement/testing/class.ts';
 import { database } from '#server/database.ts';
-import { startClock } from '#server/level/testing/player.ts';
-import { cohortOf, learnerIn, writtenBy } from '#server/review/testing/classroom.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { completeAlone } from '#server/standing/testing/self-assessed.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { someClass } from '#server/work/announcement/testing/class.ts';
+import { startClock } from '#server/work/level/testing/player.ts';
+import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
+import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import RootPage from './page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));

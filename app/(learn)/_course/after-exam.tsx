@@ -2,7 +2,7 @@
 /** Keeps a page up to date after an exam: it fetches an awaited result, and returns to an attempt that is reopened. */
 import { attemptNewsSchema } from '#contract/attempt/attempt-events.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { useEventStream } from '#ui/browser/use-event-stream.ts';
 import { TurnPage } from './turn-page.tsx';
 

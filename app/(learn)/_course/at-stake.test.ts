@@ -3,8 +3,8 @@ import type { KataTerms } from '#content/course/plan.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { courseProgressOf } from '#server/assignment/course-progress.ts';
-import { someCourse } from '#server/assignment/testing/some-course.ts';
+import { courseProgressOf } from '#server/cohorts/assignment/course-progress.ts';
+import { someCourse } from '#server/cohorts/assignment/testing/some-course.ts';
 import { mayRaise, runsPastDue } from './at-stake.ts';
 
 const raft = 'raft-election';

@@ -3,7 +3,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import type { OpenPoints } from '#ui/attempt/mode-words.ts';
 import { phaseOf, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 

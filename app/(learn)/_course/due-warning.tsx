@@ -1,6 +1,6 @@
 'use client';
 /** Warns that a clock started now would run past the due time. It keeps up while the learner reads. */
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { runsPastDue } from './at-stake.ts';
 import { inCohort } from './stake-words.ts';
 import { useRunningTime } from './use-running-time.ts';

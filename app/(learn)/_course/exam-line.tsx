@@ -1,6 +1,6 @@
 'use client';
-import type { ExamStake } from '#server/assignment/exam-stake.ts';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { ExamStake } from '#server/cohorts/assignment/exam-stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { examWords } from './exam-words.ts';
 import { useDateWords } from './use-date-words.ts';
 

@@ -1,8 +1,8 @@
 /** Tells a learner what an exam is worth, when it is, and how it went. Pure. */
 import { counted } from '#contract/text/counted.ts';
-import type { ExamStake } from '#server/assignment/exam-stake.ts';
-import type { DateAt } from '#server/assignment/next-date.ts';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { ExamStake } from '#server/cohorts/assignment/exam-stake.ts';
+import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { inCohort, scoreWords } from './stake-words.ts';
 import type { DateWords } from './use-date-words.ts';
 

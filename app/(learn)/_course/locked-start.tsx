@@ -2,7 +2,7 @@
 /** Replaces the start form while a kata is locked, and brings the form back when it opens. */
 import { Lock as Padlock } from 'lucide-react';
 import { useEffect } from 'react';
-import type { Lock } from '#server/assignment/start-terms.ts';
+import type { Lock } from '#server/cohorts/assignment/start-terms.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { listedNames } from '#ui/text/listed-names.ts';

@@ -2,7 +2,7 @@
 /** Says how an instructor has changed a learner's points or due time, and why. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { InForce, Stake } from '#server/assignment/stake.ts';
+import type { InForce, Stake } from '#server/cohorts/assignment/stake.ts';
 import { inCohort } from './stake-words.ts';
 import { useDateWords } from './use-date-words.ts';
 

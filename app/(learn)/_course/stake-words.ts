@@ -1,7 +1,7 @@
 /** Tells a learner what their points are, and what the rest depend on. Pure. */
 import { missingWords } from '#content/course/missing-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
 /** Whether the kata still needs an attempt, and neither work nor an instructor has given it a score. */

@@ -1,7 +1,7 @@
 'use client';
 /** What is at stake in an open attempt, below the desk's top bar. */
 import { useEffect, type ReactNode } from 'react';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { cautionFor, type Subject } from './at-stake.ts';

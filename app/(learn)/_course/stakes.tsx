@@ -1,6 +1,6 @@
 'use client';
 /** A kata's points, the learner's due time and what is still missing, for each cohort that sets it. */
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { ExamLine } from './exam-line.tsx';
 import { StakeChanges } from './stake-changes.tsx';
 import { dueVerb, inCohort, outlookWords, pointsWords, scoreWords } from './stake-words.ts';

@@ -1,7 +1,7 @@
 /** A kata's sentence, if it has one, then the milestone just reached and the next step. */
 import type { Milestone } from '#content/standing/milestones.ts';
-import type { Progress } from '#server/standing/progress.ts';
-import type { OwnSentence } from '#server/writing/own-sentence.ts';
+import type { Progress } from '#server/work/standing/progress.ts';
+import type { OwnSentence } from '#server/work/writing/own-sentence.ts';
 import { MilestoneNote } from '#ui/standing/milestone-note.tsx';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
 import { Sentence } from './sentence.tsx';

@@ -7,18 +7,18 @@ import { checkSentence, explanationWords } from '#content/prose/explanations.ts'
 import { countSentences, countWords } from '#content/prose/prose.ts';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
 import { counted } from '#contract/text/counted.ts';
-import { submitExplanation } from '#server/writing/actions.ts';
+import { submitExplanation } from '#server/work/writing/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
-import { SavedBeside } from '../_written/saved-beside.tsx';
 import { useCaughtKeys } from '#ui/keyboard/use-shortcuts.ts';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { StandaloneNotes } from '#ui/prose/drafting/standalone-notes.tsx';
 import { useStandaloneWriting } from '#ui/prose/drafting/use-standalone-writing.ts';
 import { Status } from '#ui/signs/status.tsx';
+import { SavedBeside } from '../_written/saved-beside.tsx';
 
 interface SentenceFormProps {
   account: string;

@@ -1,11 +1,11 @@
 /** Answers a sentence's own addresses. It leads to the page after the pass, and stands in while there is none. */
 import { notFound, redirect } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { isWorthShowing } from '#server/assignment/stake.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { selectSolutionAccess } from '#server/solution/access.ts';
-import { selectProgress } from '#server/standing/progress.ts';
-import { selectOptionalSentence } from '#server/writing/own-sentence.ts';
+import { isWorthShowing } from '#server/cohorts/assignment/stake.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectSolutionAccess } from '#server/work/solution/access.ts';
+import { selectProgress } from '#server/work/standing/progress.ts';
+import { selectOptionalSentence } from '#server/work/writing/own-sentence.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Stakes } from '../_course/stakes.tsx';

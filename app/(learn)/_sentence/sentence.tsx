@@ -1,6 +1,6 @@
 /** A kata's idea in one sentence. The learner writes it, checks it or reads its review, and revises it, all in place. */
 import { standaloneName } from '#contract/attempt/draft.ts';
-import type { OwnSentence } from '#server/writing/own-sentence.ts';
+import type { OwnSentence } from '#server/work/writing/own-sentence.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { ModelAnswer, RubricMarks } from '#ui/prose/review/rubric-marks.tsx';

@@ -1,6 +1,6 @@
 /** A submitted sentence, with its state and its reviewers' remarks. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { RemarkNote } from '#ui/prose/remark-note.tsx';
 import { HowItStands } from '../_written/how-it-stands.tsx';
 

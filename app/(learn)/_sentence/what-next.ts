@@ -4,8 +4,8 @@ import { nextSteps, stepForKata } from '#content/standing/next-best-step.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { WorkItem } from '#content/standing/work.ts';
-import type { Progress } from '#server/standing/progress.ts';
-import type { OwnSentence } from '#server/writing/own-sentence.ts';
+import type { Progress } from '#server/work/standing/progress.ts';
+import type { OwnSentence } from '#server/work/writing/own-sentence.ts';
 import { canRise } from '../_course/at-stake.ts';
 
 export interface WhatNext {

@@ -3,8 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mark } from '#content/prose/rubric.ts';
-import { submitSelfAssessment } from '#server/review/actions.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import { submitSelfAssessment } from '#server/work/review/actions.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
 import { proseOfReview, reviewOf } from '#ui/prose/review/review-prose.ts';

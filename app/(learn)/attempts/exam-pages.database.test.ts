@@ -2,11 +2,11 @@
 import { expect, it, vi } from 'vitest';
 import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
-import { cohortOf, learnerIn, writtenBy } from '#server/review/testing/classroom.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
 import LevelsPage from '../break-it/page.tsx';
 import ExplanationPage from '../explanations/[kata]/page.tsx';
 import PassedPage from '../katas/[slug]/passed/page.tsx';

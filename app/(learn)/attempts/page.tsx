@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import { findKata } from '#content/catalogue.ts';
 import { now } from '#domain/clock.ts';
-import { listHistory } from '#server/history/history-page.ts';
-import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { requireActor } from '#server/session/session.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { listHistory } from '#server/summaries/history/history-page.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { DayTable } from '#ui/history/day-table.tsx';

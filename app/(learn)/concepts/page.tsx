@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import { concepts } from '#content/concepts/concepts.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { SpottingLink } from '../spotting/_drill/spotting-link.tsx';

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { pathOfCode } from '#domain/cohort/typed-code.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { CodeField } from './_join/code-field.tsx';
 

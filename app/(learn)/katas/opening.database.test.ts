@@ -2,11 +2,11 @@ import { expect, it, vi } from 'vitest';
 import { selectTask } from '#app/(learn)/break-it/[kata]/[level]/_level/select-task.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
-import { startClock, withPass } from '#server/level/testing/player.ts';
-import { cohortOf, learnerIn } from '#server/review/testing/classroom.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
+import { startClock, withPass } from '#server/work/level/testing/player.ts';
+import { cohortOf, learnerIn } from '#server/work/review/testing/classroom.ts';
 import { renderOpening } from './[slug]/_opening/render-opening.tsx';
 import WorkbenchPage from './[slug]/page.tsx';
 

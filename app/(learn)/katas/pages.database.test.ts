@@ -1,13 +1,13 @@
 import { expect, it, vi } from 'vitest';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { someClass } from '#server/announcement/testing/class.ts';
 import { database } from '#server/database.ts';
-import { startClock } from '#server/level/testing/player.ts';
-import { cohortOf, learnerIn } from '#server/review/testing/classroom.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, minuteOf, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { someClass } from '#server/work/announcement/testing/class.ts';
+import { startClock } from '#server/work/level/testing/player.ts';
+import { cohortOf, learnerIn } from '#server/work/review/testing/classroom.ts';
 import WorkbenchPage from './[slug]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));

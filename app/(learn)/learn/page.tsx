@@ -1,8 +1,8 @@
 /** Everything that teaches without code. A closed level's page leads here, to say what opens it. */
 import type { Metadata } from 'next';
-import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
-import { listLevels } from '#server/level/queries.ts';
-import { requireActor } from '#server/session/session.ts';
+import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { listLevels } from '#server/work/level/queries.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { ConceptsSection } from './_learn/concepts-section.tsx';

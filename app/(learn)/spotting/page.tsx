@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { concepts } from '#content/concepts/concepts.ts';
-import { requireActor } from '#server/session/session.ts';
-import { selectAccuracy, selectSpotting } from '#server/spotting/queries.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectAccuracy, selectSpotting } from '#server/work/spotting/queries.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { AccuracyTable } from '#ui/spotting/accuracy-table.tsx';
 import { Drill } from './_drill/drill.tsx';

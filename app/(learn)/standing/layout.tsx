@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 
 export default async function StandingLayout({ children }: { children: ReactNode }) {

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { ExamSeat } from '#ui/exam/exam-seat.tsx';
 
 /** A learner who studies a verdict of their exam is still present, and may paste what they copy from it. */

@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
-import { someClass } from '#server/announcement/testing/class.ts';
 import { database } from '#server/database.ts';
-import { startClock } from '#server/level/testing/player.ts';
-import { cohortOf, learnerIn } from '#server/review/testing/classroom.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, minuteOf, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { someClass } from '#server/work/announcement/testing/class.ts';
+import { startClock } from '#server/work/level/testing/player.ts';
+import { cohortOf, learnerIn } from '#server/work/review/testing/classroom.ts';
 import ExecutionPage from '../(viewer)/submissions/[id]/executions/[name]/page.tsx';
 import ComparePage from './[id]/compare/[other]/page.tsx';
 import SubmissionPage from './[id]/page.tsx';

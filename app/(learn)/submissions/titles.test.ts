@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { SubmissionName } from '#server/history/names.ts';
+import type { SubmissionName } from '#server/summaries/history/names.ts';
 import { comparisonTitle, executionTitle, submissionTitle } from './titles.ts';
 
 const third: SubmissionName = {

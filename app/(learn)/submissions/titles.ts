@@ -5,8 +5,8 @@
 import { findKata } from '#content/catalogue.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { SubmissionName } from '#server/history/names.ts';
-import type { SubmissionDetail } from '#server/submission/queries.ts';
+import type { SubmissionName } from '#server/summaries/history/names.ts';
+import type { SubmissionDetail } from '#server/work/submission/queries.ts';
 import { outcomes } from '#ui/signs/status.tsx';
 
 const place = ({ number, attempt }: SubmissionName): string => `submission ${number} of attempt ${attempt}`;

@@ -1,6 +1,6 @@
 /** A page of the log: when, who, what, and about whom. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { ChangePage } from '#server/change/queries.ts';
+import type { ChangePage } from '#server/cohorts/change/queries.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';

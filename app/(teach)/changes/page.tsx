@@ -1,7 +1,7 @@
 /** Everything that operators and instructors changed, for operators. */
 import type { Metadata } from 'next';
-import { listChanges } from '#server/change/queries.ts';
-import { requireOperator } from '#server/session/session.ts';
+import { listChanges } from '#server/cohorts/change/queries.ts';
+import { requireOperator } from '#server/requests/session/session.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { ChangeList } from '../_changes/change-list.tsx';
 

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { database } from '#server/database.ts';
-import { someEndOfTerm } from '#server/gradebook/testing/end-of-term.ts';
+import { someEndOfTerm } from '#server/summaries/gradebook/testing/end-of-term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import SettingsPage from '../../(account)/settings/page.tsx';

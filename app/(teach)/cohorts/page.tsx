@@ -2,9 +2,9 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { mayMakeCohort } from '#server/cohort/policy.ts';
-import { listCohorts } from '#server/cohort/queries.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
+import { mayMakeCohort } from '#server/cohorts/cohort/policy.ts';
+import { listCohorts } from '#server/cohorts/cohort/queries.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';

@@ -1,13 +1,13 @@
 import { beforeAll, expect, it, vi } from 'vitest';
 import { levelSets } from '#content/level-sets.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { added } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
-import { etcd, explain, pass, raft, someTerm } from '#server/gradebook/testing/term.ts';
-import { added } from '#server/incident/testing/own-incident.ts';
-import { keepWin } from '#server/level/wins.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { etcd, explain, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import type { PageText } from '#server/testing/page-text.ts';
+import { keepWin } from '#server/work/level/wins.ts';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '../testing/work.ts';
 import WinsPage from './[id]/break-it/page.tsx';
 import ConceptsPage from './[id]/concepts/page.tsx';

@@ -5,13 +5,13 @@ import { readStages } from '#content/kata-files/read-stages.ts';
 import { withClock } from '#domain/clock.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
-import { selectOptionalRoom } from '#server/room/select-room.ts';
-import { finished, report, someHall } from '#server/room/testing/hall.ts';
-import { checkNumberOf } from '#server/seat/waiting.ts';
+import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
+import { finished, report, someHall } from '#server/summaries/room/testing/hall.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
+import { checkNumberOf } from '#server/work/seat/waiting.ts';
 import RoomPage from './[id]/exams/[kata]/page.tsx';
 import CohortPage from './[id]/page.tsx';
 

@@ -1,9 +1,9 @@
 /** Who has a row on a cohort's page: sections, and former members. */
 import { expect, it, vi } from 'vitest';
-import { selectOptionalBoard } from '#server/board/select-board.ts';
-import { selectOptionalCohort } from '#server/cohort/queries.ts';
-import { listStudents } from '#server/gradebook/students.ts';
-import { etcd, pass, raft, someTerm } from '#server/gradebook/testing/term.ts';
+import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
+import { listStudents } from '#server/summaries/gradebook/students.ts';
+import { etcd, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { atWork, fail, readThen } from '../testing/work.ts';
 import LearnerPage from './[id]/learners/[account]/page.tsx';

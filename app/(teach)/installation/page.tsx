@@ -1,10 +1,10 @@
 /** How the installation is doing and what needs its operator. */
 import type { Metadata } from 'next';
-import { readFigures } from '#server/installation/figures.ts';
-import { selectInstallationSteps } from '#server/installation/first-steps.ts';
-import { warningsOf } from '#server/installation/warnings.ts';
-import { requireOperator } from '#server/session/session.ts';
-import { signOnStatus } from '#server/sign-on/status.ts';
+import { signOnStatus } from '#server/people/sign-on/status.ts';
+import { requireOperator } from '#server/requests/session/session.ts';
+import { readFigures } from '#server/summaries/installation/figures.ts';
+import { selectInstallationSteps } from '#server/summaries/installation/first-steps.ts';
+import { warningsOf } from '#server/summaries/installation/warnings.ts';
 import { Checklist } from '#ui/controls/checklist.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { spanWords } from './_installation/figure-words.ts';

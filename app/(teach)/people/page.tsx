@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
-import { listPeople } from '#server/account/people.ts';
-import { listOpenErasures } from '#server/erasure/queries.ts';
-import { requireOperator } from '#server/session/session.ts';
+import { listPeople } from '#server/people/account/people.ts';
+import { listOpenErasures } from '#server/people/erasure/queries.ts';
+import { requireOperator } from '#server/requests/session/session.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { AccountTable } from './_people/account-table.tsx';

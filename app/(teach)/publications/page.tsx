@@ -1,8 +1,8 @@
 /** The publishers' texts that quotations are checked against: only operators store and read them. */
 import type { Metadata } from 'next';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { listPublications } from '#server/publication/queries.ts';
-import { requireOperator } from '#server/session/session.ts';
+import { requireOperator } from '#server/requests/session/session.ts';
+import { listPublications } from '#server/work/publication/queries.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { PublicationLine } from './publication-line.tsx';

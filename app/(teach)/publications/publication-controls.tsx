@@ -3,9 +3,9 @@
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { refused, fileLimitBytes, fileTooLarge } from '#contract/text/saved-report.ts';
-import { removePublication, undoPublication } from '#server/publication/actions.ts';
-import type { PublicationRow } from '#server/publication/queries.ts';
-import type { Uploaded } from '#server/publication/upload.ts';
+import { removePublication, undoPublication } from '#server/work/publication/actions.ts';
+import type { PublicationRow } from '#server/work/publication/queries.ts';
+import type { Uploaded } from '#server/work/publication/upload.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { DoubtDialog } from './doubt-dialog.tsx';
 

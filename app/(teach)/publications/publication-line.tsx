@@ -3,7 +3,7 @@ import { Check, Circle } from 'lucide-react';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { inWords } from '#contract/text/saved-report.ts';
-import type { PublicationRow } from '#server/publication/queries.ts';
+import type { PublicationRow } from '#server/work/publication/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Moment } from '#ui/time/moment.tsx';

@@ -1,9 +1,9 @@
 /** Leads to the oldest text that matches the filter, or says that there is none. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { filterOf, reviewAddress, type Query, type QueueFilter } from '#server/review/queue-filter.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
-import { listWaiting } from '#server/review/waiting.ts';
+import { filterOf, reviewAddress, type Query, type QueueFilter } from '#server/work/review/queue-filter.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
+import { listWaiting } from '#server/work/review/waiting.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';

@@ -3,8 +3,8 @@ import { failedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
-import { raft } from '#server/gradebook/testing/term.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { raft } from '#server/summaries/gradebook/testing/term.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 
 /** Counts back from a week after Raft's due date in `someTerm`. */

@@ -1,12 +1,12 @@
 /** Test steps for a learner's attempt at kata 1: start, save and submit at times that the test chooses. */
 import { randomUUID } from 'node:crypto';
 import { withClock } from '#domain/clock.ts';
-import type { AttemptDetail } from '../attempt/detail.ts';
-import { start } from '../attempt/start.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { AttemptDetail } from '#server/work/attempt/detail.ts';
+import { start } from '#server/work/attempt/start.ts';
+import { saveDraft } from '#server/work/draft/save.ts';
+import { submitJob } from '#server/work/submission/submit.ts';
 import { database } from '../database.ts';
-import { saveDraft } from '../draft/save.ts';
-import type { Actor } from '../session/actor.ts';
-import { submitJob } from '../submission/submit.ts';
 
 export const kata = 'logical-clocks';
 export const limitMs = 20 * 60_000;

@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll } from 'vitest';
 import { urlOf } from '#prisma/testing/test-server.ts';
 import { borrowDatabase, returnDatabase, type WarmDatabase } from '#prisma/testing/warm-database.ts';
-import { closeQueue } from '../attempt/deadline-queue.ts';
+import { siteNews } from '#server/requests/event-stream/news.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { Session } from '#server/requests/session/session-token.ts';
+import { closeQueue } from '#server/work/attempt/deadline-queue.ts';
 import { database } from '../database.ts';
-import { siteNews } from '../event-stream/news.ts';
-import type { Actor } from '../session/actor.ts';
-import type { Session } from '../session/session-token.ts';
 
 /** Call it once, at the top of a `*.database.test.ts`. */
 export function withServerDatabase(): void {

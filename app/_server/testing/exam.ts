@@ -1,7 +1,7 @@
 /** Stores exams and sittings, for database tests that are about something other than setting or starting one. */
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import { database } from '../database.ts';
-import { actorOf, type Actor } from '../session/actor.ts';
 import { sessionFor } from './database.ts';
 
 export const examKata = 'payments-on-redis';

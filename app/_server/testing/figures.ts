@@ -1,5 +1,5 @@
 /** The figures of a healthy installation, for tests to spoil. */
-import type { Figures } from '../installation/figures.ts';
+import type { Figures } from '#server/summaries/installation/figures.ts';
 
 const atMs = Date.parse('2026-03-01T10:00:00Z');
 /** An ISO timestamp, counted back from `atMs`. */

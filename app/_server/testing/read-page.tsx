@@ -8,9 +8,9 @@ import { PathnameContext, SearchParamsContext } from 'next/dist/shared/lib/hooks
 import type { ReactNode } from 'react';
 import { prerenderToNodeStream } from 'react-dom/static';
 import { vi } from 'vitest';
-import type { Actor } from '../session/actor.ts';
-import { sessionCookie, sessionSecret } from '../session/session-cookie.ts';
-import { sealToken } from '../session/session-token.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { sessionCookie, sessionSecret } from '#server/requests/session/session-cookie.ts';
+import { sealToken } from '#server/requests/session/session-token.ts';
 import { jar } from './browser.ts';
 import { sessionFor } from './database.ts';
 import { type PageText, pageTextOf } from './page-text.ts';

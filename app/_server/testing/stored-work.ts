@@ -3,8 +3,8 @@ import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts'
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { database } from '../database.ts';
-import type { Actor } from '../session/actor.ts';
 
 export const pass = passedWith([ruleThat('held', 'order')]);
 export const failure = failedWith([ruleThat('broken', 'order')], ['order']);

@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { tell } from '#domain/queue.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
+import { siteNews } from '#server/requests/event-stream/news.ts';
 import { database } from '../database.ts';
-import { siteNews } from '../event-stream/news.ts';
 
 /** `next` gives each state in turn, and then 'end'. */
 export function statesOf(response: Response): { next(): Promise<unknown>; close(): Promise<void> } {

@@ -1,6 +1,6 @@
 /**
  * An incident's one-line name. One outside the catalogue has its title only if the caller passes `titles`, from
- * app/_server/incident/titles.ts, so a page that forgets them reveals nothing.
+ * app/_server/cohorts/incident/titles.ts, so a page that forgets them reveals nothing.
  */
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { findIncident } from '#content/katas/outage-postmortem/incidents/incidents.ts';

@@ -29,7 +29,7 @@ export function QuotationState({ state }: { state: Verbatim }) {
   }
 }
 
-/** A submitted quotation's current status, as app/_server/publication returns it. `report` is the report's URL. */
+/** A submitted quotation's current status, as app/_server/work/publication returns it. `report` is the report's URL. */
 export type Quoted = { state: Verbatim; report: string | null };
 
 /** Helps a reviewer judge a quotation that wasn't found. */

@@ -10,7 +10,7 @@ import { ProseText } from './prose-text.tsx';
 import { QuotationFlag, QuotationState, ReportLink, type Quoted } from './quotation-state.tsx';
 import { RemarkNote, type Remark } from './remark-note.tsx';
 
-/** Matches the type in app/_server/review. */
+/** Matches the type in app/_server/work/review. */
 export type WrittenText =
   | { kind: 'analysis'; analysis: Analysis }
   | { kind: 'argument'; argument: string }

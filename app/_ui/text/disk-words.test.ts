@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isFilling } from '#server/installation/disk.ts';
+import { isFilling } from '#server/summaries/installation/disk.ts';
 import { fillingWords, freeWords, sizeWords } from './disk-words.ts';
 
 const gigabyte = 1e9;

@@ -1,6 +1,6 @@
 /** How full the disk is, in words. */
 
-/** Mirrors the type in app/_server/installation. */
+/** Mirrors the type in app/_server/summaries/installation. */
 export interface Disk {
   freeBytes: number;
   totalBytes: number;

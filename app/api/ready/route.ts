@@ -1,5 +1,5 @@
-import { selectReadiness } from '#server/installation/readiness.ts';
-import { json } from '#server/request/answers.ts';
+import { json } from '#server/requests/request/answers.ts';
+import { selectReadiness } from '#server/summaries/installation/readiness.ts';
 
 export const dynamic = 'force-dynamic';
 

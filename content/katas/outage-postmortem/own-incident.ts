@@ -1,7 +1,7 @@
 /**
  * What anyone may know about an incident outside the catalogue: a cohort's own, which an instructor added, or a personal
  * one, which a learner chose. Attempts, analyses, exports and records hold only its slug, which says nothing but that it
- * exists. app/_server/incident decides who learns more.
+ * exists. app/_server/cohorts/incident decides who learns more.
  */
 
 const slugPattern = /^(own|personal)-([\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12})$/;

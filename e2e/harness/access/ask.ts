@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Answer } from '#contract/access/addresses.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
-import { someToken } from '#server/token/testing/some-token.ts';
+import { someToken } from '#server/people/token/testing/some-token.ts';
 import { sessionCookie, type TestAccount } from '../data/account.ts';
 import type { InstallationUnderTest } from '../installation/installation.ts';
 import { levels, pathOf, type Examples } from './examples.ts';

@@ -67,7 +67,7 @@ async function removeRows(database: PrismaClient, id: string): Promise<void> {
 
 const days = 24 * 3600;
 
-/** The cookie that signing in gives, now or at an earlier time (app/_server/account/auth-options.ts). */
+/** The cookie that signing in gives, now or at an earlier time (app/_server/people/account/auth-options.ts). */
 export async function sessionCookie(
   site: Pick<InstallationUnderTest, 'authSecret'>,
   account: TestAccount,

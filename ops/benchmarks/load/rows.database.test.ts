@@ -1,13 +1,13 @@
 // @slow
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it } from 'vitest';
+import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { createJobStore } from '#worker/jobs/job-store.ts';
-import type { RunOutcome } from '#contract/verdict/run-report.ts';
-import type { Actor } from '#server/session/actor.ts';
 import { examMinute, storeSitting } from '#server/testing/exam.ts';
+import { createJobStore } from '#worker/jobs/job-store.ts';
 import { countUnsubmitted } from './exam.ts';
 import { digestOf } from './people/ledger.ts';
 import { findFaults, sumJudging } from './people/tally.ts';

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
 import { parentOf } from '#content/kata-definition/numbering.ts';
+import raftSuite from '#content/katas/raft-election/suite/index.ts';
 import { standard } from '#content/standing/standard.ts';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import {
@@ -16,21 +17,20 @@ import { graceMs } from '#contract/attempt/attempt.ts';
 import { draftLimitBytes } from '#contract/attempt/draft.ts';
 import { budgetMs } from '#contract/job/turns.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { grouped } from '#contract/text/counted.ts';
 import { fileLimitBytes } from '#contract/text/saved-report.ts';
 import { rejectionReasons, resources, verdictSchema } from '#contract/verdict/verdict.ts';
-import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
-import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
-import raftSuite from '#content/katas/raft-election/suite/index.ts';
-import { grouped } from '#contract/text/counted.ts';
 import { usualCeiling } from '#grader/kit/event-limits.ts';
 import { eventsPerReport } from '#grader/kit/world/meter.ts';
+import { absentGlobals } from '#grader/sandbox/absent-globals.ts';
+import { parserAllowance } from '#grader/sandbox/javascript/parser-process.ts';
 import { earnedMsMax, eventsPerCpuSecond, totalCpuMsOf, defaultLimits } from '#grader/sandbox/limits.ts';
 import { allowedGlobals } from '#grader/sandbox/realm/harden.ts';
 import { staticAllowance } from '#grader/sandbox/static-checks/static-process.ts';
 import { exitCodes } from '#ops/commands/grade/exit-code.ts';
 import { environment, readSettings } from '#ops/server/settings.ts';
-import { keptPerMinute } from '#server/draft/revisions.ts';
-import { dailyBytes } from '#server/limit/quota.ts';
+import { dailyBytes } from '#server/requests/limit/quota.ts';
+import { keptPerMinute } from '#server/work/draft/revisions.ts';
 import { captures, codeIn, sectionOf, tableOf, textOf } from './testing/pages.ts';
 
 const seconds = (ms: number) => `${ms / 1000} s`;

@@ -7,7 +7,7 @@ import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
-import { readBackup } from '#server/installation/backup.ts';
+import { readBackup } from '#server/summaries/installation/backup.ts';
 import { readSettings } from '../settings.ts';
 import { readStatus, surplus } from './daily-files.ts';
 import { backUpIfDue, startDailyBackups } from './daily.ts';

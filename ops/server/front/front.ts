@@ -12,7 +12,7 @@ import { collectDefaultMetrics, Registry } from 'prom-client';
 import { OperatorError } from '#contract/command/failure.ts';
 import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
 import { root } from '#ops/build/root.ts';
-import { findRoute } from '#server/hot/find-route.ts';
+import { findRoute } from '#server/entrances/hot/find-route.ts';
 import type { PageProcesses } from '../pages/page-processes.ts';
 import { checkEveryMs, watchPages } from '../pages/watch-pages.ts';
 import { readSettings, type Settings } from '../settings.ts';

@@ -33,7 +33,7 @@ describe('forwarding headers', () => {
     expect(after({ 'x-forwarded-proto': 'https' }, true)).toEqual({ 'x-forwarded-for': '203.0.113.9' });
   });
 
-  /** The comparison that Next and app/_server/request/same-origin.ts make. */
+  /** The comparison that Next and app/_server/requests/request/same-origin.ts make. */
   const isOwn = (headers: IncomingHttpHeaders, trustProxy: boolean) => {
     const { origin, host, 'x-forwarded-host': forwarded } = after(headers, trustProxy);
     return new URL(origin!).host === (forwarded ?? host);

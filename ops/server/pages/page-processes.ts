@@ -76,7 +76,7 @@ export function end({ pid, socketPath }: PageProcess, signal: NodeJS.Signals): v
 
 /**
  * These pages keep a limit in memory, which holds only if one process answers them all: rosters are counted and read
- * one at a time, and guesses at records' links are counted (app/_server/limit/limits.ts).
+ * one at a time, and guesses at records' links are counted (app/_server/requests/limit/limits.ts).
  */
 const inOneProcess = /^POST \/cohorts\/\[id\]\/people$| \/records\/\[token\]$/;
 

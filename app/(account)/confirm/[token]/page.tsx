@@ -1,10 +1,10 @@
 import type { Metadata } from 'next';
 import { selectConfirmation } from '#domain/mail/confirmation.ts';
 import { database } from '#server/database.ts';
-import { confirmAddressByForm } from '#server/mail/actions.ts';
-import { confirmationWords } from '#server/mail/confirmation-words.ts';
-import { linkToken } from '#server/request/link-token.ts';
-import { requireActor } from '#server/session/session.ts';
+import { confirmAddressByForm } from '#server/people/mail/actions.ts';
+import { confirmationWords } from '#server/people/mail/confirmation-words.ts';
+import { linkToken } from '#server/requests/request/link-token.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { ButtonForm } from '#ui/mail/button-form.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';

@@ -1,5 +1,5 @@
-import { exportOwnData } from '#server/own-data/download.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { exportOwnData } from '#server/summaries/own-data/download.ts';
 
 export const dynamic = 'force-dynamic';
 

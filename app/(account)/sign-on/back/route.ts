@@ -1,3 +1,3 @@
-import { answerReturn } from '#server/sign-on/requests.ts';
+import { answerReturn } from '#server/people/sign-on/requests.ts';
 
 export const GET = (request: Request): Promise<Response> => answerReturn(request);

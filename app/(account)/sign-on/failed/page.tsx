@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { ownPath, signInPath } from '#contract/account/own-path.ts';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
-import { optionalActor } from '#server/session/session.ts';
-import { isProblem, type Problem, problems } from '#server/sign-on/problems.ts';
+import { isProblem, type Problem, problems } from '#server/people/sign-on/problems.ts';
+import { optionalActor } from '#server/requests/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { EnterPage } from '../../_enter/enter-page.tsx';
 import { Refusal } from '../../_enter/refusal.tsx';

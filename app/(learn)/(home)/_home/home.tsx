@@ -1,17 +1,17 @@
 /** The home page: the next step, and a row per family of katas. */
-import { noticeOf } from '#server/announcement/heard-cohorts.ts';
-import { selectOptionalQuestion } from '#server/cohort/agreement.ts';
-import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
-import { listUnread } from '#server/conversation/lists.ts';
-import { requireActor } from '#server/session/session.ts';
+import { selectOptionalQuestion } from '#server/cohorts/cohort/agreement.ts';
+import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { noticeOf } from '#server/work/announcement/heard-cohorts.ts';
+import { listUnread } from '#server/work/conversation/lists.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { UnreadNote } from '#ui/conversation/unread-note.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { MilestoneNote } from '#ui/standing/milestone-note.tsx';
-import { listedNames } from '#ui/text/listed-names.ts';
 import { fillingWords, type Disk } from '#ui/text/disk-words.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
 import { ExamNotes } from './exam-notes.tsx';
 import { Invitations } from './invitations.tsx';
 import { KataLists } from './kata-lists.tsx';

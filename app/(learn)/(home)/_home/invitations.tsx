@@ -1,7 +1,7 @@
 /** Offers a rostered person their invitations. Each leads to the page that states the terms, and joins nothing yet. */
 import { visibleText } from '#content/words/visible-text.ts';
-import { listOwnInvitations } from '#server/roster/own-invitations.ts';
-import type { Actor } from '#server/session/actor.ts';
+import { listOwnInvitations } from '#server/cohorts/roster/own-invitations.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 

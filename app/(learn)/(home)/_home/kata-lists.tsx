@@ -6,7 +6,7 @@ import { isVariant, kataFamily, variantsOf } from '#content/kata-definition/vari
 import { familySteps, type FamilyStep } from '#content/standing/family-steps.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import { isWorthShowing } from '#server/assignment/stake.ts';
+import { isWorthShowing } from '#server/cohorts/assignment/stake.ts';
 import { KataDate } from './kata/kata-date.tsx';
 import { Points, Total } from './kata/kata-points.tsx';
 import { KataRow, type Row } from './kata/kata-row.tsx';

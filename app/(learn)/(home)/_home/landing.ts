@@ -1,5 +1,5 @@
 /** Where the site's root leads. Pure. */
-import { onlyTeaches, type Place } from '#server/cohort/own-memberships.ts';
+import { onlyTeaches, type Place } from '#server/cohorts/cohort/own-memberships.ts';
 
 /** An instructor's open cohort, or the list if they have several. Null for everyone who stays with the katas. */
 export function landingOf(places: readonly Place[]): string | null {

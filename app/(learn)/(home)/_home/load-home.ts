@@ -9,11 +9,11 @@ import type { NextBestStep, Standing } from '#content/standing/standing.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
-import type { CourseProgress } from '#server/assignment/course-progress.ts';
-import { selectOwnRecord } from '#server/record/queries.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { selectProgress, type CohortStanding } from '#server/standing/progress.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
+import type { CourseProgress } from '#server/cohorts/assignment/course-progress.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectOwnRecord } from '#server/summaries/record/queries.ts';
+import { selectProgress, type CohortStanding } from '#server/work/standing/progress.ts';
+import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
 import { nextStep, type Examined, type NextStep } from './next/next-step.ts';
 

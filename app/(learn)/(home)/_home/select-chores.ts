@@ -1,8 +1,8 @@
 /** What the home page asks an operator to see to. Server only. */
 import { cache } from 'react';
-import { readDisk } from '#server/installation/disk.ts';
-import { type InstallationSteps, selectInstallationSteps } from '#server/installation/first-steps.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { readDisk } from '#server/summaries/installation/disk.ts';
+import { type InstallationSteps, selectInstallationSteps } from '#server/summaries/installation/first-steps.ts';
 import type { Disk } from '#ui/text/disk-words.ts';
 
 interface Chores {

@@ -1,6 +1,6 @@
 /** How far the learner is with the standard, below the katas. The Progress page has the details. */
 import { counted } from '#contract/text/counted.ts';
-import type { CohortStanding } from '#server/standing/progress.ts';
+import type { CohortStanding } from '#server/work/standing/progress.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { StandingRing } from '#ui/standing/ring.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';

@@ -3,7 +3,7 @@ import { isPasted } from '#content/attempt/arrival.ts';
 import { findKata } from '#content/catalogue.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Timeline, TimelineEvent } from '#server/history/timeline.ts';
+import type { Timeline, TimelineEvent } from '#server/summaries/history/timeline.ts';
 import type { TimelineItem } from '#ui/history/timeline-item.ts';
 
 type Of = Pick<Timeline, 'id' | 'kata' | 'deadlineAt'>;

@@ -5,10 +5,10 @@
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { selectOptionalDraft } from '#server/draft/queries.ts';
-import type { Actor } from '#server/session/session.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
-import { sightOfAttempt } from '#server/visibility/sight.ts';
+import type { Actor } from '#server/requests/session/session.ts';
+import { selectOptionalDraft } from '#server/work/draft/queries.ts';
+import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
+import { sightOfAttempt } from '#server/work/visibility/sight.ts';
 
 export interface Side {
   id: string;

@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
 import { findKata } from '#content/catalogue.ts';
-import { selectAttemptSubject } from '#server/history/names.ts';
-import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { requireActor } from '#server/session/session.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectAttemptSubject } from '#server/summaries/history/names.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 

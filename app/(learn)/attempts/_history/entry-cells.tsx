@@ -5,8 +5,8 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { AttemptRow } from '#server/history/attempts.ts';
-import type { HistoryEntry, WritingEntry } from '#server/history/history-page.ts';
+import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import type { HistoryEntry, WritingEntry } from '#server/summaries/history/history-page.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { AttemptOutcomeStatus, outcomeOf } from '#ui/history/attempt-outcome.tsx';
 import { modeName } from '#ui/history/mode-name.ts';

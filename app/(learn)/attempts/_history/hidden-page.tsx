@@ -1,6 +1,6 @@
 /** Replaces a page about earlier work while a from-memory attempt is open, or an exam is due. */
 import { findKata } from '#content/catalogue.ts';
-import type { Hiding } from '#server/visibility/policy.ts';
+import type { Hiding } from '#server/work/visibility/policy.ts';
 import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { HistoryPageFrame } from './page-frame.tsx';
 

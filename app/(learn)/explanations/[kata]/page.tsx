@@ -2,8 +2,8 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata, findExplanationTask } from '#content/catalogue.ts';
-import { requireActor } from '#server/session/session.ts';
-import { selectDueExam } from '#server/visibility/hiding.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectDueExam } from '#server/work/visibility/hiding.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { HiddenPage } from '../../attempts/_history/hidden-page.tsx';
 import { sentencePage } from '../../_sentence/sentence-page.tsx';

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import ReactMarkdown, { type Components, type ExtraProps } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
-import { picturesIn, readGuide, readPicture } from '#server/help/read-guide.ts';
+import { picturesIn, readGuide, readPicture } from '#server/entrances/help/read-guide.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { untranslated } from '#ui/text/untranslated.tsx';
 import { anchorOf, downloadTarget, linkTarget, type Guide } from './guides.ts';

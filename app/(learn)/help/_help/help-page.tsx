@@ -1,9 +1,9 @@
 /** A page of the manual, beside a list of the others. */
 import { optionalLanguages } from '#contract/language/languages.ts';
-import { isOffered } from '#server/account/offered-languages.ts';
-import { requireActor } from '#server/session/session.ts';
-import { listHidings } from '#server/visibility/hiding.ts';
-import { closingOf, howLong } from '#server/visibility/policy.ts';
+import { isOffered } from '#server/people/account/offered-languages.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { listHidings } from '#server/work/visibility/hiding.ts';
+import { closingOf, howLong } from '#server/work/visibility/policy.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { renderGuide } from './guide-text.tsx';

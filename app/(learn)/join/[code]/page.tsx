@@ -2,8 +2,8 @@
 import type { Metadata } from 'next';
 import { cache } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { lookUpJoinCode } from '#server/cohort/join-code-lookup.ts';
-import { requireActor } from '#server/session/session.ts';
+import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WhatJoiningMeans } from '#ui/sharing/what-joining-means.tsx';

@@ -2,7 +2,7 @@
 /** Asks for confirmation before joining, and shows the result. */
 import { type ReactNode, useActionState } from 'react';
 import { idle } from '#contract/site/form-state.ts';
-import { joinCohortByForm } from '#server/cohort/actions.ts';
+import { joinCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { TermsField } from '#ui/sharing/terms-field.tsx';

@@ -1,12 +1,12 @@
 /** The fourth kata's front page: why it exists, the outages to choose from, and the task. */
-import { listStakes } from '#server/standing/stakes.ts';
 import { Stakes } from '#app/(learn)/_course/stakes.tsx';
+import { listStakes } from '#server/work/standing/stakes.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { catalogue, findKata } from '#content/catalogue.ts';
 import { numberOf } from '#content/kata-definition/numbering.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { PromptView } from '#ui/prompt/prompt-view.tsx';
 import { ConceptsFold } from '#ui/prose/concept-list.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';

@@ -1,8 +1,8 @@
 /** One kata's levels, or why they are closed. */
 import { Lock } from 'lucide-react';
 import { countWon, type LevelScore } from '#content/standing/level-scores.ts';
-import { whyClosed } from '#server/level/policy.ts';
-import type { KataLevels } from '#server/level/queries.ts';
+import { whyClosed } from '#server/work/level/policy.ts';
+import type { KataLevels } from '#server/work/level/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';

@@ -3,9 +3,9 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { readQuery } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/attempts/sheet-address.ts';
 import { LearnerView } from '#app/(teach)/cohorts/[id]/learners/[account]/_learner/learner-view.tsx';
-import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
-import { selectLearnerSheet } from '#server/learner/sheet.ts';
-import { requireActor } from '#server/session/session.ts';
+import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 

@@ -1,5 +1,5 @@
 /** Shown when no story is left: says when to come back, and how to continue anyway. */
-import type { SpottingNow } from '#server/spotting/queries.ts';
+import type { SpottingNow } from '#server/work/spotting/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { DueMoment } from './due-moment.tsx';

@@ -2,7 +2,7 @@
 /** Shows the story that this tab still has open, or else the server's next story, if there is one. */
 import { useRouter } from 'next/navigation';
 import { useLayoutEffect, useState } from 'react';
-import type { SpottingNow } from '#server/spotting/queries.ts';
+import type { SpottingNow } from '#server/work/spotting/queries.ts';
 import type { Choice } from './choices.tsx';
 import { Done } from './done.tsx';
 import { dropPlace, placeAt, readPlace, type Place } from './place.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SpottingResult } from '#server/spotting/answer.ts';
+import type { SpottingResult } from '#server/work/spotting/answer.ts';
 import { dropPlace, hasPlace, keepPlace, placeAt, readPlace, type Place } from './place.ts';
 
 function storage(refuses = false) {

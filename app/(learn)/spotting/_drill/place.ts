@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { conceptId } from '#content/concepts/concept.ts';
-import type { SpottingNow } from '#server/spotting/queries.ts';
+import type { SpottingNow } from '#server/work/spotting/queries.ts';
 
 const reasonsSchema = z.array(z.object({ id: conceptId, why: z.string() }));
 

@@ -4,8 +4,8 @@
  */
 import { useEffect, useLayoutEffect, useRef, useState, useTransition } from 'react';
 import type { ConceptId } from '#content/concepts/concept.ts';
-import { submitSpotting } from '#server/spotting/actions.ts';
-import type { SpottingNow } from '#server/spotting/queries.ts';
+import { submitSpotting } from '#server/work/spotting/actions.ts';
+import type { SpottingNow } from '#server/work/spotting/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';

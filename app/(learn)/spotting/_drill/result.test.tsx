@@ -2,7 +2,7 @@ import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { pageTextOf } from '#server/testing/page-text.ts';
-import type { SpottingResult } from '#server/spotting/answer.ts';
+import type { SpottingResult } from '#server/work/spotting/answer.ts';
 import { Done } from './done.tsx';
 import { Result } from './result.tsx';
 

@@ -3,7 +3,7 @@ import { CircleCheck, X } from 'lucide-react';
 import type { Ref } from 'react';
 import type { ConceptId } from '#content/concepts/concept.ts';
 import { conceptOf } from '#content/concepts/concepts.ts';
-import type { SpottingResult } from '#server/spotting/answer.ts';
+import type { SpottingResult } from '#server/work/spotting/answer.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Status } from '#ui/signs/status.tsx';

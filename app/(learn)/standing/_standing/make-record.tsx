@@ -2,7 +2,7 @@
 /** Creates the record of completion. */
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
-import { makeOwnRecord } from '#server/record/actions.ts';
+import { makeOwnRecord } from '#server/summaries/record/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';
 

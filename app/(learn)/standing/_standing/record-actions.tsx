@@ -1,9 +1,9 @@
 /** The section beside the ring for creating or managing the record of completion. */
 import { countInWords } from '#content/standing/count-in-words.ts';
 import type { Standing } from '#content/standing/standing.ts';
-import { selectOwnRecord } from '#server/record/queries.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { isOpenToNetwork } from '#server/settings.ts';
+import { selectOwnRecord } from '#server/summaries/record/queries.ts';
 import { MakeRecord } from './make-record.tsx';
 import { OwnRecord } from './own-record.tsx';
 

@@ -2,7 +2,7 @@
 /** Asks for confirmation, because withdrawing a record is permanent. */
 import { useRouter } from 'next/navigation';
 import { useId, useState, useTransition } from 'react';
-import { withdrawOwnRecord } from '#server/record/actions.ts';
+import { withdrawOwnRecord } from '#server/summaries/record/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';

@@ -3,7 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import type { SubmissionRow } from '#server/submission/queries.ts';
+import type { SubmissionRow } from '#server/work/submission/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { outcomes } from '#ui/signs/status.tsx';

@@ -2,8 +2,8 @@
 import { isPasted } from '#content/attempt/arrival.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import type { Regraded, Surroundings } from '#server/history/surroundings.ts';
-import type { SubmissionDetail } from '#server/submission/queries.ts';
+import type { Regraded, Surroundings } from '#server/summaries/history/surroundings.ts';
+import type { SubmissionDetail } from '#server/work/submission/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { PastedShare } from '#ui/history/arrival.tsx';
 import { Fact } from '#ui/history/fact.tsx';

@@ -8,7 +8,7 @@ import {
   discussionSchema,
   type Place,
 } from '#contract/teaching/conversation.ts';
-import { endWait, noteSeen, sendComment } from '#server/conversation/actions.ts';
+import { endWait, noteSeen, sendComment } from '#server/work/conversation/actions.ts';
 import { useEventStream } from '#ui/browser/use-event-stream.ts';
 
 /** Each change resolves to why it failed, or to null. */

@@ -2,9 +2,9 @@
 import type { Metadata } from 'next';
 import { headers } from 'next/headers';
 import { cache } from 'react';
-import { addressOf } from '#server/limit/address.ts';
-import { lookUpInvitation } from '#server/roster/look-up.ts';
-import { optionalActor } from '#server/session/session.ts';
+import { lookUpInvitation } from '#server/cohorts/roster/look-up.ts';
+import { addressOf } from '#server/requests/limit/address.ts';
+import { optionalActor } from '#server/requests/session/session.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';

@@ -4,12 +4,12 @@ import { notFound } from 'next/navigation';
 import { cache } from 'react';
 import { countInWords } from '#content/standing/count-in-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { addressOf } from '#server/limit/address.ts';
-import { inWords } from '#server/limit/in-words.ts';
-import { selectSharedRecord } from '#server/record/queries.ts';
-import { linkToken } from '#server/request/link-token.ts';
-import { optionalActor } from '#server/session/session.ts';
+import { addressOf } from '#server/requests/limit/address.ts';
+import { inWords } from '#server/requests/limit/in-words.ts';
+import { linkToken } from '#server/requests/request/link-token.ts';
+import { optionalActor } from '#server/requests/session/session.ts';
 import { publicUrl } from '#server/settings.ts';
+import { selectSharedRecord } from '#server/summaries/record/queries.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';
 import { RecordSheet } from './_record/record-sheet.tsx';
 

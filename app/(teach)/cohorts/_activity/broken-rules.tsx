@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { optionalKatas } from '#content/catalogue.ts';
 import { isVariant, onService } from '#content/kata-definition/variants.ts';
-import type { BrokenRule } from '#server/board/board.ts';
+import type { BrokenRule } from '#server/summaries/board/board.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';

@@ -3,9 +3,9 @@
  * how long each kata takes.
  */
 import { findKata } from '#content/catalogue.ts';
-import type { AtWork as OpenAttempt } from '#server/board/at-work.ts';
-import type { Board } from '#server/board/board.ts';
-import type { CohortDetail } from '#server/cohort/queries.ts';
+import type { CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import type { AtWork as OpenAttempt } from '#server/summaries/board/at-work.ts';
+import type { Board } from '#server/summaries/board/board.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 import { stageTitle } from '../_board/cell-words.ts';
 import { AtWork } from './at-work.tsx';

@@ -1,8 +1,8 @@
 /** Leads from a cohort's page to each exam's room, most plainly while the exam is under way. */
 import { titleOf } from '#content/course/grade.ts';
 import { counted } from '#contract/text/counted.ts';
-import { roomAddress } from '#server/room/address.ts';
-import type { RoomSummary } from '#server/room/summaries.ts';
+import { roomAddress } from '#server/summaries/room/address.ts';
+import type { RoomSummary } from '#server/summaries/room/summaries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { phaseOf, zoneClock } from './zone-clock.ts';

@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { grantMinutes } from '#server/attempt/actions.ts';
+import { grantMinutes } from '#server/work/attempt/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { MinutesDialog } from './minutes-dialog.tsx';
 

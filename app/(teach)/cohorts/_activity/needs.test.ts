@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { BoardRow } from '#server/board/board.ts';
+import type { BoardRow } from '#server/summaries/board/board.ts';
 import { needsOf } from './needs.ts';
 
 const hourMs = 3_600_000;

@@ -1,7 +1,7 @@
 /** Sorts the learners who need an instructor by how soon. Each of them is in one group. Pure. */
 import { stuckThresholds } from '#content/trouble/stuck.ts';
-import type { Board, BoardRow } from '#server/board/board.ts';
-import type { OpenRequest } from '#server/conversation/open-requests.ts';
+import type { Board, BoardRow } from '#server/summaries/board/board.ts';
+import type { OpenRequest } from '#server/work/conversation/open-requests.ts';
 import { hasNotStarted } from '../_board/board-view.ts';
 
 interface Asking extends OpenRequest {

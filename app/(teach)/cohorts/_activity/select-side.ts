@@ -1,12 +1,12 @@
 /** Reads what the panels beside the board need, apart from the board itself. Server only. */
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import { listAtWork, type AtWork } from '#server/board/at-work.ts';
-import { listOpenRequests, type OpenRequest } from '#server/conversation/open-requests.ts';
-import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { countUnjoined } from '#server/roster/queries.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { listHidings } from '#server/visibility/hiding.ts';
-import { closingOf } from '#server/visibility/policy.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { countUnjoined } from '#server/cohorts/roster/queries.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listAtWork, type AtWork } from '#server/summaries/board/at-work.ts';
+import { listOpenRequests, type OpenRequest } from '#server/work/conversation/open-requests.ts';
+import { listHidings } from '#server/work/visibility/hiding.ts';
+import { closingOf } from '#server/work/visibility/policy.ts';
 
 export interface Side {
   atWork: readonly AtWork[];

@@ -1,5 +1,5 @@
 /** How many learners stand at each stage, in the katas that someone is still building. An exam's are in its room. */
-import type { BoardCell, BoardColumn, BoardTable } from '#server/board/board.ts';
+import type { BoardCell, BoardColumn, BoardTable } from '#server/summaries/board/board.ts';
 
 export function StageCounts({ columns, rows }: BoardTable) {
   const shared = rows.map(({ work }) => work).filter((work) => work !== null);

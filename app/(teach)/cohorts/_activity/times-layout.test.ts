@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { KataTimes } from '#server/board/board.ts';
+import type { KataTimes } from '#server/summaries/board/board.ts';
 import { layoutTimes, strip } from './times-layout.ts';
 
 const minuteMs = 60_000;

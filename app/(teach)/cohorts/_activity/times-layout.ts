@@ -2,7 +2,7 @@
  * Places the dots of "time to correct": one per learner, none overlapping. Pure. Units are px, and time runs left to
  * right.
  */
-import type { KataTimes } from '#server/board/board.ts';
+import type { KataTimes } from '#server/summaries/board/board.ts';
 
 export const strip = { width: 384, left: 96, right: 340, rowHeight: 44, top: 4, axisHeight: 22 } as const;
 

@@ -4,7 +4,7 @@
  */
 import { findKata } from '#content/catalogue.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { KataTimes } from '#server/board/board.ts';
+import type { KataTimes } from '#server/summaries/board/board.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { layoutTimes, strip } from './times-layout.ts';
 

@@ -1,9 +1,9 @@
 'use client';
 /** Loads what the learners have when the dialog opens, and again after each change. */
 import { useCallback, useEffect, useState } from 'react';
-import { loadChoices } from '#server/adjustment/actions.ts';
-import type { Choices } from '#server/adjustment/select-choices.ts';
 import type { Refused } from '#server/refusal.ts';
+import { loadChoices } from '#server/summaries/adjustment/actions.ts';
+import type { Choices } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { AdjustForm, type AdjustFormProps } from './adjust-form.tsx';

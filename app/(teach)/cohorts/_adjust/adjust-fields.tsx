@@ -3,7 +3,7 @@
 import { useId } from 'react';
 import { reasonLengthMax, type AdjustmentFault } from '#contract/teaching/adjustment.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
-import type { KataChoice } from '#server/adjustment/select-choices.ts';
+import type { KataChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { timeIn, type Typed } from './typed.ts';
 

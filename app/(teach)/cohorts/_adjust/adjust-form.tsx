@@ -6,8 +6,8 @@ import { useEffect, useRef, useState, useTransition, type FormEvent } from 'reac
 import { visibleText } from '#content/words/visible-text.ts';
 import type { AdjustmentFault } from '#contract/teaching/adjustment.ts';
 import { counted } from '#contract/text/counted.ts';
-import { adjustGrades } from '#server/adjustment/actions.ts';
-import type { Choices, KataChoice } from '#server/adjustment/select-choices.ts';
+import { adjustGrades } from '#server/summaries/adjustment/actions.ts';
+import type { Choices, KataChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';

@@ -3,7 +3,7 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
-import type { Batch, KataChoice } from '#server/adjustment/select-choices.ts';
+import type { Batch, KataChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Moment } from '#ui/time/moment.tsx';
 import { adjustmentWords } from './adjustment-words.ts';
 import { Undoable } from './undoable.tsx';

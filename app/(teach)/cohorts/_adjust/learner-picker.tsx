@@ -4,7 +4,7 @@ import { ChevronDown } from 'lucide-react';
 import { useState, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import type { Choices, KataChoice, LearnerChoice } from '#server/adjustment/select-choices.ts';
+import type { Choices, KataChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { plain } from '../_board/board-view.ts';

@@ -1,6 +1,6 @@
 /** What a learner has in a kata now, as the items of a row. */
 import { wallWords } from '#contract/text/wall-time.ts';
-import type { KataChoice, LearnerChoice } from '#server/adjustment/select-choices.ts';
+import type { KataChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 
 interface PresentGradeProps {
   learner: LearnerChoice;

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { usualTerms } from '#content/course/course.ts';
-import type { KataChoice, LearnerChoice } from '#server/adjustment/select-choices.ts';
+import type { KataChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { blank, faultOf, lossWords, requestOf, type Typed } from './typed.ts';
 
 const kata: KataChoice = {

@@ -8,7 +8,7 @@ import {
 } from '#contract/teaching/adjustment.ts';
 import { counted } from '#contract/text/counted.ts';
 import { timeOf } from '#contract/text/wall-time.ts';
-import type { KataChoice, LearnerChoice } from '#server/adjustment/select-choices.ts';
+import type { KataChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 
 export interface Typed {
   kata: string;

@@ -6,7 +6,7 @@
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition, type ReactNode } from 'react';
 import { counted } from '#contract/text/counted.ts';
-import { undoAdjustments, undoExcuse } from '#server/adjustment/actions.ts';
+import { undoAdjustments, undoExcuse } from '#server/summaries/adjustment/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { answered } from './answered.ts';

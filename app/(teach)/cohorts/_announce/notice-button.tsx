@@ -2,7 +2,7 @@
 /** Posts, changes and removes a cohort's notice. Closing the dialog keeps what was typed. */
 import { useId, useState } from 'react';
 import { noticeLengthMax, noticeTextSchema } from '#contract/teaching/announcements.ts';
-import { setNotice } from '#server/announcement/actions.ts';
+import { setNotice } from '#server/work/announcement/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import { AnnounceForm } from './announce-form.tsx';

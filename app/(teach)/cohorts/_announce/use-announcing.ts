@@ -2,7 +2,7 @@
 /** The state of a form in which an instructor writes one text for a whole cohort. */
 import { useRouter } from 'next/navigation';
 import { useState, useTransition } from 'react';
-import type { CohortDone } from '#server/cohort/cohorts.ts';
+import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { useUnsaved } from '#ui/browser/use-unsaved.ts';
 
 const unreachable = {

@@ -3,7 +3,7 @@ import { ArrowDown, ArrowUp } from 'lucide-react';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { shortDay, wallWords } from '#contract/text/wall-time.ts';
-import type { BoardRow } from '#server/board/board.ts';
+import type { BoardRow } from '#server/summaries/board/board.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { RowLayout } from './board-row.tsx';
 import type { BoardView } from './board-view.ts';

@@ -1,5 +1,5 @@
 /** Explains the symbols in the board's cells. */
-import type { BoardColumn } from '#server/board/board.ts';
+import type { BoardColumn } from '#server/summaries/board/board.ts';
 import { CellGlyph } from './cell-glyph.tsx';
 import { stateWords } from './cell-words.ts';
 

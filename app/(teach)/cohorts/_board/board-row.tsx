@@ -1,7 +1,7 @@
 /** A learner's row on the board. On a phone its cells lie below their name. */
 import { memo } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { BoardCell, BoardColumn, BoardRow as Row } from '#server/board/board.ts';
+import type { BoardCell, BoardColumn, BoardRow as Row } from '#server/summaries/board/board.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Tip } from '#ui/controls/tip.tsx';
 import { hasNotStarted } from './board-view.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { BoardCell, BoardColumn, BoardRow } from '#server/board/board.ts';
+import type { BoardCell, BoardColumn, BoardRow } from '#server/summaries/board/board.ts';
 import { countShown, queryOf, rowsOf, sectionsOf, viewOf } from './board-view.ts';
 import { packRows, unpackRows } from './packed-rows.ts';
 

@@ -3,7 +3,7 @@
  * and in a link.
  */
 import { catalogue } from '#content/catalogue.ts';
-import type { BoardCell, BoardColumn, BoardRow, BoardTable } from '#server/board/board.ts';
+import type { BoardCell, BoardColumn, BoardRow, BoardTable } from '#server/summaries/board/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
 export type Show = (typeof shows)[number];

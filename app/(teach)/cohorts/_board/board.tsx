@@ -3,7 +3,7 @@
 import { useRouter, useSearchParams } from 'next/navigation';
 import { startTransition, useDeferredValue, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { totalOf } from '#content/course/points.ts';
-import type { BoardColumn } from '#server/board/board.ts';
+import type { BoardColumn } from '#server/summaries/board/board.ts';
 import { isWriting, isShortcut } from '#ui/keyboard/shortcut.ts';
 import { BoardFilters } from './board-filters.tsx';
 import { BoardHead } from './board-head.tsx';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { BoardCell } from '#server/board/board.ts';
+import type { BoardCell } from '#server/summaries/board/board.ts';
 import { agoText, cellWords } from './cell-words.ts';
 
 const blank: BoardCell = {

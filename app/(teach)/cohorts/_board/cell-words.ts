@@ -3,7 +3,7 @@ import type { Lateness } from '#content/course/due.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { BoardCell, BoardColumn } from '#server/board/board.ts';
+import type { BoardCell, BoardColumn } from '#server/summaries/board/board.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 
 export const stateWords: Record<RequirementState, string> = {

@@ -3,7 +3,7 @@
  * objects. What many rows have in common is sent once. Pure.
  */
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
-import type { BoardCell, BoardRow, BoardWork } from '#server/board/board.ts';
+import type { BoardCell, BoardRow, BoardWork } from '#server/summaries/board/board.ts';
 
 /** A large cohort's cells have only a few dozen of these. */
 type Result = Omit<BoardCell, 'tries' | 'bestMs'>;

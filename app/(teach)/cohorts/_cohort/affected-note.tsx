@@ -1,7 +1,7 @@
 /** A warning about some learners' grades, with their names. */
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Affected } from '#server/gradebook/caveats.ts';
+import type { Affected } from '#server/summaries/gradebook/caveats.ts';
 
 /** A whole class may await a review. */
 const shownMax = 3;

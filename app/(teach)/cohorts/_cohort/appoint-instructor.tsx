@@ -3,7 +3,7 @@
 import { useId, useState, useTransition } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
-import { appointInstructorByForm, findAppointeeByEmail, type Found } from '#server/cohort/actions.ts';
+import { appointInstructorByForm, findAppointeeByEmail, type Found } from '#server/cohorts/cohort/actions.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Moment } from '#ui/time/moment.tsx';

@@ -1,9 +1,9 @@
 'use client';
 /** Archives or restores a cohort. The dialog opens only once it can say what that does to the grades. */
 import { useState, useTransition } from 'react';
-import { archiveCohortByForm } from '#server/cohort/actions.ts';
-import { checkArchiving } from '#server/gradebook/actions.ts';
-import type { Previewed } from '#server/gradebook/preview-archiving.ts';
+import { archiveCohortByForm } from '#server/cohorts/cohort/actions.ts';
+import { checkArchiving } from '#server/summaries/gradebook/actions.ts';
+import type { Previewed } from '#server/summaries/gradebook/preview-archiving.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { IfArchived, IfRestored } from './archive-consequences.tsx';

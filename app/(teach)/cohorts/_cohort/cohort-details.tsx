@@ -1,8 +1,8 @@
 /** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name and archiving. */
 import type { ReactNode } from 'react';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { replaceJoinCodeByForm, stepDownByForm } from '#server/cohort/actions.ts';
-import type { CohortDetail } from '#server/cohort/queries.ts';
+import { replaceJoinCodeByForm, stepDownByForm } from '#server/cohorts/cohort/actions.ts';
+import type { CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { AppointInstructor } from './appoint-instructor.tsx';

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
-import { selectManagedCohort } from '#server/cohort/managed.ts';
-import { requireActor } from '#server/session/session.ts';
+import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 
 /**

@@ -2,8 +2,8 @@
 /** A cohort's gradebook, and below it the data behind the grades. */
 import { Download, Sheet } from 'lucide-react';
 import { useState } from 'react';
-import { checkGradebook, type Checked } from '#server/gradebook/actions.ts';
-import type { GradebookFile } from '#server/gradebook/select-gradebook.ts';
+import { checkGradebook, type Checked } from '#server/summaries/gradebook/actions.ts';
+import type { GradebookFile } from '#server/summaries/gradebook/select-gradebook.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Disclosure, panelItem } from '#ui/controls/disclosure.tsx';
 import { icon, smallIcon } from '#ui/signs/icon.ts';

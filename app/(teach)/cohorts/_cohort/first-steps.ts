@@ -2,7 +2,7 @@
 import { firstKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { FirstSteps } from '#server/board/first-steps.ts';
+import type { FirstSteps } from '#server/summaries/board/first-steps.ts';
 import type { Step } from '#ui/controls/checklist.tsx';
 
 /** `learners`: how many have joined, by their own link or by the code. */

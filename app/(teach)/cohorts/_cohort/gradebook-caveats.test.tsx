@@ -1,6 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { Caveats } from '#server/gradebook/caveats.ts';
+import type { Caveats } from '#server/summaries/gradebook/caveats.ts';
 import { pageTextOf } from '#server/testing/page-text.ts';
 import { GradebookCaveats } from './gradebook-caveats.tsx';
 

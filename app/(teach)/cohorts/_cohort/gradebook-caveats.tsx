@@ -1,9 +1,9 @@
 /** What an instructor should know before they submit the gradebook. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Checked } from '#server/gradebook/actions.ts';
-import type { Caveats } from '#server/gradebook/caveats.ts';
-import type { Clash } from '#server/gradebook/clashes.ts';
+import type { Checked } from '#server/summaries/gradebook/actions.ts';
+import type { Caveats } from '#server/summaries/gradebook/caveats.ts';
+import type { Clash } from '#server/summaries/gradebook/clashes.ts';
 import { AffectedNote } from './affected-note.tsx';
 
 const have = (count: number): string => `${counted(count, 'learner')} ${count === 1 ? 'has' : 'have'}`;

@@ -2,7 +2,7 @@
 /** Creates a cohort from a name. Its dates use this browser's time zone until someone chooses another. */
 import { useActionState, useId } from 'react';
 import { fieldLengthMax, idle } from '#contract/site/form-state.ts';
-import { makeCohortByForm } from '#server/cohort/actions.ts';
+import { makeCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */

@@ -4,7 +4,7 @@
  */
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { dismissMemberByForm } from '#server/cohort/actions.ts';
+import { dismissMemberByForm } from '#server/cohorts/cohort/actions.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 

@@ -2,7 +2,7 @@
 import { useRouter } from 'next/navigation';
 import { useActionState, useId } from 'react';
 import { fieldLengthMax, type FormState, idle } from '#contract/site/form-state.ts';
-import { renameCohortByForm } from '#server/cohort/actions.ts';
+import { renameCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Held } from '#ui/signs/status.tsx';
 

@@ -3,8 +3,8 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { arrivalMinutes, type WindowKey } from '#contract/teaching/exam-window.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minutesAfter, timeOf, wallWords } from '#contract/text/wall-time.ts';
-import type { OtherWindow } from '#server/exam-window/read-holders.ts';
-import type { Windows } from '#server/exam-window/select-windows.ts';
+import type { OtherWindow } from '#server/summaries/exam-window/read-holders.ts';
+import type { Windows } from '#server/summaries/exam-window/select-windows.ts';
 
 export type Span = Windows['usual'];
 

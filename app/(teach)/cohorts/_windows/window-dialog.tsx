@@ -2,9 +2,9 @@
 /** An exam's other windows and resits. It loads them when it opens, so that its page carries no list of learners. */
 import { useCallback, useEffect, useId, useState } from 'react';
 import type { ExamKey } from '#contract/teaching/exam-window.ts';
-import { loadWindows } from '#server/exam-window/actions.ts';
-import type { Windows } from '#server/exam-window/select-windows.ts';
 import type { Refused } from '#server/refusal.ts';
+import { loadWindows } from '#server/summaries/exam-window/actions.ts';
+import type { Windows } from '#server/summaries/exam-window/select-windows.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';

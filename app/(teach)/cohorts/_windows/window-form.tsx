@@ -6,9 +6,9 @@ import { shortWindowWords, type ExamKey } from '#contract/teaching/exam-window.t
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minutesAfter, minutesBetween } from '#contract/text/wall-time.ts';
-import type { CohortDone } from '#server/cohort/cohorts.ts';
-import { removeExamWindow, setExamWindow } from '#server/exam-window/actions.ts';
-import type { Windows } from '#server/exam-window/select-windows.ts';
+import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
+import { removeExamWindow, setExamWindow } from '#server/summaries/exam-window/actions.ts';
+import type { Windows } from '#server/summaries/exam-window/select-windows.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { answered, unreachable } from '../_adjust/answered.ts';

@@ -1,5 +1,5 @@
 /** The judge at a glance: four numbers, and the verdicts of the last hour. */
-import type { Figures } from '#server/installation/figures.ts';
+import type { Figures } from '#server/summaries/installation/figures.ts';
 import { spanParts } from './figure-words.ts';
 import { Fact, Section } from './section.tsx';
 

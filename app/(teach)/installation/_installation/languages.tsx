@@ -1,7 +1,7 @@
 /** Which workers have each optional language, or how to add it. */
 import { commandLine } from '#contract/command/command-line.ts';
 import { languageTraits, languages, optionalLanguages } from '#contract/language/languages.ts';
-import type { Figures } from '#server/installation/figures.ts';
+import type { Figures } from '#server/summaries/installation/figures.ts';
 import { Fact, Section } from './section.tsx';
 
 const and = new Intl.ListFormat('en-GB');

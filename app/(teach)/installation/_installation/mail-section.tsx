@@ -1,7 +1,7 @@
 /** Whether mail works, and a test of it. */
 import { mailDescription } from '#contract/installation/mail-settings.ts';
-import { sendTestByForm } from '#server/mail/actions.ts';
-import { type MailFigures, selectLatestDelivery } from '#server/mail/queries.ts';
+import { sendTestByForm } from '#server/people/mail/actions.ts';
+import { type MailFigures, selectLatestDelivery } from '#server/people/mail/queries.ts';
 import { publicUrl } from '#server/settings.ts';
 import { ButtonForm } from '#ui/mail/button-form.tsx';
 import { DeliveryStatus, FollowDeliveries } from '#ui/mail/delivery.tsx';

@@ -12,7 +12,7 @@ import {
   TriangleAlert,
   type LucideIcon,
 } from 'lucide-react';
-import type { Warning } from '#server/installation/warnings.ts';
+import type { Warning } from '#server/summaries/installation/warnings.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { icon } from '#ui/signs/icon.ts';

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
-import type { Figures } from '#server/installation/figures.ts';
-import type { Warning } from '#server/installation/warnings.ts';
+import type { Figures } from '#server/summaries/installation/figures.ts';
+import type { Warning } from '#server/summaries/installation/warnings.ts';
 import { waitingFor, well } from '#server/testing/figures.ts';
 import { pageTextOf } from '#server/testing/page-text.ts';
 import { spanParts } from './figure-words.ts';

@@ -1,7 +1,7 @@
 /** Where the work is kept: disk, database and the last backup. */
 import { counted } from '#contract/text/counted.ts';
-import type { Figures } from '#server/installation/figures.ts';
-import type { Warning } from '#server/installation/warnings.ts';
+import type { Figures } from '#server/summaries/installation/figures.ts';
+import type { Warning } from '#server/summaries/installation/warnings.ts';
 import { freeWords, sizeWords } from '#ui/text/disk-words.ts';
 import { Moment } from '#ui/time/moment.tsx';
 import { percent } from './figure-words.ts';

@@ -1,6 +1,6 @@
 /** The sandbox's walls, as each worker found them when it started. */
 import { Check, TriangleAlert } from 'lucide-react';
-import type { Figures } from '#server/installation/figures.ts';
+import type { Figures } from '#server/summaries/installation/figures.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Status } from '#ui/signs/status.tsx';
 import { Section } from './section.tsx';

@@ -3,7 +3,7 @@ import { commandLine } from '#contract/command/command-line.ts';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Warning } from '#server/installation/warnings.ts';
+import type { Warning } from '#server/summaries/installation/warnings.ts';
 import { freeWords } from '#ui/text/disk-words.ts';
 import { causeWords } from './cause-words.ts';
 import { spanWords } from './figure-words.ts';

@@ -1,5 +1,5 @@
 /** The accounts that were found, one line each. */
-import type { PersonRow } from '#server/account/people.ts';
+import type { PersonRow } from '#server/people/account/people.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { AccountLine } from './account-line.tsx';
 

@@ -1,7 +1,7 @@
 /** Requests for erasure that wait, and erased accounts that are still in a backup. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { OpenErasures } from '#server/erasure/queries.ts';
+import type { OpenErasures } from '#server/people/erasure/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { erasureHref } from './view.ts';

@@ -12,7 +12,7 @@ import {
   makeOperatorByForm,
   removeAccount,
   restoreAccountByForm,
-} from '#server/account/people-actions.ts';
+} from '#server/people/account/people-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import { Moment } from '#ui/time/moment.tsx';

@@ -4,7 +4,7 @@ import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
-import { makePasswordLinkByForm } from '#server/account/people-actions.ts';
+import { makePasswordLinkByForm } from '#server/people/account/people-actions.ts';
 import { copyText } from '#ui/browser/copy-text.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';

@@ -2,8 +2,8 @@
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { queueAddress, type QueueFilter } from '#server/review/queue-filter.ts';
-import type { Tally } from '#server/review/waiting.ts';
+import { queueAddress, type QueueFilter } from '#server/work/review/queue-filter.ts';
+import type { Tally } from '#server/work/review/waiting.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 
 export interface FilterChoice {

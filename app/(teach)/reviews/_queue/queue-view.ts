@@ -1,16 +1,16 @@
 /** The queue as a review's desk shows it. Every address in it keeps the filter. */
 import { z } from 'zod';
 import { now } from '#domain/clock.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import {
   explanationsAddress,
   queueAddress,
   reviewAddress,
   type Query,
   type QueueFilter,
-} from '#server/review/queue-filter.ts';
-import { selectQueueAround } from '#server/review/queue-page.ts';
-import type { Actor } from '#server/session/actor.ts';
-import type { WritingRow } from '#server/writing/queries.ts';
+} from '#server/work/review/queue-filter.ts';
+import { selectQueueAround } from '#server/work/review/queue-page.ts';
+import type { WritingRow } from '#server/work/writing/queries.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { countOf, filterMenus } from './filter-menus.ts';
 import { selectQueueFacts } from './select-queue-facts.ts';

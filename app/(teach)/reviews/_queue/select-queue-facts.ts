@@ -1,8 +1,8 @@
 /** Reads what the queue's filter offers. */
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { tallyWaiting } from '#server/review/waiting.ts';
-import type { Actor } from '#server/session/actor.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { tallyWaiting } from '#server/work/review/waiting.ts';
 import type { QueueFacts } from './filter-menus.ts';
 
 export async function selectQueueFacts(actor: Actor): Promise<QueueFacts> {

@@ -1,7 +1,7 @@
 'use client';
 /** What a field needs to save its text as a remark, and to insert and remove saved ones. */
 import { use, useState, type KeyboardEvent, type RefObject } from 'react';
-import type { SavedRemark } from '#server/review/saved-remarks.ts';
+import type { SavedRemark } from '#server/work/review/saved-remarks.ts';
 import { shortcutOf } from '#ui/keyboard/shortcut.ts';
 import { SavedRemarksContext } from './use-saved-remarks.ts';
 

@@ -1,8 +1,8 @@
 'use client';
 /** A reviewer's saved remarks, which all fields of a page share. */
 import { createContext, useState } from 'react';
-import { removeRemark, saveRemark } from '#server/review/actions.ts';
-import type { RemarksKept, SavedRemark } from '#server/review/saved-remarks.ts';
+import { removeRemark, saveRemark } from '#server/work/review/actions.ts';
+import type { RemarksKept, SavedRemark } from '#server/work/review/saved-remarks.ts';
 
 export interface SavedRemarks {
   remarks: readonly SavedRemark[];

@@ -2,7 +2,7 @@
 /** The key with its marks, and earlier reviews. */
 import type { ReactNode } from 'react';
 import type { Mark, Marks, Rubric } from '#content/prose/rubric.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';

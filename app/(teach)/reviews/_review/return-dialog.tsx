@@ -4,7 +4,7 @@ import { useId, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
-import type { ReturnCost } from '#server/review/return-costs.ts';
+import type { ReturnCost } from '#server/work/review/return-costs.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';

@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import type { Rubric } from '#content/prose/rubric.ts';
 import type { StandaloneText } from '#contract/attempt/draft.ts';
-import type { ReturnCost } from '#server/review/return-costs.ts';
-import type { SavedRemark } from '#server/review/saved-remarks.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { ReturnCost } from '#server/work/review/return-costs.ts';
+import type { SavedRemark } from '#server/work/review/saved-remarks.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';
 import type { QueueView } from '../_queue/queue-view.ts';

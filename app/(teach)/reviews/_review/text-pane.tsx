@@ -3,7 +3,7 @@
 import { useState, type ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Pane } from '#ui/desk/desk.tsx';
 import { usedText } from '#ui/history/time-words.ts';
 import type { Quoted } from '#ui/prose/quotation-state.tsx';

@@ -2,8 +2,8 @@
 /** The review in progress: its draft, the current line of the key, and the decision to accept or return. */
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
-import { submitReview } from '#server/review/actions.ts';
-import type { ReviewGiven } from '#server/review/record-review.ts';
+import { submitReview } from '#server/work/review/actions.ts';
+import type { ReviewGiven } from '#server/work/review/record-review.ts';
 import { useStandaloneDraft } from '#ui/prose/drafting/use-standalone-draft.ts';
 import { proseOfReview, reviewOf, remarksOf, type ReviewDraft } from '#ui/prose/review/review-prose.ts';
 import { useMarkKeys } from '#ui/prose/review/use-mark-keys.ts';

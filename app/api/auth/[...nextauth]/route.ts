@@ -1,7 +1,7 @@
 import NextAuth from 'next-auth/next';
 import type { NextRequest } from 'next/server';
-import { authOptions } from '#server/account/auth-options.ts';
-import { tellSession } from '#server/session/session.ts';
+import { authOptions } from '#server/people/account/auth-options.ts';
+import { tellSession } from '#server/requests/session/session.ts';
 
 type Context = { params: Promise<{ nextauth: string[] }> };
 

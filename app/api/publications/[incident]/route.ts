@@ -1,5 +1,5 @@
-import { answerUpload } from '#server/publication/upload.ts';
-import { currentCaller } from '#server/session/session.ts';
+import { currentCaller } from '#server/requests/session/session.ts';
+import { answerUpload } from '#server/work/publication/upload.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,5 +1,5 @@
 /** One route serves the whole API (contract/api/operations.ts), so a wrong path or method also gets its errors. */
-import { answerApi } from '#server/api/answer.ts';
+import { answerApi } from '#server/entrances/api/answer.ts';
 
 export const dynamic = 'force-dynamic';
 

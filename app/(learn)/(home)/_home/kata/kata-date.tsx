@@ -4,7 +4,7 @@ import { CalendarCheck, CalendarClock, Clock, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { NextDate } from '#server/assignment/next-date.ts';
+import type { NextDate } from '#server/cohorts/assignment/next-date.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { Status } from '#ui/signs/status.tsx';
 

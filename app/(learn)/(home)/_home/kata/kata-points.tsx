@@ -2,8 +2,8 @@
 import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
 import { inCohort, isUnscored, outlookWords, pointsWords } from '#app/(learn)/_course/stake-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import type { Score } from '#server/assignment/course-progress.ts';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Score } from '#server/cohorts/assignment/course-progress.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 

@@ -3,8 +3,8 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
-import type { ExamStake } from '#server/assignment/exam-stake.ts';
-import type { Stake } from '#server/assignment/stake.ts';
+import type { ExamStake } from '#server/cohorts/assignment/exam-stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import type { KataSummary } from '../kata/kata-summary.ts';
 
 /** A stake that only an exam earns. */

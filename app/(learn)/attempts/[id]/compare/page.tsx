@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { selectAttemptOwner } from '#server/cohort/kept-work.ts';
-import { listComparable } from '#server/history/comparable.ts';
-import { selectOptionalTimeline } from '#server/history/timeline.ts';
-import { requireActor } from '#server/session/session.ts';
-import { sightOfAttempt } from '#server/visibility/sight.ts';
+import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { listComparable } from '#server/summaries/history/comparable.ts';
+import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
+import { sightOfAttempt } from '#server/work/visibility/sight.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { CompareForm } from '#ui/history/compare-form.tsx';
 import { CompareView } from '#ui/history/compare-view.tsx';

@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { findLevel } from '#server/level/queries.ts';
-import { requireActor } from '#server/session/session.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { findLevel } from '#server/work/level/queries.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { LevelScreen } from './_level/level-screen.tsx';

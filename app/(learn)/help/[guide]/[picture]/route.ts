@@ -1,8 +1,8 @@
 /** A picture of the manual, unless a kata's texts are hidden: most pictures show a rule or a trap. */
-import { picturesIn, readGuide, readPicture } from '#server/help/read-guide.ts';
-import { requireActor } from '#server/session/session.ts';
-import { listHidings } from '#server/visibility/hiding.ts';
-import { closingOf } from '#server/visibility/policy.ts';
+import { picturesIn, readGuide, readPicture } from '#server/entrances/help/read-guide.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { listHidings } from '#server/work/visibility/hiding.ts';
+import { closingOf } from '#server/work/visibility/policy.ts';
 import { isGuide } from '../../_help/guides.ts';
 
 export async function GET(_request: Request, { params }: { params: Promise<{ guide: string; picture: string }> }) {

@@ -1,5 +1,5 @@
-import { listOffers, selectOptionalTrial, type ExamOffer } from '#server/exam/offer.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listOffers, selectOptionalTrial, type ExamOffer } from '#server/work/exam/offer.ts';
 
 /**
  * The exams that take the place of a kata's page, with the one to show first. Both parameters name a cohort. A learner

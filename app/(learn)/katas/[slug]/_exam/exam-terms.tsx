@@ -5,7 +5,7 @@ import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 import { useRunningTime } from '#app/(learn)/_course/use-running-time.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { ExamOffer } from '#server/exam/offer.ts';
+import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { rulesOf, timeWords } from './offer-words.ts';
 

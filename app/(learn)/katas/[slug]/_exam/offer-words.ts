@@ -2,7 +2,7 @@
 import { examDeadlineMs } from '#content/course/exam.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { ExamOffer } from '#server/exam/offer.ts';
+import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { memoryTask } from '#ui/attempt/mode-words.ts';
 
 const minuteMs = 60_000;

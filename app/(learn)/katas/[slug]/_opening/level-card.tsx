@@ -1,7 +1,7 @@
 /** Leads from a kata's opening to its family's first level. */
 import { Play } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
-import type { FoundLevel } from '#server/level/queries.ts';
+import type { FoundLevel } from '#server/work/level/queries.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';

@@ -3,13 +3,13 @@ import ExplanationPage from '#app/(learn)/explanations/[kata]/page.tsx';
 import WritingPage from '#app/(learn)/writings/[id]/page.tsx';
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
 import { database } from '#server/database.ts';
-import { startClock } from '#server/level/testing/player.ts';
-import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/review/testing/classroom.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { completeAlone } from '#server/standing/testing/self-assessed.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
+import { startClock } from '#server/work/level/testing/player.ts';
+import { cohortOf, decide, learnerIn, sentence, writtenBy } from '#server/work/review/testing/classroom.ts';
+import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import PassedPage from './page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));

@@ -1,25 +1,25 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
-import { listStakes } from '#server/standing/stakes.ts';
+import { listStakes } from '#server/work/standing/stakes.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { selectStartTerms } from '#server/assignment/start-terms.ts';
-import { selectOpenAttempt } from '#server/attempt/queries.ts';
-import { listOwnCohorts } from '#server/cohort/own-memberships.ts';
-import { selectExtraMinutes } from '#server/extra-time/queries.ts';
-import { listAttempts } from '#server/history/attempts.ts';
+import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
+import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
+import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
 import {
   listWithoutPoints,
   mayAnalyse,
   selectOptionalShown,
   type ShownIncident,
-} from '#server/incident/for-learner.ts';
-import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { isStored } from '#server/publication/queries.ts';
-import { requireActor } from '#server/session/session.ts';
-import { selectNextStep } from '#server/standing/progress.ts';
-import { listWritings } from '#server/writing/queries.ts';
+} from '#server/cohorts/incident/for-learner.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { listAttempts } from '#server/summaries/history/attempts.ts';
+import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
+import { isStored } from '#server/work/publication/queries.ts';
+import { selectNextStep } from '#server/work/standing/progress.ts';
+import { listWritings } from '#server/work/writing/queries.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { asksAbout, readAsked } from '../../[slug]/_workbench/props/asked.ts';

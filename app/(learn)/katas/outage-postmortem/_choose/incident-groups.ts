@@ -1,6 +1,6 @@
 /** Orders the list of incidents: one to begin with, what the learner's cohorts have set, their own, and the rest. Pure. */
 import { isTicked } from '#content/course/incident-choice.ts';
-import type { CohortOffer } from '#server/incident/for-learner.ts';
+import type { CohortOffer } from '#server/cohorts/incident/for-learner.ts';
 import type { IncidentRow } from './incident-rows.ts';
 
 interface IncidentGroup {

@@ -1,10 +1,10 @@
 import { fileNameIn } from '#contract/language/languages.ts';
-import { turnAway } from '#server/request/answers.ts';
-import { closedByExam, isActor } from '#server/session/caller.ts';
-import { currentCaller, type Actor } from '#server/session/session.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
-import { howLong } from '#server/visibility/policy.ts';
-import { sightOfSubmission } from '#server/visibility/sight.ts';
+import { turnAway } from '#server/requests/request/answers.ts';
+import { closedByExam, isActor } from '#server/requests/session/caller.ts';
+import { currentCaller, type Actor } from '#server/requests/session/session.ts';
+import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
+import { howLong } from '#server/work/visibility/policy.ts';
+import { sightOfSubmission } from '#server/work/visibility/sight.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';

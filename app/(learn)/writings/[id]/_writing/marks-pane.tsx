@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { FinishCheck } from '#app/(learn)/_written/finish-check.tsx';
 import { HowItStands } from '#app/(learn)/_written/how-it-stands.tsx';
 import type { AssessmentState } from '#app/(learn)/_written/use-assessment.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Fold } from '#ui/controls/fold.tsx';
 import { Pane } from '#ui/desk/desk.tsx';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';

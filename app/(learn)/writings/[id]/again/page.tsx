@@ -1,12 +1,12 @@
 /** Lets the learner revise and resubmit returned prose, with the reviewer's remarks beside it. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { isStored } from '#server/publication/queries.ts';
-import { requireActor } from '#server/session/session.ts';
-import { selectExamHiding } from '#server/writing/hidden.ts';
-import { selectOptionalWriting } from '#server/writing/queries.ts';
-import { selectOptionalStandaloneDraft } from '#server/writing/standalone-drafts.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { isStored } from '#server/work/publication/queries.ts';
+import { selectExamHiding } from '#server/work/writing/hidden.ts';
+import { selectOptionalWriting } from '#server/work/writing/queries.ts';
+import { selectOptionalStandaloneDraft } from '#server/work/writing/standalone-drafts.ts';
 import { proseDraft } from '#ui/draft/prose-language.ts';
 import { writingName } from '#ui/prose/writing-names.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';

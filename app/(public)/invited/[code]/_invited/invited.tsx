@@ -1,7 +1,7 @@
 /** Shows an open invitation before the user joins. */
 import { visibleText } from '#content/words/visible-text.ts';
-import type { OpenedLink } from '#server/roster/look-up.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { OpenedLink } from '#server/cohorts/roster/look-up.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
 import { WhatJoiningMeans } from '#ui/sharing/what-joining-means.tsx';
 import { JoinAsNew } from './join-as-new.tsx';
 import { JoinAs } from './join-as.tsx';

@@ -6,10 +6,10 @@ import { SignOnLink } from '#app/(account)/_enter/sign-on-link.tsx';
 import { signInPath } from '#contract/account/own-path.ts';
 import { passwordsAreOff } from '#contract/installation/sign-on-settings.ts';
 import { currentTerms } from '#contract/teaching/terms.ts';
-import { signOnByLink, signUpByLink } from '#server/roster/join-actions.ts';
-import { type Arrival, thisArrival } from '#server/sign-on/cookies.ts';
-import { mayHaveNewAccount } from '#server/sign-on/new-account.ts';
-import { asInvited } from '#server/sign-on/person.ts';
+import { signOnByLink, signUpByLink } from '#server/cohorts/roster/join-actions.ts';
+import { type Arrival, thisArrival } from '#server/people/sign-on/cookies.ts';
+import { mayHaveNewAccount } from '#server/people/sign-on/new-account.ts';
+import { asInvited } from '#server/people/sign-on/person.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { TermsField } from '#ui/sharing/terms-field.tsx';
 

@@ -2,7 +2,7 @@
 /** Joins as the signed-in user, who may not be the invited person. */
 import { useActionState } from 'react';
 import { idle } from '#contract/site/form-state.ts';
-import { joinByLink } from '#server/roster/join-actions.ts';
+import { joinByLink } from '#server/cohorts/roster/join-actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { TermsField } from '#ui/sharing/terms-field.tsx';
 import { signOut } from '#ui/shell/auth-client.ts';

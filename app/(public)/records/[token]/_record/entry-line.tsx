@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { EntryCheck, RecordEntry, RecordWriting } from '#server/record/queries.ts';
+import type { EntryCheck, RecordEntry, RecordWriting } from '#server/summaries/record/queries.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
 

@@ -1,7 +1,7 @@
 /** A record of completion for a reader who has never seen this site, such as an employer. Pure. */
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { standard } from '#content/standing/standard.ts';
-import type { RecordEntry } from '#server/record/queries.ts';
+import type { RecordEntry } from '#server/summaries/record/queries.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
 /** Describes the requirement that a record stored under this number. Undefined if the standard no longer has it. */

@@ -1,9 +1,9 @@
 /** Who in a cohort has won which levels of Break it, and the way to play one in class. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectManagedCohort } from '#server/cohort/managed.ts';
-import { selectCohortWins } from '#server/level/cohort-wins.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
+import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { selectCohortWins } from '#server/work/level/cohort-wins.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';

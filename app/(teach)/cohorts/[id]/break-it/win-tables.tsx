@@ -1,9 +1,9 @@
 /** A cohort's wins, counted by level and by learner. */
 import { levelCounts } from '#content/levels/counts.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { ManagedCohort } from '#server/cohort/managed.ts';
-import type { CohortWins, KataWins } from '#server/level/cohort-wins.ts';
-import { whyClosed } from '#server/level/policy.ts';
+import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import type { CohortWins, KataWins } from '#server/work/level/cohort-wins.ts';
+import { whyClosed } from '#server/work/level/policy.ts';
 import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
 import { Link } from '#ui/controls/link.tsx';
 

@@ -1,9 +1,9 @@
 /** The concepts that a cohort misses in the spotting drill, and what it mistakes them for. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { listMissedConcepts } from '#server/board/concepts.ts';
-import { listSharing, selectManagedCohort } from '#server/cohort/managed.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
+import { listSharing, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { listMissedConcepts } from '#server/summaries/board/concepts.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { MissedTable } from '#ui/spotting/missed-table.tsx';

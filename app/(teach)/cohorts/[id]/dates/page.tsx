@@ -2,10 +2,10 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findZone } from '#contract/teaching/zones.ts';
-import { isOffered } from '#server/account/offered-languages.ts';
-import { plannedKatas } from '#server/assignment/plan-form.ts';
-import { clockOf, selectOptionalPlan } from '#server/assignment/select-plan.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
+import { plannedKatas } from '#server/cohorts/assignment/plan-form.ts';
+import { clockOf, selectOptionalPlan } from '#server/cohorts/assignment/select-plan.ts';
+import { isOffered } from '#server/people/account/offered-languages.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { SubpageHead } from '../../_cohort/subpage-head.tsx';

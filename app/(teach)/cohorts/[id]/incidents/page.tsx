@@ -1,9 +1,9 @@
 /** Which incidents earn a cohort's points, from the catalogue and of its own. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectOptionalCohortIncidents } from '#server/incident/select-choice.ts';
-import { selectIncidentTitles } from '#server/incident/titles.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
+import { selectOptionalCohortIncidents } from '#server/cohorts/incident/select-choice.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';

@@ -1,8 +1,8 @@
 /** Where an operator decides on an erasure, and afterwards sees which backups still hold the person. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectOptionalCase } from '#server/erasure/queries.ts';
-import { requireOperator } from '#server/session/session.ts';
+import { selectOptionalCase } from '#server/people/erasure/queries.ts';
+import { requireOperator } from '#server/requests/session/session.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';

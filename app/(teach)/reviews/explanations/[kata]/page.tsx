@@ -3,11 +3,17 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { z } from 'zod';
 import { findKata, findExplanationTask } from '#content/catalogue.ts';
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { explanationsAddress, filterOf, queueAddress, reviewAddress, type Query } from '#server/review/queue-filter.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
-import { selectExplanationsPage } from '#server/review/waiting-explanations.ts';
-import { leaveForExam } from '#server/visibility/leave-for-exam.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import {
+  explanationsAddress,
+  filterOf,
+  queueAddress,
+  reviewAddress,
+  type Query,
+} from '#server/work/review/queue-filter.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
+import { selectExplanationsPage } from '#server/work/review/waiting-explanations.ts';
+import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { Explanations } from './_explanations/explanations.tsx';

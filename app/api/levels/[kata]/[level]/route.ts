@@ -1,5 +1,5 @@
-import { answerLevel, type LevelAddress } from '#server/level/requests.ts';
-import { currentCaller } from '#server/session/session.ts';
+import { currentCaller } from '#server/requests/session/session.ts';
+import { answerLevel, type LevelAddress } from '#server/work/level/requests.ts';
 
 export const dynamic = 'force-dynamic';
 

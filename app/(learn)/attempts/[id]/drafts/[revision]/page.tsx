@@ -6,11 +6,11 @@ import { HistoryPageFrame } from '#app/(learn)/attempts/_history/page-frame.tsx'
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import { selectOptionalAttempt } from '#server/attempt/queries.ts';
-import { selectAttemptOwner } from '#server/cohort/kept-work.ts';
-import { listDrafts, selectOptionalDraft } from '#server/draft/queries.ts';
-import { requireActor } from '#server/session/session.ts';
-import { sightOfAttempt } from '#server/visibility/sight.ts';
+import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
+import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
+import { sightOfAttempt } from '#server/work/visibility/sight.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { SourceView } from '#ui/editor/source-view.tsx';

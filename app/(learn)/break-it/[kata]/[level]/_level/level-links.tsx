@@ -1,6 +1,6 @@
 /** The ways out of a level: back to the list, and on after a win. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import type { FoundLevel } from '#server/level/queries.ts';
+import type { FoundLevel } from '#server/work/level/queries.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Brand } from '#ui/shell/brand.tsx';

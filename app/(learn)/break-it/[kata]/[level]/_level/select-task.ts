@@ -1,6 +1,6 @@
 import { catalogue } from '#content/catalogue.ts';
 import { isSolved } from '#content/standing/family-steps.ts';
-import { selectLearnerWork } from '#server/standing/work.ts';
+import { selectLearnerWork } from '#server/work/standing/work.ts';
 
 /**
  * The kata to whose task a level leads: `from` if that names one of the family, and otherwise the level's own. Null if

@@ -3,8 +3,8 @@ import { earningRule } from '#app/(learn)/_course/exam-words.ts';
 import { inCohort } from '#app/(learn)/_course/stake-words.ts';
 import { PointsBar } from '#app/(learn)/_course/stakes-bar.tsx';
 import { counted, grouped } from '#contract/text/counted.ts';
-import type { Stake } from '#server/assignment/stake.ts';
-import type { ExamOffer } from '#server/exam/offer.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { BackToCourse } from './back-to-course.tsx';
 
 interface ExamBarProps {

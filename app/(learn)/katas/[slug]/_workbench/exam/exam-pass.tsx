@@ -1,5 +1,5 @@
 /** Appears above the verdict once an exam's attempt has passed. */
-import type { Stake } from '#server/assignment/stake.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
 
 export const needlessArgument = 'The points need no argument. Only the completion standard does.';
 

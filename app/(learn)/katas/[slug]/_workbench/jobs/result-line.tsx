@@ -5,7 +5,7 @@ import { checkArgument } from '#content/prose/argument.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
-import type { AttemptRow } from '#server/history/attempts.ts';
+import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import type { Followed } from '#ui/job/job.ts';

@@ -2,7 +2,7 @@
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { AttemptDetail } from '#server/attempt/queries.ts';
+import type { AttemptDetail } from '#server/work/attempt/queries.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import { draftFor, languageFor } from '#ui/draft/prose-language.ts';
 

@@ -6,7 +6,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { textsIn, type KataTexts } from '#content/kata-files/read-kata.ts';
 import { flowingContract } from '#content/source/flowing-contract.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
-import type { SeenTexts } from '#server/attempt/queries.ts';
+import type { SeenTexts } from '#server/work/attempt/queries.ts';
 import type { FamilyTexts, RenderedTexts, TextsByLanguage } from './workbench-props.ts';
 
 interface Needs {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { requirementsOf } from '#content/standing/standard.ts';
 import { findKata } from '#content/catalogue.ts';
 import { stepsReachedBy } from '#content/standing/family-steps.ts';
+import { requirementsOf } from '#content/standing/standard.ts';
 import { allOpen, argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
-import type { AttemptRow } from '#server/history/attempts.ts';
+import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, reachedSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');

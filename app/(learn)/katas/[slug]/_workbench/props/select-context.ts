@@ -1,15 +1,15 @@
 /** What a kata's page shows around its attempt: texts, earlier work and the learner's courses. Server only. */
 import type { Kata } from '#content/kata-definition/kata.ts';
-import { selectStartTerms } from '#server/assignment/start-terms.ts';
-import { selectKataTexts, type AttemptDetail, type SeenTexts } from '#server/attempt/queries.ts';
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { canAsk } from '#server/conversation/standpoint.ts';
-import { selectOptionalTrial, selectOptionalTried } from '#server/exam/offer.ts';
-import { selectExtraMinutes } from '#server/extra-time/queries.ts';
-import { listKataAttempts, type AttemptRow } from '#server/history/attempts.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { mustPass, needsNoPass } from '#server/solution/policy.ts';
-import { listStakes } from '#server/standing/stakes.ts';
+import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listKataAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
+import { selectKataTexts, type AttemptDetail, type SeenTexts } from '#server/work/attempt/queries.ts';
+import { canAsk } from '#server/work/conversation/standpoint.ts';
+import { selectOptionalTrial, selectOptionalTried } from '#server/work/exam/offer.ts';
+import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
+import { listStakes } from '#server/work/standing/stakes.ts';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown, selectShownIn, type Shown } from './select-shown.ts';

@@ -2,13 +2,13 @@
 import { findKata } from '#content/catalogue.ts';
 import { stepsReachedBy } from '#content/standing/family-steps.ts';
 import { nextStepOf } from '#content/standing/next-step.ts';
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { listHidings } from '#server/visibility/hiding.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
-import type { AttemptRow } from '#server/history/attempts.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { accessToSolutions } from '#server/solution/policy.ts';
-import { selectProgress } from '#server/standing/progress.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { AttemptRow } from '#server/summaries/history/attempts.ts';
+import { accessToSolutions } from '#server/work/solution/policy.ts';
+import { selectProgress } from '#server/work/standing/progress.ts';
+import { listHidings } from '#server/work/visibility/hiding.ts';
 import { argumentSentence, reachedSentence } from './result.ts';
 
 export interface Onward {

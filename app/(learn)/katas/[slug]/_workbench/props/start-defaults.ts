@@ -2,8 +2,8 @@
 import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Stake } from '#server/assignment/stake.ts';
-import type { AttemptRow } from '#server/history/attempts.ts';
+import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { Asked } from './asked.ts';
 
 /** Practice until a first pass or until points are nearly due, then the clock that earns them. */

@@ -1,6 +1,6 @@
 /** Public reports of real systems that broke the same rules as the learner. */
 import { findRule } from '#content/kata-files/read-rules.ts';
-import type { RuleInTheWild } from '#server/solution/queries.ts';
+import type { RuleInTheWild } from '#server/work/solution/queries.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import type { Passed } from './load-passed.ts';
 

@@ -3,22 +3,22 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { selectPracticeWork } from '#server/attempt/queries.ts';
-import { selectLastLanguage } from '#server/attempt/work.ts';
-import { listOwnMemberships } from '#server/cohort/own-memberships.ts';
-import { selectOptionalSentence, type OwnSentence } from '#server/writing/own-sentence.ts';
-import { listAttempts, type AttemptRow } from '#server/history/attempts.ts';
-import type { Actor } from '#server/session/actor.ts';
-import { needsNoPass, passesOf } from '#server/solution/policy.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
+import { selectPracticeWork } from '#server/work/attempt/queries.ts';
+import { selectLastLanguage } from '#server/work/attempt/work.ts';
+import { needsNoPass, passesOf } from '#server/work/solution/policy.ts';
 import {
   selectSolutions,
   type KataSolution,
   type RefusedSolutions,
   type RuleInTheWild,
   type SeenSolutions,
-} from '#server/solution/queries.ts';
-import { selectProgress, type Progress } from '#server/standing/progress.ts';
-import { selectOptionalSubmission } from '#server/submission/queries.ts';
+} from '#server/work/solution/queries.ts';
+import { selectProgress, type Progress } from '#server/work/standing/progress.ts';
+import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
+import { selectOptionalSentence, type OwnSentence } from '#server/work/writing/own-sentence.ts';
 import { attemptsMax } from '../../_workbench/props/result.ts';
 
 /** The kata's solutions, and the reader's own code: their latest whole pass, or else their practice. */

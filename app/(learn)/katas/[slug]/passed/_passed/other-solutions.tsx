@@ -2,7 +2,7 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { KataSolution } from '#server/solution/queries.ts';
+import type { KataSolution } from '#server/work/solution/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Listing } from '#ui/listing/listing.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';

@@ -2,9 +2,9 @@
 import { Stakes } from '#app/(learn)/_course/stakes.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
-import { isWorthShowing } from '#server/assignment/stake.ts';
 import { familySteps, stepsReachedBy } from '#content/standing/family-steps.ts';
 import { awaitsWriter } from '#content/standing/standing.ts';
+import { isWorthShowing } from '#server/cohorts/assignment/stake.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';

@@ -1,7 +1,7 @@
 /** Replaces the solutions while the learner may not see them, or has yet to ask. */
 import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
-import type { RefusedSolutions } from '#server/solution/queries.ts';
+import type { RefusedSolutions } from '#server/work/solution/queries.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';

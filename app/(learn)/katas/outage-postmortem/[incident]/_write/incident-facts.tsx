@@ -2,7 +2,7 @@
 import { Markdown } from '#app/(learn)/katas/_prompt/markdown.tsx';
 import type { Incident } from '#content/katas/outage-postmortem/incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { OwnReport } from '#server/incident/select-own.ts';
+import type { OwnReport } from '#server/cohorts/incident/select-own.ts';
 import { Fold } from '#ui/prompt/prompt-view.tsx';
 import { dayOf } from '#ui/prose/incident-name.ts';
 import { ReportButton } from '../../_choose/report-button.tsx';

@@ -1,8 +1,7 @@
 'use client';
 /** An incident's page outside the desk: the incident and the task to read, and the form to start. */
-import { listedNames } from '#ui/text/listed-names.ts';
 import { Stakes } from '#app/(learn)/_course/stakes.tsx';
-import type { AttemptRow } from '#server/history/attempts.ts';
+import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
 import { attemptName, nextAttemptName } from '#ui/attempt/mode-words.ts';
 import { LeftList } from '#ui/attempt/start/left-list.tsx';
@@ -13,6 +12,7 @@ import { Fold, PromptView } from '#ui/prompt/prompt-view.tsx';
 import { ConceptsFold } from '#ui/prose/concept-list.tsx';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import { NextStepNote } from '#ui/standing/next-step-note.tsx';
+import { listedNames } from '#ui/text/listed-names.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';
 import { howItEnded } from './how-it-ended.ts';
 import { mayStart, StartForm } from './start-form.tsx';

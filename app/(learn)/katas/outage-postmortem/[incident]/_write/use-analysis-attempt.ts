@@ -2,8 +2,8 @@
 /** The analysis desk's state: the attempt, its draft, and the checks that run as the learner types. */
 import { useRouter } from 'next/navigation';
 import { useRef, useState } from 'react';
-import { endAttempt, openHint, startAttempt } from '#server/attempt/actions.ts';
-import { checkQuotation } from '#server/publication/actions.ts';
+import { endAttempt, openHint, startAttempt } from '#server/work/attempt/actions.ts';
+import { checkQuotation } from '#server/work/publication/actions.ts';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
 import { useHintNotes } from '#ui/attempt/hints/use-hint-notes.ts';
 import { useAttempt, type AttemptActions } from '#ui/attempt/use-attempt.ts';

@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { compareCopy, postStart } from '#server/attempt/actions.ts';
+import { compareCopy, postStart } from '#server/work/attempt/actions.ts';
 import { useStart } from '#ui/attempt/start/use-start.ts';
 import { unsavedWords } from '#ui/draft/unsaved-words.ts';
 import type { AnalysisDeskProps } from './analysis-desk-props.ts';

@@ -5,10 +5,10 @@ import { HiddenPage } from '#app/(learn)/attempts/_history/hidden-page.tsx';
 import { Crumbs, learnerHref } from '#app/(learn)/attempts/_history/page-frame.tsx';
 import { comparisonTitle } from '#app/(learn)/submissions/titles.ts';
 import { findKata } from '#content/catalogue.ts';
-import { selectOptionalSubmissionName } from '#server/history/names.ts';
-import { requireActor } from '#server/session/session.ts';
-import { selectOptionalSubmission, type SubmissionDetail } from '#server/submission/queries.ts';
-import { sightOfSubmission } from '#server/visibility/sight.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
+import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
+import { sightOfSubmission } from '#server/work/visibility/sight.ts';
 import { CompareView } from '#ui/history/compare-view.tsx';
 import { compareLines } from '#ui/text/line-difference.ts';
 

@@ -1,5 +1,5 @@
 /** What the revision page gives its desk. */
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import type { ServerDraft } from '#ui/draft/draft-sync.ts';
 
 export interface ReviseDeskProps {

@@ -1,6 +1,7 @@
 'use client';
 /** The desk for a returned text: the feedback, the new version and, for an analysis, the checks. */
-import type { WritingDetail } from '#server/writing/queries.ts';
+import { HowItStands } from '#app/(learn)/_written/how-it-stands.tsx';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import type { PaneTab } from '#ui/controls/pane-switch.tsx';
 import { ChecksPane } from '#ui/desk/checks-pane.tsx';
@@ -9,7 +10,6 @@ import { OfflineBar } from '#ui/desk/offline-bar.tsx';
 import { ProseDiverged } from '#ui/prose/drafting/prose-diverged.tsx';
 import { analysisShape, textShape } from '#ui/prose/drafting/prose-shape.ts';
 import { RubricMarks } from '#ui/prose/review/rubric-marks.tsx';
-import { HowItStands } from '#app/(learn)/_written/how-it-stands.tsx';
 import type { ReviseDeskProps } from './revise-desk-props.ts';
 import { useRevision, type PaneName } from './use-revision.ts';
 import { ResubmitButton, VersionPane } from './version-pane.tsx';

@@ -2,9 +2,9 @@
 /** The new version of a returned text: its draft, its checks, and resubmitting it. */
 import { useRef } from 'react';
 import type { Prose } from '#contract/attempt/draft.ts';
-import { checkQuotation } from '#server/publication/actions.ts';
-import { submitRevision } from '#server/writing/actions.ts';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import { checkQuotation } from '#server/work/publication/actions.ts';
+import { submitRevision } from '#server/work/writing/actions.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { useFront } from '#ui/desk/desk.tsx';
 import { useShortcuts } from '#ui/keyboard/use-shortcuts.ts';
 import { analysisOf, proseOf } from '#ui/prose/analysis/analysis-draft.ts';

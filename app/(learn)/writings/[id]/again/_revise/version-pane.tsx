@@ -1,7 +1,7 @@
 'use client';
 /** The fields of the new version, with the reviewer's remarks beside them. */
 import { useEffect, useRef } from 'react';
-import type { WritingDetail } from '#server/writing/queries.ts';
+import type { WritingDetail } from '#server/work/writing/queries.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { Pane } from '#ui/desk/desk.tsx';

@@ -5,7 +5,7 @@ import { WindowDialog } from '#app/(teach)/cohorts/_windows/window-dialog.tsx';
 import { faultsOf } from '#content/course/plan-faults.ts';
 import { isSetExam, type Plan } from '#content/course/plan.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import type { OddDate, ZoneClock } from '#server/assignment/select-plan.ts';
+import type { OddDate, ZoneClock } from '#server/cohorts/assignment/select-plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { ConfirmChanges } from '#ui/grade/confirm-changes.tsx';
 import { Held } from '#ui/signs/status.tsx';

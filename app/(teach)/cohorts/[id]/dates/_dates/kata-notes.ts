@@ -2,7 +2,7 @@
 import { dateRoles } from '#content/course/plan.ts';
 import { counted } from '#contract/text/counted.ts';
 import { timeOf, wallWords } from '#contract/text/wall-time.ts';
-import type { OddDate } from '#server/assignment/select-plan.ts';
+import type { OddDate } from '#server/cohorts/assignment/select-plan.ts';
 import { wallOf, type Fields } from './fields.ts';
 import type { Edits } from './use-edits.ts';
 

@@ -2,7 +2,7 @@
 import type { PlannedKata } from '#content/course/plan-faults.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { parentOf } from '#content/kata-definition/numbering.ts';
-import type { ExamUse } from '#server/assignment/exam-uses.ts';
+import type { ExamUse } from '#server/cohorts/assignment/exam-uses.ts';
 import type { PartialCredit } from './partial-notes.ts';
 
 export interface ListedKata extends PlannedKata, Pick<Kata, 'limitMinutes' | 'fromMemory'> {

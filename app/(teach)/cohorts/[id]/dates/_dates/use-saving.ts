@@ -3,7 +3,7 @@
 import { startTransition, useActionState, useRef, useState, type SubmitEvent } from 'react';
 import { idle } from '#contract/site/form-state.ts';
 import type { Preview } from '#contract/teaching/point-changes.ts';
-import { setDatesByForm, type CourseFormState } from '#server/assignment/actions.ts';
+import { setDatesByForm, type CourseFormState } from '#server/cohorts/assignment/actions.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 
 export function useSaving() {

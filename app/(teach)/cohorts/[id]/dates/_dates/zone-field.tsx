@@ -7,7 +7,7 @@ import { useRouter } from 'next/navigation';
 import { useEffect, useId, useState, useSyncExternalStore, useTransition } from 'react';
 import { findZone, listZones, zoneWords } from '#contract/teaching/zones.ts';
 import { dayWords, timeOf } from '#contract/text/wall-time.ts';
-import type { ZoneClock } from '#server/assignment/select-plan.ts';
+import type { ZoneClock } from '#server/cohorts/assignment/select-plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 
 interface ZoneFieldProps {

@@ -1,8 +1,8 @@
-import { downloadOf } from '#server/export/exported-file.ts';
-import { selectCohortFile } from '#server/gradebook/select-gradebook.ts';
-import { turnAway } from '#server/request/answers.ts';
-import { isActor } from '#server/session/caller.ts';
-import { currentCaller } from '#server/session/session.ts';
+import { turnAway } from '#server/requests/request/answers.ts';
+import { isActor } from '#server/requests/session/caller.ts';
+import { currentCaller } from '#server/requests/session/session.ts';
+import { downloadOf } from '#server/summaries/export/exported-file.ts';
+import { selectCohortFile } from '#server/summaries/gradebook/select-gradebook.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';

@@ -2,7 +2,7 @@
 /** Saves all ticks together. */
 import { Plus } from 'lucide-react';
 import { counted } from '#contract/text/counted.ts';
-import type { CohortIncidents } from '#server/incident/select-choice.ts';
+import type { CohortIncidents } from '#server/cohorts/incident/select-choice.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { RefusalText } from '#ui/controls/refusal-text.tsx';

@@ -3,8 +3,8 @@
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
 import { ownIncidentFieldsSchema, type OwnIncidentFields } from '#content/course/own-incident-fields.ts';
-import { saveOwnIncident } from '#server/incident/actions.ts';
-import type { EditedIncident } from '#server/incident/select-own.ts';
+import { saveOwnIncident } from '#server/cohorts/incident/actions.ts';
+import type { EditedIncident } from '#server/cohorts/incident/select-own.ts';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { useUnsaved } from '#ui/browser/use-unsaved.ts';
 import { Button, buttonClass } from '#ui/controls/button.tsx';

@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { startTransition, useState } from 'react';
 import type { Preview } from '#contract/teaching/point-changes.ts';
-import { chooseIncidents } from '#server/incident/actions.ts';
+import { chooseIncidents } from '#server/cohorts/incident/actions.ts';
 import type { ChoiceRow } from './choice-table.tsx';
 import { useSending } from './use-sending.ts';
 

@@ -2,11 +2,11 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
-import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
-import { selectOptionalLastExam } from '#server/gradebook/last-exam.ts';
-import { selectLearnerSheet } from '#server/learner/sheet.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
-import { roomAddress } from '#server/room/address.ts';
+import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { selectOptionalLastExam } from '#server/summaries/gradebook/last-exam.ts';
+import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
+import { roomAddress } from '#server/summaries/room/address.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortHref, neighbourHref, readQuery } from './_learner/attempts/sheet-address.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readText } from '#server/roster/reading/read-roster.ts';
+import { readText } from '#server/cohorts/roster/reading/read-roster.ts';
 import { exampleList } from './intake.tsx';
 import { openSheet, reviewSheet } from './sheet.ts';
 

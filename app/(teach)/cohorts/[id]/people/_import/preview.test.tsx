@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import type { Person } from '#contract/roster/person.ts';
-import { readText } from '#server/roster/reading/read-roster.ts';
+import { readText } from '#server/cohorts/roster/reading/read-roster.ts';
 import { type PageText, pageTextOf } from '#server/testing/page-text.ts';
 import { invited } from '../testing/invited.ts';
 import { Preview } from './preview.tsx';

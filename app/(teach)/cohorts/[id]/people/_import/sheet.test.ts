@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Choice } from '#contract/roster/row.ts';
-import { readText } from '#server/roster/reading/read-roster.ts';
+import { readText } from '#server/cohorts/roster/reading/read-roster.ts';
 import { invited } from '../testing/invited.ts';
 import { openSheet, reviewSheet, type Sheet, withEdit, withSkipped } from './sheet.ts';
 

@@ -3,7 +3,7 @@
 import { useCallback, useLayoutEffect, useRef, useState, useEffect } from 'react';
 import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
 import { fileBytesMax, fileTooLarge, textTooLarge, type Choice, type GivenList } from '#contract/roster/row.ts';
-import { inviteRoster, readRoster } from '#server/roster/actions.ts';
+import { inviteRoster, readRoster } from '#server/cohorts/roster/actions.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { openSheet, type Review, type Sheet } from './sheet.ts';
 

@@ -10,7 +10,7 @@ import {
   matchLearnerByForm,
   removeInvitationByForm,
   replaceLinkByForm,
-} from '#server/roster/actions.ts';
+} from '#server/cohorts/roster/actions.ts';
 import { Question } from '#ui/controls/ask-first.tsx';
 import { CorrectFields, MatchField } from './person-fields.tsx';
 

@@ -2,7 +2,7 @@
 /** The table's parts about mail. They show nothing if the site sends none. */
 import { isUnmailed, type Person } from '#contract/roster/person.ts';
 import { counted } from '#contract/text/counted.ts';
-import { mailInvitationsByForm } from '#server/roster/actions.ts';
+import { mailInvitationsByForm } from '#server/cohorts/roster/actions.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { DeliveryStatus } from '#ui/mail/delivery.tsx';
 

@@ -1,7 +1,7 @@
-import { selectOptionalLinks } from '#server/export/invitation-links.ts';
-import { turnAway } from '#server/request/answers.ts';
-import { isActor } from '#server/session/caller.ts';
-import { currentCaller } from '#server/session/session.ts';
+import { turnAway } from '#server/requests/request/answers.ts';
+import { isActor } from '#server/requests/session/caller.ts';
+import { currentCaller } from '#server/requests/session/session.ts';
+import { selectOptionalLinks } from '#server/summaries/export/invitation-links.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';

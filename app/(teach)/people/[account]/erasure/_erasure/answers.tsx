@@ -4,7 +4,7 @@ import { useActionState } from 'react';
 import { Field } from '#app/(account)/_enter/field.tsx';
 import { Refusal } from '#app/(account)/_enter/refusal.tsx';
 import { idle } from '#contract/site/form-state.ts';
-import { declineErasureByForm, eraseAccountByForm } from '#server/erasure/actions.ts';
+import { declineErasureByForm, eraseAccountByForm } from '#server/people/erasure/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
 
 export function EraseForm({ accountId, fingerprint }: { accountId: string; fingerprint: string }) {

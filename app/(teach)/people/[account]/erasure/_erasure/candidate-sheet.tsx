@@ -2,7 +2,7 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { grouped } from '#contract/text/counted.ts';
 import type { Preview, PreviewLine } from '#domain/erasure/preview.ts';
-import type { Candidate } from '#server/erasure/queries.ts';
+import type { Candidate } from '#server/people/erasure/queries.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { Moment } from '#ui/time/moment.tsx';

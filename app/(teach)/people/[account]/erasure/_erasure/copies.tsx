@@ -1,6 +1,6 @@
 /** The backups that hold a person, and when each goes. */
 import { counted } from '#contract/text/counted.ts';
-import type { Copy } from '#server/erasure/copies.ts';
+import type { Copy } from '#server/people/erasure/copies.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 
 const doubts = {

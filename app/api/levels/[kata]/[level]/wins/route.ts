@@ -1,5 +1,5 @@
-import { answerWin, type LevelAddress } from '#server/level/requests.ts';
-import { currentCaller } from '#server/session/session.ts';
+import { currentCaller } from '#server/requests/session/session.ts';
+import { answerWin, type LevelAddress } from '#server/work/level/requests.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,8 +1,8 @@
 import { beforeAll, expect, test, vi } from 'vitest';
-import { adjustAs } from '#server/adjustment/testing/adjusting.ts';
 import { database } from '#server/database.ts';
-import { someTerm } from '#server/gradebook/testing/term.ts';
-import type { Actor } from '#server/session/actor.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
+import { someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';

@@ -1,10 +1,10 @@
 /** One learner's exam, for an instructor who goes through them all. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { selectRuleGuide } from '#server/attempt/queries.ts';
-import { selectOptionalPlace } from '#server/cohort/learner-place.ts';
-import { selectOptionalMarking, selectOptionalMarkingPlace } from '#server/marking/select-marking.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
+import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { selectOptionalMarking, selectOptionalMarkingPlace } from '#server/summaries/marking/select-marking.ts';
+import { selectRuleGuide } from '#server/work/attempt/queries.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
 import { HiddenNotes } from '#ui/history/hidden-note.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';

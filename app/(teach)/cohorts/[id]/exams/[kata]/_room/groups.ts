@@ -1,7 +1,7 @@
 /** Sorts the room's learners into groups, with those who need an instructor first. Pure. */
 import { plain } from '#app/(teach)/cohorts/_board/board-view.ts';
-import type { Done, Writing } from '#server/room/place.ts';
-import type { RoomRow } from '#server/room/room-row.ts';
+import type { Done, Writing } from '#server/summaries/room/place.ts';
+import type { RoomRow } from '#server/summaries/room/room-row.ts';
 
 export const groups = ['silent', 'writing', 'not-started', 'absent', 'done'] as const;
 export type Group = (typeof groups)[number];

@@ -3,8 +3,8 @@
 import { useState } from 'react';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { RoomRow } from '#server/room/room-row.ts';
-import type { Room } from '#server/room/select-room.ts';
+import type { RoomRow } from '#server/summaries/room/room-row.ts';
+import type { Room } from '#server/summaries/room/select-room.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { canReopen, groupTitles, isWriting, type Group } from './groups.ts';

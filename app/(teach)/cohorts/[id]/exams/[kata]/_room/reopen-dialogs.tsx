@@ -6,7 +6,7 @@ import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import type { ExamKey } from '#contract/teaching/exam-window.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
-import { reopenExams } from '#server/room/actions.ts';
+import { reopenExams } from '#server/summaries/room/actions.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 import { Choice } from './choice.tsx';
 import type { DoneRow } from './groups.ts';

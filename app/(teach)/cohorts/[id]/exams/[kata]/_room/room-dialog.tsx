@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { MinutesDialog } from '#app/(teach)/cohorts/_activity/minutes-dialog.tsx';
 import { WindowDialog } from '#app/(teach)/cohorts/_windows/window-dialog.tsx';
 import { counted } from '#contract/text/counted.ts';
-import { grantExamMinutes } from '#server/room/actions.ts';
+import { grantExamMinutes } from '#server/summaries/room/actions.ts';
 import { newTabName as newUuid } from '#ui/draft/living-tabs.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 import type { DoneRow, WritingRow } from './groups.ts';

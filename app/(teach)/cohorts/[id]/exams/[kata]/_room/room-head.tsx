@@ -6,8 +6,8 @@ import { OtherWindowsButton } from '#app/(teach)/cohorts/_windows/other-windows-
 import { titleOf } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import { roomAddress } from '#server/room/address.ts';
-import type { Room } from '#server/room/select-room.ts';
+import { roomAddress } from '#server/summaries/room/address.ts';
+import type { Room } from '#server/summaries/room/select-room.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 

@@ -2,7 +2,7 @@
 /** The search, the choice of a section, and what an instructor does for everyone in that section. */
 import { NoticeButton } from '#app/(teach)/cohorts/_announce/notice-button.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Room } from '#server/room/select-room.ts';
+import type { Room } from '#server/summaries/room/select-room.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Choice } from './choice.tsx';
 import { canReopen, isWriting, matching, type Filter } from './groups.ts';

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import { zoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import type { Notice } from '#contract/teaching/announcements.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Room } from '#server/room/select-room.ts';
+import type { Room } from '#server/summaries/room/select-room.ts';
 import { NoticeLine } from '#ui/announcement/notice-line.tsx';
 import { useFreshPage } from '#ui/browser/use-fresh-page.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';

@@ -1,9 +1,9 @@
 /** The learner's questions and the instructors' comments in this cohort. Nothing if there are none. */
 import { Hourglass, MessageSquareText } from 'lucide-react';
 import { placePath } from '#contract/teaching/conversation.ts';
-import type { LearnerPlace } from '#server/cohort/learner-place.ts';
-import { listConversationsOf, type ListedConversation } from '#server/conversation/lists.ts';
-import { requireActor } from '#server/session/session.ts';
+import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { requireActor } from '#server/requests/session/session.ts';
+import { listConversationsOf, type ListedConversation } from '#server/work/conversation/lists.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { placeInKata } from '#ui/conversation/words.ts';

@@ -4,8 +4,8 @@ import { useState } from 'react';
 import { catalogue } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { extraMinutesOf, minutesMax, percentMax } from '#contract/teaching/extra-time.ts';
-import type { LearnerPlace } from '#server/cohort/learner-place.ts';
-import { setExtraTimeByForm } from '#server/extra-time/actions.ts';
+import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { setExtraTimeByForm } from '#server/cohorts/extra-time/actions.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 
 export function ExtraTime({

@@ -1,7 +1,7 @@
 /** The help that a learner had: opened hints and granted minutes. */
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { SheetAttempt } from '#server/learner/sheet.ts';
+import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 

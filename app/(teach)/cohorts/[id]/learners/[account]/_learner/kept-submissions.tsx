@@ -3,7 +3,7 @@ import { titleOf } from '#content/course/grade.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import type { KeptWork } from '#server/learner/sheet.ts';
+import type { KeptWork } from '#server/summaries/learner/sheet.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { spanText } from '#ui/history/time-words.ts';

@@ -1,7 +1,7 @@
 /** Replaces the work of a learner who does not share it. */
 import { EyeOff } from 'lucide-react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { LearnerPlace } from '#server/cohort/learner-place.ts';
+import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 
 export function NotShared({ place: { name, own, cohort }, hasSat }: { place: LearnerPlace; hasSat: boolean }) {

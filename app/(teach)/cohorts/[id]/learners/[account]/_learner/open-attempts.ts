@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { isAtWork } from '#domain/attempt/state.ts';
-import type { SheetAttempt } from '#server/learner/sheet.ts';
+import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { incidentInSentence } from '#ui/prose/incident-name.ts';
 import type { OpenAttempt } from './at-work-now.tsx';
 

@@ -1,7 +1,7 @@
 /** How far a learner is with the optional katas that they have tried, other than those that their cohort has set. */
 import { optionalKatas } from '#content/catalogue.ts';
 import { passesThatCount } from '#content/standing/evidence.ts';
-import type { SheetAttempt } from '#server/learner/sheet.ts';
+import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';

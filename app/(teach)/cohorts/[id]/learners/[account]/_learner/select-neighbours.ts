@@ -1,8 +1,8 @@
 /** Finds the previous and next learner, using the order and filter of the cohort's page. Server only. */
 import { rowsOf, viewOf } from '#app/(teach)/cohorts/_board/board-view.ts';
-import { listBareRows, selectOptionalTable } from '#server/board/select-board.ts';
-import { selectOptionalCohort } from '#server/cohort/queries.ts';
-import type { Actor } from '#server/session/session.ts';
+import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import type { Actor } from '#server/requests/session/session.ts';
+import { listBareRows, selectOptionalTable } from '#server/summaries/board/select-board.ts';
 import type { SheetQuery } from './attempts/sheet-address.ts';
 
 interface Listed {

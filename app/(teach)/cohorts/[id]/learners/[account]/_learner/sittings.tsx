@@ -1,6 +1,6 @@
 /** A learner's sittings of this cohort's exams. */
 import { titleOf } from '#content/course/grade.ts';
-import type { LearnerSheet } from '#server/learner/sheet.ts';
+import type { LearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
 import { Moment } from '#ui/time/moment.tsx';

@@ -1,6 +1,6 @@
 /** The stage that a learner has reached in each kata that they are still building. */
 import { findKata } from '#content/catalogue.ts';
-import type { KataStage } from '#server/learner/sheet.ts';
+import type { KataStage } from '#server/summaries/learner/sheet.ts';
 
 export function StagesPanel({ stages }: { stages: readonly KataStage[] }) {
   if (stages.length === 0) return null;

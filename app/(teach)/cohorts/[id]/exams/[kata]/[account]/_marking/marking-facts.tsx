@@ -3,7 +3,7 @@ import { examWords } from '#content/course/exam-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { Marking } from '#server/marking/select-marking.ts';
+import type { Marking } from '#server/summaries/marking/select-marking.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Fact } from '#ui/history/fact.tsx';
 import { spanText } from '#ui/history/time-words.ts';

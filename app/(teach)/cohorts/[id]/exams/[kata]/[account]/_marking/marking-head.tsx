@@ -3,8 +3,8 @@ import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
 import { titleOf } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { Examinee, MarkingPlace } from '#server/marking/select-marking.ts';
-import { roomAddress } from '#server/room/address.ts';
+import type { Examinee, MarkingPlace } from '#server/summaries/marking/select-marking.ts';
+import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 
 export function MarkingHead({ place }: { place: MarkingPlace }) {

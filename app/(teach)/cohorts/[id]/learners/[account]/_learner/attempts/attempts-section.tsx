@@ -1,7 +1,7 @@
 /** A learner's attempts at one kata or all, a page at a time. */
 import { catalogue } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
-import type { SheetAttempt } from '#server/learner/sheet.ts';
+import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { AttemptsTable } from './attempts-table.tsx';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { SheetAttempt, SheetSubmission } from '#server/learner/sheet.ts';
+import type { SheetAttempt, SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { lineOf } from './sheet-lines.ts';
 
 const startedAt = new Date('2026-03-01T10:00:00Z');

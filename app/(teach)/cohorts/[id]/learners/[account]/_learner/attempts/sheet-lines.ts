@@ -6,7 +6,7 @@ import { isGivenUp } from '#content/standing/evidence.ts';
 import type { WritingItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
-import type { SheetAttempt, SheetSubmission } from '#server/learner/sheet.ts';
+import type { SheetAttempt, SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { outcomeOf, type AttemptOutcome } from '#ui/history/attempt-outcome.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
 import { spanText } from '#ui/history/time-words.ts';

@@ -6,7 +6,7 @@ import type { Adjustment } from '#content/course/enrolment.ts';
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { LearnerPlace } from '#server/cohort/learner-place.ts';
+import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 
 interface AdjustmentsProps {
   grade: Grade;

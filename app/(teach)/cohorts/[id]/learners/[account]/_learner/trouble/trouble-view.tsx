@@ -4,7 +4,7 @@ import { ofKata } from '#content/find-words.ts';
 import { stuckThresholds } from '#content/trouble/stuck.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placePath } from '#contract/teaching/conversation.ts';
-import type { Trouble } from '#server/learner/trouble.ts';
+import type { Trouble } from '#server/summaries/learner/trouble.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { AnnounceForm } from '#app/(teach)/cohorts/_announce/announce-form.tsx';
 import { useAnnouncing } from '#app/(teach)/cohorts/_announce/use-announcing.ts';
 import { ruleNoteLengthMax, ruleNoteTextSchema } from '#contract/teaching/announcements.ts';
-import { setRuleNote } from '#server/announcement/actions.ts';
+import { setRuleNote } from '#server/work/announcement/actions.ts';
 import { Told } from '#ui/controls/told.tsx';
 
 /** `saved`: the note's text, or ''. */

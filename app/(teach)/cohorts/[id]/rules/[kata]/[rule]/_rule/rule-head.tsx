@@ -1,7 +1,7 @@
 /** A rule's title, explanation and source. `children` are its actions. */
 import type { ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import type { CohortRule } from '#server/board/rule.ts';
+import type { CohortRule } from '#server/summaries/board/rule.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 

@@ -1,7 +1,7 @@
 /** The cohort's note on this rule, and the way to its notes on the kata's other rules. */
-import { listRuleNotes } from '#server/announcement/queries.ts';
-import type { CohortRule } from '#server/board/rule.ts';
-import { readRuleTitles } from '#server/submission/rule-titles.ts';
+import type { CohortRule } from '#server/summaries/board/rule.ts';
+import { listRuleNotes } from '#server/work/announcement/queries.ts';
+import { readRuleTitles } from '#server/work/submission/rule-titles.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { NoteForm } from './note-form.tsx';

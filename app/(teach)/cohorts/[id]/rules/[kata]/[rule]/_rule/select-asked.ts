@@ -1,8 +1,8 @@
 /** The rule that the address names. A page and its title share one read. Server only. */
 import { cache } from 'react';
-import { type CohortRule, selectOptionalRule } from '#server/board/rule.ts';
-import { requireTeacher } from '#server/review/teaching.ts';
-import { leaveForExam } from '#server/visibility/leave-for-exam.ts';
+import { type CohortRule, selectOptionalRule } from '#server/summaries/board/rule.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
+import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
 
 export interface RulePageProps {
   params: Promise<{ id: string; kata: string; rule: string }>;

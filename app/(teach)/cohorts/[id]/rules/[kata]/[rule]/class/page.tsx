@@ -1,7 +1,7 @@
 /** A rule on the projector, without names or code. It has its own address, so that a link can open it. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { selectOptionalClearest } from '#server/board/rule.ts';
+import { selectOptionalClearest } from '#server/summaries/board/rule.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { type RulePageProps, selectOptionalAsked } from '../_rule/select-asked.ts';
 import { Stage } from '../_rule/stage.tsx';

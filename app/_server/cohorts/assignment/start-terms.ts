@@ -1,0 +1,46 @@
+/** What a learner's courses mean for starting one kata. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { now } from '#domain/clock.ts';
+import { asOffered } from '#server/people/account/offered-languages.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listOwnMemberships } from '../cohort/own-memberships.ts';
+import { bestLanguages, languageWarnings } from './earning-languages.ts';
+import { lockedUntil } from './lock.ts';
+import type { DateAt } from './next-date.ts';
+import { ownCoursesOf } from './own-course.ts';
+import { examsOfFamily, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
+
+export interface Lock {
+  until: DateAt;
+  /** By the server's clock. */
+  leftMs: number;
+}
+
+export interface StartTerms {
+  /** Null unless the kata is locked. */
+  lock: Lock | null;
+  /** When an exam next closes the kata. */
+  turn: Turn | null;
+  /** The kata's languages that the site offers. */
+  offered: readonly Language[];
+  /** Those to offer first. */
+  best: readonly Language[];
+  /** For each language that earns no points. */
+  warnings: Partial<Record<Language, string>>;
+}
+
+/** Costs no query on a page that has read the learner's memberships. */
+export async function selectStartTerms(learner: Actor, whole: Kata): Promise<StartTerms> {
+  const kata = asOffered(learner, whole);
+  const courses = ownCoursesOf(await listOwnMemberships(learner.id));
+  const nowMs = now().getTime();
+  const until = lockedUntil(courses, kata.slug, nowMs);
+  return {
+    lock: until && { until, leftMs: until.atMs - nowMs },
+    turn: nextTurn(examsOfFamily(ownExamsOf(courses, nowMs), kata.slug), nowMs),
+    offered: kata.languages,
+    best: bestLanguages(courses, kata),
+    warnings: languageWarnings(courses, kata),
+  };
+}

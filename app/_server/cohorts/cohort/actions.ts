@@ -1,0 +1,170 @@
+'use server';
+/** The forms for cohorts. A policy that needs the cohort runs in the function that reads it. */
+import { refresh } from 'next/cache';
+import { redirect } from 'next/navigation';
+import { z } from 'zod';
+import { emailSchema, nameSchema } from '#contract/account/fields.ts';
+import type { FormState } from '#contract/site/form-state.ts';
+import { timeZoneSchema } from '#domain/cohort/time-zone.ts';
+import { typedCodeLimit } from '#domain/cohort/typed-code.ts';
+import { missing, type Refused } from '#server/refusal.ts';
+import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
+import { answerJson } from '#server/requests/request/json-action.ts';
+import { requireActor, currentCaller, type Actor } from '#server/requests/session/session.ts';
+import { answerSharing } from './agreement.ts';
+import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
+import {
+  appointInstructor,
+  dismissMember,
+  joinCohort,
+  leaveCohort,
+  stepDown,
+  findAppointee,
+  type Appointee,
+} from './members.ts';
+import { mayMakeCohort } from './policy.ts';
+import { withTerms } from './with-terms.ts';
+
+const cohort = z.uuid(missing.cohort);
+const yesOrNo = z.enum(['yes', 'no']);
+
+/** Answers a signed-in user's form. `act` checks their rights in the cohort, and `message` words its success. */
+const answer = <Input>(
+  schema: z.ZodType<Input>,
+  data: FormData,
+  act: (actor: Actor, input: Input) => Promise<CohortDone>,
+  message: (input: Input) => string,
+): Promise<FormState> =>
+  answerForm(
+    {
+      schema,
+      who: requireActor,
+      async act(actor, input): Promise<Outcome> {
+        const done = await act(actor, input);
+        return done.kind === 'done' ? { kind: 'done', message: message(input) } : done;
+      },
+    },
+    data,
+  );
+
+/** Fields `name` and `timeZone`, which the browser fills in. Redirects to the new cohort's page. */
+export async function makeCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      schema: z.object({ name: nameSchema, timeZone: timeZoneSchema.catch('UTC') }),
+      who: requireActor,
+      may: mayMakeCohort,
+      async act(actor, { name, timeZone }): Promise<Outcome> {
+        const made = await makeCohort(actor, name, timeZone);
+        if (made.kind === 'refused') return made;
+        // A redirect keeps the layout, whose menu gains Reviews and Cohorts with the first cohort.
+        refresh();
+        redirect(`/cohorts/${made.id}`);
+      },
+    },
+    data,
+  );
+}
+
+/** Fields `cohort` and `name`. */
+export async function renameCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
+  const rename = (actor: Actor, { cohort, name }: { cohort: string; name: string }) =>
+    renameCohort(actor, cohort, name);
+  return answer(z.object({ cohort, name: nameSchema }), data, rename, () => 'Renamed.');
+}
+
+/** Field `cohort`. */
+export async function replaceJoinCodeByForm(_state: FormState, data: FormData): Promise<FormState> {
+  const replace = (actor: Actor, { cohort }: { cohort: string }) => replaceJoinCode(actor, cohort);
+  return answer(z.object({ cohort }), data, replace, () => 'The old code no longer works.');
+}
+
+/** Fields `cohort` and `archived`, "yes" or "no". */
+export async function archiveCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answer(
+    z.object({ cohort, archived: yesOrNo }),
+    data,
+    (actor, { cohort, archived }) => archiveCohort(actor, cohort, archived === 'yes'),
+    ({ archived }) => (archived === 'yes' ? 'Archived.' : 'Restored.'),
+  );
+}
+
+/** Field `code`, as it was typed. */
+export async function joinCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      schema: withTerms(z.object({ code: z.string().max(typedCodeLimit, 'This join code isn’t valid.') })),
+      who: requireActor,
+      limit: 'joining',
+      async act(actor, { code }): Promise<Outcome> {
+        const joined = await joinCohort(actor, code);
+        return joined.kind === 'done' ? { kind: 'done', message: `You’ve joined ${joined.name}.` } : joined;
+      },
+    },
+    data,
+  );
+}
+
+/** Fields `cohort` and `email`. The page posts this after showing who owns the email (`findAppointeeByEmail`). */
+export async function appointInstructorByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answer(
+    z.object({ cohort, email: emailSchema }),
+    data,
+    (actor, { cohort, email }) => appointInstructor(actor, cohort, email),
+    ({ email }) => `${email} is now an instructor in this cohort.`,
+  );
+}
+
+/** Fields `cohort` and `account`: a learner or another instructor. */
+export async function dismissMemberByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answer(
+    z.object({ cohort, account: z.uuid('Member not found.') }),
+    data,
+    (actor, { cohort, account }) => dismissMember(actor, cohort, account),
+    () => 'Removed.',
+  );
+}
+
+/** Field `cohort`. Redirects to the home page. */
+export async function stepDownByForm(_state: FormState, data: FormData): Promise<FormState> {
+  const act = async (actor: Actor, { cohort }: { cohort: string }) => {
+    const done = await stepDown(actor, cohort);
+    // They can no longer open the cohort's page.
+    if (done.kind === 'done') redirect('/');
+    return done;
+  };
+  return answer(z.object({ cohort }), data, act, () => '');
+}
+
+/** Field `cohort`. */
+export async function leaveCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
+  const leave = (actor: Actor, { cohort }: { cohort: string }) => leaveCohort(actor, cohort);
+  return answer(z.object({ cohort }), data, leave, () => 'You’ve left the cohort.');
+}
+
+/** Fields `cohort` and `shares`, "yes" or "no": whether the learner accepts today's terms. */
+export async function answerSharingByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answer(
+    withTerms(z.object({ cohort, shares: yesOrNo })),
+    data,
+    (actor, { cohort, shares }) => answerSharing(actor, cohort, shares === 'yes'),
+    ({ shares }) =>
+      shares === 'yes'
+        ? 'Your instructors can see your work, and your grades now stay with the cohort.'
+        : 'Nothing has changed. You can agree later in Settings.',
+  );
+}
+
+export type Found = { kind: 'found'; appointee: Appointee } | Refused;
+
+const appointment = z.object({ cohort, email: emailSchema });
+
+/** Looks up the account with this email, for an actor who may appoint instructors in the cohort. Changes nothing. */
+export async function findAppointeeByEmail(given: { cohort: string; email: string }): Promise<Found> {
+  return answerJson({ schema: appointment, act: find }, await currentCaller(), given);
+}
+
+async function find(actor: Actor, { cohort, email }: z.infer<typeof appointment>): Promise<Found> {
+  const found = await findAppointee(actor, cohort, email);
+  return found.kind === 'done' ? { kind: 'found', appointee: found.appointee } : found;
+}

@@ -1,0 +1,84 @@
+/** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { dropFinalGrades, keepFinalGrades } from '#domain/grade/final-grades.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { refused, missing, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { holdCohort } from './hold-cohort.ts';
+import { mayMakeCohort, mayManageCohort } from './policy.ts';
+import { roleIn } from './roles.ts';
+import { countWriting } from './running-exams.ts';
+
+export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
+
+/** Creates a cohort, with its creator as instructor. */
+export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> {
+  const decision = mayMakeCohort(actor);
+  if (decision.kind === 'denied') return refused(decision.message);
+  const memberships = { create: { accountId: actor.id, role: 'instructor', joinedAt: now() } } as const;
+  return database().$transaction(async (transaction) => {
+    const data = { name, timeZone, joinCode: newJoinCode(), memberships };
+    const { id } = await transaction.cohort.create({ data, select: { id: true } });
+    await keepChange(transaction, { kind: 'cohort-made', detail: { name }, by: actor.id, cohort: id });
+    return { kind: 'done', id };
+  });
+}
+
+type Cohort = Prisma.CohortGetPayload<object>;
+
+/** Applies `change` to a cohort that the actor manages, while holding a lock on it. */
+export async function manage<Value>(
+  actor: Actor,
+  cohortId: string,
+  change: (transaction: Prisma.TransactionClient, cohort: Cohort) => Promise<CohortDone<Value>>,
+): Promise<CohortDone<Value>> {
+  const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
+  if (decision.kind === 'denied') return refused(decision.message);
+  return holdCohort(cohortId, 'whole', async (transaction) => {
+    const cohort = await transaction.cohort.findUnique({ where: { id: cohortId } });
+    return cohort === null ? refused(missing.cohort) : change(transaction, cohort);
+  });
+}
+
+/** Refuses unless the actor manages the cohort. An unchanged name succeeds and is not logged. */
+export const renameCohort = (actor: Actor, cohortId: string, name: string): Promise<CohortDone> =>
+  manage(actor, cohortId, async (transaction, { name: from }) => {
+    if (name === from) return { kind: 'done' };
+    await transaction.cohort.update({ where: { id: cohortId }, data: { name } });
+    await keepChange(transaction, {
+      kind: 'cohort-renamed',
+      detail: { from, to: name },
+      by: actor.id,
+      cohort: cohortId,
+    });
+    return { kind: 'done' };
+  });
+
+/** Replaces the join code. The old code stops working, but learners who joined with it stay. */
+export const replaceJoinCode = (actor: Actor, cohortId: string): Promise<CohortDone> =>
+  manage(actor, cohortId, async (transaction) => {
+    await transaction.cohort.update({ where: { id: cohortId }, data: { joinCode: newJoinCode() } });
+    await keepChange(transaction, { kind: 'code-replaced', detail: {}, by: actor.id, cohort: cohortId });
+    return { kind: 'done' };
+  });
+
+/**
+ * Archives or restores a cohort. While it is archived, its codes admit nobody and its instructors see no learners'
+ * work, only final grades.
+ */
+export const archiveCohort = (actor: Actor, cohortId: string, archived: boolean): Promise<CohortDone> =>
+  manage(actor, cohortId, async (transaction, { archivedAt }) => {
+    if ((archivedAt !== null) === archived) return { kind: 'done' };
+    if (archived && (await countWriting(transaction, cohortId)).size > 0)
+      return refused('An exam is still running in this cohort. Archive it once everyone has finished.');
+    const at = now();
+    if (archived) await keepFinalGrades(transaction, cohortId, at);
+    else await dropFinalGrades(transaction, cohortId);
+    await transaction.cohort.update({ where: { id: cohortId }, data: { archivedAt: archived ? at : null } });
+    const kind = archived ? 'cohort-archived' : 'cohort-restored';
+    await keepChange(transaction, { kind, detail: {}, by: actor.id, cohort: cohortId });
+    return { kind: 'done' };
+  });

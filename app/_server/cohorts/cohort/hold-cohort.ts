@@ -1,0 +1,29 @@
+/** A transaction that locks a cohort before any of its rows. The opposite order would deadlock with archiving. */
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+
+const locks = {
+  /** For archiving and the like. It keeps out all others. */
+  whole: Prisma.sql`for update`,
+  /** For one change of the course or the grades at a time, while the class works on. */
+  grades: Prisma.sql`for no key update`,
+  /** For starting an exam, any number at a time. It keeps the course as it is. */
+  course: Prisma.sql`for share`,
+  /** For changes of memberships, any number at a time. */
+  member: Prisma.sql`for key share`,
+};
+
+/** The holder of a lock may read the grades of thousands, on a busy machine. */
+const patient = { timeout: 60_000 };
+
+/** `isOpen` is false if the cohort is archived or does not exist. Checks no policy. */
+export const holdCohort = <Answer>(
+  cohortId: string,
+  lock: keyof typeof locks,
+  change: (transaction: Prisma.TransactionClient, isOpen: boolean) => Promise<Answer>,
+): Promise<Answer> =>
+  database().$transaction(async (transaction) => {
+    const [cohort] = await transaction.$queryRaw<{ isOpen: boolean }[]>`
+      select "closedAt" is null as "isOpen" from "Cohort" where id = ${cohortId}::uuid ${locks[lock]}`;
+    return change(transaction, cohort?.isOpen ?? false);
+  }, patient);

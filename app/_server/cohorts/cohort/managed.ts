@@ -1,0 +1,40 @@
+/** The little that a cohort's subpages need to know about it, for its managers. */
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { isUuid } from '#server/uuid.ts';
+import { mayManageCohort } from './policy.ts';
+import { sharing } from './sharing.ts';
+
+export interface ManagedCohort {
+  id: string;
+  name: string;
+  archived: boolean;
+}
+
+export interface SharingLearner {
+  id: string;
+  name: string;
+}
+
+/** Returns null unless the cohort exists and the actor manages it. */
+export async function selectManagedCohort(actor: Actor, id: string): Promise<ManagedCohort | null> {
+  if (!isUuid(id)) return null;
+  const cohort = await database().cohort.findUnique({
+    where: { id },
+    select: {
+      name: true,
+      archivedAt: true,
+      memberships: { where: { accountId: actor.id, leftAt: null }, select: { role: true } },
+    },
+  });
+  if (cohort === null || mayManageCohort(actor, cohort.memberships[0]?.role ?? null).kind === 'denied') return null;
+  return { id, name: cohort.name, archived: cohort.archivedAt !== null };
+}
+
+/** Lists the learners who share their work here, by name, without removed accounts. Empty in an archived cohort. */
+export const listSharing = ({ id: cohortId }: ManagedCohort): Promise<SharingLearner[]> =>
+  database().account.findMany({
+    where: { removedAt: null, memberships: { some: { ...sharing, cohortId } } },
+    select: { id: true, name: true },
+    orderBy: [{ name: 'asc' }, { id: 'asc' }],
+  });

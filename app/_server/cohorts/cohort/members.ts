@@ -1,0 +1,185 @@
+/** Adds and removes a cohort's members. A membership is never deleted, so work done during it stays reviewed. */
+import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { listGrading } from '#domain/change/keep-for-cohorts.ts';
+import { now } from '#domain/clock.ts';
+import { readJoinCode } from '#domain/cohort/join-code.ts';
+import { linkRows } from '#domain/cohort/link-rows.ts';
+import { tell } from '#domain/queue.ts';
+import type { Account, Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { CohortDone } from './cohorts.ts';
+import { holdCohort } from './hold-cohort.ts';
+import { mayBeAppointed, mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
+import { roleIn } from './roles.ts';
+import { countWriting, hasExamDue } from './running-exams.ts';
+
+/** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
+export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {
+  const code = readJoinCode(typed);
+  const cohort = code === null ? null : await database().cohort.findUnique({ where: { joinCode: code } });
+  const role = cohort && (await roleIn(cohort.id, actor.id));
+  const decision = mayJoin(cohort && { archived: cohort.archivedAt !== null }, role);
+  if (decision.kind === 'denied' || cohort === null)
+    return refused(decision.kind === 'denied' ? decision.message : 'This join code isn’t valid.');
+  return holdCohort(cohort.id, 'member', async (transaction, isOpen) => {
+    if (!isOpen) return refused('This join code isn’t valid.');
+    await addLearner(transaction, cohort.id, actor);
+    await linkRows(transaction, { accountId: actor.id });
+    return { kind: 'done', name: cohort.name };
+  });
+}
+
+/** Adds a learner on today's terms, which every page that offers to join states. */
+export async function addLearner(
+  transaction: Prisma.TransactionClient,
+  cohortId: string,
+  { id: accountId }: Pick<Actor, 'id'>,
+): Promise<void> {
+  const at = now();
+  const place = { role: 'learner', sharesSince: at, gradesStaySince: at } as const;
+  // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
+  const rejoined = await transaction.membership.updateMany({
+    where: { cohortId, accountId, leftAt: { not: null } },
+    data: { ...place, leftAt: null, declinedAt: null, gradesDeclinedAt: null },
+  });
+  if (rejoined.count > 0) {
+    const kept = { by: accountId, cohort: cohortId, about: accountId };
+    await keepChange(transaction, { kind: 'learner-rejoined', detail: {}, ...kept });
+  } else {
+    // Two tabs may join at once.
+    await transaction.membership.createMany({
+      data: { cohortId, accountId, joinedAt: at, ...place },
+      skipDuplicates: true,
+    });
+  }
+  await tell(transaction, { kind: 'cohort', id: cohortId });
+}
+
+/** The owner of an email address, whom an instructor must see before appointing them. */
+export interface Appointee {
+  name: string;
+  email: string;
+  /** Whether they have proved that the address is theirs. */
+  confirmed: boolean;
+  /** When the account was created. */
+  since: Date;
+  /** Whether they are a learner in this cohort, or a former one with grades. The appointment would end that. */
+  learnsHere: boolean;
+}
+
+/** Refuses anyone who cannot be appointed, or who already instructs the cohort. */
+export async function findAppointee(
+  actor: Actor,
+  cohortId: string,
+  email: string,
+): Promise<CohortDone<{ appointee: Appointee }>> {
+  const found = await findCandidate(actor, cohortId, email);
+  if (found.kind === 'refused') return found;
+  const { account } = found;
+  const role = await roleIn(cohortId, account.id);
+  if (role === 'instructor') return refused(`${account.name} is already an instructor in this cohort.`);
+  const { name, createdAt: since } = account;
+  const confirmed = account.emailConfirmedAt !== null;
+  const learnsHere = role === 'learner' || (await listGrading(database(), account.id)).includes(cohortId);
+  return { kind: 'done', appointee: { name, email, confirmed, since, learnsHere } };
+}
+
+/** Makes the owner of this email an instructor of the cohort. */
+export async function appointInstructor(actor: Actor, cohortId: string, email: string): Promise<CohortDone> {
+  const found = await findCandidate(actor, cohortId, email);
+  if (found.kind === 'refused') return found;
+  const { account } = found;
+  return holdCohort(cohortId, 'grades', async (transaction) => {
+    // The room lists no instructors, so nobody could grant them minutes or admit their browser.
+    if ((await countWriting(transaction, cohortId, account.id)).size > 0)
+      return refused(`${account.name} is sitting an exam in this cohort. Appoint them once it ends.`);
+    await transaction.membership.upsert({
+      where: { cohortId_accountId: { cohortId, accountId: account.id } },
+      create: { cohortId, accountId: account.id, role: 'instructor', joinedAt: now() },
+      update: { role: 'instructor', leftAt: null },
+    });
+    const kept = { by: actor.id, cohort: cohortId, about: account.id };
+    await keepChange(transaction, { kind: 'instructor-appointed', detail: {}, ...kept });
+    return { kind: 'done' };
+  });
+}
+
+async function findCandidate(actor: Actor, cohortId: string, email: string): Promise<CohortDone<{ account: Account }>> {
+  const managing = mayManageCohort(actor, await roleIn(cohortId, actor.id));
+  if (managing.kind === 'denied') return refused(managing.message);
+  const account = await database().account.findUnique({ where: { email, removedAt: null } });
+  if (account === null) return refused('No account uses this email. Ask them to create an account first.');
+  const decision = mayBeAppointed(account, mailIsOn());
+  return decision.kind === 'denied' ? refused(decision.message) : { kind: 'done', account };
+}
+
+/** Removes the actor as a learner. Their terms decide what stays with the cohort (kept-work.ts). */
+export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone> =>
+  holdCohort(cohortId, 'member', async (transaction) => {
+    // Otherwise they could leave, read the solutions, rejoin and start.
+    if (await hasExamDue(transaction, cohortId, actor.id))
+      return refused('This cohort’s exam is open. You can leave once you have sat it or it has closed.');
+    const { count } = await transaction.membership.updateMany({
+      where: { cohortId, accountId: actor.id, role: 'learner', leftAt: null },
+      data: { leftAt: now() },
+    });
+    if (count === 0) return refused('You aren’t in this cohort.');
+    await keepChange(transaction, {
+      kind: 'learner-left',
+      detail: {},
+      by: actor.id,
+      cohort: cohortId,
+      about: actor.id,
+    });
+    return { kind: 'done' };
+  });
+
+/** Stops instructing a cohort. */
+export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
+  database().$transaction(async (transaction) => {
+    const role = await roleIn(cohortId, actor.id, transaction);
+    const decision = mayStepDown(role, await lockInstructors(transaction, cohortId, actor.id));
+    if (decision.kind === 'denied') return refused(decision.message);
+    await end(transaction, cohortId, actor.id);
+    const kept = { by: actor.id, cohort: cohortId, about: actor.id };
+    await keepChange(transaction, { kind: 'instructor-left', detail: {}, ...kept });
+    return { kind: 'done' };
+  });
+
+/** Dismisses a learner or another instructor. A learner's submitted work stays with the cohort, as if they had left. */
+export const dismissMember = (actor: Actor, cohortId: string, accountId: string): Promise<CohortDone> =>
+  database().$transaction(async (transaction) => {
+    const instructors = await lockInstructors(transaction, cohortId, accountId);
+    const role = await roleIn(cohortId, accountId, transaction);
+    const own = await roleIn(cohortId, actor.id, transaction);
+    const decision = mayDismiss(actor, own, { id: accountId, role }, instructors);
+    if (decision.kind === 'denied') return refused(decision.message);
+    await end(transaction, cohortId, accountId);
+    const kind = role === 'learner' ? 'learner-dismissed' : 'instructor-dismissed';
+    await keepChange(transaction, { kind, detail: {}, by: actor.id, cohort: cohortId, about: accountId });
+    return { kind: 'done' };
+  });
+
+/**
+ * Counts a cohort's instructors under a lock, so that two who step down at once cannot leave it with none. A removed
+ * account can replace nobody, so it counts only if it is the one `leaving`.
+ */
+async function lockInstructors(
+  transaction: Prisma.TransactionClient,
+  cohortId: string,
+  leaving: string,
+): Promise<number> {
+  await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
+  const account = { OR: [{ removedAt: null }, { id: leaving }] };
+  return transaction.membership.count({ where: { cohortId, role: 'instructor', leftAt: null, account } });
+}
+
+async function end(transaction: Prisma.TransactionClient, cohortId: string, accountId: string): Promise<void> {
+  await transaction.membership.update({
+    where: { cohortId_accountId: { cohortId, accountId } },
+    data: { leftAt: now() },
+  });
+}

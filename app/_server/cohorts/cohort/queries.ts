@@ -1,0 +1,113 @@
+/** Cohort queries for pages. */
+import { cache } from 'react';
+import { ms, readBulk } from '#domain/bulk-sql.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
+import { examinedIn, sharesGrades } from '#domain/grade/read-enrolments.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { isUuid } from '#server/uuid.ts';
+import { mayManageCohort, type Role } from './policy.ts';
+
+export type CohortRow = {
+  id: string;
+  name: string;
+  role: Role;
+  learners: number;
+  archived: boolean;
+  /** The zone's IANA name. */
+  timeZone: string;
+  /** Null for a learner. */
+  joinCode: string | null;
+};
+
+export type CohortDetail = CohortRow & {
+  members: Member[];
+  /** The learners who left or were dismissed, and whose grades or exams stay. */
+  former: (Member & { leftAt: Date })[];
+};
+
+export type Member = {
+  /** The account's id. */
+  id: string;
+  name: string;
+  email: string;
+  role: 'learner' | 'instructor';
+  joinedAt: Date;
+  /** Their account was removed: they cannot sign in until an operator restores it. */
+  removed: boolean;
+  /** Whether this learner has agreed to let the cohort's managers see their work. */
+  shares: boolean;
+  /** Whether they have also agreed that their grades and graded work stay with the cohort. */
+  gradesStay: boolean;
+  /** Whether they have started one of its exams, which stays whatever else they agreed to. */
+  examined: boolean;
+};
+
+type MemberRow = Omit<Member, 'joinedAt'> & { joinedMs: number; leftMs: number | null };
+
+const present = { leftAt: null };
+
+/**
+ * Lists the actor's cohorts, or all cohorts for an operator: open ones first, then by name. `id` restricts the list to
+ * one.
+ */
+export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[]> {
+  const cohorts = await database().cohort.findMany({
+    where: { id, ...(actor.operator ? {} : { memberships: { some: { ...present, accountId: actor.id } } }) },
+    include: {
+      memberships: { where: { ...present, accountId: actor.id }, select: { role: true } },
+      _count: { select: { memberships: { where: { ...present, role: 'learner', account: { removedAt: null } } } } },
+    },
+    orderBy: [{ archivedAt: { sort: 'asc', nulls: 'first' } }, { name: 'asc' }, { id: 'asc' }],
+  });
+  return cohorts.map(({ id, name, archivedAt, timeZone, joinCode, memberships, _count }) => {
+    const role = memberships[0]?.role ?? null;
+    const manages = mayManageCohort(actor, role).kind === 'allowed';
+    return {
+      id,
+      name,
+      role,
+      archived: archivedAt !== null,
+      timeZone: storedZone(timeZone),
+      learners: _count.memberships,
+      joinCode: manages ? joinCode : null,
+    };
+  });
+}
+
+/** Returns a cohort with all its members, or null unless the actor manages it. Read once per page. */
+export const selectOptionalCohort = cache(async (actor: Actor, id: string): Promise<CohortDetail | null> => {
+  if (!isUuid(id)) return null;
+  const [cohort] = await listCohorts(actor, id);
+  if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
+  const query = Prisma.sql`
+    select a.id, a.name, a.email, m.role::text, ${ms('m."joinedAt"')} as "joinedMs", a."removedAt" is not null as removed,
+      m.role = 'learner' and ${sharesGrades} as shares, examined,
+      m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", ${ms('m."leftAt"')} as "leftMs"
+    from "Membership" m join "Account" a on a.id = m."accountId"
+    cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(id)}) as examined) as exams
+    where m."cohortId" = ${id}::uuid
+      and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null or examined)
+    order by m.role desc, m."joinedAt", a.id`;
+  const detail: CohortDetail = { ...cohort, members: [], former: [] };
+  for (const row of await readBulk<MemberRow>(database(), query)) {
+    const { name, email, role, removed, shares, gradesStay, examined, joinedMs, leftMs } = row;
+    const member = {
+      id: row.id,
+      name,
+      email,
+      role,
+      removed,
+      shares,
+      gradesStay,
+      examined,
+      joinedAt: new Date(joinedMs),
+    };
+    if (leftMs === null) detail.members.push(member);
+    else detail.former.push({ ...member, leftAt: new Date(leftMs) });
+  }
+  return detail;
+});
+
+export const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });

@@ -1,0 +1,50 @@
+/** A person's role in a cohort, and who instructs whom. */
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { Role } from './policy.ts';
+
+type Source = Pick<Prisma.TransactionClient, 'membership'>;
+
+/** A user's current role in a cohort. Pass `from` to read inside a transaction. */
+export const roleIn = async (cohortId: string, accountId: string, from: Source = database()): Promise<Role> =>
+  (await from.membership.findFirst({ where: { cohortId, accountId, leftAt: null }, select: { role: true } }))?.role ??
+  null;
+
+/** Whether this actor currently instructs the learner, regardless of any submitted text. */
+export async function instructsLearner(actor: Actor, accountId: string): Promise<boolean> {
+  const cohorts = await database().membership.findMany({
+    where: { accountId, role: 'learner', leftAt: null, cohort: { archivedAt: null } },
+    select: { cohortId: true },
+  });
+  return actor.id !== accountId && (await instructsIn(actor, cohorts, database()));
+}
+
+const instructsIn = async (actor: Actor, cohorts: readonly { cohortId: string }[], from: Source): Promise<boolean> =>
+  cohorts.length > 0 &&
+  (await from.membership.count({
+    where: {
+      accountId: actor.id,
+      role: 'instructor',
+      leftAt: null,
+      cohortId: { in: cohorts.map(({ cohortId }) => cohortId) },
+    },
+  })) > 0;
+
+/**
+ * The cohort in which one instructs the other, for the change log. If there are several, the one that the learner
+ * joined last.
+ */
+export async function cohortBetween(
+  from: Source,
+  instructorId: string,
+  learnerId: string,
+): Promise<string | undefined> {
+  const instructed = { some: { accountId: instructorId, role: 'instructor', leftAt: null } } as const;
+  const membership = await from.membership.findFirst({
+    where: { accountId: learnerId, role: 'learner', cohort: { archivedAt: null, memberships: instructed } },
+    orderBy: [{ leftAt: { sort: 'desc', nulls: 'first' } }, { joinedAt: 'desc' }],
+    select: { cohortId: true },
+  });
+  return membership?.cohortId;
+}

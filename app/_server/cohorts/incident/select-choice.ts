@@ -1,0 +1,74 @@
+/** What a cohort's managers see of its incidents. */
+import { isTicked, type Choosable } from '#content/course/incident-choice.ts';
+import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { isPersonalIncident, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
+
+export interface IncidentChoice extends Choosable {
+  ticked: boolean;
+  /** Null for one of the catalogue. */
+  own: { id: string; title: string } | null;
+}
+
+/** The cohort's own incidents, oldest first, then the catalogue's. Checks no policy. */
+export async function readChoices(
+  from: Pick<Prisma.TransactionClient, 'cohort'>,
+  cohortId: string,
+): Promise<IncidentChoice[]> {
+  const { incidents: stored, ownIncidents } = await from.cohort.findUniqueOrThrow({
+    where: { id: cohortId },
+    select: {
+      incidents: true,
+      ownIncidents: { select: { id: true, title: true, withdrawnAt: true }, orderBy: { id: 'asc' } },
+    },
+  });
+  return [
+    ...ownIncidents.map(({ withdrawnAt, ...own }) => ({ slug: ownSlug(own.id), withdrawn: withdrawnAt !== null, own })),
+    ...incidents.map(({ slug }) => ({ slug, withdrawn: false, own: null })),
+  ].map((choice) => ({ ...choice, ticked: isTicked(stored, choice.slug) }));
+}
+
+export interface CohortIncidents {
+  cohort: ManagedCohort;
+  /** `analysedBy`: how many of its learners have submitted a timed analysis. Zero while the cohort is archived. */
+  choices: (IncidentChoice & { analysedBy: number })[];
+  /** Whether outages of learners' own choice earn points, and how many have a timed analysis. */
+  personal: { ticked: boolean; analyses: number };
+  /** Timed analyses of incidents that other cohorts set. They earn points here only while everything is ticked. */
+  analysesFromElsewhere: number;
+}
+
+/** Null unless the cohort exists and the actor manages it. */
+export async function selectOptionalCohortIncidents(actor: Actor, cohortId: string): Promise<CohortIncidents | null> {
+  const cohort = await selectManagedCohort(actor, cohortId);
+  if (cohort === null) return null;
+  const [choices, counts, { personalIncidents }] = await Promise.all([
+    readChoices(database(), cohortId),
+    cohort.archived ? [] : countAnalysers(cohortId),
+    database().cohort.findUniqueOrThrow({ where: { id: cohortId }, select: { personalIncidents: true } }),
+  ]);
+  const foreign = counts.filter(
+    ({ slug }) => !isPersonalIncident(slug) && !choices.some((choice) => choice.slug === slug),
+  );
+  return {
+    cohort,
+    choices: choices.map((choice) => ({
+      ...choice,
+      analysedBy: counts.find(({ slug }) => slug === choice.slug)?.learners ?? 0,
+    })),
+    personal: { ticked: personalIncidents, analyses: counts.filter(({ slug }) => isPersonalIncident(slug)).length },
+    analysesFromElsewhere: foreign.reduce((sum, { learners }) => sum + learners, 0),
+  };
+}
+
+const countAnalysers = (cohortId: string): Promise<{ slug: string; learners: number }[]> => database().$queryRaw`
+  select w.incident as slug, count(distinct w."accountId")::int as learners
+  from "Membership" m
+  join "Account" learner on learner.id = m."accountId" and learner."removedAt" is null
+  join "Writing" w on w."accountId" = m."accountId" and w.kind = 'analysis' and w.complete
+  join "Attempt" a on a.id = w."attemptId" and a.mode <> 'practice'
+  where m."cohortId" = ${cohortId}::uuid and m.role = 'learner' and m."leftAt" is null
+  group by w.incident`;

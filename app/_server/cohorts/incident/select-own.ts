@@ -1,0 +1,73 @@
+/** Reads instructors' own incidents. To an outsider, every answer is the same as if the incident did not exist. */
+import { createHash } from 'node:crypto';
+import type { OwnIncidentFields } from '#content/course/own-incident-fields.ts';
+import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { OwnIncident } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { knownTo, managedBy } from './policy.ts';
+
+/** What the cohort's learners read. */
+export type OwnReport = Pick<OwnIncident, 'title' | 'url' | 'text' | 'withdrawnAt'>;
+
+/** `slug` may be any string. */
+export async function selectOptionalOwnReport(actor: Actor, slug: string): Promise<OwnReport | null> {
+  const id = ownIdOf(slug);
+  if (id === null) return null;
+  return database().ownIncident.findFirst({
+    where: { id, ...knownTo(actor) },
+    select: { title: true, url: true, text: true, withdrawnAt: true },
+  });
+}
+
+/**
+ * For the cohort's managers, and for a learner of it who has `earned` the key. The caller must also have asked
+ * `maySeeKey` (writing/policy.ts).
+ */
+export async function selectOptionalOwnKey(
+  actor: Actor,
+  slug: string | null,
+  { earned }: { earned: boolean },
+): Promise<string | null> {
+  const id = ownIdOf(slug);
+  if (id === null) return null;
+  const where = { id, ...(earned ? knownTo(actor) : managedBy(actor)) };
+  const row = await database().ownIncident.findFirst({ where, select: { key: true } });
+  return row?.key ?? null;
+}
+
+/** Whether `slug` names an own incident of a cohort that the actor manages. */
+export async function managesIncident(actor: Actor, slug: string | null): Promise<boolean> {
+  const id = ownIdOf(slug);
+  return id !== null && (await database().ownIncident.count({ where: { id, ...managedBy(actor) } })) > 0;
+}
+
+export interface EditedIncident {
+  id: string;
+  cohortId: string;
+  fields: OwnIncidentFields;
+  version: string;
+  withdrawn: boolean;
+}
+
+/** An incident as its form shows it, for its cohort's managers. `id` may be any string. */
+export async function selectOptionalEdited(actor: Actor, id: string): Promise<EditedIncident | null> {
+  if (ownIdOf(ownSlug(id)) === null) return null;
+  const row = await database().ownIncident.findFirst({ where: { id, ...managedBy(actor) } });
+  if (row === null) return null;
+  const fields = fieldsOf(row);
+  return { id, cohortId: row.cohortId!, fields, version: versionOf(fields), withdrawn: row.withdrawnAt !== null };
+}
+
+export const fieldsOf = ({ title, url, text, key }: OwnIncident): OwnIncidentFields => ({
+  title,
+  url: url ?? '',
+  text: text ?? '',
+  key,
+});
+
+/** A form sends this back, so that a save notices a colleague's changes. */
+export const versionOf = ({ title, url, text, key }: OwnIncidentFields): string =>
+  createHash('sha256')
+    .update(JSON.stringify([title, url, text, key]))
+    .digest('base64url');

@@ -1,0 +1,194 @@
+'use server';
+/** The server actions for a cohort's People page. */
+import { z } from 'zod';
+import {
+  columnsMax,
+  fileBytesMax,
+  legacyEncodings,
+  namePartsMax,
+  rowsMax,
+  textTooLarge,
+} from '#contract/roster/row.ts';
+import type { FormState } from '#contract/site/form-state.ts';
+import { counted } from '#contract/text/counted.ts';
+import { refused, missing } from '#server/refusal.ts';
+import { overLimit } from '#server/requests/limit/over-limit.ts';
+import { answerForm, type Outcome } from '#server/requests/request/form-action.ts';
+import { answerJson } from '#server/requests/request/json-action.ts';
+import { currentCaller, requireActor, type Actor } from '#server/requests/session/session.ts';
+import { selectManagedCohort } from '../cohort/managed.ts';
+import { correctInvitation } from './correct-invitation.ts';
+import { importRoster, type Imported } from './import-roster.ts';
+import { removeInvitation, replaceLink, selectOptionalInvitation, type Invitation } from './invitation.ts';
+import { cohortMails, mailInvitations } from './mail-invitations.ts';
+import { matchLearner } from './match-learner.ts';
+import { readApart } from './reading/read-apart.ts';
+import type { Read } from './reading/read-roster.ts';
+
+const managedCohort = {
+  subject: (actor: Actor, { cohort }: { cohort: string }) => selectManagedCohort(actor, cohort),
+  orSay: missing.cohort,
+};
+
+const encodingSchema = z.enum(Object.keys(legacyEncodings) as [keyof typeof legacyEncodings]);
+const column = z
+  .int()
+  .min(0)
+  .max(columnsMax - 1);
+const choiceSchema = z.object({
+  encoding: encodingSchema,
+  sheet: z.int().min(0),
+  name: z.array(column).max(namePartsMax),
+  email: column.or(z.literal('each')),
+  studentId: column.nullable(),
+  username: column.nullable(),
+  section: column.nullable(),
+});
+const readingSchema = z.object({
+  cohort: z.string(),
+  list: z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('text'), text: z.string().max(fileBytesMax, textTooLarge) }),
+    z.object({ kind: z.literal('file'), base64: z.string() }),
+  ]),
+  choice: choiceSchema.partial().optional(),
+});
+
+/** Reads the people in `list`, a file or pasted text, for the instructor to check. Stores nothing. */
+export async function readRoster(given: unknown): Promise<Read> {
+  return answerJson(
+    {
+      schema: readingSchema,
+      signedOutFirst: true,
+      find: managedCohort,
+      limit: 'rosters',
+      act: (_actor, { list, choice }) => readApart(list, choice),
+    },
+    await currentCaller(),
+    given,
+  );
+}
+
+const field = z.string().max(1000, 'A name, email address, student ID, username or section is too long.');
+const personFields = {
+  name: field,
+  email: field,
+  studentId: field.optional(),
+  username: field.optional(),
+  section: field.optional(),
+};
+const rowSchema = z.object({ row: z.int(), ...personFields, namesake: z.boolean().optional() });
+const rosterSchema = z
+  .object({
+    cohort: z.string(),
+    // Counted first, because zod would describe every fault in every row before it looked at their number.
+    rows: z.array(z.unknown()).max(rowsMax, `A roster can have at most ${rowsMax} rows.`).pipe(z.array(rowSchema)),
+    gone: z.array(z.uuid()),
+    dropped: z
+      .array(field)
+      .max(2 * rowsMax)
+      .default([]),
+    mail: z.boolean().default(false),
+  })
+  .refine(({ rows, dropped }) => rows.length + dropped.length > 0, 'There’s no one to invite.');
+
+/** Invites everyone on a roster, or nobody if any row has a problem. */
+export async function inviteRoster(given: unknown): Promise<Imported> {
+  return answerJson(
+    {
+      schema: rosterSchema,
+      signedOutFirst: true,
+      find: managedCohort,
+      act: async (actor, { cohort, ...roster }) =>
+        (roster.mail ? await overLimit('mailings', actor.id) : null) ??
+        importRoster(actor.id, { cohortId: cohort, ...roster }),
+    },
+    await currentCaller(),
+    given,
+  );
+}
+
+const invitationSchema = z.object({ invitation: z.uuid(missing.invitation) });
+
+async function selectManagedInvitation(actor: Actor, input: { invitation: string }): Promise<Invitation | null> {
+  const invitation = await selectOptionalInvitation(input.invitation);
+  return invitation && (await selectManagedCohort(actor, invitation.cohortId)) && invitation;
+}
+
+/** Changes one invitation, if the actor manages its cohort. */
+const changeInvitation = <Input extends z.infer<typeof invitationSchema>>(
+  schema: z.ZodType<Input>,
+  data: FormData,
+  change: (by: string, invitation: Invitation, input: Input) => Promise<Outcome>,
+) =>
+  answerForm(
+    {
+      schema,
+      who: requireActor,
+      find: { subject: selectManagedInvitation, orSay: missing.invitation },
+      act: (actor, input, invitation) => change(actor.id, invitation, input),
+    },
+    data,
+  );
+
+const joined = (name: string) => refused(`${name} has already joined.`);
+
+/** Field `invitation`. The old link stops working. */
+export async function replaceLinkByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return changeInvitation(invitationSchema, data, async (by, invitation) =>
+    (await replaceLink(by, invitation))
+      ? { kind: 'done', message: `${invitation.name} has a new link. The old one no longer works.` }
+      : joined(invitation.name),
+  );
+}
+
+/** Field `invitation`. Refuses if the person has already joined. */
+export async function removeInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return changeInvitation(invitationSchema, data, async (by, invitation) =>
+    (await removeInvitation(by, invitation))
+      ? { kind: 'done', message: `${invitation.name} is no longer invited. Their link no longer works.` }
+      : joined(invitation.name),
+  );
+}
+
+/** Fields `invitation`, `name` and `email`, and optionally `studentId`, `username` and `section`. */
+export async function correctInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return changeInvitation(invitationSchema.extend(personFields), data, correctInvitation);
+}
+
+/** Fields `invitation` and `learner`, the account of a member who is on no row of the roster. */
+export async function matchLearnerByForm(_state: FormState, data: FormData): Promise<FormState> {
+  const schema = invitationSchema.extend({ learner: z.uuid('Choose a learner.') });
+  return changeInvitation(schema, data, (by, invitation, { learner }) => matchLearner(by, invitation, learner));
+}
+
+const noMail = refused('This site doesn’t send email for this cohort.');
+
+/** Field `cohort`. Emails everyone who has not had their link. */
+export async function mailInvitationsByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return answerForm(
+    {
+      schema: z.object({ cohort: z.string() }),
+      who: requireActor,
+      find: managedCohort,
+      limit: 'mailings',
+      async act(actor, { cohort }) {
+        if (!(await cohortMails(cohort))) return noMail;
+        const count = await mailInvitations(actor.id, cohort);
+        const message = count > 0 ? `Emailing ${counted(count, 'person', 'people')}.` : 'No one is left to email.';
+        return { kind: 'done', message };
+      },
+    },
+    data,
+  );
+}
+
+/** Field `invitation`. Emails the link, even if it has gone before. */
+export async function mailInvitationByForm(_state: FormState, data: FormData): Promise<FormState> {
+  return changeInvitation(invitationSchema, data, async (by, { cohortId, name, email }) => {
+    const refusal = (await cohortMails(cohortId)) ? await overLimit('mailings', by) : noMail;
+    if (refusal !== null) return refusal;
+    return (await mailInvitations(by, cohortId, email)) > 0
+      ? { kind: 'done', message: `Emailing ${name}.` }
+      : refused(`${name} has joined, is no longer listed, or already has an email on its way. Reload the page.`);
+  });
+}

@@ -1,0 +1,73 @@
+/** Roster queries for pages. */
+import type { Person } from '#contract/roster/person.ts';
+import { showJoinCode } from '#domain/cohort/join-code.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+
+/** How many people a cohort's rosters have named, and how many of them have joined. */
+export async function countInvitations(cohortId: string): Promise<{ invited: number; joined: number }> {
+  const { _count } = await database().invitation.aggregate({
+    where: { cohortId },
+    _count: { _all: true, accountId: true },
+  });
+  return { invited: _count._all, joined: _count.accountId };
+}
+
+type Reader = Pick<Prisma.TransactionClient, 'invitation' | 'membership'>;
+
+/** Whether the account holds a row of the cohort's latest roster. */
+export const holdsRow = async (cohortId: string, accountId: string, from: Reader = database()): Promise<boolean> =>
+  (await from.invitation.count({ where: { cohortId, accountId, unlistedAt: null } })) > 0;
+
+/** Lists everyone known to a cohort, by name. Omits people who left without grades and were never on a roster. */
+export async function listPeople(cohortId: string, from: Reader = database()): Promise<Person[]> {
+  const [invitations, memberships] = [
+    await from.invitation.findMany({ where: { cohortId } }),
+    await from.membership.findMany({
+      where: { cohortId },
+      include: { account: { select: { name: true, email: true, emailConfirmedAt: true } } },
+    }),
+  ];
+  const places = new Map(memberships.map((membership) => [membership.accountId, membership]));
+  const invited = invitations.map(({ id, name, email, studentId, username, section, code, ...invitation }): Person => {
+    const membership = places.get(invitation.accountId ?? '');
+    const known = { invitation: id, name, email, studentId, username, section, listed: invitation.unlistedAt === null };
+    if (membership === undefined)
+      return { ...known, account: null, place: 'invited', code: showJoinCode(code), sinceMs: +invitation.invitedAt };
+    return { ...known, ...placeOf(membership) };
+  });
+  const onRoster = new Set(invitations.map(({ accountId }) => accountId));
+  const others = memberships
+    .filter(({ accountId }) => !onRoster.has(accountId))
+    .filter(({ role, leftAt, gradesStaySince }) => leftAt === null || (role === 'learner' && gradesStaySince !== null))
+    .map((one): Person => ({
+      invitation: null,
+      name: one.account.name,
+      email: one.account.email,
+      ...noDetails,
+      listed: true,
+      ...placeOf(one),
+    }));
+  return [...invited, ...others].toSorted(
+    (one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email),
+  );
+}
+
+const noDetails = { studentId: null, username: null, section: null };
+
+const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
+
+type Membership = Prisma.MembershipGetPayload<{
+  include: { account: { select: { name: true; email: true; emailConfirmedAt: true } } };
+}>;
+
+const placeOf = ({ accountId, account, role, leftAt, joinedAt }: Membership) => ({
+  account: { id: accountId, email: account.email, confirmed: account.emailConfirmedAt !== null },
+  place: leftAt === null ? role : ('left' as const),
+  code: null,
+  sinceMs: +(leftAt ?? joinedAt),
+});
+
+/** How many people on a cohort's latest roster have never joined it. The caller must have checked the policy. */
+export const countUnjoined = (cohortId: string): Promise<number> =>
+  database().invitation.count({ where: { cohortId, accountId: null, unlistedAt: null } });

@@ -1,0 +1,61 @@
+/** How to call each action that starts or manages an exam. A new learner sits it, so that no role is kept out. */
+import { randomUUID } from 'node:crypto';
+import { database } from '#server/database.ts';
+import * as windows from '#server/summaries/exam-window/actions.ts';
+import * as room from '#server/summaries/room/actions.ts';
+import { someActor } from '#server/testing/database.ts';
+import { examKata as kata, storeExam, storeSitting } from '#server/testing/exam.ts';
+import * as exam from '#server/work/exam/actions.ts';
+import * as seat from '#server/work/seat/actions.ts';
+import type { Scene } from './scene.ts';
+
+const laterWindow = { opens: '2099-01-01T09:00', closes: '2099-01-01T10:00' };
+
+async function someExam({ cohort }: Scene) {
+  await storeExam(cohort, { opens: '2020-01-01T09:00', due: laterWindow.closes });
+  return { cohort, kata };
+}
+
+/** Without `over`, it runs for another ten minutes. */
+export async function sittingNow(accountId: string, cohortId: string, over: Parameters<typeof storeSitting>[2] = {}) {
+  await database().membership.createMany({ data: { cohortId, accountId, role: 'learner' }, skipDuplicates: true });
+  const learner = await database().account.findUniqueOrThrow({ where: { id: accountId } });
+  const clock = { startedAt: new Date(), deadlineAt: new Date(Date.now() + 600_000) };
+  return (await storeSitting(learner, cohortId, { ...clock, ...over })).id;
+}
+
+export const endSitting = (id: string) =>
+  database().attempt.update({ where: { id }, data: { endedAt: new Date(), end: 'handed_in' } });
+
+const someSitting = async ({ cohort }: Scene) => sittingNow((await someActor()).id, cohort);
+
+export const examCalls = {
+  'exam/beginExam': async (scene) => exam.beginExam(await someExam(scene)),
+  async 'exam/postExamStart'(scene) {
+    const data = new FormData();
+    for (const [name, value] of Object.entries(await someExam(scene))) data.set(name, value);
+    return exam.postExamStart(null, data);
+  },
+  'exam-window/loadWindows': async (scene) => windows.loadWindows(await someExam(scene)),
+  'exam-window/setExamWindow': async (scene) =>
+    windows.setExamWindow({ ...(await someExam(scene)), for: { account: scene.owner }, ...laterWindow }),
+  async 'exam-window/removeExamWindow'(scene) {
+    const data = { cohortId: scene.cohort, kata, accountId: scene.owner, ...laterWindow };
+    await database().examWindow.createMany({ data, skipDuplicates: true });
+    return windows.removeExamWindow({ ...(await someExam(scene)), for: { account: scene.owner } });
+  },
+  async 'room/grantExamMinutes'(scene) {
+    const attempts = [await someSitting(scene)];
+    return room.grantExamMinutes({ ...(await someExam(scene)), attempts, minutes: 5, key: randomUUID() });
+  },
+  async 'room/reopenExams'(scene) {
+    const { id } = await endSitting(await someSitting(scene));
+    return room.reopenExams({ ...(await someExam(scene)), attempts: [id], minutes: 5 });
+  },
+  async 'seat/admitBrowser'(scene) {
+    const { attemptId, sessionId } = await database().examBrowser.create({
+      data: { attemptId: await someSitting(scene), sessionId: randomUUID(), arrivedAt: new Date(), seenAt: new Date() },
+    });
+    return seat.admitBrowser({ attempt: attemptId, session: sessionId });
+  },
+} satisfies Record<string, (scene: Scene) => Promise<unknown>>;

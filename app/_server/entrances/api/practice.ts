@@ -1,0 +1,96 @@
+/** Accepts code from outside the site's editor. It only ever joins a practice attempt. */
+import { randomUUID } from 'node:crypto';
+import { findKata, judgedKatas } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { byteLength, decodeText } from '#contract/text/codec.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { now } from '#domain/clock.ts';
+import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { mayOpenAttempt } from '#server/cohorts/assignment/lock.ts';
+import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { database } from '#server/database.ts';
+import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
+import { missing } from '#server/refusal.ts';
+import { limits } from '#server/requests/limit/limits.ts';
+import { quotaExceeded, selectQuota } from '#server/requests/limit/quota.ts';
+import { lockNewest, openAttempt } from '#server/work/attempt/open.ts';
+import { maySubmit } from '#server/work/submission/policy.ts';
+import { writeJob } from '#server/work/submission/write-job.ts';
+import { failure, failureOfLimit, type Handler, tryLater } from './handler.ts';
+import { urlOf } from './submissions.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+const receiptOf = (id: string, attempt: string) => ({ id, attempt, url: urlOf(id) });
+
+export const submitPractice: Handler<'submitPractice'> = async ({ actor }, practice) => {
+  const { language, source } = practice;
+  const kata = findKata(practice.kata);
+  if (kata === undefined)
+    return failure('not-found', `${missing.kata} Choose one of: ${judgedKatas.map(({ slug }) => slug).join(', ')}.`);
+  // Answer a repeat first: its code is already submitted, so no check may refuse it.
+  const repeated = await answerRepeat(database(), actor.id, practice);
+  if (repeated !== null) return repeated;
+  const decision = maySubmit(kata, language);
+  if (decision.kind === 'denied') return failure('not-offered', decision.message);
+  if (!isOffered(actor, language)) return failure('not-offered', notOfferedWords(language));
+  if (byteLength(source) > sourceLimitBytes) return failure('too-large', sourceTooLarge);
+  const tooMany = await failureOfLimit(limits.submissions, actor.id, 'submissions');
+  if (tooMany !== null) return tooMany;
+  const quota = await selectQuota(database(), actor.id, now());
+  if (quota.kind === 'used-up') return tryLater('over-quota', quotaExceeded, quota.renewsInMs);
+  return database().$transaction((transaction) => write(transaction, actor.id, kata, practice), { timeout: 10_000 });
+};
+
+/** Every start takes the same lock, so no timed attempt can begin between the check and the write. */
+async function write(transaction: Transaction, accountId: string, kata: Kata, practice: Practice) {
+  const { language, source, idempotencyKey: requestKey = randomUUID() } = practice;
+  const newest = await lockNewest(transaction, accountId, kata.slug);
+  // The first request may have held the lock until now.
+  const repeated = await answerRepeat(transaction, accountId, practice);
+  if (repeated !== null) return repeated;
+  const attempt = await practiceAttempt(transaction, accountId, kata, newest);
+  if (attempt instanceof Response) return attempt;
+  const work = { accountId, kata: kata.slug, language, source, createdAt: now() };
+  const job = { ...work, kind: 'submission', unsavedMs: 0, requestKey } as const;
+  const written = await writeJob(transaction, job, Prisma.sql`select ${attempt.id}::uuid as id`);
+  return receiptOf(written!.id, attempt.id);
+}
+
+/** Unlike a page's work, it never joins an expired attempt as overtime, and a lock stops even open practice. */
+async function practiceAttempt(
+  transaction: Transaction,
+  accountId: string,
+  kata: Kata,
+  newest: Attempt | null,
+): Promise<Attempt | Response> {
+  const at = now();
+  if (newest === null || newest.endedAt !== null) {
+    const opened = await openAttempt(transaction, { accountId, kata, mode: 'practice', incident: null, at }, newest);
+    return opened.kind === 'open' ? opened.attempt : failure('locked', opened.message);
+  }
+  if (newest.mode !== 'practice')
+    return failure(
+      'attempt-open',
+      `Your ${modeOf(newest.mode)} attempt at “${kata.title}” is open, so nothing was submitted. Finish it on the site first.`,
+    );
+  const decision = mayOpenAttempt(ownCoursesOf(await readMemberships(transaction, accountId)), kata, at.getTime());
+  return decision.kind === 'allowed' ? newest : failure('locked', decision.message);
+}
+
+/** Null unless the account has already submitted to this kata with this key. */
+async function answerRepeat(transaction: Transaction, accountId: string, practice: Practice) {
+  const { kata, language, source, idempotencyKey: requestKey } = practice;
+  if (requestKey === undefined) return null;
+  const first = await transaction.submission.findFirst({
+    where: { accountId, kata, requestKey },
+    select: { id: true, attemptId: true, language: true, source: true },
+  });
+  if (first === null) return null;
+  return first.language === language && decodeText(first.source) === source.toWellFormed()
+    ? receiptOf(first.id, first.attemptId)
+    : failure('key-reused', 'You have already sent other code with this key. Use a new key for each submission.');
+}

@@ -1,0 +1,61 @@
+/** Reads submissions through the pages' queries, which apply sharing and hiding. */
+import { findKata } from '#content/catalogue.ts';
+import { pageOf } from '#contract/api/paging.ts';
+import type { Bearer } from '#server/people/token/bearer.ts';
+import { missing } from '#server/refusal.ts';
+import { publicUrl } from '#server/settings.ts';
+import * as queries from '#server/work/submission/queries.ts';
+import { selectDueExam } from '#server/work/visibility/hiding.ts';
+import { howLong, type Hiding } from '#server/work/visibility/policy.ts';
+import { sightOfSubmission } from '#server/work/visibility/sight.ts';
+import { failure, type Handler } from './handler.ts';
+
+export const urlOf = (id: string): string => `${publicUrl()}/submissions/${id}`;
+
+/** The token in an instructor's editor must not open their learners' work. */
+const isInScope = ({ actor, token }: Bearer, owner: string): boolean => owner === actor.id || token.scope === 'read';
+
+const hiddenBy = (hiding: Hiding): Response => failure('not-found', `This work is hidden ${howLong(hiding)}.`);
+
+export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query) => {
+  const { actor } = bearer;
+  const { account = actor.id, kata, cursor, limit } = query;
+  if (!isInScope(bearer, account))
+    return failure('wrong-scope', 'Other people’s work needs a token with the scope “read”. Create one in Settings.');
+  // An empty list would pass for "has submitted nothing".
+  if ((await queries.whereSeen(actor, account)) === null)
+    return failure('not-found', 'No learner with this id shares their work with you.');
+  if (kata !== undefined && findKata(kata) === undefined) return failure('not-found', missing.kata);
+  const due = kata === undefined ? undefined : await selectDueExam(actor, kata);
+  if (due) return hiddenBy(due);
+  const [ms, id] = cursor?.split('_') ?? [];
+  const before = id === undefined ? undefined : { createdAt: new Date(Number(ms)), id };
+  const rows = await queries.listSubmissions(actor, { owner: account, kata, before, limit: limit + 1 });
+  const { items, next } = pageOf(rows, limit, (row) => `${row.createdAt.getTime()}_${row.id}`);
+  return {
+    items: items.map((row) => ({ ...row, account, url: urlOf(row.id), createdAt: row.createdAt.toISOString() })),
+    next,
+  };
+};
+
+export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) => {
+  const found = await queries.selectOptionalSubmission(bearer.actor, id);
+  const sight = found === null ? await sightOfSubmission(bearer.actor, id) : null;
+  if (sight?.kind === 'hidden' && sight.by.kind === 'exam-due') return hiddenBy(sight.by);
+  if (found === null || !isInScope(bearer, found.owner)) return failure('not-found', 'Submission not found.');
+  const { owner, attempt, state, createdAt } = found;
+  const verdict = state.kind === 'done' ? state.verdict : null;
+  return {
+    ...found,
+    url: urlOf(id),
+    account: owner,
+    createdAt: createdAt.toISOString(),
+    attempt: attempt.id,
+    mode: attempt.mode,
+    inTime: attempt.inTime,
+    state: state.kind,
+    ahead: state.kind === 'queued' ? state.ahead : undefined,
+    outcome: verdict?.kind ?? null,
+    verdict,
+  };
+};

@@ -1,0 +1,95 @@
+/**
+ * Checks an email and password. It slows guessers down, takes equally long for unknown emails, and never locks the
+ * owner out.
+ */
+import { setTimeout as wait } from 'node:timers/promises';
+import { z } from 'zod';
+import { emailSchema, givenPasswordSchema } from '#contract/account/fields.ts';
+import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { verifyPassword } from '#domain/account/password.ts';
+import { database } from '#server/database.ts';
+import { refused, type Refused } from '#server/refusal.ts';
+import { inWords, tryAgainIn } from '#server/requests/limit/in-words.ts';
+import { emailKey, limits } from '#server/requests/limit/limits.ts';
+import { freeTries, slowDownMs } from '#server/requests/limit/slow-down.ts';
+import type { KnownBrowser } from '#server/requests/session/known-browser.ts';
+
+const credentialsSchema = z.object({ email: emailSchema, password: givenPasswordSchema });
+
+export type Authentication = { kind: 'authenticated'; accountId: string; sessionVersion: number } | Refused;
+
+/**
+ * Counts a try before checking the password, so that concurrent tries all count, and refunds it if the password is
+ * right. A browser that has signed in to this account before has its own count. All other tries are counted per email
+ * and network address, so a stranger's guesses block only the stranger.
+ *
+ * A password that is turned off still serves to `link` its account. At sign-in it fails like a wrong one, so that the
+ * answer does not reveal who is an operator.
+ */
+export async function authenticate(
+  given: unknown,
+  address: string,
+  browser: KnownBrowser | null = null,
+  purpose: 'sign-in' | 'link' = 'sign-in',
+): Promise<Authentication> {
+  const credentials = credentialsSchema.safeParse(given);
+  if (!credentials.success) return refused(credentials.error.issues[0]!.message);
+  const { email, password } = credentials.data;
+  const account = await database().account.findUnique({ where: { email, removedAt: null } });
+  const isKnown = account !== null && browser !== null && browser.accounts.includes(account.id);
+
+  const [limiter, key] = isKnown
+    ? [limits.signInByBrowser, `${browser.id} ${account.id}`]
+    : [limits.signInByEmailAndAddress, emailKey(`${email} ${address}`)];
+  const taken = await limiter.take(key);
+  if (taken.kind === 'exceeded')
+    return refused(
+      isKnown
+        ? `Too many tries for this email. ${tryAgainIn(taken.retryInMs)}.`
+        : `Too many tries for this email from your network. ${tryAgainIn(taken.retryInMs)}, or use a browser you’ve signed in with before.`,
+    );
+  const giveBack = isKnown ? async () => undefined : await slowDown(email, address);
+
+  const isUsable = account !== null && (purpose === 'link' || mayUsePassword(account));
+  if (!(await verifyPassword(account?.passwordHash ?? null, password)) || !isUsable) {
+    const { left, resetsInMs } = taken;
+    const rest =
+      left === 0
+        ? `No tries left. ${tryAgainIn(resetsInMs)}.`
+        : `${left} ${left === 1 ? 'try' : 'tries'} left in the next ${inWords(resetsInMs)}.`;
+    return refused(`Incorrect email or password. ${rest}`);
+  }
+  await Promise.all([limiter.forget(key), giveBack()]);
+  // The user asked for a new password but has remembered the old one.
+  if (account.passwordAskedAt !== null)
+    await database().account.update({ where: { id: account.id }, data: { passwordAskedAt: null } });
+  return { kind: 'authenticated', accountId: account.id, sessionVersion: account.sessionVersion };
+}
+
+/** Clears the failed tries of a user who has just set a new password, so that they can sign in at once. */
+export async function forgetTries(
+  { id, email }: { id: string; email: string },
+  address: string,
+  browser: KnownBrowser | null,
+): Promise<void> {
+  await Promise.all([
+    limits.signInByEmailAndAddress.forget(emailKey(`${email} ${address}`)),
+    limits.signInsOfAccount.forget(emailKey(email)),
+    browser && limits.signInByBrowser.forget(`${browser.id} ${id}`),
+  ]);
+}
+
+/**
+ * Delays the request in proportion to earlier failures, whether at one account from many addresses or at many accounts
+ * from one. These counts never refuse a try, because that would also lock out the account's owner and everyone else
+ * behind the address.
+ */
+async function slowDown(email: string, address: string): Promise<() => Promise<unknown>> {
+  const key = emailKey(email);
+  const [ofAccount, ofAddress] = await Promise.all([
+    limits.signInsOfAccount.take(key),
+    limits.signInsOfAddress.take(address),
+  ]);
+  await wait(Math.max(slowDownMs(ofAccount, freeTries.account), slowDownMs(ofAddress, freeTries.address)));
+  return () => Promise.all([limits.signInsOfAccount.giveBack(key), limits.signInsOfAddress.giveBack(address)]);
+}

@@ -1,0 +1,24 @@
+/** How every successful sign-on ends. */
+import { now } from '#domain/clock.ts';
+import { database } from '#server/database.ts';
+import { endSession } from '#server/requests/session/end-sessions.ts';
+import { beginSession, currentSession, examSessionId } from '#server/requests/session/session.ts';
+import { markSignedOut } from '#server/requests/session/shared-computer.ts';
+import { signOnSettings } from '#server/settings.ts';
+import { keepSignOn } from './identities.ts';
+import type { Person } from './person.ts';
+
+/** Gives this browser a session with a fixed end, in place of any that it had, unless that is their exam's. */
+export async function enter(accountId: string, person: Person): Promise<void> {
+  const earlier = await currentSession();
+  await keepSignOn(accountId, person);
+  if (await examSessionId(accountId)) return;
+  // If they had asked the operator for a password, they are no longer locked out.
+  const { sessionVersion } = await database().account.update({
+    where: { id: accountId },
+    data: { passwordAskedAt: null },
+  });
+  await beginSession(accountId, sessionVersion, new Date(now().getTime() + signOnSettings()!.hours * 3_600_000));
+  if (earlier !== null) await endSession(database(), earlier);
+  await markSignedOut(false);
+}

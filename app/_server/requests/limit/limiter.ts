@@ -1,0 +1,110 @@
+/**
+ * Counts tries in PostgreSQL, so that all site processes share the counts and a restart keeps them. Only a local
+ * limiter counts in memory.
+ */
+import {
+  RateLimiterMemory,
+  RateLimiterPostgres,
+  RateLimiterRes,
+  type RateLimiterAbstract,
+} from 'rate-limiter-flexible';
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+
+export type Taken =
+  /** `left` is how many tries remain until the count resets, `resetsInMs` from now. */
+  { kind: 'taken'; left: number; resetsInMs: number } | { kind: 'exceeded'; retryInMs: number };
+
+export interface Limiter {
+  /** Counts one try, atomically. */
+  take(key: string): Promise<Taken>;
+  /** Whether the next try would exceed the limit. It counts nothing. */
+  isUsedUp(key: string): Promise<boolean>;
+  /** Refunds a try that turned out not to count. */
+  giveBack(key: string): Promise<void>;
+  /** Resets the key's count. */
+  forget(key: string): Promise<void>;
+}
+
+/** Implements the one node-postgres method that RateLimiterPostgres calls, on the site's own pool. */
+const prismaAsPool = {
+  async query({ text, values = [] }: { text: string; values?: unknown[] }) {
+    const rows = await database().$queryRawUnsafe<Record<string, unknown>[]>(text, ...values);
+    return { rows: rows.map(withNumbers), rowCount: rows.length };
+  },
+};
+
+/** The library does arithmetic on `expire`, which Prisma returns as a bigint. */
+const withNumbers = (row: Record<string, unknown>): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(row).map(([name, value]) => [name, typeof value === 'bigint' ? Number(value) : value]),
+  );
+
+/**
+ * Allows `tries` per window of `seconds`, which starts at the first try. It does not touch the database before then.
+ */
+export const createLimiter = (name: string, tries: number, seconds: number): Limiter =>
+  limiterOf(
+    () =>
+      new RateLimiterPostgres({
+        storeClient: prismaAsPool,
+        storeType: 'pool',
+        tableName: 'RateLimit',
+        tableCreated: true,
+        keyPrefix: name,
+        points: tries,
+        duration: seconds,
+      }),
+  );
+
+/**
+ * Like `createLimiter`, but each site process counts in memory and a restart resets it. Use it for requests so frequent
+ * that counting in the database would cost as much as serving them.
+ */
+export const createLocalLimiter = (name: string, tries: number, seconds: number): Limiter =>
+  limiterOf(() => new RateLimiterMemory({ keyPrefix: name, points: tries, duration: seconds }));
+
+function limiterOf(open: () => RateLimiterAbstract): Limiter {
+  let counter: RateLimiterAbstract | undefined;
+  const opened = (): RateLimiterAbstract => (counter ??= open());
+  return {
+    async take(key) {
+      try {
+        const { remainingPoints, msBeforeNext } = await opened().consume(key);
+        return { kind: 'taken', left: remainingPoints, resetsInMs: msBeforeNext };
+      } catch (rejection) {
+        if (rejection instanceof RateLimiterRes) return { kind: 'exceeded', retryInMs: rejection.msBeforeNext };
+        throw rejection;
+      }
+    },
+    async isUsedUp(key) {
+      const count = await opened().get(key);
+      return count !== null && count.remainingPoints === 0;
+    },
+    async giveBack(key) {
+      await opened().reward(key);
+    },
+    async forget(key) {
+      await opened().delete(key);
+    },
+  };
+}
+
+export type Limit = readonly [name: string, tries: number, seconds: number];
+
+/**
+ * Counts a try as part of another statement, in `createLimiter`'s row, if the relation `given` has a row. Returns a row
+ * if it counted. Beyond the limit it counts and returns nothing, and the limiter can say how long to wait.
+ */
+export function countingTry([name, tries, seconds]: Limit, key: string, given: Prisma.Sql): Prisma.Sql {
+  const at = Date.now();
+  const isOver = Prisma.sql`counter.expire <= ${at}::bigint`;
+  return Prisma.sql`
+    insert into "RateLimit" as counter (key, points, expire)
+    select ${`${name}:${key}`}::text, 1, ${at + seconds * 1000}::bigint from ${given}
+    on conflict (key) do update set
+      points = case when ${isOver} then 1 else counter.points + 1 end,
+      expire = case when ${isOver} then excluded.expire else counter.expire end
+    where ${isOver} or counter.points < ${tries}::int
+    returning true`;
+}

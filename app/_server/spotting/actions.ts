@@ -1,9 +1,0 @@
-'use server';
-/** The server action for the spotting drill. */
-import { currentCaller } from '../session/session.ts';
-import { answerStory, type Answered } from './answer.ts';
-
-/** Records an answer and returns its result. */
-export async function submitSpotting(given: unknown): Promise<Answered> {
-  return answerStory(await currentCaller(), given);
-}

@@ -1,0 +1,125 @@
+/** What the Adjust dialog shows. It asks when it opens, so no page pays for it. Dates are wall-clock times. */
+import { z } from 'zod';
+import type { SetKata } from '#content/course/course.ts';
+import { titleOf } from '#content/course/grade.ts';
+import { now } from '#domain/clock.ts';
+import { wallAt } from '#domain/cohort/moment-of.ts';
+import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { database } from '#server/database.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listStudents } from '../gradebook/students.ts';
+import { archived } from './hold-grades.ts';
+import {
+  adjustmentsIn,
+  gradeIn,
+  isAdjustable,
+  markOf,
+  readLearners,
+  typedDueIn,
+  type Learner,
+} from './read-learners.ts';
+
+/** What a learner has in one kata. */
+interface Present {
+  /** Null if they do not share their work. */
+  points: number | null;
+  due: string | null;
+  /** Whether an instructor has set the points. */
+  adjusted: boolean;
+  /** The dialog sends it back, so that the server notices a change in between. */
+  mark: string;
+}
+
+export interface LearnerChoice {
+  id: string;
+  name: string;
+  email: string;
+  studentId: string | null;
+  section: string | null;
+  left: boolean;
+  /** By slug. */
+  katas: Readonly<Record<string, Present>>;
+}
+
+/** Adjustments that were saved together. */
+export interface Batch {
+  ids: string[];
+  /** Of its first few learners. */
+  names: string[];
+  points: number | null;
+  due: string | null;
+  reason: string;
+  atMs: number;
+}
+
+export interface KataChoice extends SetKata {
+  title: string;
+  /** Newest first. */
+  batches: Batch[];
+}
+
+export interface Choices {
+  kind: 'found';
+  zone: string;
+  today: string;
+  katas: KataChoice[];
+  /** By name. */
+  learners: LearnerChoice[];
+}
+
+/** `account` narrows the choice to one learner. */
+export const choicesSchema = z.object({
+  cohort: z.uuid(missing.cohort),
+  account: z.uuid('Learner not found.').optional(),
+});
+
+const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
+const namesMax = 3;
+
+export async function selectChoices(actor: Actor, given: z.infer<typeof choicesSchema>): Promise<Choices | Refused> {
+  const cohort = await selectOptionalCohort(actor, given.cohort);
+  if (cohort === null) return refused(missing.cohort);
+  if (cohort.archived) return archived;
+  const [{ course, learners }, students] = await Promise.all([
+    readLearners(database(), cohort.id, given.account === undefined ? undefined : [given.account]),
+    listStudents(cohort),
+  ]);
+  const rostered = new Map(students.map((student) => [student.id, student]));
+  const others = [...learners.values()]
+    .filter(({ id }) => id !== actor.id)
+    .toSorted((one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email));
+  return {
+    kind: 'found',
+    zone: course.zone,
+    today: wallAt(now().getTime(), course.zone),
+    katas: course.katas.map((set) => ({ ...set, title: titleOf(set), batches: batchesOf(others, set) })),
+    learners: others.filter(isAdjustable).map((learner) => ({
+      id: learner.id,
+      name: learner.name,
+      email: learner.email,
+      studentId: rostered.get(learner.id)?.studentId ?? null,
+      section: rostered.get(learner.id)?.section ?? null,
+      left: learner.leftMs !== null,
+      katas: Object.fromEntries(course.katas.map((set) => [set.kata, presentOf(learner, set, course.zone)])),
+    })),
+  };
+}
+
+const presentOf = (learner: Learner, set: SetKata, zone: string): Present => ({
+  points: gradeIn(learner, set)?.points ?? null,
+  due: typedDueIn(learner, set),
+  adjusted: (gradeIn(learner, set)?.adjustments ?? adjustmentsIn(learner, set)).some(({ points }) => points !== null),
+  mark: markOf(learner, set, zone),
+});
+
+/** They include learners who have gone, or a mistake would come back when one of those rejoins. */
+function batchesOf(learners: readonly Learner[], set: SetKata): Batch[] {
+  const rows = learners.flatMap((learner) => adjustmentsIn(learner, set).map((one) => ({ ...one, learner })));
+  const batches = [...Map.groupBy(rows, ({ atMs }) => atMs).values()].map((together): Batch => {
+    const { points, due, reason, atMs } = together[0]!;
+    const names = together.flatMap(({ learner }) => (isAdjustable(learner) ? learner.name : [])).slice(0, namesMax);
+    return { ids: together.map(({ id }) => id), names, points, due, reason, atMs };
+  });
+  return batches.toSorted((one, other) => other.atMs - one.atMs);
+}

@@ -1,0 +1,36 @@
+/**
+ * Tells an open cohort page to refresh after a verdict, a start, an end, a submitted or reviewed text, or a change to
+ * the cohort.
+ */
+import { z } from 'zod';
+import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
+import { answerNothing } from '#server/requests/request/answers.ts';
+import { actorOf } from '#server/requests/session/actor.ts';
+import type { Session } from '#server/requests/session/session-token.ts';
+import { membersIn, selectOptionalPulse } from './pulse.ts';
+
+/**
+ * All news within this interval triggers one read. A larger class brings more news, and its page costs more, so it
+ * waits longer.
+ */
+const soonMs = (pulse: string | null): number => Math.min(Math.max(500, membersIn(pulse ?? '') * 25), 5000);
+
+/**
+ * Answers GET /api/cohorts/:id/events with the cohort's pulse. 401 if signed out, and 404 unless the actor manages the
+ * cohort.
+ */
+export async function cohortEvents(session: Session | null, given: string, request: Request): Promise<Response> {
+  const id = z.uuid().safeParse(given).data;
+  if (session === null || id === undefined) return answerNothing(session);
+  return answerWithStream<string>(session, request, {
+    // Checked on every read, so that former instructors and ended sessions get no more events.
+    async read() {
+      const actor = await actorOf(session);
+      return actor && selectOptionalPulse(actor, id);
+    },
+    isDone: (pulse) => pulse === 'archived',
+    // Finding out whose news it is would take a query, and reading the pulse also takes just one.
+    concern: (piece) => (piece?.kind === 'run' || piece?.progress ? 'no' : 'soon'),
+    soonMs,
+  });
+}

@@ -1,0 +1,131 @@
+/**
+ * Shows a cohort's managers how it fares with one rule: who broke it, how often, and the clearest execution that breaks
+ * it.
+ */
+import { findKata } from '#content/catalogue.ts';
+import { triedIn, type Tried } from '#content/course/measure.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { findRule, ruleIn, type RuleWords } from '#content/kata-files/read-rules.ts';
+import { clearestOf } from '#content/trouble/clearest.ts';
+import { familyOf, languageOfRule } from '#content/trouble/rule-language.ts';
+import type { Language } from '#contract/language/languages.ts';
+import { violationSchema, type Violation } from '#contract/verdict/verdict.ts';
+import { uuids } from '#domain/bulk-sql.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import { readVersions } from '#domain/grade/rows-by-learner.ts';
+import {
+  listSharing,
+  selectManagedCohort,
+  type ManagedCohort,
+  type SharingLearner,
+} from '#server/cohorts/cohort/managed.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { readTries } from '#server/work/standing/tries.ts';
+import { brokenIn } from './broken-rules.ts';
+
+export interface CohortRule {
+  cohort: ManagedCohort;
+  kata: Kata;
+  /** In the words of `language`. */
+  rule: RuleWords;
+  language: Language;
+  sharing: readonly SharingLearner[];
+  board: RuleBoard;
+}
+
+/**
+ * Returns null if the actor does not manage the cohort or the kata has no such rule. Reads one row per learner, however
+ * much they submitted, and unpacks no verdicts. Like the cohort's page, it counts only the course's languages.
+ */
+export async function selectOptionalRule(
+  actor: Actor,
+  asked: { id: string; kata: string; rule: string },
+): Promise<CohortRule | null> {
+  const kata = findKata(asked.kata);
+  const rule = await findRule(asked.kata, asked.rule);
+  if (kata === undefined || rule === undefined) return null;
+  const cohort = await selectManagedCohort(actor, asked.id);
+  if (cohort === null) return null;
+  const [sharing, course] = await Promise.all([listSharing(cohort), readCourse(database(), cohort.id)]);
+  const versions = await readVersions(
+    database(),
+    sharing.map(({ id }) => id),
+  );
+  const rows = [...(await readTries(versions))].flatMap(([accountId, katas]) => {
+    const tried = katas.find((one) => one.kata === kata.slug);
+    const counted = tried && triedIn(course, tried);
+    return counted ? { ...counted, accountId } : [];
+  });
+  const language = languageOfRule(
+    rule.id,
+    rows.map(({ tries }) => tries),
+  );
+  const board = boardOf(rule.id, sharing, rows);
+  return { cohort, kata, rule: ruleIn(language, kata.slug, rule), language, sharing, board };
+}
+
+/** A learner who broke the rule. */
+export interface Breaker {
+  learner: SharingLearner;
+  /** `tries` of their `judged` submissions broke it. */
+  tries: number;
+  judged: number;
+  mended: boolean;
+  /** When they last submitted the kata. */
+  lastAt: Date;
+}
+
+interface RuleBoard {
+  /** Sorted by name. */
+  breakers: readonly Breaker[];
+  /** How many submissions for the kata were judged, and how many learners made them. */
+  judged: number;
+  learners: number;
+}
+
+function boardOf(
+  rule: string,
+  learners: readonly SharingLearner[],
+  rows: readonly (Tried & { accountId: string })[],
+): RuleBoard {
+  const byId = new Map(rows.map((row) => [row.accountId, row]));
+  const breakers = learners.flatMap((learner): Breaker[] => {
+    const tried = byId.get(learner.id);
+    const broken = tried && brokenIn(tried.tries).find((one) => one.rule === rule);
+    return broken
+      ? [{ learner, tries: broken.tries, mended: broken.mended, judged: tried.tries.length, lastAt: tried.triedAt }]
+      : [];
+  });
+  const judged = [...byId.values()].reduce((sum, { tries }) => sum + tries.length, 0);
+  return { breakers, judged, learners: rows.length };
+}
+
+/** Each candidate is a verdict to unpack. Equally long ones are often the same mistake, so few of each length count. */
+const candidatesMax = 16;
+const candidatesPerLength = 2;
+
+/**
+ * The clearest of the short executions that break the rule and use the same names as its text, or null if there is
+ * none. Ties go to the oldest. A rule about the source itself has no execution: its verdict shows a learner's code,
+ * which a class should not see.
+ */
+export async function selectOptionalClearest({ kata, rule, language, sharing }: CohortRule): Promise<Violation | null> {
+  const rows = await database().$queryRaw<{ violation: unknown }[]>`
+    select jsonb_path_query_first(verdict, '$.violations[*] ? (@.invariant == $rule)', jsonb_build_object('rule', ${rule.id}::text)) as violation
+    from (
+      select id, events, place from (
+        select id, broken.events::int as events,
+          row_number() over (partition by broken.events order by "createdAt", id) as place
+        from "Submission"
+        cross join unnest(string_to_array("brokenRules", ','), string_to_array("brokenRuleEvents", ',')) as broken (rule, events)
+        where "accountId" = any(${uuids(sharing.map(({ id }) => id))}) and kata = ${kata.slug}
+          and language = any(${familyOf(language)}::text[]) and broken.rule = ${rule.id}) as tries
+      where place <= ${candidatesPerLength}
+      order by events, place
+      limit ${candidatesMax}) as candidates
+    join "Submission" using (id)
+    order by events, place`;
+  const violations = rows.flatMap(({ violation }) => violationSchema.safeParse(violation).data ?? []);
+  return clearestOf(violations.filter(({ counterexample }) => counterexample.schedule.length > 0));
+}

@@ -1,0 +1,135 @@
+/** What instructors and History make of unfinished verdicts, and of a pass of a part. */
+import { randomUUID } from 'node:crypto';
+import { describe, expect, it } from 'vitest';
+import { findRule } from '#content/kata-files/read-rules.ts';
+import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import type { StageResult } from '#contract/verdict/verdict.ts';
+import { withClock } from '#domain/clock.ts';
+import { someAttempt } from '#prisma/testing/attempt.ts';
+import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { matrix } from '../export/matrix.ts';
+import { listAttempts } from '../history/attempts.ts';
+import { selectOptionalSubmissionName } from '../history/names.ts';
+import { selectOptionalTimeline } from '../history/timeline.ts';
+import { selectLearnerSheet } from '../learner/sheet.ts';
+import { selectOptionalBoard } from './select-board.ts';
+
+withServerDatabase();
+
+const kata = 'logical-clocks';
+const [early, late] = ['merge-takes-maximum', 'a-rule-of-verify'];
+const minute = (count: number): Date => new Date(Date.UTC(2026, 2, 10, 12, count));
+
+const stagesWith = (held: number, of = 4): StageResult[] =>
+  Array.from({ length: of }, (_, index) => ({
+    id: ['process', 'simulate', 'concurrent-pairs', 'verify'][index]!,
+    title: `Stage ${index}`,
+    outcome: index < held ? 'held' : 'not-started',
+  }));
+const judged = { rules: [ruleThat('held', early), ruleThat('not-reached', late)] };
+/** As clocks gives it, and as payments does. */
+const unfinished = (held: number): object => ({
+  kind: 'crashed',
+  ...judged,
+  unfinished: true,
+  stages: stagesWith(held),
+});
+const standIn = (held: number): object => ({
+  ...failedWith([], ['not-started']),
+  unfinished: true,
+  stages: stagesWith(held),
+});
+const partPassed = { ...passedWith([ruleThat('held', early)]), part: 'process', stages: stagesWith(1, 1) };
+
+/** A cohort whose only learner got these verdicts in one attempt, one a minute. */
+async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' = 'timed', language = 'typescript') {
+  const [instructor, learner] = [await someActor(), await someActor()];
+  const learns = { accountId: learner.id, role: 'learner', sharesSince: minute(0) } as const;
+  const memberships = { create: [{ accountId: instructor.id, role: 'instructor' } as const, learns] };
+  const cohort = await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } });
+  const times = { startedAt: minute(0), deadlineAt: minute(20), endedAt: minute(15) };
+  const attempt = await someAttempt(database(), learner.id, { kata, mode, end: 'handed_in', ...times });
+  const work = { accountId: learner.id, attemptId: attempt.id, kata, language, source: Buffer.from('') };
+  await database().submission.createMany({
+    data: verdicts.map((verdict, index) => ({ ...work, verdict, state: 'done', createdAt: minute(index + 1) })),
+  });
+  return withClock(minute(30), async () => {
+    const board = (await selectOptionalBoard(instructor, cohort.id))!;
+    const { members } = (await selectOptionalCohort(instructor, cohort.id))!;
+    const measure = () => ({ added: 0, removed: 0 });
+    return {
+      instructor,
+      board,
+      work: board.rows[0]!.work!,
+      sheet: await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort.id, learner.id))!),
+      exported: (
+        await matrix.read(
+          members.filter(({ id }) => id === learner.id),
+          cohort.id,
+        )
+      ).get(learner.id)![0]!,
+      history: (await listAttempts(learner, { limit: 1 }))[0]!,
+      timeline: (await selectOptionalTimeline(instructor, attempt.id, { measure }))!,
+    };
+  });
+}
+
+describe.each([
+  ['crashed', unfinished],
+  ['failed', standIn],
+])('unfinished verdicts that are stored as %s', (_, verdictAt) => {
+  it('the board shows a learner’s stage, and does not call them stuck while they advance', async () => {
+    const { board, work, sheet, history, timeline } = await after([0, 0, 1, 1, 1, 2, 2].map(verdictAt));
+    expect(work.stuck).toEqual([]);
+    expect(work.cells.flatMap(({ stage }) => stage ?? [])).toEqual([2]);
+    expect(board.rules).toEqual([]);
+    expect(sheet.work).toMatchObject({ stuck: [], trouble: null });
+    expect(sheet.attempts[0]!.submissions.at(-1)).toMatchObject({ rules: [], stage: 'concurrentPairs' });
+    expect([history.outcome, timeline.last]).toEqual(['right-so-far', 'right-so-far']);
+  });
+
+  it('a learner who stays at one stage is stuck, but their page blames no code', async () => {
+    const { work, sheet } = await after([1, 2, 2, 2, 2, 2, 2].map(verdictAt));
+    expect(work.stuck).toEqual([
+      { mark: '6 tries, same stage', why: 'Lamport and vector clocks: still at 2 of 4 stages after 6 tries.' },
+    ]);
+    expect(sheet.work).toMatchObject({ stuck: work.stuck, trouble: null });
+  });
+});
+
+it('a verdict that skips stages fixes a rule only if it judged that rule', async () => {
+  for (const verdict of [unfinished(1), partPassed]) {
+    const { board } = await after([failedWith([], [early, late]), verdict]);
+    expect(Object.fromEntries(board.rules.map(({ rule, still }) => [rule, still]))).toEqual({ [early]: 0, [late]: 1 });
+  }
+});
+
+it('a pass of a part sets no time, and meets only half of the requirement', async () => {
+  const { instructor, board, work, sheet, timeline } = await after([partPassed], 'from_memory');
+  expect(work.cells[0]).toMatchObject({ state: 'open', have: 1, bestMs: null, stage: 1 });
+  expect(board.times[0]).toMatchObject({ kata, timesMs: [], medianMs: null });
+  expect(timeline.passed?.covers).toBe('Covers the clock rules only');
+  const name = await selectOptionalSubmissionName(instructor, sheet.attempts[0]!.submissions[0]!.id);
+  expect(name).toMatchObject({ outcome: 'passed', part: 'process' });
+  expect((await after([passedWith([])])).board.times[0]!.timesMs).toEqual([60_000]);
+});
+
+it('pages name a rule by its title, and exports by its id', async () => {
+  const { title, headline } = (await findRule(kata, early))!;
+  const { board, work, sheet, exported } = await after(Array.from({ length: 4 }, () => failedWith([], [early, late])));
+  const broke = 'Lamport and vector clocks: each of the last 4 tries broke';
+  expect(work.stuck[0]!.why).toBe(`${broke} “${title.replaceAll('`', '')}”.`);
+  expect(board.rules.map((rule) => rule.title)).toEqual(['A rule of verify', title]);
+  expect(sheet.work!.trouble).toMatchObject({ rule: early, ruleTitle: title });
+  expect(sheet.attempts[0]!.submissions[0]!.headline).toBe(headline);
+  expect(exported.stuck[0]!.why).toBe(`${broke} ${early}.`);
+});
+
+it('pages name a stage in the learners’ language', async () => {
+  const { board, sheet } = await after([unfinished(2)], 'timed', 'python');
+  expect(board.columns[0]!.stages[2]).toBe('concurrent_pairs');
+  expect(sheet.work!.stages).toEqual([{ kata, title: 'concurrent_pairs', number: 3, of: 4 }]);
+});

@@ -1,0 +1,34 @@
+/** Reads what a cohort's pages measure its learners against. Checks no policy. */
+import { cache } from 'react';
+import type { DatedCourse } from '#content/course/due.ts';
+import { measure, type Activity, type Measured } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { syllabusOf, type Syllabus } from '#content/course/syllabus.ts';
+import { now } from '#domain/clock.ts';
+import { momentOf } from '#domain/cohort/moment-of.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import { database } from '#server/database.ts';
+
+export interface CohortSyllabus extends Syllabus {
+  course: DatedCourse;
+  /** The set katas whose opening date is still ahead. */
+  unopened: readonly string[];
+  measure: (activity: Activity) => Measured;
+}
+
+/** Read once per page. Throws if the cohort does not exist. */
+export const readSyllabus = cache(async (cohortId: string): Promise<CohortSyllabus> => {
+  const course = await readCourse(database(), cohortId);
+  const [syllabus, at] = [sameSyllabusOf(course), now()];
+  const ahead = course.katas.filter(({ opens }) => opens && momentOf(opens, course.zone, 'opens') > at.getTime());
+  const locked = ahead.flatMap((set) => (set.locked ? set.kata : []));
+  return {
+    ...syllabus,
+    course,
+    unopened: ahead.map(({ kata }) => kata),
+    measure: (activity) => measure(activity, syllabus, locked, at),
+  };
+});
+
+/** An unchanged course keeps its object, so that `measure` can reuse its results. */
+const sameSyllabusOf = remembered(syllabusOf);

@@ -1,0 +1,123 @@
+import { randomUUID } from 'node:crypto';
+import { expect, it } from 'vitest';
+import { holdersOf, suggestedSpan } from '#app/(teach)/cohorts/_windows/holders.ts';
+import { newWindowSchema, type NewWindow } from '#contract/teaching/exam-window.ts';
+import { withClock } from '#domain/clock.ts';
+import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
+import { addLearner } from '#server/cohorts/cohort/members.ts';
+import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
+import { removeWindow, setWindow } from './change-window.ts';
+import { selectWindows, type Windows } from './select-windows.ts';
+
+withServerDatabase();
+
+const noon = examMinute(120);
+const span = { opens: '2026-03-01T12:00', closes: '2026-03-01T12:45' };
+const evening = { opens: '2026-03-01T18:00', closes: '2026-03-01T19:00' };
+const ended = { endedAt: examMinute(20), end: 'handed_in' } as const;
+const section = { section: 'Lab 2' };
+
+/** At noon, an hour after the usual window has closed. The learner is in Lab 2. */
+async function someExam() {
+  const { cohort, instructor } = await someCohort();
+  const learner = await someActor();
+  const { id: accountId, name, email } = learner;
+  await addLearner(database(), cohort, learner);
+  await database().invitation.create({
+    data: { ...section, cohortId: cohort, accountId, name, email, code: randomUUID(), invitedAt: noon, joinedAt: noon },
+  });
+  await storeExam(cohort);
+  const key = { cohort, kata, for: { account: accountId } };
+  return {
+    cohort,
+    instructor,
+    learner,
+    async set(over: Partial<NewWindow> = {}, by = instructor) {
+      const answer = await withClock(noon, () => setWindow(by, newWindowSchema.parse({ ...key, ...span, ...over })));
+      return answer.kind === 'done' ? 'done' : answer.message;
+    },
+    remove: (whom: NewWindow['for'] = key.for) => removeWindow(instructor, { ...key, for: whom }),
+    state: async () => ownExamsOf(ownCoursesOf(await readMemberships(database(), accountId)), +noon)[0]!.state,
+    async logged() {
+      const where = { cohortId: cohort, aboutId: accountId };
+      return (await database().change.findMany({ where, orderBy: { id: 'asc' } })).map(({ kind }) => kind);
+    },
+  };
+}
+
+it('a learner’s own window comes before their section’s, and removing each restores the one before', async () => {
+  const { set, remove, state, logged } = await someExam();
+  await set({ for: section, ...evening });
+  await Promise.all([set(), set()]);
+  expect(await state()).toEqual({ kind: 'due', number: 1 });
+  await Promise.all([remove(), remove()]);
+  expect(await state()).toEqual({ kind: 'upcoming', number: 1 });
+  await remove(section);
+  expect(await state()).toEqual({ kind: 'missed' });
+  expect(await logged()).toEqual(['window-set', 'window-removed']);
+});
+
+it('only a resit lets a learner sit again, and an instructor can move or withdraw it', async () => {
+  const { cohort, learner, set, remove, state, logged } = await someExam();
+  await storeSitting(learner, cohort, ended);
+  expect(await set()).toContain('has already sat this exam');
+  expect(await set({ for: section })).toBe('done');
+  expect(await state()).toMatchObject({ kind: 'sat' });
+  await set({ resit: 2, ...evening });
+  await set({ resit: 2 });
+  expect(await state()).toEqual({ kind: 'due', number: 2 });
+  await remove();
+  expect(await state()).toMatchObject({ kind: 'sat' });
+  expect(await logged()).toEqual(['resit-allowed', 'window-set', 'window-removed']);
+});
+
+it('neither an outdated page nor a click during a resit allows a further one', async () => {
+  const { cohort, learner, set, remove, state } = await someExam();
+  await storeSitting(learner, cohort, ended);
+  await set({ resit: 2 });
+  const { id } = await storeSitting(learner, cohort, { sitting: 2 });
+  expect(await set({ resit: 3 })).toContain('is sitting this exam now');
+  await database().attempt.update({ where: { id }, data: ended });
+  expect(await set({ resit: 2, ...evening })).toContain('has already sat this exam');
+  expect(await remove()).toMatchObject({ message: expect.stringContaining('already used') });
+  await set({ resit: 3 });
+  expect(await state()).toEqual({ kind: 'due', number: 3 });
+});
+
+it('only a manager gives a window, to somebody else in the cohort, for an exam and a time to come', async () => {
+  const { cohort, instructor, learner, set } = await someExam();
+  expect(await set({}, learner)).toBe('Cohort not found.');
+  expect(await set({}, { ...learner, operator: true })).toBe('You can’t change your own window.');
+  expect(await set({ for: { account: instructor.id } })).toBe('This learner isn’t in the cohort.');
+  expect(await set({ for: { section: 'Lab\0' } })).toBe('This section isn’t in the cohort.');
+  expect(await set({ kata: 'raft-election' })).toContain('isn’t an exam');
+  expect(await set({ resit: 2 })).toContain('Only a learner who has sat');
+  expect(await set({ opens: '2026-03-01T11:00', closes: '2026-03-01T11:59' })).toContain('already over');
+  for (const opens of ['', '2026-02-30T10:00', '1999-03-01T10:00', '2026-03-01T10:00Z'])
+    await expect(set({ opens })).rejects.toThrow('between 2000 and 2099');
+  await expect(set({ opens: span.closes })).rejects.toThrow('must close after it opens');
+  await archiveCohort(instructor, cohort, true);
+  expect(await set()).toContain('is archived');
+  expect(await database().examWindow.count({ where: { cohortId: cohort } })).toBe(0);
+});
+
+it('the dialog suggests a window from now, but never one that opens the exam early', async () => {
+  const { cohort, instructor, learner, set } = await someExam();
+  const shown = async (key: string) => {
+    const windows = (await withClock(noon, () => selectWindows(instructor, { cohort, kata }))) as Windows;
+    const holder = holdersOf(windows).find((one) => one.key === key)!;
+    return { ...holder, ...suggestedSpan(holder, windows) };
+  };
+  expect(await shown(learner.id)).toMatchObject({ ...span, next: 1 });
+  await set({ for: section, ...evening });
+  expect(await shown(learner.id)).toMatchObject(evening);
+  await storeSitting(learner, cohort, ended);
+  expect(await shown(learner.id)).toMatchObject({ ...span, next: 2 });
+  expect((await shown('section:Lab 2')).notes).toEqual([expect.stringContaining('1 learner who already started')]);
+});

@@ -1,0 +1,104 @@
+/** The cohort's matrix: one row per learner, with five columns per requirement and four per optional kata. */
+import { catalogue, optionalKatas } from '#content/catalogue.ts';
+import { withDone, type Activity } from '#content/course/measure.ts';
+import { remembered } from '#content/course/remembered.ts';
+import { onePass } from '#content/course/syllabus.ts';
+import { isVariant } from '#content/kata-definition/variants.ts';
+import { isOwed } from '#content/standing/next-best-step.ts';
+import { standard, standingOn } from '#content/standing/standard.ts';
+import type { RequirementState } from '#content/standing/standing.ts';
+import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
+import { stuckOn } from '#content/trouble/stuck.ts';
+import { now } from '#domain/clock.ts';
+import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
+import type { BoardWork, Effort } from '../board/board.ts';
+import { effortOf } from '../board/effort.ts';
+import { secondsOf, type Cell, type Table } from './table.ts';
+
+interface Progress extends Effort {
+  state: RequirementState;
+}
+
+interface Work extends Pick<BoardWork, 'met' | 'seenMs' | 'stuck'> {
+  /** One for each of `measured`. */
+  cells: readonly Progress[];
+}
+
+/** The variants' columns were released first, and keep their positions. */
+const optional = [...optionalKatas.filter(isVariant), ...optionalKatas.filter((kata) => !isVariant(kata))];
+
+/** The matrix measures the completion standard and every optional kata, regardless of what a cohort has set. */
+const measured = [...standard, ...optional.map(onePass)];
+
+/** For requirement 2, these are named `requirement_2_state` and so on. */
+const requirementColumns = {
+  /** `met`, `in-review`, `partly`, or `open` if nothing counts yet. */
+  state: ({ state }) => state,
+  /** How many passes, analyses or explanations count towards it. Texts count only if an instructor accepted them. */
+  counted: ({ have }) => have,
+  /** The fastest time that counts. Empty if none counts, and for explanations. */
+  best_seconds: ({ bestMs }) => secondsOf(bestMs),
+  /** The number of judged submissions or submitted texts. */
+  tries: ({ tries }) => tries,
+  /** Whether the fastest one's code is marked as pasted. False proves nothing. */
+  pasted: ({ pasted }) => pasted,
+} satisfies Record<string, (cell: Progress) => Cell>;
+
+/** For `election-on-etcd`, these are named `election_on_etcd_passed` and so on. */
+const optionalColumns = {
+  /** Whether a pass counts: in a timed or from-memory attempt, within the limit. */
+  passed: ({ state }) => state === 'met',
+  best_seconds: requirementColumns.best_seconds,
+  tries: requirementColumns.tries,
+  pasted: requirementColumns.pasted,
+} satisfies Record<string, (cell: Progress) => Cell>;
+
+export const matrix: Table<Work> = {
+  columns: {
+    requirements_met: ({ met }) => met,
+    ...Object.fromEntries(
+      standard.flatMap(({ number }, index) =>
+        Object.entries(requirementColumns).map(([name, cellOf]) => [
+          `requirement_${number}_${name}`,
+          ({ cells }: Work) => cellOf(cells[index]!),
+        ]),
+      ),
+    ),
+    /** When the server last received anything from them. Empty until they begin. */
+    last_seen_at: ({ seenMs }) => seenMs && new Date(seenMs),
+    /** Why they need help now, most urgent reason first, separated by semicolons. Empty if they are making progress. */
+    stuck: ({ stuck }) => stuck.map(({ why }) => why).join('; '),
+    // These come last, so that the released columns keep their positions.
+    ...Object.fromEntries(
+      optional.flatMap(({ slug }, index) =>
+        Object.entries(optionalColumns).map(([name, cellOf]) => [
+          `${slug.replaceAll('-', '_')}_${name}`,
+          (work: Work) => cellOf(work.cells[standard.length + index]!),
+        ]),
+      ),
+    ),
+  },
+  async read(learners, cohortId) {
+    const facts = await listLearnerFacts(
+      cohortId,
+      learners.map(({ id }) => id),
+    );
+    const at = now();
+    return new Map([...facts].map(([id, activity]) => [id, [workOf(activity, at)]]));
+  },
+};
+
+const standingsOf = remembered((work: Activity['work']) => measured.map((one) => standingOn(one, work, catalogue)));
+
+function workOf(learner: Activity, at: Date): Work {
+  const { work, open, seenAt } = learner;
+  const standings = standingsOf(work);
+  const required = standings.slice(0, standard.length);
+  const katas = withDone(learner.katas, required, work, at);
+  return {
+    cells: standings.map((standing) => ({ state: standing.state, ...effortOf(standing, learner) })),
+    met: required.filter(({ state }) => state === 'met').length,
+    seenMs: seenAt?.getTime() ?? null,
+    stuck: stuckOn({ left: required.some(isOwed), katas, open, seenAt }, at).map(exportedStuckWords),
+  };
+}

@@ -1,0 +1,93 @@
+/** What archiving or restoring a cohort would do to its grades. Changes nothing. */
+import { lacksFigure } from '#content/course/pending.ts';
+import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
+import { readFinalGrades } from '#domain/grade/final-grades.ts';
+import { nameChanges } from '#domain/grade/name-changes.ts';
+import { pointChanges } from '#domain/grade/point-changes.ts';
+import { readGrades } from '#domain/grade/read-grades.ts';
+import { selectOptionalCohort, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import { database } from '#server/database.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { affectedAmong, type Affected } from './caveats.ts';
+import { isGraded, type Gradebook } from './gradebook.ts';
+import { awaitsReview, stillHasTime } from './marks.ts';
+import { selectGradebook } from './select-gradebook.ts';
+
+export interface ArchivePreview {
+  kind: 'archive';
+  /** How many learners get final grades. */
+  kept: number;
+  /** Those on the earlier terms, who have grades only while the cohort is open. */
+  hidden: Affected[];
+  awaitingReview: Affected[];
+  /** Their clock still runs, or the judge has not finished. */
+  awaitingVerdict: Affected[];
+  notYetDue: Affected[];
+  /** Their cells would stay empty. */
+  pending: Affected[];
+}
+
+export interface RestorePreview {
+  kind: 'restore';
+  /** From the final points to the live ones. Null if the cohort has no final grades. */
+  changes: ChangeGroup[] | null;
+}
+
+export type Previewed = ArchivePreview | RestorePreview | Refused;
+
+/** Takes the arguments of `archiveCohort`. Refuses unless the actor manages the cohort. */
+export async function previewArchiving(actor: Actor, cohortId: string, archived: boolean): Promise<Previewed> {
+  const cohort = await selectOptionalCohort(actor, cohortId);
+  if (cohort === null) return refused(missing.cohort);
+  if (cohort.archived === archived)
+    return refused(`This cohort has already been ${archived ? 'archived' : 'restored'}. Reload the page.`);
+  if (cohort.archived) return previewRestore(cohortId);
+  const found = await selectGradebook(actor, cohortId);
+  return found.kind === 'refused' ? found : previewArchive(cohort, found.gradebook);
+}
+
+async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): Promise<ArchivePreview> {
+  const onEarlierTerms = new Set(cohort.members.filter(({ gradesStay }) => !gradesStay).map(({ id }) => id));
+  const graded = rows.filter(isGraded);
+  const hidden = graded.filter(
+    ({ id, grades }) => onEarlierTerms.has(id) && grades.some((one) => !one.hidden && !one.exam?.attempt),
+  );
+  const kept = graded.filter(({ id, grades }) => !onEarlierTerms.has(id) || grades.some(({ exam }) => exam?.attempt));
+  const unfinished = await readUnfinished(cohort.id);
+  return {
+    kind: 'archive',
+    kept: kept.length,
+    hidden: hidden.map(({ name }) => ({ name, katas: [] })),
+    awaitingReview: affectedAmong(graded, awaitsReview),
+    awaitingVerdict: affectedAmong(
+      graded,
+      ({ kata, state, adjusted, exam, hidden: isHidden }, { id }) =>
+        !exam && !isHidden && state !== 'met' && adjusted === 'no' && (unfinished.get(id)?.includes(kata) ?? false),
+    ),
+    pending: affectedAmong(kept, lacksFigure),
+    notYetDue: affectedAmong(kept, (grade, { left }) => !left && stillHasTime(grade, atMs)),
+  };
+}
+
+/** By account id: the katas with a running clock, or with a timed submission that has no lasting verdict yet. */
+async function readUnfinished(cohortId: string): Promise<Map<string, string[]>> {
+  const rows = await database().$queryRaw<{ id: string; katas: string[] }[]>`
+    select m."accountId" as id, array_agg(a.kata) as katas
+    from "Membership" m join "Attempt" a on a."accountId" = m."accountId" and a.mode <> 'practice'
+    left join (
+      select "attemptId", min("createdAt") as at from "Submission"
+      where state in ('queued', 'running') or "rejudgeAt" is not null group by 1
+    ) as unjudged on unjudged."attemptId" = a.id
+    where m."cohortId" = ${cohortId}::uuid
+      and (a."endedAt" is null and m."leftAt" is null or unjudged.at < coalesce(m."leftAt", 'infinity'))
+    group by 1`;
+  return new Map(rows.map(({ id, katas }) => [id, katas]));
+}
+
+async function previewRestore(cohortId: string): Promise<RestorePreview> {
+  const final = await readFinalGrades(database(), cohortId);
+  if (final === null) return { kind: 'restore', changes: null };
+  const live = await readGrades(database(), cohortId, [...final.learners.keys()]);
+  return { kind: 'restore', changes: await nameChanges(database(), cohortId, pointChanges(final, live)) };
+}

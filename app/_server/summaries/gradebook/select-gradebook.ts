@@ -1,0 +1,76 @@
+/** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
+import { now } from '#domain/clock.ts';
+import { readFinalGrades } from '#domain/grade/final-grades.ts';
+import { readGrades } from '#domain/grade/read-grades.ts';
+import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { database } from '#server/database.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { fileNameOf, type ExportedFile } from '../export/exported-file.ts';
+import { formats } from '../export/formats.ts';
+import { selectOptionalExport } from '../export/select-export.ts';
+import type { Gradebook, GradebookRow } from './gradebook.ts';
+import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
+import { plainCsv } from './plain.ts';
+import { listStudents, type Enrolled } from './students.ts';
+import { workbookOf, workbookType } from './workbook.ts';
+
+/** For an archived cohort without final grades. A file of empty cells could pass for them. */
+export const archived = refused(
+  'This cohort is archived, so its grades are hidden. Restore it to export its gradebook.',
+);
+
+/** `choose` picks and orders the rows, before anyone's work is read. */
+export async function selectGradebook(
+  actor: Actor,
+  cohortId: string,
+  choose = (students: Enrolled[]): Enrolled[] => students,
+): Promise<{ kind: 'found'; cohortName: string; gradebook: Gradebook } | Refused> {
+  const cohort = await selectOptionalCohort(actor, cohortId);
+  if (cohort === null) return refused(missing.cohort);
+  const final = cohort.archived ? await readFinalGrades(database(), cohortId) : null;
+  if (cohort.archived && final === null) return archived;
+  const students = choose(await listStudents(cohort));
+  const ids = students.flatMap((one) => ('accountId' in one ? one.accountId : []));
+  const { course, learners } = final ?? (await readGrades(database(), cohortId, ids));
+  const atMs = final?.atMs ?? now().getTime();
+  const rows = students.map((one): GradebookRow => {
+    if ('ungraded' in one) return one;
+    const learner = learners.get(one.accountId);
+    if (learner) return { ...one, left: learner.leftMs !== null, grades: learner.grades };
+    // On the earlier terms, sharing ends with archiving, or with leaving between the two reads.
+    return final ? { ...one, ungraded: 'not shared' } : { ...one, left: true, ungraded: 'left' };
+  });
+  return { kind: 'found', cohortName: cohort.name, gradebook: { katas: course.katas, zone: course.zone, atMs, rows } };
+}
+
+const files = {
+  'gradebook.xlsx': { type: workbookType, write: workbookOf },
+  'gradebook.csv': { type: formats.csv.type, write: plainCsv },
+  'gradebook-canvas.csv': { type: formats.csv.type, write: canvasCsv },
+  'gradebook-moodle.csv': { type: formats.csv.type, write: moodleCsv },
+  'gradebook-brightspace.csv': { type: formats.csv.type, write: brightspaceCsv },
+};
+
+export type GradebookFile = keyof typeof files;
+
+export const isGradebookFile = (file: string): file is GradebookFile => Object.hasOwn(files, file);
+
+export async function selectGradebookFile(
+  actor: Actor,
+  cohortId: string,
+  file: GradebookFile,
+): Promise<ExportedFile | Refused> {
+  const found = await selectGradebook(actor, cohortId);
+  if (found.kind === 'refused') return found;
+  const { type, write } = files[file];
+  return { name: fileNameOf(found.cohortName, file), type, body: new Blob([await write(found.gradebook)]).stream() };
+}
+
+/** A gradebook or any other export, by its file's name. */
+export const selectCohortFile = (
+  actor: Actor,
+  cohortId: string,
+  file: string,
+): Promise<ExportedFile | Refused | null> =>
+  isGradebookFile(file) ? selectGradebookFile(actor, cohortId, file) : selectOptionalExport(actor, cohortId, file);

@@ -1,0 +1,81 @@
+/** Decides who has a row in a gradebook: learners, former learners whose grades stay, and the rest of the roster. */
+import { nameFromAddress } from '#contract/roster/name-from-address.ts';
+import type { CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import { database } from '#server/database.ts';
+import type { Student, Ungraded } from './gradebook.ts';
+
+export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded });
+
+/** An account may have used two invitations. The one that the roster still lists comes first, and then the newer. */
+const inOrder = [{ unlistedAt: { sort: 'desc', nulls: 'first' } }, { invitedAt: 'desc' }, { id: 'desc' }] as const;
+
+const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
+
+/** Lists them by name, without instructors and removed accounts. Checks no policy. */
+export async function listStudents({ id: cohortId, members, former }: CohortDetail): Promise<Enrolled[]> {
+  const invitations = await database().invitation.findMany({
+    where: { cohortId, OR: [{ accountId: null }, { account: { removedAt: null } }] },
+    select: {
+      id: true,
+      accountId: true,
+      studentId: true,
+      username: true,
+      section: true,
+      name: true,
+      email: true,
+      unlistedAt: true,
+    },
+    orderBy: [...inOrder],
+  });
+  const byAccount = Map.groupBy(invitations, ({ accountId }) => accountId);
+  const known = [...members, ...former];
+  const formerIds = new Set(former.map(({ id }) => id));
+  const learners = known
+    .filter(({ role, removed }) => role === 'learner' && !removed)
+    .map(({ id, name, email, shares, examined }): Enrolled => {
+      const invited = byAccount.get(id)?.[0];
+      return {
+        id,
+        studentId: invited?.studentId ?? null,
+        username: invited?.username ?? null,
+        section: invited?.section ?? null,
+        // A roster of bare addresses has only guessed the names.
+        name: invited && invited.name !== nameFromAddress(invited.email) ? invited.name : name,
+        email: invited?.email ?? email,
+        offRoster: invitations.length > 0 && invited?.unlistedAt !== null,
+        invited: invited !== undefined,
+        left: formerIds.has(id),
+        ...(shares || examined ? { accountId: id } : { ungraded: 'not shared' }),
+      };
+    });
+  const knownIds = new Set<string | null>(known.map(({ id }) => id));
+  const absent = [...byAccount]
+    .flatMap(([accountId, own]) => (knownIds.has(accountId) ? [] : accountId === null ? own : own[0]!))
+    .filter(({ unlistedAt }) => unlistedAt === null)
+    .map(({ id, accountId, studentId, username, section, name, email }): Enrolled => ({
+      id: accountId ?? id,
+      studentId,
+      username,
+      section,
+      name,
+      email,
+      offRoster: false,
+      invited: true,
+      left: accountId !== null,
+      ungraded: accountId === null ? 'not joined' : 'left',
+    }));
+  return [...learners, ...absent].toSorted(
+    (one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email),
+  );
+}
+
+/** A member's entry on the roster, or null if they have none. Checks no policy. */
+export const selectRosterEntry = (
+  cohortId: string,
+  accountId: string,
+): Promise<Pick<Student, 'studentId' | 'section'> | null> =>
+  database().invitation.findFirst({
+    where: { cohortId, accountId },
+    select: { studentId: true, section: true },
+    orderBy: [...inOrder],
+  });

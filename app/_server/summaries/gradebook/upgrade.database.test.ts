@@ -1,0 +1,84 @@
+// @slow
+/** An upgrade from 0bcd02d5 lowers nobody's points, and makes nobody late. */
+import { readFile } from 'node:fs/promises';
+import Papa from 'papaparse';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { withClock } from '#domain/clock.ts';
+import { createPrisma } from '#prisma/client.ts';
+import { releasedDatabase } from '#prisma/testing/released-database.ts';
+import { query } from '#prisma/testing/tables.ts';
+import { applyMigrations } from '#prisma/upgrade/migrate.ts';
+import { database } from '#server/database.ts';
+import { someActor } from '#server/testing/database.ts';
+import { selectGradebook, selectGradebookFile } from './select-gradebook.ts';
+
+const cohortId = '01a2bfc7-e825-711b-bba0-a211b9969128';
+const ada = `(select "accountId" from "Invitation" where "studentId" = '007101' and "cohortId" = '${cohortId}')`;
+
+const rowsIn = (csv: string) => Papa.parse<Record<string, string>>(csv.trim(), { header: true }).data;
+
+/** `statements` change the release's data first. */
+async function gradebookAfterUpgrade(...statements: string[]) {
+  const url = await releasedDatabase('0bcd02d5');
+  for (const statement of statements) await query(url, statement);
+  await applyMigrations(url, null);
+  const client = createPrisma(url, 'site');
+  vi.stubGlobal('quorumDojoDatabase', client);
+  onTestFinished(async () => {
+    vi.unstubAllGlobals();
+    await client.$disconnect();
+  });
+  const operator = await someActor(true);
+  const file = await withClock(new Date('2027-01-01'), () => selectGradebookFile(operator, cohortId, 'gradebook.csv'));
+  if ('message' in file) throw new Error(file.message);
+  return rowsIn(await new Response(file.body).text());
+}
+
+test('the gradebook stays as released, except that extra time is no longer late', async () => {
+  const released = rowsIn(await readFile('prisma/testing/released/0bcd02d5-gradebook.csv', 'utf8'));
+  released.find(({ name }) => name === 'Ivo Ivy')!['payments_on_redis_late'] = 'no';
+  const rows = await gradebookAfterUpgrade();
+  expect(Object.keys(rows[0]!)).toEqual(Object.keys(released[0]!));
+  expect(rows).toEqual(released.map((row) => ({ ...row, note: expect.stringContaining(row['note']!) })));
+
+  const archived = await database().cohort.findFirstOrThrow({ where: { archivedAt: { not: null } } });
+  expect(await selectGradebook(await someActor(true), archived.id)).toMatchObject({ kind: 'refused' });
+});
+
+const instructorOf = (cohorts: string) =>
+  `select "accountId" from "Membership" where role = 'instructor' and ${cohorts}`;
+const ours = instructorOf(`"cohortId" = '${cohortId}'`);
+const theirs = instructorOf(`"accountId" not in (${ours})`);
+const joinsTheirs = `insert into "Membership" ("cohortId", "accountId", role, "joinedAt")
+  select id, ${ada}, 'learner', '2020-01-01' from "Cohort" on conflict do nothing`;
+
+const reviewAll = (reviewers: string, outcome: string, day: number) => `
+  insert into "Review" (id, "writingId", "reviewerId", "selfAssessed", outcome, marks, remarks, reasons, "createdAt")
+  select gen_random_uuid(), id, (${reviewers} limit 1), false, '${outcome}', '{}', '[]', 'No.', '2026-12-${day}'
+  from "Writing" where "accountId" = ${ada}`;
+
+test.for([
+  [
+    'a return that another cohort overruled costs nothing',
+    [reviewAll(ours, 'returned', 30), reviewAll(theirs, 'accepted', 31)],
+    '100',
+  ],
+  ['another cohort’s return gives the points back', [reviewAll(theirs, 'returned', 30)], '100'],
+  [
+    'the cohort’s own last return still counts',
+    [reviewAll(theirs, 'accepted', 30), reviewAll(ours, 'returned', 31)],
+    '40',
+  ],
+] as const)('%s', async ([, reviews, total]) => {
+  expect((await gradebookAfterUpgrade(joinsTheirs, ...reviews))[0]).toMatchObject({ name: 'Ada Alder', total });
+});
+
+test('a missing sentence makes nobody late in a course that had no points', async () => {
+  const sentences = `select id from "Writing" where kind = 'explanation'`;
+  const [row] = await gradebookAfterUpgrade(
+    `update "Assignment" set points = 1`,
+    `delete from "Review" where "writingId" in (${sentences})`,
+    `delete from "Writing" where id in (${sentences})`,
+  );
+  expect(row).toMatchObject({ idempotent_payments_points: '0', idempotent_payments_late: 'no' });
+});

@@ -1,0 +1,154 @@
+/** A learner's attempts, without those that are hidden now. */
+import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
+import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { now } from '#domain/clock.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
+import { readKataAttempts } from '#server/work/attempt/rows.ts';
+import { isProse } from '#server/work/draft/queries.ts';
+import { listHidings, seenAttempts } from '#server/work/visibility/hiding.ts';
+import { maySeeOldWork } from '#server/work/visibility/policy.ts';
+
+export type AttemptRow = AttemptSummary & {
+  examKind?: ExamKind;
+  limitSeconds: number | null;
+  /** The language last written in; null before the first draft, and for a prose kata. */
+  language: Language | null;
+  hintsOpened: number;
+  submissions: number;
+  /** Whether one of them is the last draft, submitted at the deadline. */
+  draftSubmitted: boolean;
+  /**
+   * The argument submitted with the attempt, if the kata has one. An unfinished one was submitted at the deadline and
+   * is not reviewed.
+   */
+  argument: 'complete' | 'unfinished' | null;
+  /** The best submission's outcome: a pass, or else the last one judged. Null if there is none. */
+  outcome: ShownOutcome | null;
+  /** "2 of 5", if none passed and some of the last one's stages hold. */
+  stagesHeld?: string;
+  /** The first pass, if any. `usedMs` counts from the attempt's start. */
+  passed: {
+    submission: string;
+    at: Date;
+    usedMs: number;
+    inTime: boolean;
+    part: string | null;
+  } | null;
+};
+
+/** What an attempt's hints, drafts, submissions and argument add up to. */
+interface Totals {
+  id: string;
+  hintsOpened: number;
+  language: string | null;
+  submissions: number;
+  byDeadline: boolean | null;
+  passed: string | null;
+  passedAt: Date | null;
+  part: string | null;
+  last: Verdict['kind'] | null;
+  /** The `progress` column of the last submission that was judged. */
+  progress: unknown;
+  argumentComplete: boolean | null;
+}
+
+/** A list continues after this attempt. */
+export type AttemptCursor = { startedAt: Date; id: string };
+
+/**
+ * Up to `limit` of this actor's attempts, newest first, optionally of one kata and continuing from `before`. Reads no
+ * source and no trace.
+ */
+export async function listAttempts(
+  actor: Actor,
+  { kata, before, limit }: { kata?: string; before?: AttemptCursor; limit: number },
+): Promise<AttemptRow[]> {
+  const rows = await database().attempt.findMany({
+    where: {
+      accountId: actor.id,
+      ...(kata !== undefined && { kata }),
+      ...seenAttempts(await listHidings(actor)),
+      ...(before !== undefined && {
+        OR: [{ startedAt: { lt: before.startedAt } }, { startedAt: before.startedAt, id: { lt: before.id } }],
+      }),
+    },
+    orderBy: [{ startedAt: 'desc' }, { id: 'desc' }],
+    take: limit,
+  });
+  return withTotals(rows);
+}
+
+/** As `listAttempts`, from the rows that a kata's page has read anyway. A reopened exam comes first. */
+export async function listKataAttempts(actor: Actor, kata: string, limit: number): Promise<AttemptRow[]> {
+  const rows = await readKataAttempts(actor.id, kata);
+  const hidings = await listHidings(actor);
+  const seen = rows.filter(({ id }) => maySeeOldWork(hidings, { kata, attempt: id }).kind !== 'denied');
+  return withTotals(seen.slice(0, limit));
+}
+
+async function withTotals(rows: readonly Attempt[]): Promise<AttemptRow[]> {
+  const totals = await totalsOf(rows.map(({ id }) => id));
+  const at = now();
+  return rows.map((row) => {
+    const { hintsOpened, language, submissions, byDeadline, argumentComplete, ...outcome } = totals.get(row.id)!;
+    const passed =
+      outcome.passed && outcome.passedAt
+        ? { submission: outcome.passed, at: outcome.passedAt, part: outcome.part }
+        : null;
+    return {
+      ...attemptSummary(row, at),
+      examKind: examKindOf(row),
+      limitSeconds: row.limitSeconds,
+      language: isProse(row.kata) ? null : languageSchema.nullable().parse(language),
+      hintsOpened,
+      submissions,
+      draftSubmitted: byDeadline ?? false,
+      argument: argumentComplete === null ? null : argumentComplete ? 'complete' : 'unfinished',
+      outcome: passed ? 'passed' : lastOutcome(outcome),
+      stagesHeld: passed ? undefined : (stagesHeld(progressIn(outcome.progress)) ?? undefined),
+      passed: passed && { ...passed, usedMs: usedMs(row, passed.at), inTime: inTime(row, passed.at) },
+    };
+  });
+}
+
+function lastOutcome({ last, progress: column }: Pick<Totals, 'last' | 'progress'>): ShownOutcome | null {
+  const progress = progressIn(column);
+  if (!progress?.unfinished) return last;
+  return progress.held > 0 ? 'right-so-far' : 'not-started';
+}
+
+/**
+ * Reads each submission's derived `outcome`, because its verdict would have to be unpacked, traces and all. Only a pass
+ * from memory is unpacked, for its part.
+ */
+async function totalsOf(attempts: string[]): Promise<Map<string, Totals>> {
+  if (attempts.length === 0) return new Map();
+  // If PostgreSQL saw the array's length, it would plan anew each time, which takes longer than the query.
+  const rows = await database().$select<Totals[]>`
+    select attempt.id, submitted.*,
+      (select s.verdict->>'part' from "Submission" s join "Attempt" a on a.id = s."attemptId"
+        where s.id = submitted.passed and a.mode = 'from-memory') as part,
+      (select count(*)::int from "HintUse" where "attemptId" = attempt.id) as "hintsOpened",
+      (select language from (
+          select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id and language is not null
+          union all select language, "createdAt" from "Submission" where "attemptId" = attempt.id
+        ) as work order by at desc limit 1) as language,
+      (select complete from "Writing" where "attemptId" = attempt.id and kind = 'argument'
+        order by "createdAt" desc, id desc limit 1) as "argumentComplete"
+    from unnest((select ${attempts}::uuid[])) as attempt (id),
+    lateral (
+      select count(*)::int as submissions, bool_or(by = 'deadline') as "byDeadline",
+        (array_agg(id order by "createdAt", id) filter (where outcome = 'passed'))[1] as passed,
+        min("createdAt") filter (where outcome = 'passed') as "passedAt",
+        (array_agg(outcome order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as last,
+        (array_agg(progress order by "createdAt" desc, id desc) filter (where outcome is not null))[1] as progress
+      from "Submission" where "attemptId" = attempt.id) as submitted`;
+  return new Map(rows.map((row) => [row.id, row]));
+}

@@ -1,0 +1,98 @@
+/**
+ * A page of a learner's history: attempts and writings, newest first. Each page continues from a cursor, so new entries
+ * cause neither repeats nor gaps.
+ */
+import { z } from 'zod';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { isUuid } from '#server/uuid.ts';
+import { listHidings } from '#server/work/visibility/hiding.ts';
+import { closingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
+import { listWritings, type WritingRow } from '#server/work/writing/queries.ts';
+import { standpointOf } from '#server/work/writing/standpoint.ts';
+import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
+
+export type WritingEntry = {
+  kind: 'writing';
+  at: Date;
+  writing: WritingRow;
+  /** The writer must assess it, because no instructor will review it. */
+  toAssess: boolean;
+};
+
+/** An analysis has no entry of its own: its attempt carries the newest version. */
+export type HistoryEntry =
+  | { kind: 'attempt'; at: Date; attempt: AttemptRow; analysis: WritingEntry | null }
+  | WritingEntry;
+
+export type HistoryPage = {
+  entries: HistoryEntry[];
+  /** Where the next page begins; null on the last one. */
+  next: string | null;
+  /** Why some work is missing. */
+  hidden: Hiding[];
+};
+
+/** Attempts per page. Writings are interleaved with them. */
+const pageAttempts = 40;
+
+/** Parses a link's cursor, `<ms since 1970>.<id>`, and rejects anything else. */
+const cursorSchema = z
+  .string()
+  .regex(/^\d{1,15}\.[0-9a-f-]{36}$/)
+  .transform((text): AttemptCursor => {
+    const [ms, id] = text.split('.') as [string, string];
+    return { startedAt: new Date(Number(ms)), id };
+  })
+  .refine(({ id }) => isUuid(id));
+
+const cursorOf = ({ startedAt, id }: AttemptCursor): string => `${startedAt.getTime()}.${id}`;
+
+/** `after` is the previous page's `next`; any other value gives the first page. `attempts` limits the page's size. */
+export async function listHistory(
+  actor: Actor,
+  { kata, after, attempts = pageAttempts }: { kata?: string; after?: string; attempts?: number },
+): Promise<HistoryPage> {
+  const before = cursorSchema.safeParse(after).data;
+  const [found, writings, hidings] = await Promise.all([
+    listAttempts(actor, { kata, before, limit: attempts + 1 }),
+    listWritings(actor, { kata }),
+    listHidings(actor),
+  ]);
+  const shown = found.slice(0, attempts);
+  const last = found.length > attempts ? shown.at(-1)! : null;
+  const seen = writings.filter((writing) => isSeen(hidings, writing));
+  const entries = await Promise.all([
+    ...shown.map((attempt) => attemptEntry(actor, attempt, seen)),
+    ...seen
+      .filter(({ kind, createdAt }) => kind !== 'analysis' && isWithin(createdAt, before, last))
+      .map((writing) => writingEntry(actor, writing)),
+  ]);
+  return {
+    entries: entries.sort((one, other) => other.at.getTime() - one.at.getTime()),
+    next: last && cursorOf(last),
+    hidden: closingOf(hidings).filter((hiding) => kata === undefined || hiding.kata === kata),
+  };
+}
+
+/** `writings` are newest first. */
+async function attemptEntry(actor: Actor, attempt: AttemptRow, writings: readonly WritingRow[]): Promise<HistoryEntry> {
+  const newest = writings.find(({ kind, attemptId }) => kind === 'analysis' && attemptId === attempt.id);
+  const analysis = newest ? await writingEntry(actor, newest) : null;
+  return { kind: 'attempt', at: attempt.startedAt, attempt, analysis };
+}
+
+async function writingEntry(actor: Actor, writing: WritingRow): Promise<WritingEntry> {
+  const waits = writing.state.kind === 'waiting';
+  const toAssess = waits && !(await standpointOf(actor, { ...writing, accountId: actor.id })).writerInCohort;
+  return { kind: 'writing', at: writing.createdAt, writing, toAssess };
+}
+
+/** Prose about a kata gives away as much as code does. */
+const isSeen = (hidings: readonly Hiding[], { kata, attemptId, createdAt }: WritingRow): boolean =>
+  maySeeOldWork(hidings, attemptId === null ? { kata, createdAt } : { kata, attempt: attemptId }).kind === 'allowed';
+
+/**
+ * Each moment belongs to exactly one page: at or after its last attempt, and before the previous page's last attempt.
+ */
+const isWithin = (at: Date, before: AttemptCursor | undefined, last: AttemptCursor | null): boolean =>
+  (before === undefined || at < before.startedAt) && (last === null || at >= last.startedAt);

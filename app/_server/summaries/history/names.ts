@@ -1,0 +1,62 @@
+/** Just enough about an attempt or a submission for a page's title, under the same rules as the page. */
+import type { Language } from '#contract/language/languages.ts';
+import { headwayOf, shownOutcome, type ShownOutcome } from '#contract/verdict/shown-outcome.ts';
+import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { Gist } from '#server/work/submission/summary.ts';
+import { sightOfSubmission, sightOfAttempt, type Sight } from '#server/work/visibility/sight.ts';
+
+export type AttemptSubject =
+  /** `learner`: null for the actor's own attempt. */
+  | { kind: 'shown'; kata: string; incident: string | null; number: number; learner: string | null }
+  | Exclude<Sight, { kind: 'shown' }>;
+
+/** Names an attempt for a page title, or says that it is hidden or unknown to this actor. */
+export async function selectAttemptSubject(actor: Actor, id: string): Promise<AttemptSubject> {
+  const sight = await sightOfAttempt(actor, id);
+  if (sight.kind !== 'shown') return sight;
+  const [attempt, owner] = await Promise.all([
+    database().attempt.findUniqueOrThrow({ where: { id }, select: { kata: true, incident: true, number: true } }),
+    selectAttemptOwner(actor, { id, accountId: sight.owner }),
+  ]);
+  return { kind: 'shown', ...attempt, learner: owner?.name ?? null };
+}
+
+export interface SubmissionName {
+  kata: string;
+  language: Language;
+  /** The attempt's number, and the submission's within it, from 1. */
+  attempt: number;
+  number: number;
+  outcome: ShownOutcome | null;
+  /** See `headwayOf`. */
+  headway?: string;
+  /** Set if only this part of the kata was judged. */
+  part: string | null;
+  /** The learner's name; null for the reader's own work. */
+  learner: string | null;
+}
+
+/** Null if this actor may not see the submission now. */
+export async function selectOptionalSubmissionName(actor: Actor, id: string): Promise<SubmissionName | null> {
+  const sight = await sightOfSubmission(actor, id);
+  if (sight.kind !== 'shown') return null;
+  const [[row], learner] = await Promise.all([
+    database().$queryRaw<(Omit<SubmissionName, 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
+      select s.kata, s.language, a.number as attempt, s.outcome, v.part, v.unfinished, v.stages,
+        (select count(*)::int from "Submission" as other
+         where other."attemptId" = a.id and (other."createdAt", other.id) <= (s."createdAt", s.id)) as number
+      from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
+      left join lateral jsonb_to_record(s.verdict) as v(part text, unfinished boolean, stages jsonb) on true
+      where s.id = ${id}::uuid`,
+    sight.owner === actor.id
+      ? null
+      : database().account.findUnique({ where: { id: sight.owner }, select: { name: true } }),
+  ]);
+  if (!row) return null;
+  const { outcome: kind, unfinished, stages, ...place } = row;
+  const outcome = kind && shownOutcome({ kind, unfinished: unfinished ?? undefined, stages: stages ?? undefined });
+  const headway = headwayOf({ kind, unfinished, stages }) ?? undefined;
+  return { ...place, outcome, headway, learner: learner?.name ?? null };
+}

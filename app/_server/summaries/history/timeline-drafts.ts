@@ -1,0 +1,77 @@
+/**
+ * Measures how much each draft of an attempt changed. Reads a few sources at a time, because a long attempt may have
+ * tens of megabytes of them.
+ */
+import { setImmediate } from 'node:timers/promises';
+import { findKata } from '#content/catalogue.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { modeOf } from '#domain/attempt/mode.ts';
+import { untouched } from '#domain/attempt/untouched.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { selectWork } from '#server/work/attempt/work.ts';
+
+/** In lines. */
+export type Change = { added: number; removed: number };
+export type Measure = (before: string, after: string) => Change;
+
+const batch = 25;
+
+type Of = Pick<Attempt, 'id' | 'accountId' | 'kata' | 'number' | 'mode'>;
+
+/**
+ * Returns changes by revision. `revisions` must be this attempt's, ascending. Each is compared with the previous one in
+ * its language, and the first with the editor's initial text.
+ */
+export async function measureDrafts(
+  attempt: Of,
+  revisions: readonly number[],
+  measure: Measure,
+): Promise<Map<number, Change>> {
+  const changes = new Map<number, Change>();
+  const last = new Map<string | null, string>();
+  const openings = revisions.length > 0 ? await openingsOf(attempt) : {};
+  for (let start = 0; start < revisions.length; start += batch) {
+    const rows = await database().draft.findMany({
+      where: { attemptId: attempt.id, revision: { in: revisions.slice(start, start + batch) } },
+      orderBy: { revision: 'asc' },
+      select: { revision: true, language: true, source: true },
+    });
+    for (const { revision, language, source } of rows) {
+      const text = decodeText(source);
+      const before =
+        last.get(language) ?? (await sourceBefore(attempt.id, revision, language)) ?? openings[language ?? ''] ?? '';
+      changes.set(revision, measure(before, text));
+      last.set(language, text);
+      // The largest drafts take tens of milliseconds each, so let other requests in between them.
+      await setImmediate();
+    }
+  }
+  return changes;
+}
+
+async function sourceBefore(attemptId: string, revision: number, language: string | null): Promise<string | null> {
+  const row = await database().draft.findFirst({
+    where: { attemptId, language, revision: { lt: revision } },
+    orderBy: { revision: 'desc' },
+    select: { source: true },
+  });
+  return row && decodeText(row.source);
+}
+
+/** The initial text per language. Practice continues from earlier work; the other modes start afresh. */
+async function openingsOf({
+  id,
+  accountId,
+  kata: slug,
+  number,
+  mode,
+}: Of): Promise<Record<string, string | undefined>> {
+  const kata = findKata(slug);
+  if (kata === undefined) return {};
+  const texts = await readKataTexts(slug);
+  if (mode !== 'practice') return untouched(modeOf(mode), texts);
+  const earlier = await selectWork(accountId, kata, texts, { id, number: number - 1, mode: 'practice' });
+  return { ...texts.starters, ...earlier.sources };
+}

@@ -1,0 +1,60 @@
+/**
+ * The context of a learner's attempts: who granted them time, which hints they opened, when they last saved, and which
+ * rules they broke.
+ */
+import { tryIn } from '#content/trouble/stored-try.ts';
+import type { Try } from '#content/trouble/stuck.ts';
+import { nameOrErased } from '#domain/erasure/erased-name.ts';
+import { database } from '#server/database.ts';
+
+interface Granted {
+  minutes: number;
+  /** The name of the person who granted it. */
+  by: string;
+  at: Date;
+}
+
+export interface Around {
+  granted: readonly Granted[];
+  hints: readonly { hint: number; at: Date }[];
+  /** When its draft was last saved. Null before the first save and after the attempt has ended. */
+  savedAt: Date | null;
+}
+
+/** By attempt id. Each list is oldest first. */
+export async function readAround(accountId: string): Promise<(attempt: string) => Around> {
+  const ofAttempts = { attempt: { accountId } };
+  const [grants, hints, drafts] = await Promise.all([
+    database().grant.findMany({
+      where: ofAttempts,
+      orderBy: { grantedAt: 'asc' },
+      select: { attemptId: true, minutes: true, grantedAt: true, grantedBy: { select: { name: true } } },
+    }),
+    database().hintUse.findMany({ where: ofAttempts, orderBy: { openedAt: 'asc' } }),
+    database().draft.groupBy({
+      by: 'attemptId',
+      where: { attempt: { accountId, endedAt: null } },
+      _max: { savedAt: true },
+    }),
+  ]);
+  const of = <Row extends { attemptId: string }>(rows: readonly Row[], attempt: string): Row[] =>
+    rows.filter(({ attemptId }) => attemptId === attempt);
+  return (attempt) => ({
+    granted: of(grants, attempt).map(({ minutes, grantedAt: at, grantedBy }) => ({
+      minutes,
+      by: nameOrErased(grantedBy),
+      at,
+    })),
+    hints: of(hints, attempt).map(({ hint, openedAt: at }) => ({ hint, at })),
+    savedAt: of(drafts, attempt)[0]?._max.savedAt ?? null,
+  });
+}
+
+/** The rules that each submission broke and how far it got, by submission id. Reads no verdicts. */
+export async function readResults(accountId: string): Promise<Map<string, Omit<Try, 'outcome'>>> {
+  const rows = await database().submission.findMany({
+    where: { accountId },
+    select: { id: true, brokenRules: true, progress: true, outline: true, judgedPart: true },
+  });
+  return new Map(rows.map((row) => [row.id, tryIn(row)]));
+}

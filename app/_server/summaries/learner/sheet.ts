@@ -1,0 +1,198 @@
+/** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
+import { catalogue } from '#content/catalogue.ts';
+import type { Measured } from '#content/course/measure.ts';
+import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
+import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
+import { forCohort } from '#content/standing/cohort-count.ts';
+import type { KataScores } from '#content/standing/level-scores.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { Standing } from '#content/standing/standing.ts';
+import type { SubmissionItem, WorkItem, WritingItem } from '#content/standing/work.ts';
+import { stageAt } from '#content/trouble/stage-reached.ts';
+import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
+import type { Try } from '#content/trouble/stuck.ts';
+import { isKept } from '#server/cohorts/cohort/kept-work.ts';
+import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectScores } from '#server/work/level/wins.ts';
+import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
+import { selectLearnerWork } from '#server/work/standing/work.ts';
+import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
+import { listHidings } from '#server/work/visibility/hiding.ts';
+import { closingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
+import { stageIn } from '../board/learner-row.ts';
+import { readSyllabus } from '../board/syllabus.ts';
+import type { Student } from '../gradebook/gradebook.ts';
+import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
+import { selectRosterEntry } from '../gradebook/students.ts';
+import { listAbsences, type Absence } from './absences.ts';
+import { readAround, readResults, type Around } from './around.ts';
+import { withExams, type ExamAttempt } from './exam-attempts.ts';
+import { failedTryOf, selectTrouble, type Trouble } from './trouble.ts';
+
+export interface SheetSubmission extends SubmissionItem, Pick<Try, 'rules'> {
+  /** The title of the stage that it reached. Absent for a whole pass, and if its verdict does not tell. */
+  stage?: string | undefined;
+}
+
+/** The stage that a learner has reached in a kata. `number` counts from 1. */
+export interface KataStage {
+  kata: string;
+  title: string;
+  number: number;
+  of: number;
+}
+
+/** An attempt with everything that belongs to it. Each list is oldest first. */
+export interface SheetAttempt extends ExamAttempt, Around {
+  submissions: readonly SheetSubmission[];
+  writings: readonly WritingItem[];
+}
+
+interface Work {
+  /** As the cohort counts it. */
+  standing: Standing;
+  /** Null if the cohort's course is just the standard. */
+  course: LearnerGrades | null;
+  /** As on the board, without the katas that they have passed. */
+  stages: readonly KataStage[];
+  /** The most urgent first. */
+  stuck: readonly StuckWords[];
+  trouble: Trouble | null;
+  /** In Break it. */
+  scores: readonly KataScores[];
+}
+
+/** What stays of a former learner, besides their texts. */
+export interface KeptWork {
+  course: LearnerGrades | null;
+  /** Newest first. */
+  submissions: readonly SubmissionItem[];
+}
+
+export interface LearnerSheet {
+  /** Null if they are not on the cohort's roster. */
+  entry: Pick<Student, 'studentId' | 'section'> | null;
+  /** Newest first. If the learner does not share their work, only open attempts are listed. */
+  attempts: readonly SheetAttempt[];
+  /** Newest first. */
+  writings: readonly WritingItem[];
+  /** Null if the learner does not share their work. */
+  work: Work | null;
+  /** Null for a member. A former learner has this, and neither `attempts` nor `work`. */
+  kept: KeptWork | null;
+  absences: readonly Absence[];
+  /** Those of this cohort's exams, newest first. */
+  sittings: readonly ExamAttempt[];
+  /** The slugs of the katas that the viewer's `hidings` keep off the sheet. */
+  hidden: readonly string[];
+  hidings: readonly Hiding[];
+  /** Only this cohort's, even for a reader who knows another's: the sheet is what this cohort sees. */
+  titles: IncidentTitles;
+}
+
+/** `place` must come from selectOptionalPlace, which checks the policy. */
+export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Promise<LearnerSheet> {
+  const { id, shares, reads, joinedAt, leftAt } = place;
+  const hidings = closingOf(await listHidings(actor));
+  const [{ attempts: all, work: own }, around, results, entry, titles, absences] = await Promise.all([
+    selectLearnerWork(place, hidings),
+    readAround(id),
+    readResults(id),
+    selectRosterEntry(place.cohort.id, id),
+    selectIncidentTitles(actor, place.cohort.id),
+    listAbsences(place),
+  ]);
+  const work = forCohort(own, {
+    cohortId: place.cohort.id,
+    joinedMs: joinedAt.getTime(),
+    leftMs: leftAt?.getTime() ?? null,
+  });
+  const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
+  const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
+  const attempts = (await withExams(all, place.cohort.id)).filter((attempt) => isSeen(attempt.kata, attempt.id));
+  const sittings = attempts.filter(({ stays }) => stays).toReversed();
+  const about = { entry, titles, absences, sittings, hidings, hidden: hidings.map(({ kata }) => kata) };
+  if (leftAt !== null) return { ...about, attempts: [], work: null, ...(await selectKept(place, leftAt, seen)) };
+  const submitted = seen.filter((item) => item.kind === 'submission');
+  const today = await readStages((kata) => submitted.findLast((item) => item.kata === kata)?.language);
+  const submissions = submitted.map((item) => withResult(item, results.get(item.id) ?? { rules: [] }, today));
+  const writings = seen.flatMap((item) => (item.kind === 'submission' || !reads ? [] : item));
+  const sheet = attempts
+    .map((attempt): SheetAttempt => ({
+      ...attempt,
+      ...around(attempt.id),
+      submissions: submissions.filter((submission) => submission.attempt.id === attempt.id),
+      writings: writings.filter((writing) => writing.attempt?.id === attempt.id),
+    }))
+    .toReversed();
+  const rest = { ...about, writings: writings.toReversed(), kept: null };
+  if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
+  const [course, { measured, ...stuck }, allScores] = await Promise.all([
+    selectLearnerGrades(place),
+    selectStuck(place, submissions),
+    selectScores(place),
+  ]);
+  const scores = allScores.filter(({ kata }) => isSeen(kata));
+  const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
+  return { ...rest, attempts: sheet, work: { standing: standingOf(work), course, stages, scores, ...stuck } };
+}
+
+async function selectKept(
+  place: LearnerPlace,
+  leftAt: Date,
+  work: readonly WorkItem[],
+): Promise<Pick<LearnerSheet, 'kept' | 'writings'>> {
+  const course = await selectLearnerGrades(place);
+  const stay = { katas: course?.grades.map(({ kata }) => kata) ?? [], joinedAt: place.joinedAt, leftAt };
+  const items = work.filter(({ kata, at }) => isKept(stay, { kata, createdAt: at })).toReversed();
+  return {
+    kept: { course, submissions: items.filter((item) => item.kind === 'submission') },
+    writings: items.filter((item) => item.kind !== 'submission'),
+  };
+}
+
+function withResult(item: SubmissionItem, result: Omit<Try, 'outcome'>, today: KataStages): SheetSubmission {
+  const stages = today.get(item.kata) ?? [];
+  const index = stageAt(result, stages);
+  return { ...item, rules: result.rules, stage: index === null ? undefined : stages[index]!.title };
+}
+
+const stagesOf = (learner: Measured, today: KataStages): KataStage[] =>
+  catalogue.flatMap(({ slug: kata }) => {
+    const index = stageIn(kata, learner, today);
+    if (typeof index !== 'number') return [];
+    const stages = today.get(kata)!;
+    return { kata, title: stages[index]!.title, number: index + 1, of: stages.length };
+  });
+
+/** Reduces an attempt to what every learner shares: that it is open, and until when. */
+const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
+  ...attempt,
+  submissions: [],
+  writings: [],
+  hints: [],
+  savedAt: null,
+});
+
+async function selectStuck(
+  { id, cohort }: LearnerPlace,
+  tries: readonly SheetSubmission[],
+): Promise<Pick<Work, 'stuck' | 'trouble'> & { measured: Measured }> {
+  const [facts, syllabus, titleIn] = await Promise.all([
+    listLearnerFacts(cohort.id, [id]),
+    readSyllabus(cohort.id),
+    readRuleTitles(),
+  ]);
+  const measured = syllabus.measure(facts.get(id)!);
+  const counted = tries.filter(({ language }) => syllabus.course.languages?.includes(language) ?? true);
+  const titleOf: TitleOfRule = (kata, rule) =>
+    titleIn(kata, rule, counted.findLast((one) => one.kata === kata)?.language);
+  const failed = failedTryOf(measured.stuck, counted);
+  return {
+    measured,
+    stuck: measured.stuck.map((reason) => stuckWords(reason, quoted(titleOf))),
+    trouble: failed && (await selectTrouble(failed, titleOf)),
+  };
+}

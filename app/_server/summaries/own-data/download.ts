@@ -1,0 +1,67 @@
+/** Exports a user's own account and work as one JSON file. */
+import { now } from '#domain/clock.ts';
+import { database } from '#server/database.ts';
+import { overLimit } from '#server/requests/limit/over-limit.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { listHidings } from '#server/work/visibility/hiding.ts';
+import { closingOf, howLong } from '#server/work/visibility/policy.ts';
+import { ownLists } from './lists.ts';
+
+export type OwnData =
+  | { kind: 'file'; body: ReadableStream<Uint8Array> }
+  | { kind: 'refused'; status: 409 | 429; message: string };
+
+/** Why the download is unavailable for now, or null. The file would hold work that is hidden. */
+export async function whyNoDownload(actor: Actor): Promise<string | null> {
+  const [hiding] = closingOf(await listHidings(actor));
+  if (hiding === undefined) return null;
+  return hiding.kind === 'from-memory'
+    ? 'You can download your data once your from-memory attempt has ended.'
+    : `You can’t download your data ${howLong(hiding)}.`;
+}
+
+/** Streams the file, since a term's drafts and verdicts can take hundreds of megabytes. */
+export async function exportOwnData(actor: Actor): Promise<OwnData> {
+  const message = await whyNoDownload(actor);
+  if (message !== null) return { kind: 'refused', status: 409, message };
+  const tooMany = await overLimit('ownData', actor.id);
+  if (tooMany !== null) return { ...tooMany, status: 429 };
+  const pieces = piecesOf(actor);
+  const body = new ReadableStream<Uint8Array>({
+    async pull(controller) {
+      const { done, value } = await pieces.next();
+      if (done) controller.close();
+      else controller.enqueue(Buffer.from(value));
+    },
+  });
+  return { kind: 'file', body };
+}
+
+/** One row per line. */
+async function* piecesOf({ id }: Actor): AsyncGenerator<string, void> {
+  const account = await database().account.findUniqueOrThrow({
+    where: { id },
+    select: { name: true, email: true, emailConfirmedAt: true, mailNotices: true, operator: true, createdAt: true },
+  });
+  yield `{\n"exportedAt": ${JSON.stringify(now())},\n"account": ${JSON.stringify(account)}`;
+  for (const [name, read] of Object.entries(ownLists)) {
+    yield `,\n"${name}": [`;
+    let separator = '\n';
+    for await (const row of await read(id)) {
+      yield separator + JSON.stringify(row);
+      separator = ',\n';
+    }
+    yield '\n]';
+  }
+  yield '\n}\n';
+}
+
+/** The people who can erase an account. Only their names: an email address is half of a sign-in. */
+export async function listOperatorNames(): Promise<string[]> {
+  const operators = await database().account.findMany({
+    where: { operator: true, removedAt: null },
+    orderBy: { createdAt: 'asc' },
+    select: { name: true },
+  });
+  return operators.map(({ name }) => name);
+}

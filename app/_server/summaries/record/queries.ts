@@ -1,0 +1,71 @@
+/** Completion record queries, for their owners and for anyone with the link. */
+import { now } from '#domain/clock.ts';
+import { database } from '#server/database.ts';
+import { limits } from '#server/requests/limit/limits.ts';
+import { selectLearnerWork } from '#server/work/standing/work.ts';
+import { checkEntry, type EntryCheck } from './check-entry.ts';
+import { snapshotSchema, type RecordEntry } from './snapshot.ts';
+import { selectTextHashes } from './text-hashes.ts';
+
+export type { EntryCheck } from './check-entry.ts';
+export type { RecordEntry, RecordWriting } from './snapshot.ts';
+
+export interface CheckedRecord {
+  name: string;
+  issuedAt: Date;
+  /** When it was checked against the stored work. */
+  checkedAt: Date;
+  /** Whether every entry holds. */
+  holds: boolean;
+  requirements: { number: number; sentence: string; entries: { entry: RecordEntry; check: EntryCheck }[] }[];
+}
+
+export type SharedRecord =
+  | { kind: 'valid'; record: CheckedRecord }
+  | { kind: 'withdrawn' }
+  /** The token is malformed or does not exist. */
+  | { kind: 'unknown' }
+  | { kind: 'too-many'; retryInMs: number };
+
+/** 128 bits in base64url. */
+const tokenForm = /^[\w-]{22}$/;
+
+/**
+ * Anyone with the token may read the record. Each read checks it against the stored work again. Invalid tokens count
+ * against the rate limit for `address`.
+ */
+export async function selectSharedRecord(token: string, address: string): Promise<SharedRecord> {
+  const taken = await limits.recordsByAddress.take(address);
+  if (taken.kind === 'exceeded') return { kind: 'too-many', retryInMs: taken.retryInMs };
+  if (!tokenForm.test(token)) return { kind: 'unknown' };
+  const row = await database().completionRecord.findUnique({
+    where: { token },
+    include: { account: { select: { removedAt: true } } },
+  });
+  if (row === null) return { kind: 'unknown' };
+  await limits.recordsByAddress.giveBack(address);
+  // Checking the owner also covers a record created just as they were removed, or from before removal withdrew records.
+  if (row.withdrawnAt !== null || row.account.removedAt !== null) return { kind: 'withdrawn' };
+  const { requirements } = snapshotSchema.parse(row.evidence);
+  const writings = requirements.flatMap(({ entries }) => entries.flatMap((entry) => writingOf(entry)?.id ?? []));
+  const [{ work }, hashes] = await Promise.all([
+    selectLearnerWork({ id: row.accountId }),
+    selectTextHashes(row.accountId, writings),
+  ]);
+  const checked = requirements.map((one) => ({
+    ...one,
+    entries: one.entries.map((entry) => ({ entry, check: checkEntry(entry, work, hashes) })),
+  }));
+  const holds = checked.every(({ entries }) => entries.every(({ check }) => check === 'holds'));
+  const { name, issuedAt } = row;
+  return { kind: 'valid', record: { name, issuedAt, checkedAt: now(), holds, requirements: checked } };
+}
+
+const writingOf = (entry: RecordEntry) => (entry.kind === 'attempt' ? entry.argument : entry.writing);
+
+/** The learner's own valid record, or null. */
+export async function selectOwnRecord({ id }: { id: string }): Promise<{ token: string; issuedAt: Date } | null> {
+  const [record] = await database().$select<{ token: string; issuedAt: Date }[]>`
+    select token, "issuedAt" from "CompletionRecord" where "accountId" = ${id}::uuid and "withdrawnAt" is null`;
+  return record ?? null;
+}

@@ -1,0 +1,41 @@
+'use server';
+/** The server actions for attempts. Refusals are values, so that a redirect never loses a learner's work. */
+import { redirect } from 'next/navigation';
+import { currentCaller } from '#server/requests/session/session.ts';
+import { end, type EndRequest, type Ended } from './end.ts';
+import { grant, type Granted, type GrantMinutes } from './grant.ts';
+import { noteHint, type HintOpened, type OpenHint } from './open-hint.ts';
+import { start, startByForm, type Start, type Started } from './start.ts';
+import { askAboutCopy, type CopyKnown, type UnsavedCopy } from './unsaved-copy.ts';
+
+/** Starts an attempt at a kata, or returns the open one. */
+export async function startAttempt(input: Start): Promise<Started> {
+  return start(await currentCaller(), input);
+}
+
+/** Starts an attempt from a native form post and redirects to its page. Returns the reason if the start is refused. */
+export async function postStart(_before: string | null, data: FormData): Promise<string | null> {
+  const posted = await startByForm(await currentCaller(), data);
+  if (posted.kind === 'refused') return posted.message;
+  redirect(posted.path);
+}
+
+/** Ends an open attempt, either submitting the saved but unsubmitted work or giving up. Save the draft first. */
+export async function endAttempt(input: EndRequest): Promise<Ended> {
+  return end(await currentCaller('seated'), input);
+}
+
+/** Records that the learner opened a hint. */
+export async function openHint(input: OpenHint): Promise<HintOpened> {
+  return noteHint(await currentCaller('seated'), input);
+}
+
+/** Says whether the server has a text that the browser kept but never saw saved. */
+export async function compareCopy(input: UnsavedCopy): Promise<CopyKnown> {
+  return askAboutCopy(await currentCaller('seated'), input);
+}
+
+/** Grants extra minutes to a learner whose clock is running. */
+export async function grantMinutes(input: GrantMinutes): Promise<Granted> {
+  return grant(await currentCaller(), input);
+}

@@ -1,0 +1,113 @@
+/**
+ * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
+ * stream adds what the learner's instructors announce, and their unread comments.
+ */
+import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
+import type { PieceOfNews } from '#contract/job/queue.ts';
+import { attemptState, takesWork } from '#domain/attempt/state.ts';
+import { now } from '#domain/clock.ts';
+import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
+import { database } from '#server/database.ts';
+import { answerWithStream } from '#server/requests/event-stream/answer-with-stream.ts';
+import { answerNothing, json } from '#server/requests/request/answers.ts';
+import { actorOf, type Actor } from '#server/requests/session/actor.ts';
+import type { Session } from '#server/requests/session/session-token.ts';
+import { isUuid } from '#server/uuid.ts';
+import { afterAnnouncement } from '../announcement/heard-cohorts.ts';
+import { listUnread } from '../conversation/lists.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { maySeeWork, maySeeOldWork } from '../visibility/policy.ts';
+import { selectNewsRow, type NewsRow } from './news-row.ts';
+
+/** Null if the actor may not see such an attempt now. */
+export async function selectAttemptNews(actor: Actor, id: string): Promise<AttemptNews | null> {
+  const row = await selectNewsRow(id);
+  return row && newsFor(actor, id, row);
+}
+
+/** Also null if the session has ended. For a learner's own open attempt, it takes one statement. */
+async function selectSessionNews(session: Session, id: string): Promise<{ row: NewsRow; news: AttemptNews } | null> {
+  const row = await selectNewsRow(id, session);
+  if (row === null) return null;
+  if (isOwnAndOpen(session.accountId, row)) return { row, news: await newsOf(id, row) };
+  const actor = await actorOf(session);
+  const news = actor && (await newsFor(actor, id, row));
+  return news && { row, news };
+}
+
+/** A learner has one open attempt of a kata, so no other can hide it. An exam that is due hides only its text. */
+const isOwnAndOpen = (accountId: string, row: NewsRow): boolean => row.accountId === accountId && row.endedAt === null;
+
+async function newsFor(actor: Actor, id: string, row: NewsRow): Promise<AttemptNews | null> {
+  const owner = await selectAttemptOwner(actor, { id, accountId: row.accountId });
+  const seen = maySeeWork(actor, row, { shared: owner !== null });
+  if (seen.kind === 'denied') return null;
+  const hidings = isOwnAndOpen(actor.id, row) ? [] : await listHidings(actor);
+  return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : newsOf(id, row);
+}
+
+async function newsOf(id: string, row: NewsRow): Promise<AttemptNews> {
+  const state = attemptState(row, now());
+  const newest =
+    state.kind === 'ended'
+      ? await database().attempt.findFirst({
+          where: { accountId: row.accountId, kata: row.kata },
+          orderBy: { number: 'desc' },
+        })
+      : null;
+  return {
+    state: state.kind === 'ended' ? { ...state, endedAt: state.endedAt.getTime() } : state,
+    deadlineAt: row.deadlineAt?.getTime() ?? null,
+    minutesGranted: row.minutesGranted,
+    draft: row.draft,
+    current: newest !== null && newest.id !== id && takesWork(newest) ? newest.id : null,
+  };
+}
+
+const known = (id: string): string | null => (isUuid(id) ? id.toLowerCase() : null);
+
+/** Answers GET /api/attempts/:id/events. 401 if signed out; 404 if the actor may see no such attempt. */
+export async function attemptEvents(session: Session | null, given: string, request: Request): Promise<Response> {
+  const id = known(given);
+  if (session === null || id === null) return answerNothing(session);
+  let kata = '';
+  let isSitting = false;
+  return answerWithStream<AttemptNews>(session, request, {
+    about: id,
+    async read() {
+      const found = await selectSessionNews(session, id);
+      if (found === null) return null;
+      const { row, news } = found;
+      kata = row.kata;
+      isSitting = row.sitting !== null;
+      if (row.accountId !== session.accountId) return news;
+      const cohorts = row.cohorts ?? undefined;
+      return { ...news, cohorts, unread: row.hasUnread ? await listUnread(row.accountId) : undefined };
+    },
+    // An expired attempt continues in overtime, and another may follow it. An instructor may reopen any sitting.
+    isDone: ({ state }) => state.kind === 'ended' && state.end !== 'expired' && !isSitting,
+    amend: (piece, news) => amended(news, piece, kata),
+    // Every cohort's announcements arrive here. One of the learner's own needs a read only if it crosses another read.
+    concern: (piece, news) =>
+      piece?.announced && news && !news.cohorts?.some((cohort) => cohort.id === piece.id) ? 'no' : 'now',
+  });
+}
+
+/** Neither a draft's number nor an announcement reveals any work, so the heartbeat's check of the session is enough. */
+function amended(news: AttemptNews, { id, draft, announced }: PieceOfNews, kata: string): AttemptNews | undefined {
+  if (announced) {
+    const cohorts = news.cohorts?.map((one) => (one.id === id ? afterAnnouncement(one, announced, kata) : one));
+    return { ...news, cohorts };
+  }
+  return draft && draft.revision > (news.draft?.revision ?? 0) ? { ...news, draft } : undefined;
+}
+
+/**
+ * Answers GET /api/attempts/:id with an AttemptNews and `serverNow`, which a page uses to set its clock after sleeping.
+ */
+export async function attemptNow(session: Session | null, given: string): Promise<Response> {
+  const id = known(given);
+  const found = session && id && (await selectSessionNews(session, id));
+  if (!found) return answerNothing(session);
+  return json(200, { ...found.news, serverNow: now().getTime() });
+}

@@ -1,0 +1,42 @@
+/** How exams restrict work: a sitting belongs to one session, and an exam that is due closes its kata's family. */
+import { findKata } from '#content/catalogue.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { mayPractise } from '#server/cohorts/assignment/lock.ts';
+import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { refused, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { closedByExam, examIsElsewhere } from '#server/requests/session/caller.ts';
+
+/**
+ * Null if the actor's session may write to this attempt of theirs. The gate is not enough: it opens when the sitting
+ * ends, and an admission may have come since. So read the attempt under its lock.
+ */
+export function seatRefusal({ seat, sessionId }: Actor, attempt: Attempt): Refused | null {
+  if (seat && seat.attempt !== attempt.id) return closedByExam;
+  if (attempt.sitting === null || attempt.sessionId === sessionId) return null;
+  return attempt.endedAt === null ? examIsElsewhere : refused('Your exam has ended in another browser.');
+}
+
+/** Null unless an exam that is due at `at` closes the attempt's kata. */
+export async function dueRefusal(
+  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
+  attempt: Pick<Attempt, 'accountId' | 'kata'>,
+  at: Date,
+): Promise<Refused | null> {
+  const kata = findKata(attempt.kata);
+  if (kata === undefined) return null;
+  const decision = mayPractise(ownCoursesOf(await readMemberships(reading, attempt.accountId)), kata, at.getTime());
+  return decision.kind === 'denied' ? refused(decision.message) : null;
+}
+
+/** Both of the above. An exam that is due never stops a sitting that is running. */
+export async function examRefusal(
+  reading: Pick<Prisma.TransactionClient, '$queryRaw'>,
+  actor: Actor,
+  attempt: Attempt,
+  at: Date,
+): Promise<Refused | null> {
+  const isRunning = attempt.sitting !== null && attempt.endedAt === null;
+  return seatRefusal(actor, attempt) ?? (isRunning ? null : dueRefusal(reading, attempt, at));
+}

@@ -1,0 +1,139 @@
+/** Locks the attempt that receives new work, or opens one: on request, or when work arrives outside any. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import { contentHash } from '#domain/attempt/content-hash.ts';
+import { storedMode } from '#domain/attempt/mode.ts';
+import { deadlineOf, takesWork } from '#domain/attempt/state.ts';
+import { tell } from '#domain/queue.ts';
+import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { mayOpenAttempt } from '#server/cohorts/assignment/lock.ts';
+import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { findExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
+import { refused, type Refused } from '#server/refusal.ts';
+import { awaitDeadline } from './deadline-queue.ts';
+
+export interface Opening {
+  accountId: string;
+  kata: Kata;
+  mode: Mode;
+  incident: string | null;
+  /** The time of the request, which is when the clock starts. */
+  at: Date;
+}
+
+/** Refused if the learner's cohorts have locked the kata, or an exam has closed it. Nothing has changed then. */
+export type Opened = { kind: 'open'; attempt: Attempt } | Refused;
+
+/**
+ * Creates the attempt after `newest`, which it abandons if that is still open, and the job that ends it at its
+ * deadline. Also grants any extra time that the learner was given in advance. Call it under `lockNewest`.
+ */
+export async function openAttempt(
+  transaction: Prisma.TransactionClient,
+  { accountId, kata, mode, incident, at }: Opening,
+  newest: Attempt | null,
+): Promise<Opened> {
+  const memberships = await readMemberships(transaction, accountId);
+  const decision = mayOpenAttempt(ownCoursesOf(memberships), kata, at.getTime());
+  if (decision.kind === 'denied') return refused(decision.message);
+  if (newest !== null && newest.endedAt === null) {
+    await transaction.attempt.update({ where: { id: newest.id }, data: { endedAt: at, end: 'abandoned' } });
+    await tell(transaction, { kind: 'attempt', id: newest.id });
+  }
+  const limitSeconds = mode === 'practice' ? null : kata.limitMinutes * 60;
+  const extra = limitSeconds === null ? null : await findExtraMinutes(transaction, memberships, kata.limitMinutes);
+  const row = {
+    accountId,
+    kata: kata.slug,
+    incident,
+    mode: storedMode(mode),
+    number: (newest?.number ?? 0) + 1,
+    startedAt: at,
+    limitSeconds,
+    deadlineAt: deadlineOf(at, limitSeconds, extra === null ? [] : [extra.minutes]),
+  };
+  return { kind: 'open', attempt: await createAttempt(transaction, row, extra) };
+}
+
+/** Checks no policy. The row's deadline already includes `extra`, which is recorded as a grant. */
+export async function createAttempt(
+  transaction: Prisma.TransactionClient,
+  row: Omit<Prisma.AttemptCreateManyInput, 'contentHash'>,
+  extra: { minutes: number; by: string | null } | null,
+): Promise<Attempt> {
+  const attempt = await transaction.attempt.create({
+    data: {
+      ...row,
+      contentHash: contentHash(await readKataTexts(row.kata)),
+      ...(extra && { grants: { create: { minutes: extra.minutes, grantedById: extra.by, grantedAt: row.startedAt } } }),
+    },
+  });
+  await tell(transaction, { kind: 'attempt', id: attempt.id });
+  await awaitDeadline(transaction, attempt);
+  return attempt;
+}
+
+/**
+ * The attempt that receives work submitted at `at`. That is the newest one if it is open or in overtime, even if the
+ * page expects another. Otherwise this opens a practice attempt, so no work is ever outside an attempt.
+ */
+export async function attemptForWork(
+  transaction: Prisma.TransactionClient,
+  accountId: string,
+  kata: Kata,
+  at: Date,
+): Promise<Opened> {
+  const newest = await lockNewest(transaction, accountId, kata.slug);
+  if (newest !== null && takesWork(newest)) return { kind: 'open', attempt: newest };
+  const opening = { accountId, kata, mode: 'practice', incident: null, at } as const;
+  return openAttempt(transaction, opening, newest);
+}
+
+/**
+ * Blocks other transactions from opening an attempt for this learner and kata until `transaction` ends. The lock is
+ * advisory because there is no row to lock before the first attempt; without it, the index `Attempt_open_key` would
+ * reject the second opener with an error.
+ */
+async function takeTurn(transaction: Prisma.TransactionClient, accountId: string, kata: string): Promise<void> {
+  const turn = `attempts of ${kata} by ${accountId}`;
+  await transaction.$executeRaw`select pg_advisory_xact_lock(hashtextextended(${turn}, 0))`;
+}
+
+/**
+ * The same for all of a learner's exams, and the index `Attempt_running_exam_key`. Returns the sitting that is running,
+ * if any. Call it before locking an attempt.
+ */
+export async function takeExamTurn(transaction: Prisma.TransactionClient, accountId: string): Promise<Attempt | null> {
+  await takeTurn(transaction, accountId, 'any exam');
+  return transaction.attempt.findFirst({ where: { accountId, sitting: { not: null }, endedAt: null } });
+}
+
+/**
+ * Locks and returns the learner's newest attempt of this kata, so that no worker ends it meanwhile; null before the
+ * first. The lock waits for any transaction that is ending the attempt. A separate statement then reads the row, and so
+ * sees that transaction's changes.
+ */
+export async function lockNewest(
+  transaction: Prisma.TransactionClient,
+  accountId: string,
+  kata: string,
+): Promise<Attempt | null> {
+  await takeTurn(transaction, accountId, kata);
+  const [found] = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" where "accountId" = ${accountId}::uuid and kata = ${kata}
+    order by number desc limit 1 for update`;
+  return found === undefined ? null : transaction.attempt.findUniqueOrThrow({ where: { id: found.id } });
+}
+
+/** Locks and returns one of this learner's attempts; null if they have none with this id. */
+export async function lockAttempt(
+  transaction: Prisma.TransactionClient,
+  accountId: string,
+  id: string,
+): Promise<Attempt | null> {
+  const [found] = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" where id = ${id}::uuid and "accountId" = ${accountId}::uuid for update`;
+  return found === undefined ? null : transaction.attempt.findUniqueOrThrow({ where: { id } });
+}

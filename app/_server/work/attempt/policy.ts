@@ -1,0 +1,79 @@
+/** Access rules for attempts, as pure functions. Every action and query checks them. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { argumentLeastWords } from '#content/prose/argument.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { missing } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+
+/** Only the attempt's learner may save, submit and open hints. */
+export const mayWorkAt = (actor: Actor, attempt: { accountId: string }): Decision =>
+  attempt.accountId === actor.id ? allowed : denied(missing.attempt);
+
+/** Denies a kata that is not released yet, and a written kata from memory. */
+export function mayStart(kata: Kata, mode: Mode): Decision {
+  if (kata.status === 'coming') return denied(`“${kata.title}” isn’t available yet.`);
+  if (mode === 'from-memory' && kata.languages.length === 0)
+    return denied(`“${kata.title}” is a written kata, so you can’t do it from memory.`);
+  return allowed;
+}
+
+/** `accepted` are an exam's languages. */
+export function mayUseLanguage(accepted: readonly Language[], language: Language): Decision {
+  if (accepted.includes(language)) return allowed;
+  return denied(`This exam doesn’t accept ${languageTraits[language].name}. Choose another language.`);
+}
+
+/** Hints are available in every mode except from memory. */
+export function mayOpenHint(mode: Mode): Decision {
+  return mode === 'from-memory' ? denied('Hints aren’t available in a from-memory attempt.') : allowed;
+}
+
+/**
+ * What ending an attempt the wrong way could throw away: a pass that counts, or a submission that may turn out to be
+ * one. Null if there is neither.
+ */
+export type Stake = 'pass' | 'awaited-verdict' | null;
+
+/** A pass is final. Nothing counts in a given-up attempt, so it must never come to hold one. */
+export function mayGiveUp(stake: Stake): Decision {
+  switch (stake) {
+    case 'pass':
+      return denied('This attempt has passed, so you can’t give it up. Reload the page, then choose Finish.');
+    case 'awaited-verdict':
+      return denied('A submission is still being judged, and may pass. Wait for its verdict, then try again.');
+    case null:
+      return allowed;
+  }
+}
+
+/**
+ * If a kata asks for an argument, its pass counts only with one from the same attempt. `leavesCode` says that ending
+ * would submit code, which may pass.
+ */
+export function mayEndWithoutArgument(stake: Stake, leavesCode: boolean): Decision {
+  const advice = `Write an argument of at least ${argumentLeastWords} words first.`;
+  switch (stake) {
+    case 'pass':
+      return denied(`The standard needs an argument with your pass. ${advice}`);
+    case 'awaited-verdict':
+      return denied(`A submission is still being judged, and the standard needs an argument with a pass. ${advice}`);
+    case null:
+      return leavesCode
+        ? denied(`Your code may pass, and the standard needs an argument with a pass. ${advice}`)
+        : allowed;
+  }
+}
+
+/** `instructs`: the actor instructs the learner in an open cohort. */
+export function mayGrant(
+  actor: Actor,
+  attempt: { accountId: string },
+  { instructs }: { instructs: boolean },
+): Decision {
+  if (actor.operator) return allowed;
+  return instructs && actor.id !== attempt.accountId
+    ? allowed
+    : denied('Only an instructor in this learner’s cohort can grant extra time.');
+}

@@ -1,0 +1,86 @@
+/**
+ * Queries about attempts, for pages. They treat forbidden work, and work hidden by a from-memory attempt or an exam,
+ * as if it did not exist.
+ */
+import { findKata } from '#content/catalogue.ts';
+import { guidedRules, type RuleGuide } from '#content/kata-files/markers.ts';
+import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
+import { bareContracts } from '#content/source/bare-contract.ts';
+import type { Work } from '#contract/attempt/newest-draft.ts';
+import { takesWork } from '#domain/attempt/state.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { isUuid } from '#server/uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { readsWork } from '../visibility/own-incident.ts';
+import { hidingOf, maySeeWork, maySeeKataTexts, maySeeOldWork, recalls } from '../visibility/policy.ts';
+import { attemptDetail, type AttemptDetail } from './detail.ts';
+import { readAttempt, readKataAttempts } from './rows.ts';
+import { selectWork, untouchedWork } from './work.ts';
+
+export type { AttemptDetail } from './detail.ts';
+
+/**
+ * The attempt that receives this actor's work on a kata: the open one, or the newest if it is in overtime. If null, the
+ * next work opens a practice attempt, unless an exam has closed the kata.
+ */
+export async function selectOpenAttempt(actor: Actor, kata: string): Promise<AttemptDetail | null> {
+  const [row] = await readKataAttempts(actor.id, kata);
+  if (row === undefined || !takesWork(row)) return null;
+  return maySeeOldWork(await listHidings(actor), { kata, attempt: row.id }).kind === 'denied'
+    ? null
+    : attemptDetail(row);
+}
+
+/** Null if the attempt does not exist or this actor may not see it now. */
+export async function selectOptionalAttempt(actor: Actor, id: string): Promise<AttemptDetail | null> {
+  if (!isUuid(id)) return null;
+  const row = await readAttempt(id);
+  if (row === null) return null;
+  const seen = maySeeWork(actor, row, { shared: await readsWork(actor, row) });
+  if (seen.kind === 'denied') return null;
+  const hidings = await listHidings(actor);
+  return maySeeOldWork(hidings, { kata: row.kata, attempt: id }).kind === 'denied' ? null : attemptDetail(row);
+}
+
+export type SeenTexts =
+  | ({ kind: 'shown' } & KataTexts)
+  /** `contracts` have no comments, and only an attempt from memory at this kata gets any. */
+  | ({ kind: 'hidden'; message: string } & Pick<KataTexts, 'signatures' | 'contracts'>);
+
+/** The texts of a kata that this actor may see now. Throws if the kata is not in the catalogue. */
+export async function selectKataTexts(actor: Actor, kata: string): Promise<SeenTexts> {
+  const [texts, hidings] = await Promise.all([readKataTexts(kata), listHidings(actor)]);
+  const decision = maySeeKataTexts(hidings, kata);
+  if (decision.kind === 'denied') {
+    const contracts = recalls(hidings, kata) ? bareContracts(texts.contracts) : {};
+    return { kind: 'hidden', message: decision.message, signatures: texts.signatures, contracts };
+  }
+  // An exam's page must not even carry hints that are off. Each exam has a hiding, so others need no statement.
+  const where = { accountId: actor.id, kata, endedAt: null, hintsOff: true };
+  const hintsOff = hidings.length > 0 && (await database().attempt.count({ where })) > 0;
+  return { kind: 'shown', ...texts, ...(hintsOff && { hints: [] }) };
+}
+
+/**
+ * The editor's initial content if no attempt is open: the last work on this kata, or else its starter. Throws if the
+ * kata is not in the catalogue. Empty while that work is hidden.
+ */
+export async function selectPracticeWork(actor: Actor, slug: string): Promise<Work> {
+  const kata = findKata(slug);
+  if (kata === undefined) throw new RangeError(`there is no kata ${JSON.stringify(slug)}`);
+  if (hidingOf(await listHidings(actor), slug))
+    return { language: kata.languages[0] ?? null, sources: {}, prose: null };
+  const [texts, attempts] = await Promise.all([readKataTexts(slug), readKataAttempts(actor.id, slug)]);
+  return attempts.length === 0 ? untouchedWork(kata, texts, 'practice') : selectWork(actor.id, kata, texts, null);
+}
+
+/**
+ * Tells a verdict where the prompt states each rule, and which hint helps with it. Null while an attempt from memory
+ * hides the kata's texts, and for a kata that is not open.
+ */
+export async function selectRuleGuide(actor: Actor, kata: string): Promise<RuleGuide | null> {
+  if (findKata(kata)?.status !== 'open') return null;
+  const texts = await selectKataTexts(actor, kata);
+  return texts.kind === 'shown' ? { kata, rules: guidedRules(texts) } : null;
+}

@@ -1,0 +1,107 @@
+/** Starts an attempt. Two concurrent starts create one attempt. */
+import { z } from 'zod';
+import { findKata } from '#content/catalogue.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { modes } from '#contract/attempt/attempt.ts';
+import { languageSchema, type Language } from '#contract/language/languages.ts';
+import { now } from '#domain/clock.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { mayAnalyse, selectOptionalShown } from '#server/cohorts/incident/for-learner.ts';
+import { pairIncident } from '#server/cohorts/incident/pair.ts';
+import { database } from '#server/database.ts';
+import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
+import { missing, type Refused } from '#server/refusal.ts';
+import { answerJson } from '#server/requests/request/json-action.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { Caller } from '#server/requests/session/caller.ts';
+import { attemptDetail, type AttemptDetail } from './detail.ts';
+import { examRefusal } from './exam-refusals.ts';
+import { lockNewest, openAttempt } from './open.ts';
+import { mayStart } from './policy.ts';
+
+const slug = /^[a-z0-9]+(-[a-z0-9]+)*$/;
+
+const startSchema = z.object({
+  kata: z.string().max(100),
+  mode: z.enum(modes),
+  /** The language that the learner has chosen. It binds them to nothing, but no clock starts if it is not on offer. */
+  language: languageSchema.optional(),
+  /** The slug of the incident to analyse. Only outage-postmortem has incidents. */
+  incident: z.string().max(100).regex(slug).optional(),
+});
+export type Start = z.infer<typeof startSchema>;
+
+export type Started = { kind: 'started' | 'already-open'; attempt: AttemptDetail } | Refused;
+
+/**
+ * Starts an attempt. A start with a clock, or on another incident, abandons an open practice attempt. In all other
+ * cases, an open attempt is returned instead.
+ */
+export const start = (actor: Caller, given: unknown): Promise<Started> =>
+  answerJson(
+    {
+      schema: startSchema,
+      invalid: 'Invalid request to start an attempt.',
+      find: { subject: (_actor, { kata }) => findKata(kata), orSay: missing.kata },
+      may: (actor, input, kata) => mayStartWith(actor, kata, input),
+      limit: 'attempts',
+      act: startOrResume,
+    },
+    actor,
+    given,
+  );
+
+export const mayStartIn = (actor: Actor, language: Language | undefined): Decision =>
+  language && !isOffered(actor, language) ? denied(`${notOfferedWords(language)} Choose another language.`) : allowed;
+
+async function mayStartWith(actor: Actor, kata: Kata, { mode, language, incident }: Start): Promise<Decision> {
+  const decision = mayStart(kata, mode);
+  if (decision.kind === 'denied') return decision;
+  const offered = mayStartIn(actor, language);
+  if (offered.kind === 'denied') return offered;
+  if (kata.prose !== 'analysis') return incident === undefined ? allowed : denied('This kata has no incidents.');
+  if (incident === undefined) return denied('Choose an incident first.');
+  return mayAnalyse(await selectOptionalShown(actor, incident));
+}
+
+async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata): Promise<Started> {
+  const open = async (transaction: Prisma.TransactionClient) => {
+    const newest = await lockNewest(transaction, actor.id, kata.slug);
+    // The clock starts once we hold the lock, so waiting for another start costs the learner no time.
+    const at = now();
+    const isSamePractice = mode === 'practice' && newest?.incident === (incident ?? null);
+    if (newest !== null && newest.endedAt === null && (newest.mode !== 'practice' || isSamePractice))
+      return (await examRefusal(transaction, actor, newest, at)) ?? { kind: 'already-open' as const, attempt: newest };
+    const opening = { accountId: actor.id, kata, mode, incident: incident ?? null, at };
+    const opened = await openAttempt(transaction, opening, newest);
+    if (opened.kind === 'open') await pairIncident(transaction, opening);
+    return opened.kind === 'refused' ? opened : { kind: 'started' as const, attempt: opened.attempt };
+  };
+  const outcome = await database().$transaction(open, { timeout: 10_000 });
+  return outcome.kind === 'refused' ? outcome : { kind: outcome.kind, attempt: await attemptDetail(outcome.attempt) };
+}
+
+export type StartPosted =
+  /**
+   * `path` leads to the attempt's page. Its fragment tells the page that the learner has just begun
+   * (app/_ui/browser/use-arrival-focus).
+   */
+  { kind: 'open'; path: string } | Refused;
+
+/**
+ * Starts an attempt from a native form post, which a page sends before it has hydrated.
+ * `data` holds `kata`, `mode`, `incident` if the kata has incidents, and the `language` that the page should open in.
+ */
+export async function startByForm(actor: Caller, data: FormData): Promise<StartPosted> {
+  const given = Object.fromEntries(['kata', 'mode', 'incident'].map((name) => [name, data.get(name) ?? undefined]));
+  const language = languageSchema.safeParse(data.get('language')).data;
+  const answer = await start(actor, { ...given, language });
+  return answer.kind === 'refused' ? answer : { kind: 'open', path: begunPath(answer.attempt, language) };
+}
+
+/** `StartPosted`'s path. It names the language only if the kata has it. */
+export function begunPath({ kata, incident }: AttemptDetail, language: Language | undefined): string {
+  const page = incident === null ? `/katas/${kata}` : `/katas/${kata}/${incident}`;
+  return `${page}${language && findKata(kata)?.languages.includes(language) ? `?language=${language}` : ''}#begun`;
+}

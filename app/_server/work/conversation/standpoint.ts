@@ -1,0 +1,51 @@
+/** Where a reader stands towards the conversations on a submission. Every read and every change starts here. */
+import type { Discussion, Side } from '#contract/teaching/conversation.ts';
+import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { isUuid } from '#server/uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { hidingOfComments, type Hiding } from '../visibility/policy.ts';
+
+export interface Standpoint {
+  submission: { id: string; accountId: string; kata: string };
+  side: Side;
+  /** Those with which the learner shares their work. An instructor gets only their own, and an operator all. */
+  cohorts: Discussion['cohorts'];
+  /** What hides the comments from the reader for now. */
+  hiding: Hiding | undefined;
+}
+
+/** Null if there is no such submission, or its author shares nothing with the actor. `id` may be any string. */
+export async function selectStandpoint(actor: Actor, id: string): Promise<Standpoint | null> {
+  if (!isUuid(id)) return null;
+  const submission = await database().submission.findUnique({
+    where: { id },
+    select: { id: true, accountId: true, kata: true },
+  });
+  if (submission === null) return null;
+  const side = submission.accountId === actor.id ? 'learner' : 'instructor';
+  const [cohorts, hidings] = await Promise.all([listCohorts(actor, submission.accountId), listHidings(actor)]);
+  if (side === 'instructor' && cohorts.length === 0) return null;
+  return { submission, side, cohorts, hiding: hidingOfComments(hidings, submission.kata) };
+}
+
+/** Those that the actor instructs come first, then the one that the learner joined last. */
+async function listCohorts(actor: Actor, accountId: string): Promise<Standpoint['cohorts']> {
+  const rows = await database().$queryRaw<{ id: string; name: string; instructs: boolean }[]>`
+    select c.id, c.name, exists (
+      select from "Membership" where "cohortId" = c.id and "accountId" = ${actor.id}::uuid
+        and role = 'instructor' and "leftAt" is null) as instructs
+    from "Membership" m join "Cohort" c on c.id = m."cohortId"
+    where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is null
+      and m."sharesSince" is not null and c."closedAt" is null
+    order by instructs desc, m."joinedAt" desc, c.id`;
+  const seesAll = actor.operator || actor.id === accountId;
+  return rows.filter(({ instructs }) => instructs || seesAll).map(({ id, name }) => ({ id, name }));
+}
+
+/** Whether a learner can ask for help now, about any submission of theirs that they can see. */
+export async function canAsk(actor: Actor): Promise<boolean> {
+  const cohorts = await listOwnCohorts(actor.id);
+  return cohorts.some(({ shares }) => shares) && !hidingOfComments(await listHidings(actor));
+}

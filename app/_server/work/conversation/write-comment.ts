@@ -1,0 +1,94 @@
+/** Adds a comment at a place. A learner's makes the conversation wait, and an instructor's answers it. */
+import { z } from 'zod';
+import { commentLengthMax, type Discussed, placeSchema } from '#contract/teaching/conversation.ts';
+import { decodeText } from '#contract/text/codec.ts';
+import { plainText } from '#contract/text/plain-text.ts';
+import { verdictSchema } from '#contract/verdict/verdict.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import { now } from '#domain/clock.ts';
+import { allowed, type Decision } from '#domain/decision.ts';
+import { queueAnswerNotice } from '#domain/mail/outbox.ts';
+import { answerJson } from '#server/requests/request/json-action.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { Caller } from '#server/requests/session/caller.ts';
+import { changeDiscussion, type Transaction } from './change.ts';
+import { oldestFirst } from './discussion.ts';
+import { mayAdd, mayStartAt, mayWrite, missingSubmission } from './policy.ts';
+import { selectStandpoint, type Standpoint } from './standpoint.ts';
+import { storedPlace } from './stored-place.ts';
+
+const writtenSchema = z.object({
+  submission: z.uuid(missingSubmission),
+  cohort: z.uuid('Choose a cohort.'),
+  place: z
+    .unknown()
+    .refine((place) => placeSchema.safeParse(place).success, 'Choose a line or a step.')
+    .pipe(placeSchema),
+  text: plainText('a comment', commentLengthMax),
+});
+type Written = z.infer<typeof writtenSchema>;
+
+/** `given` may be anything. */
+export const writeComment = (caller: Caller, given: unknown): Promise<Discussed> =>
+  answerJson(
+    {
+      schema: writtenSchema,
+      find: { subject: (actor, { submission }) => selectStandpoint(actor, submission), orSay: missingSubmission },
+      may: (_actor, { cohort }, standpoint) => mayWrite(standpoint, cohort),
+      limit: 'comments',
+      act: (actor, written, standpoint) =>
+        changeDiscussion(standpoint, (transaction) => add(transaction, actor, written, standpoint)),
+    },
+    caller,
+    given,
+  );
+
+async function add(transaction: Transaction, actor: Actor, written: Written, from: Standpoint): Promise<Decision> {
+  const { submission, side } = from;
+  const { cohort: cohortId, place, text } = written;
+  const key = { submissionId: submission.id, cohortId, ...storedPlace(place) };
+  const before = await transaction.conversation.findFirst({
+    where: key,
+    include: { comments: { orderBy: oldestFirst } },
+  });
+  const last = before?.comments.at(-1);
+  // A second click, or another try after a lost answer. A learner who withdrew a question may ask it again.
+  const repeats = last?.authorId === actor.id && last.text === text;
+  if (repeats && (side === 'instructor' || before?.waitingSince)) return allowed;
+
+  const placed = before ? allowed : await checkPlace(transaction, written);
+  if (placed.kind === 'denied') return placed;
+  const others = { cohortId, id: { not: before?.id }, submission: { accountId: submission.accountId } };
+  const fits = mayAdd(side, {
+    comments: before?.comments.length ?? 0,
+    isAsked: Boolean(before?.waitingSince),
+    allComments: await transaction.comment.count({ where: { conversation: { submissionId: submission.id } } }),
+    conversations: await transaction.conversation.count({ where: { cohortId, submissionId: submission.id } }),
+    waiting: await transaction.conversation.count({ where: { ...others, waitingSince: { not: null } } }),
+  });
+  if (fits.kind === 'denied') return fits;
+
+  const at = now();
+  const state =
+    side === 'learner'
+      ? { waitingSince: before?.waitingSince ?? at }
+      : { waitingSince: null, unreadSince: before?.unreadSince ?? at };
+  const data = { ...state, comments: { create: { authorId: actor.id, text, createdAt: at } } };
+  if (before) await transaction.conversation.update({ where: { id: before.id }, data });
+  else await transaction.conversation.create({ data: { ...key, ...data } });
+  if (side === 'instructor') {
+    const whose = { by: actor.id, cohort: cohortId, about: submission.accountId };
+    const detail = { kata: submission.kata, submission: submission.id };
+    await keepChange(transaction, { kind: 'comment-written', detail, ...whose });
+    await queueAnswerNotice(transaction, actor.id, submission.id);
+  }
+  return allowed;
+}
+
+async function checkPlace(transaction: Transaction, { submission: id, place }: Written): Promise<Decision> {
+  const { source, verdict } = await transaction.submission.findUniqueOrThrow({
+    where: { id },
+    select: { source: true, verdict: true },
+  });
+  return mayStartAt(place, decodeText(source), verdictSchema.safeParse(verdict).data ?? null);
+}

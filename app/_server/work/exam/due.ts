@@ -1,0 +1,26 @@
+/** Tells a page which exams its learner may start now: when it renders, and whenever it asks again. */
+import { now } from '#domain/clock.ts';
+import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { dueMarkOf, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import { database } from '#server/database.ts';
+import { answerNothing, json } from '#server/requests/request/answers.ts';
+import { sessionHolds } from '#server/requests/session/actor.ts';
+import type { Session } from '#server/requests/session/session-token.ts';
+import { hasOpened, nearWindows, type NearWindows } from '../visibility/due-exams.ts';
+
+/** Null for someone who learns in no cohort, and whose pages need not ask. It costs a page no query. */
+export async function selectDueMark(accountId: string): Promise<string | null> {
+  const courses = ownCoursesOf(await listOwnMemberships(accountId));
+  return courses.length === 0 ? null : dueMarkOf(ownExamsOf(courses, now().getTime()));
+}
+
+/** Answers GET /api/exam/due. A whole class asks all the time, so it is one statement unless a window has opened. */
+export async function answerDue(session: Session | null): Promise<Response> {
+  if (session === null) return answerNothing(session);
+  const [row] = await database().$select<{ near: NearWindows }[]>`
+    select ${nearWindows(session.accountId)} as near where ${sessionHolds(session)}`;
+  if (row === undefined) return answerNothing(session);
+  const mark = hasOpened(row.near) ? await selectDueMark(session.accountId) : null;
+  return json(200, { mark: mark ?? '' });
+}

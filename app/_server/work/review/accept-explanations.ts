@@ -1,0 +1,71 @@
+/** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
+import { z } from 'zod';
+import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
+import { now } from '#domain/clock.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
+import { answerJson } from '#server/requests/request/json-action.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { Caller } from '#server/requests/session/caller.ts';
+import { mayReview } from '../writing/policy.ts';
+import { changeSince, type ChangeSince } from '../writing/state.ts';
+import { announceReviews } from './announce.ts';
+import { readExplanations, type Explanation } from './explanation-versions.ts';
+
+type Transaction = Prisma.TransactionClient;
+
+const schema = z.object({
+  /** Each version that the page showed, with its latest review at the time. */
+  shown: z
+    .array(z.object({ writing: z.uuid(missing.writing).toLowerCase(), seen: z.uuid().nullable() }))
+    .min(1, 'Tick at least one explanation.')
+    .max(explanationsPerPage, `You can accept up to ${explanationsPerPage} explanations at once.`),
+});
+
+/** A text that the reviewer ticked, but which stays as it was. `open` is the version to look at. */
+export type PassedOver = { writer: string; open: string } & (ChangeSince | { why: 'begun' });
+
+export type PageAccepted =
+  /** `unavailable` counts the texts that the actor may not review, and so learns nothing about. */
+  { kind: 'done'; accepted: number; passedOver: PassedOver[]; unavailable: number } | Refused;
+
+/** The reviews have no marks, because the reviewer judged each sentence as a whole and gave none. */
+export const acceptExplanations = (actor: Caller, given: unknown): Promise<PageAccepted> =>
+  answerJson({ schema, signedOutFirst: true, act: accept }, actor, given);
+
+const accept = (actor: Actor, { shown }: z.infer<typeof schema>): Promise<PageAccepted> =>
+  database().$transaction(async (transaction) => {
+    const seen = new Map(shown.map((each) => [each.writing, each.seen]));
+    const reviewable = await lockReviewable(transaction, actor, [...seen.keys()]);
+    if (reviewable.length === 0) return refused(missing.writing);
+    const obstacles = reviewable.map((text) => obstacleTo(text, seen.get(text.id) ?? null));
+    const accepted = reviewable.filter((_text, index) => obstacles[index] === null);
+    await record(transaction, actor, accepted);
+    const passedOver = obstacles.filter((obstacle) => obstacle !== null);
+    return { kind: 'done', accepted: accepted.length, passedOver, unavailable: seen.size - reviewable.length };
+  });
+
+/** Takes the same locks as a single review. Their order keeps two overlapping pages from waiting for each other. */
+async function lockReviewable(transaction: Transaction, actor: Actor, ids: string[]): Promise<Explanation[]> {
+  await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
+  await transaction.$queryRaw`select id from "Writing" where id = any(${ids}::uuid[]) order by id for update`;
+  const texts = await readExplanations(transaction, actor, ids);
+  return texts.filter((text) => mayReview(actor, text, text).kind === 'allowed');
+}
+
+function obstacleTo(text: Explanation, seen: string | null): PassedOver | null {
+  const about = { writer: text.account.name, open: text.newest };
+  const change = changeSince(text, seen);
+  if (change !== null) return { ...about, ...change };
+  // Accepting would discard marks and remarks that this page did not show.
+  return text.begun ? { ...about, why: 'begun' } : null;
+}
+
+async function record(transaction: Transaction, actor: Actor, texts: readonly Explanation[]): Promise<void> {
+  const outcome = 'accepted';
+  const review = { reviewerId: actor.id, selfAssessed: false, marks: {}, remarks: [], reasons: '', createdAt: now() };
+  const data = texts.map(({ id, cohortIds }) => ({ ...review, outcome, writingId: id, cohortIds }) as const);
+  await transaction.review.createMany({ data });
+  await announceReviews(transaction, actor, outcome, texts);
+}

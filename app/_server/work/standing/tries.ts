@@ -1,0 +1,95 @@
+/** Reads every judged submission of many learners, from one index. Checks no policy. */
+import type { Tried } from '#content/course/measure.ts';
+import type { TryInLanguage } from '#content/trouble/rule-language.ts';
+import { tryIn, type TryColumns } from '#content/trouble/stored-try.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import { dateOf, ms, uuids } from '#domain/bulk-sql.ts';
+import { rowsByLearner, type Versions } from '#domain/grade/rows-by-learner.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+
+interface Row {
+  kata: string;
+  triedMs: number;
+  passedMs: number | null;
+  /** Each try's hash, with commas between. */
+  hashes: string;
+}
+
+/**
+ * Thousands of submissions have only a few hundred distinct results, so each is read once and shared. An entry cannot
+ * go stale, because its key is a hash of its content.
+ */
+let known = new Map<string, TryInLanguage>();
+const knownMax = 50_000;
+
+const tryHash = Prisma.sql`"resultHash" || "outlineHash"`;
+
+const readRows = rowsByLearner<Row>(
+  (ids) => Prisma.sql`
+    select "accountId", own.* from unnest(${ids}) as learner ("accountId"), lateral (
+      select kata, ${ms('max("createdAt")')} as "triedMs",
+        ${ms(`max("createdAt") filter (where outcome = 'passed')`)} as "passedMs",
+        string_agg(${tryHash}, ',' order by "createdAt", id) as hashes
+      from "Submission"
+      where "accountId" = learner."accountId" and outcome <> 'internal-error'
+      group by kata) as own`,
+);
+
+const resolved = new WeakMap<readonly Row[], readonly Tried[]>();
+
+/**
+ * By account id, and then in the order of the katas' slugs. Omits internal errors, which are not learners' failures.
+ */
+export async function readTries(versions: Versions): Promise<Map<string, readonly Tried[]>> {
+  const rows = await readRows(database(), versions);
+  if (known.size > knownMax) known = new Map();
+  const results = known;
+  const fresh = [...rows].filter(([, own]) => !resolved.has(own));
+  const unknown = new Set<string>();
+  for (const [, own] of fresh)
+    for (const { hashes } of own) for (const hash of hashes.split(',')) if (!results.has(hash)) unknown.add(hash);
+  if (unknown.size > 0) {
+    const learners = fresh.map(([id]) => id);
+    for (const [hash, result] of await readResults(learners, [...unknown])) results.set(hash, result);
+  }
+  for (const [, own] of fresh)
+    resolved.set(
+      own,
+      own.map((row) => triedOf(row, results)).sort((one, other) => (one.kata < other.kata ? -1 : 1)),
+    );
+  return new Map([...rows].map(([id, own]) => [id, resolved.get(own)!]));
+}
+
+/** A result is unknown only if a regrade has just replaced it, and then the next read brings new rows. */
+const triedOf = ({ kata, triedMs, passedMs, hashes }: Row, results: typeof known): Tried => ({
+  kata,
+  triedAt: new Date(triedMs),
+  passedAt: dateOf(passedMs),
+  tries: hashes
+    .split(',')
+    .map((hash) => results.get(hash))
+    .filter((result) => result !== undefined),
+});
+
+interface ResultRow extends TryColumns {
+  hash: string;
+  language: string;
+  outcome: TryInLanguage['outcome'];
+}
+
+async function readResults(ids: readonly string[], hashes: string[]): Promise<[string, TryInLanguage][]> {
+  const rows = await database().$queryRaw<ResultRow[]>`
+    select ${tryHash} as hash, language, outcome, "brokenRules", progress, outline, "judgedPart" from "Submission"
+    where id in (
+      select (array_agg(id))[1] from "Submission"
+      where "accountId" = any(${uuids(ids)}) and ${tryHash} = any(${hashes}::text[]) group by ${tryHash})`;
+  return rows.map(({ hash, language, outcome, ...columns }) => [
+    hash,
+    {
+      outcome: columns.brokenRules === '' ? outcome : 'failed',
+      ...tryIn(columns),
+      language: languageSchema.parse(language),
+    },
+  ]);
+}

@@ -1,0 +1,79 @@
+/** The rows behind one learner's standing. They come from one statement, so no work ever lacks its attempt. */
+import type { SubmissionItem } from '#content/standing/work.ts';
+import { erasedName } from '#domain/erasure/erased-name.ts';
+import { sameAsColumn } from '#domain/grade/work-rows.ts';
+import { Prisma, type Attempt, type Writing } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { attemptColumns } from '../attempt/rows.ts';
+import { leadColumn, type Gist } from '../submission/summary.ts';
+import type { ReviewSummary } from '../writing/state.ts';
+
+export type SubmissionRow = Omit<SubmissionItem, 'kind' | 'attempt' | 'usedMs' | 'unfinished'> &
+  Omit<Gist, 'outcome'> & { attemptId: string };
+
+export type WritingRow = Omit<Writing, 'by' | 'text'> & {
+  /** In base64. Null unless it is an explanation, which is one sentence. */
+  text: string | null;
+  /** The cohort whose own incident it analyses, and which alone reviews it. */
+  setBy: string | null;
+  sameAs: string | null;
+  reviews: (Omit<ReviewSummary, 'at'> & { at: string })[];
+};
+
+/** Each list has its oldest row first. */
+interface WorkRows {
+  attempts: Attempt[];
+  submissions: SubmissionRow[];
+  writings: WritingRow[];
+}
+
+/** A null `kata` means all of them. */
+export async function readWorkRows(accountId: string, kata: string | null): Promise<WorkRows> {
+  const [{ attempts, submissions, writings }] = await database().$select<[WorkRows]>`
+    select ${asJson(attemptsOf(accountId, kata))} as attempts,
+      ${asJson(submissionsOf(accountId, kata))} as submissions,
+      ${asJson(writingsOf(accountId, kata))} as writings`;
+  return {
+    attempts: withDates(attempts, ['startedAt', 'deadlineAt', 'endedAt', 'standardDeadlineAt']),
+    submissions: withDates(submissions, ['at']),
+    writings: withDates(writings, ['createdAt']),
+  };
+}
+
+const asJson = (query: Prisma.Sql): Prisma.Sql => Prisma.sql`to_json(array(select found from (${query}) as found))`;
+
+/** JSON carries dates as text. */
+function withDates<Name extends string, Row extends Record<Name, Date | null>>(rows: Row[], names: Name[]): Row[] {
+  for (const row of rows as Record<Name, Date | null>[]) for (const name of names) row[name] &&= new Date(row[name]);
+  return rows;
+}
+
+const attemptsOf = (accountId: string, kata: string | null): Prisma.Sql => Prisma.sql`
+  select ${attemptColumns} from "Attempt"
+  where "accountId" = ${accountId}::uuid and kata = coalesce(${kata}, kata)
+  order by "startedAt", id`;
+
+/** Unpacks each verdict once, for the few fields that we need. */
+const submissionsOf = (accountId: string, kata: string | null): Prisma.Sql => Prisma.sql`
+  select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
+    coalesce(v.kind, s.state::text) as outcome, v.part,
+    coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, ${leadColumn},
+    coalesce(v.schedules, s."schedulesExplored") as schedules,
+    coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
+  from "Submission" s
+  left join lateral jsonb_to_record(s.verdict) as v(
+    kind text, part text, violations jsonb, rules jsonb, stages jsonb, unfinished boolean, error text, message text, resource text,
+    schedules int, suite text, "traceHash" text, bonus text[]) on true
+  where s."accountId" = ${accountId}::uuid and s.kata = coalesce(${kata}, s.kata)
+  order by s."createdAt", s.id`;
+
+const writingsOf = (accountId: string, kata: string | null): Prisma.Sql => Prisma.sql`
+  select id, "accountId", kind::text, kata, incident, "attemptId", words, complete, "createdAt", ${sameAsColumn},
+    case when kind = 'explanation' then encode(text, 'base64') end as text,
+    case when incident like 'own-%' then (select "cohortId" from "OwnIncident" own where 'own-' || own.id = w.incident) end as "setBy",
+    (select coalesce(json_agg(json_build_object('id', r.id, 'outcome', outcome, 'selfAssessed', "selfAssessed",
+        'cohortIds', "cohortIds", 'reasons', reasons, 'by', coalesce(name, ${erasedName}), 'at', r."createdAt") order by r."createdAt", r.id), '[]')
+      from "Review" r left join "Account" on "Account".id = "reviewerId" where "writingId" = w.id) as reviews
+  from "Writing" w
+  where "accountId" = ${accountId}::uuid and kata = coalesce(${kata}, kata)
+  order by "createdAt", id`;

@@ -1,0 +1,165 @@
+/** Reads the work behind a learner's standing and repetition, without any source or trace. */
+import { findKata } from '#content/catalogue.ts';
+import { heldStages } from '#content/course/shares.ts';
+import type { RuleWords } from '#content/kata-files/read-rules.ts';
+import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import { standingOf } from '#content/standing/standard.ts';
+import type { Standing } from '#content/standing/standing.ts';
+import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import { endOf } from '#domain/attempt/mode.ts';
+import { usedMs } from '#domain/attempt/state.ts';
+import { decodeWriting } from '#domain/writing/texts.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { isOfCohort } from '#server/cohorts/cohort/sharing.ts';
+import { database } from '#server/database.ts';
+import { attemptFields } from '../attempt/detail.ts';
+import { summaryOf, rulesForUntitled } from '../submission/summary.ts';
+import { maySeeOldWork, type Hiding } from '../visibility/policy.ts';
+import { selfAcceptance, writersState, writingState, type ReviewSummary } from '../writing/state.ts';
+import { readWorkRows, type SubmissionRow, type WritingRow } from './work-rows.ts';
+
+export interface LearnerWork {
+  /** Every attempt, oldest first, including those with nothing submitted. */
+  attempts: readonly AttemptItem[];
+  /** The submitted work, oldest first. */
+  work: readonly WorkItem[];
+}
+
+/**
+ * The caller must have checked the policy. `hidings` are the viewer's, which a page must give if it shows headlines or
+ * sentences. Hidden work comes without its broken rule and its sentence.
+ */
+export const selectLearnerWork = ({ id }: { id: string }, hidings?: readonly Hiding[]): Promise<LearnerWork> =>
+  readLearnerWork(id, null, hidings);
+
+/** A learner's own work on one kata, which is all that its grade rests on. */
+export const selectKataWork = ({ id }: { id: string }, kata: string): Promise<LearnerWork> => readLearnerWork(id, kata);
+
+/** A null `kata` means all of them. */
+async function readLearnerWork(id: string, kata: string | null, hidings?: readonly Hiding[]): Promise<LearnerWork> {
+  const { submissions, writings, attempts: rows } = await readWorkRows(id, kata);
+  const attempts = rows.map(attemptItem);
+  const memberships = writings.length === 0 ? [] : await readMemberships(id);
+  const today = await rulesForUntitled(submissions);
+  const byId = new Map(attempts.map((attempt) => [attempt.id, attempt]));
+  const cohortsOf = (row: WritingRow): string[] =>
+    memberships
+      .filter((one) => isOfCohort(one, row) && (!isOwnIncident(row.incident) || one.cohortId === row.setBy))
+      .map(({ cohortId }) => cohortId);
+  const hiding = hidings ?? openFromMemory(attempts);
+  const work = [
+    ...submissions.map((row) => submissionItem(row, byId.get(row.attemptId)!, hiding, today[row.kata])),
+    ...writings.map((row) => writingItem(row, row.attemptId ? byId.get(row.attemptId)! : null, cohortsOf(row), hiding)),
+  ];
+  return { attempts, work: work.sort((a, b) => a.at.getTime() - b.at.getTime()) };
+}
+
+/** A standing is never stored, but computed each time. */
+export const selectStanding = async (learner: { id: string }, hidings?: readonly Hiding[]): Promise<Standing> =>
+  standingOf((await selectLearnerWork(learner, hidings)).work);
+
+/** The open from-memory attempts. While one is open, we withhold what broke in the kata's other attempts. */
+const openFromMemory = (attempts: readonly AttemptItem[]): Hiding[] =>
+  attempts
+    .filter(({ mode, end }) => mode === 'from-memory' && end === null)
+    .map(({ kata, id, startedAt }) => ({ kind: 'from-memory', kata, attempt: id, since: startedAt }));
+
+const attemptItem = (row: Attempt): AttemptItem => ({
+  ...attemptFields(row),
+  endedAt: row.endedAt,
+  end: row.end && endOf(row.end),
+  ...(row.standardDeadlineAt && { standardDeadlineAt: row.standardDeadlineAt }),
+});
+
+function submissionItem(
+  { attemptId: _attemptId, unfinished, stages, lead, ...row }: SubmissionRow,
+  attempt: AttemptItem,
+  hidings: readonly Hiding[],
+  rules: readonly RuleWords[] | undefined,
+): SubmissionItem {
+  const hidden = maySeeOldWork(hidings, { kata: row.kata, attempt: attempt.id }).kind === 'denied';
+  // Only a verdict that did not pass has a headline.
+  const outcome = row.outcome === 'failed' || row.outcome === 'crashed' ? row.outcome : null;
+  const { shown, headway, summary } = summaryOf({ outcome, part: row.part, unfinished, stages, lead }, rules);
+  const held = outcome === null ? 0 : heldStages(findKata(row.kata), stages ?? []);
+  return {
+    kind: 'submission',
+    ...row,
+    ...((shown === 'right-so-far' || shown === 'not-started') && { unfinished: shown }),
+    ...(headway && { headway }),
+    ...(held > 0 && { held }),
+    headline: hidden ? null : (summary ?? row.headline),
+    attempt,
+    usedMs: usedMs(attempt, row.at),
+  };
+}
+
+function sentenceOf(base64: string): string | null {
+  const text = decodeWriting('explanation', Buffer.from(base64, 'base64'));
+  return text.kind === 'explanation' ? text.sentence : null;
+}
+
+function writingItem(
+  row: WritingRow,
+  attempt: AttemptItem | null,
+  cohortIds: readonly string[],
+  hidings: readonly Hiding[],
+): WritingItem {
+  const { id, kind, kata, incident, words, createdAt: at } = row;
+  const hidden = maySeeOldWork(hidings, { kata, attempt: null }).kind === 'denied';
+  const sentence = row.text === null || hidden ? null : sentenceOf(row.text);
+  const used = attempt && usedMs(attempt, at);
+  const reviews = row.reviews
+    .filter(({ selfAssessed }) => !selfAssessed)
+    .map((one) => ({ ...assessed({ ...one, at: new Date(one.at) }), outcome: one.outcome, cohortIds: one.cohortIds }));
+  return {
+    kind,
+    id,
+    kata,
+    incident,
+    ...(row.sameAs !== null && { sameAs: row.sameAs }),
+    attempt,
+    at,
+    usedMs: used,
+    words,
+    sentence,
+    review: reviewOf(row, cohortIds),
+    reviews,
+  };
+}
+
+function reviewOf(row: WritingRow, cohortIds: readonly string[]): WritingItem['review'] {
+  const reviews = row.reviews.map((review) => ({ ...review, at: new Date(review.at) }));
+  const state = writingState(row.complete, reviews);
+  switch (state.kind) {
+    case 'incomplete':
+      return state;
+    case 'waiting':
+      return { kind: 'waiting', for: cohortIds.length > 0 ? 'instructor' : 'writer' };
+    case 'accepted': {
+      const alsoReturned = writersState(row.complete, reviews, cohortIds).kind === 'returned';
+      return { kind: 'accepted', ...assessed(state.review), ...(alsoReturned && { alsoReturned }) };
+    }
+    case 'returned': {
+      const own = selfAcceptance(reviews);
+      return own === undefined
+        ? { kind: 'returned', ...assessed(state.review) }
+        : { kind: 'accepted', ...assessed(own), alsoReturned: true };
+    }
+  }
+}
+
+const assessed = ({ at, selfAssessed, by: name }: ReviewSummary): { at: Date; by: Reviewer } => ({
+  at,
+  by: selfAssessed ? { kind: 'writer' } : { kind: 'instructor', name },
+});
+
+/**
+ * Reads a learner's memberships of open cohorts. It includes those they left, because the instructor may still read
+ * what they submitted there.
+ */
+const readMemberships = (accountId: string) =>
+  database().membership.findMany({
+    where: { accountId, role: 'learner', cohort: { archivedAt: null } },
+    select: { cohortId: true, joinedAt: true, leftAt: true },
+  });

@@ -1,0 +1,47 @@
+/** The workbench's routes: they accept a submission or a run, and list a learner's submissions. */
+import { findKata } from '#content/catalogue.ts';
+import type { Job } from '#contract/job/queue.ts';
+import { listedMax, type SubmitAnswer } from '#contract/job/submit.ts';
+import { now } from '#domain/clock.ts';
+import { missing, refused, signedOut } from '#server/refusal.ts';
+import { gateStatus, json, plain, turnAway } from '#server/requests/request/answers.ts';
+import { isSameOrigin } from '#server/requests/request/same-origin.ts';
+import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
+import type { Session } from '#server/requests/session/session-token.ts';
+import { listSubmissions } from './queries.ts';
+import { submitJobFrom } from './submit.ts';
+
+function statusOf(answer: SubmitAnswer): number {
+  if (answer.kind === 'accepted') return 202;
+  return gateStatus(answer) ?? 422;
+}
+
+/**
+ * Answers POST /api/submissions and /api/runs. Never rejects: every answer is a `SubmitAnswer`, and our own failures
+ * are 503.
+ */
+export async function answerSubmit(session: Session | null, kind: Job['kind'], request: Request): Promise<Response> {
+  // Read before the first await: the deadline applies to the moment the request arrived.
+  const arrivedAt = now();
+  if (!isSameOrigin(request)) return json(403, refused('Code can only be sent from this site.'));
+  if (!request.headers.get('content-type')?.startsWith('application/json'))
+    return json(415, refused('Code must be sent as JSON.'));
+  if (session === null) return json(401, signedOut);
+  try {
+    const given: unknown = await request.json().catch(() => undefined);
+    const answer = await submitJobFrom(session, kind, given, arrivedAt);
+    return json(statusOf(answer), answer);
+  } catch (error) {
+    console.error(`judging: a ${kind} was not accepted: ${error instanceof Error ? error.message : String(error)}`);
+    return json(503, refused('The server couldn’t take your code. It’s still in the editor, so try again.'));
+  }
+}
+
+/** Answers GET /api/katas/:slug/submissions with the reader's own. 401 if signed out; 404 for an unknown kata. */
+export async function answerSubmissionList(session: Session | null, kata: string): Promise<Response> {
+  const actor = await callerOf(session, 'seated');
+  if (!isActor(actor)) return turnAway(actor);
+  if (actor.seat && actor.seat.kata !== kata) return turnAway(closedByExam);
+  if (findKata(kata) === undefined) return plain(404, missing.kata);
+  return json(200, { submissions: await listSubmissions(actor, { kata, limit: listedMax, forWorkbench: true }) });
+}

@@ -1,0 +1,131 @@
+/**
+ * A job's state as one reader gets it. Pages and event streams go through `shownState`, so that a hidden rule never
+ * leaves the server.
+ */
+import type { z } from 'zod';
+import { readRules, ruleIn } from '#content/kata-files/read-rules.ts';
+import {
+  runStateSchema,
+  submissionStateSchema,
+  type RunState,
+  type SubmissionState,
+  type Explained,
+} from '#contract/job/progress.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import { baselineSchema, type Change, changesSince } from '#contract/verdict/change.ts';
+import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { stagesOf } from '#contract/verdict/shown-outcome.ts';
+import { rulesOf, violationsOf, type RuleResult, type Verdict } from '#contract/verdict/verdict.ts';
+import type { Run, Submission } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { maySeeRules, type Hiding } from '../visibility/policy.ts';
+import { placeOf } from './line.ts';
+
+export type ShownRow = StateRow & Pick<Submission, 'accountId' | 'attemptId' | 'createdAt' | 'language'>;
+
+/** The state without the rules that the reader's `hidings` cover. */
+export async function shownState(
+  row: ShownRow,
+  hidings: readonly Hiding[],
+  placeSince?: number,
+): Promise<SubmissionState> {
+  const state = await submissionState(row, placeSince);
+  if (state.kind !== 'done') return state;
+  const { verdict } = state;
+  const rules = rulesOf(verdict);
+  const changes = await selectChanges(row, verdict);
+  const told = changes.length > 0 ? { ...state, changes } : state;
+  // A rule's explanation restates the prompt, so an attempt from memory gets none.
+  if (maySeeRules(hidings, row).kind === 'denied') return rules ? { ...told, ...withheld(verdict, rules) } : told;
+  return { ...told, explained: await explain(row, verdict) };
+}
+
+/** For a former learner's work: the previous submission may be from before they joined. */
+export const withoutChanges = (state: SubmissionState): SubmissionState =>
+  state.kind === 'done' ? { ...state, changes: undefined } : state;
+
+/** Covers only the rules that the verdict shows with a counterexample. Undefined if there are none. */
+async function explain({ kata, language }: ShownRow, verdict: Verdict): Promise<Explained | undefined> {
+  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  if (shown.size === 0) return undefined;
+  const rules = (await readRules())[kata]?.filter(({ id }) => shown.has(id)) ?? [];
+  const worded = rules.map((rule) => ruleIn(languageSchema.parse(language), kata, rule));
+  return Object.fromEntries(
+    worded.map(({ id, title, headline, explanation }) => [id, { title, headline, why: explanation }]),
+  );
+}
+
+/**
+ * The titles of all rules would spell out the hidden prompt, and so would their ids. Only the rules that the verdict
+ * names anyway stay on the list: those with a counterexample, and the bonuses of a pass. The others are counted.
+ */
+function withheld(verdict: Verdict, rules: readonly RuleResult[]): SubmissionState {
+  const shown = new Set(violationsOf(verdict).map(({ invariant }) => invariant));
+  const isNamed = ({ id, bonus }: RuleResult): boolean => shown.has(id) || (bonus && verdict.kind === 'passed');
+  const counts = { broken: 0, 'not-reached': 0, held: 0 };
+  for (const rule of rules) if (!rule.bonus && !isNamed(rule)) counts[rule.outcome] += 1;
+  const named = 'rules' in verdict ? { ...verdict, rules: rules.filter(isNamed) } : verdict;
+  return { kind: 'done', verdict: named, ruleNotes: { kind: 'withheld', counts } };
+}
+
+/**
+ * Compares a verdict with the last one that ran the rules, in the same attempt and language. Other code is no edit of
+ * this.
+ */
+async function selectChanges({ id, createdAt, language }: ShownRow, verdict: Verdict): Promise<Change[]> {
+  if (stagesOf(verdict).length === 0) return [];
+  const [before] = await database().$queryRaw<unknown[]>`
+    select v.suite, v.schedules, v.stages,
+      jsonb_path_query_first(v.violations, '$[*] ? (@.lead == true)') - 'counterexample' as lead
+    from (
+      select verdict from "Submission"
+      where "attemptId" = (select "attemptId" from "Submission" where id = ${id}::uuid)
+        and language = ${language} and outcome in ('passed', 'failed', 'crashed')
+        and ("createdAt", id) < (${createdAt}, ${id}::uuid)
+      order by "createdAt" desc, id desc
+      limit 1) as previous,
+    jsonb_to_record(verdict) as v(suite text, schedules int, stages jsonb, violations jsonb)`;
+  return changesSince(baselineSchema.safeParse(before).data, verdict);
+}
+
+export type StateRow = Pick<Submission, 'id' | 'kata' | 'state' | 'schedulesExplored' | 'schedulesPlanned' | 'verdict'>;
+export type RunRow = Pick<Run, 'id' | 'kata' | 'state' | 'report'>;
+
+/**
+ * Hides nothing: pages use `shownState`. An unreadable verdict is logged and reported as an internal error.
+ * `placeSince` is for `placeOf`.
+ */
+export async function submissionState(row: StateRow, placeSince?: number): Promise<SubmissionState> {
+  switch (row.state) {
+    case 'queued':
+      return placeOf(row.id, placeSince);
+    case 'running':
+      return { kind: 'running', schedules: row.schedulesExplored, of: row.schedulesPlanned };
+    case 'done': {
+      const state = submissionStateSchema.safeParse({ kind: 'done', verdict: row.verdict });
+      if (state.success) return state.data;
+      reportUnreadable(`verdict of submission ${row.id}`, state.error);
+      return { kind: 'done', verdict: internalErrorVerdict(row) };
+    }
+  }
+}
+
+/** A run reports no progress. An unreadable report is logged and reported as an internal error. */
+export async function runState(row: RunRow, placeSince?: number): Promise<RunState> {
+  switch (row.state) {
+    case 'queued':
+      return placeOf(row.id, placeSince);
+    case 'running':
+      return { kind: 'running', schedules: 0, of: 0 };
+    case 'done': {
+      const state = runStateSchema.safeParse({ kind: 'done', report: row.report });
+      if (state.success) return state.data;
+      reportUnreadable(`report of run ${row.id}`, state.error);
+      return { kind: 'done', report: internalErrorReport(row) };
+    }
+  }
+}
+
+function reportUnreadable(what: string, { issues }: z.ZodError): void {
+  console.error(`judging: the ${what} cannot be read: ${issues[0]?.path.join('.')}: ${issues[0]?.message}`);
+}

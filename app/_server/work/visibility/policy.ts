@@ -1,0 +1,85 @@
+/** Who may see which work, as pure functions. Every query for work checks them. */
+import { findKata } from '#content/catalogue.ts';
+import { allowed, denied, type Decision } from '#domain/decision.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+
+/** Actors may see their own work, and that of learners who share it with them. cohort/sharing.ts computes `shared`. */
+export const maySeeWork = (actor: Actor, owned: { accountId: string }, { shared }: { shared: boolean }): Decision =>
+  shared || owned.accountId === actor.id ? allowed : denied('Not found.');
+
+interface OpenAttempt {
+  kata: string;
+  attempt: string;
+  /** When it began. */
+  since: Date;
+}
+
+/** A reason to keep texts or work from a reader for now. */
+export type Hiding =
+  /** Hides everything about its kata that the learner should be recalling. */
+  | ({ kind: 'from-memory' } & OpenAttempt)
+  /** The learner has yet to start the exam on the kata `exam`. Each kata of its family has such a hiding. */
+  | { kind: 'exam-due'; kata: string; exam: string }
+  /** Hides all other work, in every kata. */
+  | ({ kind: 'sitting'; fromMemory: boolean } & OpenAttempt)
+  /** An instructor tries an exam. It changes only its own workbench and verdicts. */
+  | ({ kind: 'trial'; fromMemory: boolean } & OpenAttempt);
+
+/** The hidings that close pages. */
+export const closingOf = (hidings: readonly Hiding[]): Hiding[] => hidings.filter(({ kind }) => kind !== 'trial');
+
+/** What hides the earlier work on a kata. */
+export const hidingOf = (hidings: readonly Hiding[], kata: string): Hiding | undefined =>
+  closingOf(hidings).find((hiding) => hiding.kind === 'sitting' || hiding.kata === kata);
+
+/** A comment on one kata may give away another, so an attempt hides them all. A due exam hides only its family's. */
+export const hidingOfComments = (hidings: readonly Hiding[], kata?: string): Hiding | undefined =>
+  closingOf(hidings).find((hiding) => hiding.kind !== 'exam-due' || hiding.kata === kata);
+
+/** The kata of the learner's exam that causes a hiding, if one does. */
+export function examBehind(hiding: Hiding): string | null {
+  if (hiding.kind === 'exam-due') return hiding.exam;
+  return hiding.kind === 'sitting' ? hiding.kata : null;
+}
+
+/** Completes a sentence such as "Comments are hidden". */
+export function howLong(hiding: Hiding): string {
+  if (hiding.kind === 'exam-due') return `until you have sat your exam on ${findKata(hiding.exam)!.title}`;
+  return hiding.kind === 'sitting' ? 'until your exam ends' : 'while your from-memory attempt is open';
+}
+
+const unlessHidden = (hiding: Hiding | undefined): Decision =>
+  hiding ? denied(`Hidden ${howLong(hiding)}.`) : allowed;
+
+/** Covers a kata's task, its hints and its contract's comments. */
+export const maySeeKataTexts = (hidings: readonly Hiding[], kata: string): Decision =>
+  unlessHidden(hidings.find((hiding) => hidesTexts(hiding, kata)));
+
+function hidesTexts(hiding: Hiding, kata: string): boolean {
+  if (hiding.kata !== kata) return hiding.kind === 'sitting';
+  return 'fromMemory' in hiding ? hiding.fromMemory : true;
+}
+
+/** Whether the reader is writing this kata from memory, and so needs its contract's types. */
+export const recalls = (hidings: readonly Hiding[], kata: string): boolean =>
+  hidings.some((hiding) => hiding.kata === kata && hiding.kind !== 'exam-due' && hidesTexts(hiding, kata));
+
+/** Covers the rules' titles and explanations in a verdict, which restate the prompt. */
+export function maySeeRules(hidings: readonly Hiding[], work: { kata: string; attemptId: string }): Decision {
+  const applying = hidings.filter((hiding) => hiding.kind !== 'trial' || hiding.attempt === work.attemptId);
+  return maySeeKataTexts(applying, work.kata);
+}
+
+/**
+ * Covers earlier attempts, drafts, submissions, writings and runs. `attempt` is the work's attempt, and null for a
+ * standalone text. A run has none, so its creation time decides.
+ */
+export function maySeeOldWork(
+  hidings: readonly Hiding[],
+  work: { kata: string } & ({ attempt: string | null } | { createdAt: Date }),
+): Decision {
+  const hiding = hidingOf(hidings, work.kata);
+  if (hiding?.kata !== work.kata || hiding.kind === 'exam-due') return unlessHidden(hiding);
+  const isOfNow = 'attempt' in work ? work.attempt === hiding.attempt : work.createdAt >= hiding.since;
+  return isOfNow ? allowed : unlessHidden(hiding);
+}

@@ -1,0 +1,49 @@
+/** Work of every kind on one kata, and every way to read it. */
+import { randomUUID } from 'node:crypto';
+import type { Verdict } from '#contract/verdict/verdict.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
+import { sessionFor } from '#server/testing/database.ts';
+import { judged, pass } from '#server/testing/stored-work.ts';
+import { selectAttemptNews } from '#server/work/attempt/events.ts';
+import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
+import { selectOptionalDraft } from '#server/work/draft/queries.ts';
+import { jobEvents } from '#server/work/submission/events.ts';
+import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
+
+export const families = [
+  { exam: 'logical-clocks', family: ['logical-clocks'] },
+  { exam: 'raft-election', family: ['raft-election', 'election-on-etcd', 'election-on-zookeeper'] },
+  { exam: 'raft-log', family: ['raft-log'] },
+  { exam: 'payments-on-redis', family: ['idempotent-payments', 'payments-on-redis', 'payments-on-dynamodb'] },
+];
+
+export type Worked = Attempt & { submission: string };
+
+/** Adds a draft and a submission. */
+export async function workIn(attempt: Attempt, verdict: Verdict = pass): Promise<Worked> {
+  const code = { language: 'typescript', source: Buffer.from('// A draft') };
+  await database().draft.create({
+    data: { ...code, attemptId: attempt.id, revision: 1, tab: randomUUID(), savedAt: attempt.startedAt },
+  });
+  return { ...attempt, submission: await judged(attempt, 1, verdict) };
+}
+
+export const everyWay = ['attempt', 'news', 'timeline', 'draft', 'submission', 'list', 'stream'];
+
+/** Those of `everyWay` that give this reader the work. */
+export async function waysTo(reader: Actor, { id, accountId: owner, submission }: Worked): Promise<string[]> {
+  const stream = await jobEvents(sessionFor(reader), 'submission', submission, new Request('http://dojo.test/'));
+  const found = {
+    attempt: await selectOptionalAttempt(reader, id),
+    news: await selectAttemptNews(reader, id),
+    timeline: await selectOptionalTimeline(reader, id, { measure: () => ({ added: 0, removed: 0 }) }),
+    draft: await selectOptionalDraft(reader, id, 1),
+    submission: await selectOptionalSubmission(reader, submission),
+    list: (await listSubmissions(reader, { owner, limit: 99 })).some((row) => row.id === submission),
+    stream: (await stream.text()).includes('verdict'),
+  };
+  return Object.entries(found).flatMap(([way, shown]) => (shown ? way : []));
+}

@@ -1,0 +1,15 @@
+'use server';
+/** The server actions for texts outside an attempt. Refusals are values, so that a redirect never loses a text. */
+import type { WritingResult } from '#domain/writing/submit.ts';
+import { currentCaller } from '#server/requests/session/session.ts';
+import { receiveExplanation, receiveRevision } from './submit.ts';
+
+/** Submits a one-sentence explanation of a kata. */
+export async function submitExplanation(given: unknown): Promise<WritingResult> {
+  return receiveExplanation(await currentCaller(), given);
+}
+
+/** Submits a new version of returned work. */
+export async function submitRevision(given: unknown): Promise<WritingResult> {
+  return receiveRevision(await currentCaller(), given);
+}

@@ -1,0 +1,202 @@
+/** Queries about writings and their reviews, for pages. They treat forbidden work as if it did not exist. */
+import { isAddedIncident } from '#content/katas/outage-postmortem/own-incident.ts';
+import type { Rubric } from '#content/prose/rubric.ts';
+import { rubricOf } from '#domain/writing/rubric-of.ts';
+import { decodeWriting, type WritingKind, type WritingText } from '#domain/writing/texts.ts';
+import type { Attempt, Writing } from '#prisma/generated/client.ts';
+import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
+import { selectOptionalOwnKey } from '#server/cohorts/incident/select-own.ts';
+import { database } from '#server/database.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { isUuid } from '#server/uuid.ts';
+import { listHidings } from '../visibility/hiding.ts';
+import { knowsIncident, readsWriting } from '../visibility/own-incident.ts';
+import { isHidden } from './hidden.ts';
+import { listLaterVersions } from './next-version.ts';
+import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
+import { seesWriting } from './sees-writing.ts';
+import { standpointOf } from './standpoint.ts';
+import { selfAcceptance, writersState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
+import {
+  cohortsOf,
+  cohortViewOf,
+  idsOf,
+  newestIn,
+  readWritersCohorts,
+  reviewingIn,
+  type CohortView,
+} from './text-cohorts.ts';
+
+export type WritingRow = {
+  id: string;
+  kind: WritingKind;
+  kata: string;
+  incident: string | null;
+  attemptId: string | null;
+  words: number;
+  createdAt: Date;
+  state: WritingState;
+};
+
+export type WritingDetail = WritingRow & {
+  own: boolean;
+  writer: string;
+  writerId: string;
+  text: WritingText;
+  /** The attempt's used time and its limit, in ms; null for a standalone text. */
+  used: { ms: number; limitMs: number | null; mode: string } | null;
+  reviews: ReviewDetail[];
+  /** Null while the actor may not see it. */
+  rubric: Rubric | null;
+  may: { review: boolean; selfAssess: boolean };
+  /** Its writer accepted it, but it belongs to a cohort, which counts it only if an instructor accepts it too. */
+  acceptedByWriterOnly: boolean;
+  /** Its writer has assessed this text or another on the same subject, and so has seen the key. Never of an added incident. */
+  writerSawKey: boolean;
+  /** The cohorts in which it is the newest version: all for its writer, and otherwise those that the actor instructs. */
+  cohorts: CohortView[];
+  /** The newest of the later versions that the actor may see. */
+  followedBy: string | null;
+};
+
+/** Null if the writing does not exist or this actor may not see it. */
+export async function selectOptionalWriting(actor: Actor, id: string): Promise<WritingDetail | null> {
+  if (!isUuid(id)) return null;
+  const row = await database().writing.findUnique({
+    where: { id },
+    include: { ...withReviews, account: { select: { name: true } }, attempt: true },
+  });
+  if (row === null) return null;
+  const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWriting(actor, row) };
+  if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
+  // An instructor may go on reviewing during an attempt from memory.
+  const hidings = (await listHidings(actor)).filter(({ kind }) => kind !== 'from-memory' || row.accountId === actor.id);
+  if (isHidden(row, hidings)) return null;
+  const reviews = detailsOf(row);
+  const state = writersState(row.complete, reviews, idsOf(standpoint.cohorts));
+  const judged = { accountId: row.accountId, state };
+  const allowedTo = (decision: { kind: string }): boolean => decision.kind === 'allowed';
+  const { attempt, accountId, kind, incident } = row;
+  const own = accountId === actor.id;
+  const later = await listLaterVersions(database(), row);
+  const cohorts = (own ? newestIn : reviewingIn)(standpoint.cohorts, later);
+  return {
+    id,
+    kind: row.kind,
+    kata: row.kata,
+    incident: row.incident,
+    attemptId: row.attemptId,
+    words: row.words,
+    createdAt: row.createdAt,
+    state,
+    own,
+    writer: row.account.name,
+    writerId: accountId,
+    text: decodeWriting(row.kind, row.text),
+    used: attempt && {
+      ms: row.createdAt.getTime() - attempt.startedAt.getTime(),
+      limitMs: limitMsOf(attempt),
+      mode: attempt.mode,
+    },
+    reviews,
+    rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? await selectRubric(actor, row, state) : null,
+    may: {
+      review: allowedTo(mayReview(actor, judged, standpoint)) && cohorts.length > 0,
+      selfAssess: allowedTo(maySelfAssess(actor, judged, standpoint)),
+    },
+    acceptedByWriterOnly:
+      standpoint.writerInCohort &&
+      kind !== 'argument' &&
+      attempt?.mode !== 'practice' &&
+      selfAcceptance(reviews) !== undefined &&
+      !(state.kind === 'accepted' && !state.review.selfAssessed),
+    writerSawKey: !isAddedIncident(incident) && (await hasSelfAssessed(actor, row)),
+    cohorts: cohorts.map((cohort) => cohortViewOf(cohort, kind, reviews)),
+    followedBy: await newestVisible(actor, later),
+  };
+}
+
+/** An exam's window may have cut its duration short. */
+function limitMsOf({ examCohortId, startedAt, deadlineAt, limitSeconds }: Attempt): number | null {
+  if (examCohortId !== null && deadlineAt !== null) return deadlineAt.getTime() - startedAt.getTime();
+  return limitSeconds === null ? null : limitSeconds * 1000;
+}
+
+/** `later` is newest first. A former learner's cohort sees their versions only up to the day they left. */
+async function newestVisible(actor: Actor, later: readonly Omit<Writing, 'text'>[]): Promise<string | null> {
+  if (later[0] && (await seesWriting(actor, later[0]))) return later[0].id;
+  let newest: string | null = null;
+  for (const version of later.slice(1).toReversed()) {
+    if (!(await seesWriting(actor, version))) break;
+    newest = version.id;
+  }
+  return newest;
+}
+
+/** On this text's subject. It gives away no later text that the actor may not see. */
+async function hasSelfAssessed(
+  actor: Actor,
+  { accountId, kind, kata, incident, createdAt }: Writing,
+): Promise<boolean> {
+  const first = await database().writing.findFirst({
+    where: { accountId, kind, kata, incident, reviews: { some: { selfAssessed: true } } },
+    orderBy: { createdAt: 'asc' },
+    omit: { text: true },
+  });
+  return first !== null && (first.createdAt <= createdAt || seesWriting(actor, first));
+}
+
+/**
+ * Adds the key to an own incident, unless the actor is outside its cohort. Only an instructor's acceptance gives it to
+ * a learner, who could otherwise leave, accept their own text and rejoin.
+ */
+async function selectRubric(
+  actor: Actor,
+  writing: Pick<WritingRow, 'kind' | 'kata' | 'incident'>,
+  state: WritingState,
+): Promise<Rubric> {
+  const earned = state.kind === 'accepted' && !state.review.selfAssessed;
+  const instructorsKey = await selectOptionalOwnKey(actor, writing.incident, { earned });
+  return { ...rubricOf(writing), ...(instructorsKey !== null && { instructorsKey }) };
+}
+
+/**
+ * This actor's writings, or those of an `owner` who shares their work with the actor. Newest first, optionally filtered
+ * by kind, kata or attempt.
+ */
+export async function listWritings(
+  actor: Actor,
+  {
+    owner = actor.id,
+    kind,
+    kata,
+    attemptId,
+  }: { owner?: string; kind?: WritingKind; kata?: string; attemptId?: string } = {},
+): Promise<WritingRow[]> {
+  const shared = await seesWorkOf(actor, owner);
+  if (maySeeWriting(actor, { accountId: owner }, { instructs: false, shared }).kind === 'denied') return [];
+  const rows = await database().writing.findMany({
+    where: { accountId: owner, kind, kata, attemptId },
+    orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
+    omit: { text: true },
+    include: withReviews,
+  });
+  const hidings = await listHidings(actor);
+  // A row holds its reviewer's reasons, which may retell an own incident.
+  const readable = await Promise.all(rows.map(async (row) => owner === actor.id || knowsIncident(actor, row)));
+  const seen = rows.filter((row, index) => readable[index] && !isHidden(row, hidings));
+  // Only a second review can hide a return.
+  const cohorts = seen.some(({ reviews }) => reviews.length > 1)
+    ? await readWritersCohorts(database(), actor.id, [owner])
+    : [];
+  return seen.map(({ id, kind, kata, incident, attemptId, words, createdAt, complete, ...row }) => ({
+    id,
+    kind,
+    kata,
+    incident,
+    attemptId,
+    words,
+    createdAt,
+    state: writersState(complete, detailsOf(row), idsOf(cohortsOf({ accountId: owner, incident, createdAt }, cohorts))),
+  }));
+}

@@ -1,0 +1,12 @@
+/** Whether the actor may open a text. A former learner's versions differ in this, so ask about each one. */
+import type { Writing } from '#prisma/generated/client.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { readsWriting } from '../visibility/own-incident.ts';
+import { maySeeWriting } from './policy.ts';
+import { standpointOf } from './standpoint.ts';
+
+export async function seesWriting(actor: Actor, writing: Omit<Writing, 'text'>): Promise<boolean> {
+  if (writing.accountId === actor.id) return true;
+  const { instructs } = await standpointOf(actor, writing);
+  return maySeeWriting(actor, writing, { instructs, shared: await readsWriting(actor, writing) }).kind === 'allowed';
+}

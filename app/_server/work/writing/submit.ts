@@ -1,0 +1,86 @@
+/** Submits prose outside an attempt: an explanation, or a revision of returned work. */
+import { z } from 'zod';
+import { findExplanationTask } from '#content/catalogue.ts';
+import { now } from '#domain/clock.ts';
+import { tell } from '#domain/queue.ts';
+import { submitWriting, type WritingResult } from '#domain/writing/submit.ts';
+import { database } from '#server/database.ts';
+import { refused, changedElsewhere, missing } from '#server/refusal.ts';
+import { quotaRefusal } from '#server/requests/limit/quota.ts';
+import { answerJson } from '#server/requests/request/json-action.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import type { Caller } from '#server/requests/session/caller.ts';
+import { explanationOf, nextText, selectLatest, type About } from './next-version.ts';
+import { mayResubmit } from './policy.ts';
+import { dropStandaloneDraft, standaloneRevision, revisionField } from './standalone-drafts.ts';
+
+const explanationSchema = z.object({ kata: z.string().max(100), sentence: z.string(), revision: revisionField });
+
+/** Submits the actor's explanation of a kata, either the first or a new one after a return. `given` may be anything. */
+export const receiveExplanation = (caller: Caller, given: unknown): Promise<WritingResult> =>
+  answerJson(
+    {
+      schema: explanationSchema,
+      invalid: 'Invalid sentence.',
+      find: { subject: (_actor, { kata }) => findExplanationTask(kata), orSay: missing.kata },
+      limit: 'writings',
+      act: (actor, { kata, sentence, revision }) =>
+        submitStandalone(actor, explanationOf(actor.id, kata), { sentence }, revision, 'first-or-after-return'),
+    },
+    caller,
+    given,
+  );
+
+const againSchema = z.object({ writing: z.uuid(), prose: z.unknown(), revision: revisionField });
+
+/** Submits a new version of returned work. It keeps the original's kind, subject and attempt. */
+export const receiveRevision = (caller: Caller, given: unknown): Promise<WritingResult> =>
+  answerJson(
+    {
+      schema: againSchema,
+      invalid: missing.writing,
+      find: { subject: (actor, { writing }) => selectOptionalAbout(actor, writing), orSay: missing.writing },
+      limit: 'writings',
+      act: (actor, { prose, revision }, about) => submitStandalone(actor, about, prose, revision, 'after-return'),
+    },
+    caller,
+    given,
+  );
+
+const selectOptionalAbout = (actor: Actor, id: string): Promise<About | null> =>
+  database().writing.findFirst({
+    where: { id, accountId: actor.id },
+    select: { accountId: true, kind: true, kata: true, incident: true, attemptId: true },
+  });
+
+async function submitStandalone(
+  actor: Actor,
+  about: About,
+  prose: unknown,
+  revision: number,
+  when: 'first-or-after-return' | 'after-return',
+): Promise<WritingResult> {
+  const refusal = await quotaRefusal(database(), actor.id, now());
+  if (refusal !== null) return refused(refusal);
+  return database().$transaction(async (transaction) => {
+    // The lock serialises two tabs that submit at once, so the second finds the first one's text awaiting review.
+    await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for update`;
+    const latest = await selectLatest(transaction, about);
+    if (
+      when === 'after-return' &&
+      latest?.state.kind !== 'returned' &&
+      latest?.state.kind !== 'waiting' &&
+      latest?.state.kind !== 'accepted'
+    )
+      return refused('You can only resubmit work that needs another try.');
+    const decision = mayResubmit(latest?.state ?? null);
+    if (decision.kind === 'denied') return refused(decision.message);
+    const text = nextText(about, latest);
+    if ((await standaloneRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
+    const received = await submitWriting(transaction, { ...about, by: 'learner', prose, at: now() });
+    if (received.kind !== 'accepted') return received;
+    await dropStandaloneDraft(transaction, actor.id, text);
+    await tell(transaction, { kind: 'writing', id: received.id });
+    return received;
+  });
+}
