@@ -36,9 +36,17 @@ export default {
   },
   serverExternalPackages: [
     // These have native code or workers, so they are required at run time and never bundled.
-    ...['@node-rs/argon2', '@prisma/adapter-pg', '@prisma/client', 'pg', 'pg-boss'],
+    '@node-rs/argon2',
+    '@prisma/adapter-pg',
+    '@prisma/client',
+    'pg',
+    'pg-boss',
     // These are large, and development would copy them into the bundles of many routes.
-    ...['bowser', 'rehype-highlight', 'remark-gfm', 'temporal-polyfill', 'zod'],
+    'bowser',
+    'rehype-highlight',
+    'remark-gfm',
+    'temporal-polyfill',
+    'zod',
   ],
   // The site runs where it was built, so the build need not work out which files a deployment would copy.
   outputFileTracingExcludes: { '*': ['**/*'] },

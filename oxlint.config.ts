@@ -43,6 +43,7 @@ export default {
   ],
   rules: {
     ...errors(
+      'dojo/no-packing',
       'no-array-constructor',
       'no-unused-expressions',
       'typescript/ban-ts-comment',

@@ -75,8 +75,11 @@ test.describe('one person in every role', () => {
       people.push(account);
       return account;
     };
-    const [owner, classmate, instructor] = [await somebody(), await somebody(), await somebody()];
-    const [stranger, operator] = [await somebody(), await somebody(true)];
+    const owner = await somebody();
+    const classmate = await somebody();
+    const instructor = await somebody();
+    const stranger = await somebody();
+    const operator = await somebody(true);
     const cohortId = await makeCohort(database, instructor, owner);
     await database.membership.create({ data: { cohortId, accountId: classmate.id, role: 'learner' } });
     const otherCohort = await makeCohort(database, stranger, await somebody());

@@ -12,7 +12,8 @@ import { correctElection } from './harness/data/sources.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
-const [raft, payments] = ['raft-election', 'idempotent-payments'];
+const raft = 'raft-election';
+const payments = 'idempotent-payments';
 const newcomer = 'ines@example.test';
 const daysAgo = (days: number) => new Date(Date.now() - days * 86_400_000);
 
@@ -98,7 +99,11 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
   await passCodingKatas(database, punctual, { bothClocks: false });
   await database.writing.createMany({
     data: [raft, payments].map((kata) => ({
-      ...{ accountId: punctual.id, kata, words: 25, complete: true, createdAt: daysAgo(3) },
+      accountId: punctual.id,
+      kata,
+      words: 25,
+      complete: true,
+      createdAt: daysAgo(3),
       kind: 'explanation' as const,
       text: Buffer.from(JSON.stringify({ sentence: sentences[kata] })),
     })),

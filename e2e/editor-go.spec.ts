@@ -41,7 +41,9 @@ test('the editor marks, counts, formats and completes Go, and says when it canno
   const workbench = new Workbench(page);
   const { editor, text } = workbench;
   const { keyboard } = page;
-  const [foot, marks, offered] = [editor.locator('[data-types]'), editor.locator('.squiggly-error'), offeredIn(page)];
+  const foot = editor.locator('[data-types]');
+  const marks = editor.locator('.squiggly-error');
+  const offered = offeredIn(page);
   await someAttempt(database, account.id, { kata: 'idempotent-payments' });
   await workbench.open('/katas/idempotent-payments?language=go');
   await workbench.untilTyped('Go ready, 0 problems');

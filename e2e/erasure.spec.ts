@@ -30,7 +30,8 @@ test('a person asks, withdraws, is declined, asks again and is erased after a pr
   const writingId = await written(database, account.id, 'explanation', 5);
   const judged = { selfAssessed: false, outcome: 'accepted', marks: {}, remarks: [], reasons: '' } as const;
   await database.review.create({ data: { writingId, reviewerId: other.id, createdAt: new Date(), ...judged } });
-  const [backups, backup] = [join(installation.dataDir, 'backups'), `before-upgrade-${other.id.slice(0, 8)}.dojo.gz`];
+  const backups = join(installation.dataDir, 'backups');
+  const backup = `before-upgrade-${other.id.slice(0, 8)}.dojo.gz`;
   mkdirSync(backups, { recursive: true });
   await writeBackup({ ...installation, file: join(backups, backup), now: new Date() });
 

@@ -39,7 +39,11 @@ test('an instructor exports the gradebook and adjusts a grade, which reaches Can
   const passed = { kind: 'passed', bonus: [], bonusViolations: [], sample: { nodes: 1, events: [] } };
   await database.submission.create({
     data: {
-      ...{ accountId: other.id, kata, attemptId: attempt.id, language: 'typescript', source: Buffer.from(' ') },
+      accountId: other.id,
+      kata,
+      attemptId: attempt.id,
+      language: 'typescript',
+      source: Buffer.from(' '),
       state: 'done',
       verdict: { ...internalErrorVerdict({ id: '', kata }), ...passed },
     },

@@ -35,6 +35,7 @@ test('a reused test browser keeps nothing from its last test', async ({ anotherB
 
 test('pages share a nonce, except in the full tests', async ({ request }) => {
   const policy = async () => (await request.get('/sign-in')).headers()['content-security-policy'];
-  const [first, second] = [await policy(), await policy()];
+  const first = await policy();
+  const second = await policy();
   expect(first === second).toBe(!isFull);
 });

@@ -15,11 +15,13 @@ const test = base.extend<object, { campus: { port: number; url: string; provider
   campus: [
     async ({}, provide) => {
       const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-https-'));
-      const [certificate, port] = [makeCertificate(folder), await choosePort()];
+      const certificate = makeCertificate(folder);
+      const port = await choosePort();
       // The installation inherits it.
       process.env['NODE_EXTRA_CA_CERTS'] = certificate.certFile;
       const proxy = await startHttpsProxy(certificate, port);
-      const [provider, mail] = [await startProvider(proxy.url, 'localhost', certificate), await startMailServer()];
+      const provider = await startProvider(proxy.url, 'localhost', certificate);
+      const mail = await startMailServer();
       await provide({ port, url: proxy.url, provider, mail });
       proxy.close();
       provider.stop();
@@ -53,8 +55,11 @@ test('a learner is invited by mail, signs on, submits with a token and is erased
   other,
 }) => {
   const newPage = async () => (await browser.newContext({ baseURL: url, ignoreHTTPSErrors: true })).newPage();
-  const [operator, learner] = [await newPage(), await newPage()];
-  const [name, email, marker] = ['Zofia Quill', 'zq@example.test', 'a-marker-in-her-code'];
+  const operator = await newPage();
+  const learner = await newPage();
+  const name = 'Zofia Quill';
+  const email = 'zq@example.test';
+  const marker = 'a-marker-in-her-code';
   const member = provider.add({ name, email });
   await operator.goto(`/cohorts/${await makeCohort(database, account, other)}/people`);
   await follow(operator, 'Sign in as an operator');

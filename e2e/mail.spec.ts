@@ -24,7 +24,8 @@ const test = base.extend<object, { mail: MailServer }>({
 test.describe.configure({ mode: 'default' });
 test.use({ operator: true });
 
-const [grace, alan] = ['grace@example.test', 'alan@example.test'];
+const grace = 'grace@example.test';
+const alan = 'alan@example.test';
 const password = 'correct horse battery staple';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
@@ -133,7 +134,8 @@ test('pages say that the mail server is down, and the mail goes once it is back'
     /Will try again\s*Couldn’t reach the mail server/,
   );
 
-  const [earlier, later] = [new Date(Date.now() - 11 * 60_000), new Date(Date.now() + 11 * 60_000)];
+  const earlier = new Date(Date.now() - 11 * 60_000);
+  const later = new Date(Date.now() + 11 * 60_000);
   await database.mail.updateMany({ data: { createdAt: earlier, triedAt: earlier, dueAt: later } });
   await page.goto('/installation');
   await expect(page.getByRole('heading', { name: '1 email is held up' })).toBeVisible();

@@ -27,12 +27,10 @@ const inDatabase = <T>({ dataDir }: Terminal, work: (database: PrismaClient) => 
     return work(database).finally(() => database.$disconnect());
   });
 
-const [judge, accounts, reviewing, backups] = [
-  'docs/judge.md',
-  'docs/accounts.md',
-  'docs/reviewing.md',
-  'docs/backups-and-upgrades.md',
-] as const;
+const judge = 'docs/judge.md';
+const accounts = 'docs/accounts.md';
+const reviewing = 'docs/reviewing.md';
+const backups = 'docs/backups-and-upgrades.md';
 /** It edits the repository, so its own test follows it in a copy. */
 const recipe = 'docs/adding-a-kata.md';
 

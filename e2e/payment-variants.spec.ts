@@ -8,7 +8,8 @@ import { passCodingKatas } from './harness/data/completion.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
-const [redis, dynamoDb] = ['payments-on-redis', 'payments-on-dynamodb'];
+const redis = 'payments-on-redis';
+const dynamoDb = 'payments-on-dynamodb';
 const solutionOf = (kata: string, file: string): string =>
   readFileSync(new URL(`../content/katas/${kata}/solutions/${file}`, import.meta.url), 'utf8');
 

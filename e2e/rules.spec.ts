@@ -96,7 +96,8 @@ test('an instructor shows a rule to the class without names, and the violation c
 
   await test.step('a verdict’s diagram opens at the violation, and a cited number leads to its event', async () => {
     await page.goto(`/submissions/${id}`);
-    const [first, last] = [page.locator('.target[data-event="0"]'), page.locator('.target[data-event="39"]')];
+    const first = page.locator('.target[data-event="0"]');
+    const last = page.locator('.target[data-event="39"]');
     for (const part of [last, page.locator('.st-heads text').last()]) await expect(part).toBeInViewport();
     await expect(first).not.toBeInViewport();
     await page.getByRole('img', { name: 'Cause 1' }).hover();

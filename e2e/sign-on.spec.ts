@@ -43,7 +43,8 @@ test('a newcomer signs on, lands where they wanted, sets a password, unlinks and
   page,
   provider,
 }) => {
-  const [member, password] = [provider.add(), 'a long enough password'];
+  const member = provider.add();
+  const password = 'a long enough password';
   await page.goto('/settings');
   await takeScreenshots(page, 'sign-on-sign-in', expectAccessible);
   await follow(page);
@@ -137,7 +138,8 @@ test('a reset and a new password say what stays linked, and no unfinished sign-o
 });
 
 test('an invited person signs on, and joins only when they say so', async ({ page, provider, database, account }) => {
-  const [member, code] = [provider.add(), 'QX7M4KDPH2VN'];
+  const member = provider.add();
+  const code = 'QX7M4KDPH2VN';
   const cohortId = await makeCohort(database, account);
   await database.invitation.create({
     data: { cohortId, code, name: 'Grace', email: member.email!, invitedAt: new Date() },

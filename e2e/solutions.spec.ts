@@ -9,7 +9,8 @@ import { expect, test } from './harness/test.ts';
 
 const path = '/katas/logical-clocks/passed';
 /** From a solution that the learner in these tests does not submit, and from its sentence. */
-const [code, sentence] = ['private advance(lamport', 'Each event builds a new vector'];
+const code = 'private advance(lamport';
+const sentence = 'Each event builds a new vector';
 
 /** Asks the server itself, as a page and as the data of a navigation. */
 async function expectServed({ request }: Page, served: boolean, query = ''): Promise<void> {

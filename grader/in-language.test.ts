@@ -60,7 +60,8 @@ test.each([
 });
 
 test('each trace carries the spelling for the viewer, and JavaScript’s results stay as they are', () => {
-  const [verdict, spelt] = [failed('null', [], 'f', 'A rule'), { ...trace, spelling: wording.spelling }];
+  const verdict = failed('null', [], 'f', 'A rule');
+  const spelt = { ...trace, spelling: wording.spelling };
   const report: RunReport = { ...common, kind: 'ran', trace, complaints: [], console: '' };
   expect(inLanguage(verdict, wording)).toMatchObject({ violations: [{ counterexample: { trace: spelt } }] });
   expect(inLanguage(report, wording)).toEqual({ ...report, trace: spelt });

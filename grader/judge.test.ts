@@ -34,11 +34,9 @@ describe('a verdict', () => {
   });
 
   test('a verdict uses the requested seed, or derives one from the source', async () => {
-    const [asked, own, another] = [
-      await judge.grade(request(toySolution(), { seed: 7 })),
-      await judge.grade(request(toySolution())),
-      await judge.grade(request(toySolution('// another'))),
-    ];
+    const asked = await judge.grade(request(toySolution(), { seed: 7 }));
+    const own = await judge.grade(request(toySolution()));
+    const another = await judge.grade(request(toySolution('// another')));
     expect(asked.seed).toBe(7);
     expect(own.seed).not.toBe(another.seed);
   });

@@ -63,7 +63,10 @@ describe('a payments replay with an unstarted stage', () => {
   const tableOf = (schema: string): string => `export const schema = '${schema}';\n`;
   const grade = (source: string, more: Partial<GradeRequest>) =>
     realJudge.grade({
-      ...{ kata: 'idempotent-payments', language: 'javascript', seed: 1, schedules: 1 },
+      kata: 'idempotent-payments',
+      language: 'javascript',
+      seed: 1,
+      schedules: 1,
       source: `${source}export const failureModes = [];`,
       ...more,
     });

@@ -15,8 +15,11 @@ import { courseOf, usualTerms, type StoredCourse } from './course.ts';
 import { creditsOf } from './credit.ts';
 import { latenessOf } from './due.ts';
 
-const [clocks, raft, etcd] = ['logical-clocks', 'raft-election', 'election-on-etcd'];
-const [payments, outage] = ['idempotent-payments', 'outage-postmortem'];
+const clocks = 'logical-clocks';
+const raft = 'raft-election';
+const etcd = 'election-on-etcd';
+const payments = 'idempotent-payments';
+const outage = 'outage-postmortem';
 const untouched: StoredCourse = { languages: [], incidents: [], datesOnly: false, assignments: [] };
 const dayMs = 86_400_000;
 
@@ -49,14 +52,16 @@ test('a kata earns points only with an accepted explanation, but a variant needs
 
 test('only the cohort’s languages earn points, even within one attempt', () => {
   const sitting = attempt(raft, 'timed');
-  const [first, second] = [submission(sitting), submission(sitting, { language: 'python', at: into(sitting, 30) })];
+  const first = submission(sitting);
+  const second = submission(sitting, { language: 'python', at: into(sitting, 30) });
   const python = { languages: ['python'] };
   expect(creditFor(raft, [first, explained(raft)], python).earned).toBe(0);
   expect(creditFor(raft, [first, second, explained(raft)], python).metMs).toBe(second.at.getTime());
 });
 
 test('the clocks kata counts from the first pass that meets its requirement, not a faster one later', () => {
-  const [one, two] = [submission(attempt(clocks, 'timed')), submission(attempt(clocks, 'timed'))];
+  const one = submission(attempt(clocks, 'timed'));
+  const two = submission(attempt(clocks, 'timed'));
   const remembered = submission(attempt(clocks, 'from-memory'), { part: 'process' });
   const faster = submission(attempt(clocks, 'from-memory'), { usedMs: 1 });
   expect(creditFor(clocks, [one, two, explained(clocks)]).metMs).toBeNull();

@@ -18,7 +18,8 @@ import { owesWork } from './grade.ts';
 const kata = 'idempotent-payments';
 const sitting = attempt(kata, 'timed');
 const work = [submission(sitting), argument(sitting)];
-const [explainedAt, dueMs] = [into(sitting, 40), into(sitting, 60).getTime()];
+const explainedAt = into(sitting, 40);
+const dueMs = into(sitting, 60).getTime();
 
 const gradeFor = (work: WorkItem[], set = kata, datesOnly = false) =>
   gradeIn(set, work, { points: 30, dueMs, datesOnly, nowMs: into(sitting, 600).getTime() });

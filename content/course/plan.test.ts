@@ -9,7 +9,9 @@ const plan = (clocks: Partial<KataTerms>, raft: Partial<KataTerms> = {}, zone = 
   languages,
   katas: { clocks: { ...usual, ...clocks }, raft: { ...usual, ...raft } },
 });
-const [friday, monday, tuesday] = ['2027-02-12T23:59', '2027-02-15T23:59', '2027-02-16T23:59'];
+const friday = '2027-02-12T23:59';
+const monday = '2027-02-15T23:59';
+const tuesday = '2027-02-16T23:59';
 
 describe('simultaneous changes to a course', () => {
   const seen = plan({ due: friday });
@@ -27,7 +29,8 @@ describe('simultaneous changes to a course', () => {
   });
 
   it('two instructors are told if both changed the time zone', () => {
-    const [mine, theirs] = [plan({ due: friday }, {}, 'Asia/Taipei'), plan({ due: friday }, {}, 'Europe/Paris')];
+    const mine = plan({ due: friday }, {}, 'Asia/Taipei');
+    const theirs = plan({ due: friday }, {}, 'Europe/Paris');
     expect(mergePlans(seen, mine, theirs)).toEqual({ plan: theirs, conflicts: ['zone'] });
   });
 

@@ -87,7 +87,9 @@ export interface Merged {
 export function mergePlans(seen: Plan, mine: Plan, current: Plan): Merged {
   const conflicts: Conflict[] = [];
   const merge = <Value>(about: Conflict, read: (plan: Plan) => Value): Value => {
-    const [before, own, now] = [read(seen), read(mine), read(current)];
+    const before = read(seen);
+    const own = read(mine);
+    const now = read(current);
     if (own === before || own === now) return now;
     if (now === before) return own;
     conflicts.push(about);

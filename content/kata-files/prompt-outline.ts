@@ -31,7 +31,8 @@ export const parseMarkdown = (text: string): Root => parser.parse(text);
 export function outlineOf(prompt: string): Outline {
   const headings = parseMarkdown(prompt).children.flatMap((node) => {
     if (node.type !== 'heading') return [];
-    const [from, to] = [node.position!.start.offset!, node.position!.end.offset!];
+    const from = node.position!.start.offset!;
+    const to = node.position!.end.offset!;
     return { depth: node.depth, from, to, title: prompt.slice(from, to).replace(/^#+\s*/, '') };
   });
   const finePrint = headings.find(({ depth, title }) => depth === 2 && title === 'Fine print');

@@ -31,7 +31,8 @@ export const suiteFiles = (): JudgedKata[] =>
 
 /** `home` holds api.go and the folder go. */
 function goKataIn(home: string): GoKata {
-  const [contractFile, driverFolder] = [join(home, 'api.go'), join(home, 'go')];
+  const contractFile = join(home, 'api.go');
+  const driverFolder = join(home, 'go');
   const family = /"dojo\/families\/(\w+)"/.exec(readFileSync(join(driverFolder, 'driver.go'), 'utf8'))?.[1];
   return {
     name: /^package (\w+)/m.exec(readFileSync(contractFile, 'utf8'))![1]!,

@@ -57,7 +57,9 @@ describe('the payments kata', () => {
   test.each(files(`katas/${'idempotent-payments'}/solutions/*.{ts,js}`))(
     'formatting %s keeps the judge’s count, and formatting again changes nothing @slow',
     async (file) => {
-      const [source, language, name] = [read(file), languageOf(file), handlerLimit.function];
+      const source = read(file);
+      const language = languageOf(file);
+      const name = handlerLimit.function;
       const once = (await format(source, language, name)).source;
       expect(await countLines(once, language, name)).toEqual(await countLines(source, language, name));
       expect((await format(once, language, name)).source).toBe(once);

@@ -37,13 +37,15 @@ export async function formatSource(source: string, language: Language, counted: 
 }
 
 async function countsAlike(one: string, other: string, language: Language, name: string): Promise<boolean> {
-  const [before, after] = [await countLines(one, language, name), await countLines(other, language, name)];
+  const before = await countLines(one, language, name);
+  const after = await countLines(other, language, name);
   return before.kind !== 'counted' || (after.kind === 'counted' && after.lines === before.lines);
 }
 
 /** `text` with its function `name` replaced by `donor`'s. */
 async function withFunctionOf(donor: string, text: string, language: Language, name: string): Promise<string> {
-  const [from, to] = [await findFunction(donor, language, name), await findFunction(text, language, name)];
+  const from = await findFunction(donor, language, name);
+  const to = await findFunction(text, language, name);
   return from && to ? text.slice(0, to[0]) + donor.slice(...from) + text.slice(to[1]) : donor;
 }
 

@@ -45,7 +45,8 @@ const endsAStatement = /^(?!(?:func|var|const|type|struct|interface|map|chan)$)(
 /** Drops comments, and adds the semicolons that Go infers at the ends of lines. */
 function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
-  let [line, depth] = [1, 0];
+  let line = 1;
+  let depth = 0;
   for (const [token] of text.matchAll(tokenPattern)) {
     const breaks = token.split('\n').length - 1;
     if (!/^(?:\n|\/\/|\/\*)/.test(token)) {

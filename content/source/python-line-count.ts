@@ -45,7 +45,8 @@ const tokensOf = (workspace: Workspace, text: string) =>
     end: Number(end),
   }));
 
-const [encoder, decoder] = [new TextEncoder(), new TextDecoder()];
+const encoder = new TextEncoder();
+const decoder = new TextDecoder();
 
 function withoutComments(workspace: Workspace, text: string): string {
   const bytes = encoder.encode(text);
@@ -65,14 +66,17 @@ function statementsOf(workspace: Workspace, text: string): Statement[] {
   const bytes = encoder.encode(text);
   const between = (start: number, end: number) => decoder.decode(bytes.subarray(start, end));
   const statements: Statement[] = [];
-  let [depth, brackets, from] = [0, 0, 0];
+  let depth = 0;
+  let brackets = 0;
+  let from = 0;
   let outer: Statement['outer'] = [];
   for (const { kind, start, end } of tokensOf(workspace, text)) {
     if (kind === 'Indent') depth += 1;
     else if (kind === 'Dedent') depth -= 1;
     else if (kind === 'Newline') {
       statements.push({ depth, text: between(from, end), outer });
-      [from, outer] = [end, []];
+      from = end;
+      outer = [];
     } else if (/^R(par|sqb|brace)$/.test(kind)) brackets -= 1;
     else if (kind !== 'NonLogicalNewline') {
       if (brackets === 0) outer.push({ kind, text: between(start, end).normalize('NFKC') });
@@ -87,7 +91,8 @@ const opensScope = ({ outer }: Statement): boolean => outer.some(({ kind }) => k
 const defines = ({ outer }: Statement, name: string): boolean =>
   outer.some(({ text }, at) => {
     if (text !== name) return false;
-    const [before, after] = [outer[at - 1]?.kind, outer[at + 1]?.kind];
+    const before = outer[at - 1]?.kind;
+    const after = outer[at + 1]?.kind;
     if (before === 'Def') return true;
     const annotated = at === 0 && after === 'Colon' && outer.some(({ kind }) => kind === 'Equal');
     return annotated || ((at === 0 || before === 'Equal') && after === 'Equal');

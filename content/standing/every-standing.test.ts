@@ -33,7 +33,8 @@ const unexplained = (katas: readonly string[]) =>
 
 const remembered = () => submission(attempt(clocks, 'from-memory'), { part: 'process' });
 const paid = attempt(payments, 'timed');
-const [sentBack, unassessed] = [analysed('b', returned), analysed('b', toAssess)];
+const sentBack = analysed('b', returned);
+const unassessed = analysed('b', toAssess);
 const choose = { [postmortem]: `/katas/${postmortem}` };
 
 const statesPerRequirement: State[][] = [

@@ -18,12 +18,10 @@ import {
 import { standard, standingOf } from './standard.ts';
 import type { WorkItem } from './work.ts';
 
-const [clocks, raft, payments, postmortem] = [
-  'logical-clocks',
-  'raft-election',
-  'idempotent-payments',
-  'outage-postmortem',
-];
+const clocks = 'logical-clocks';
+const raft = 'raft-election';
+const payments = 'idempotent-payments';
+const postmortem = 'outage-postmortem';
 
 const requirement = (number: 1 | 2 | 3 | 4 | 5, ...work: WorkItem[]) =>
   standingOf(work, allOpen).requirements[number - 1]!;
@@ -82,7 +80,8 @@ describe('practice and overtime', () => {
     expect(countings(2, passed(raft, 'practice'))).toEqual(['practice']);
   });
   it('counted evidence comes first, by speed, then the rest, newest first and with a reason', () => {
-    const [slow, quick] = [attempt(raft, 'timed'), attempt(raft, 'timed')];
+    const slow = attempt(raft, 'timed');
+    const quick = attempt(raft, 'timed');
     const late = attempt(raft, 'timed');
     const evidence = requirement(
       2,

@@ -58,7 +58,8 @@ const histories = Array.from({ length: 200 }, (_, seed) => {
 
 test('work on a variant changes no requirement and no bonus', () => {
   for (const { all, required } of histories) {
-    const [before, after] = [standingOf(required, withoutVariants), standingOf(all, allOpen)];
+    const before = standingOf(required, withoutVariants);
+    const after = standingOf(all, allOpen);
     const apartFromFluent = ({ distinctions: [_fluent, ...bonuses], ...rest }: typeof before) => ({ ...rest, bonuses });
     expect(apartFromFluent(after)).toEqual(apartFromFluent(before));
   }

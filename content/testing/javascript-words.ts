@@ -23,7 +23,8 @@ const textsIn = (value: unknown): string[] =>
 
 /** What the viewer says about each event, state and call, one text per line. */
 export function viewerWords(trace: Trace, cited?: Cited): string {
-  const [telling, stateAfter] = [tellingOf(trace, cited), stateReaderOf(trace)];
+  const telling = tellingOf(trace, cited);
+  const stateAfter = stateReaderOf(trace);
   const events = trace.events.map(({ state }, index) => [
     // The outcome of an answer quotes the learner's body.
     { ...telling.event(index), ...('body' in state && { outcome: '' }) },

@@ -14,7 +14,8 @@ interface Texts {
 /** One sentence per fault. `rules` are the ids of all the kata's rules, static and bonus too. */
 export function promptFaults({ prompt, hints }: Texts, rules: readonly string[]): string[] {
   const outline = outlineOf(prompt);
-  const [stated, helped] = [rulesIn(prompt), hints.flatMap(rulesIn)];
+  const stated = rulesIn(prompt);
+  const helped = hints.flatMap(rulesIn);
   const unknown = [...new Set([...stated, ...helped])].filter((rule) => !rules.includes(rule));
   return [
     ...formFaults(outline),

@@ -24,7 +24,8 @@ export function copyRepository(copy: string): void {
   for (const path of [...sources, ...configs]) cpSync(join(root, path), join(copy, path), { recursive: true });
   mkdirSync(join(copy, 'node_modules'));
   for (const name of readdirSync(join(root, 'node_modules'))) {
-    const [from, to] = [join(root, 'node_modules', name), join(copy, 'node_modules', name)];
+    const from = join(root, 'node_modules', name);
+    const to = join(copy, 'node_modules', name);
     if (sandboxPackages.includes(name)) cpSync(from, to, { recursive: true });
     // The other hidden entries include caches, which the copy must not share.
     else if (name === '.bin' || !name.startsWith('.')) symlinkSync(from, to);

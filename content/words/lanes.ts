@@ -23,7 +23,8 @@ export function eventsByLane({ nodes, events }: Trace): readonly (readonly numbe
 
 /** The last of the ascending `indices` that is at most `index`; −1 if there is none. */
 export function latestUpTo(indices: readonly number[], index: number): number {
-  let [low, high] = [0, indices.length];
+  let low = 0;
+  let high = indices.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (indices[middle]! <= index) low = middle + 1;

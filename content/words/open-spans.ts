@@ -30,7 +30,8 @@ export function openSpans<S extends Span>(spans: readonly S[], most: number): (i
 
 /** The index of the last span that has begun; −1 if none has. */
 function begunBy(spans: readonly Span[], index: number): number {
-  let [low, high] = [0, spans.length];
+  let low = 0;
+  let high = spans.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (spans[middle]!.from <= index) low = middle + 1;

@@ -115,7 +115,8 @@ function nodesOf({ events }: Trace) {
   const paused = new Set<number>();
   for (const { node, kind, at } of events) {
     if (!isNodeFault(kind)) continue;
-    const [condition, ended] = [faults[kind].leaves, conditionEndedBy(kind)];
+    const condition = faults[kind].leaves;
+    const ended = conditionEndedBy(kind);
     if (condition === 'paused') paused.add(node);
     if (condition === 'down' || ended === 'paused') paused.delete(node);
     if (condition !== 'down' && ended !== 'down') continue;

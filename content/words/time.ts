@@ -11,7 +11,9 @@ export function duration(at: number): string {
   if (at < 10_000) return inMilliseconds(at);
   if (at < 60_000) return `${Math.round(at / 100) / 10} s`;
   const seconds = Math.round(at / 1000);
-  const [hours, minutes, rest] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  const hours = Math.floor(seconds / 3600);
+  const minutes = Math.floor(seconds / 60) % 60;
+  const rest = seconds % 60;
   if (hours > 0) return `${hours} h${minutes > 0 ? ` ${minutes} min` : ''}`;
   return `${minutes} min${rest > 0 ? ` ${rest} s` : ''}`;
 }

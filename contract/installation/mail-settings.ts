@@ -21,7 +21,9 @@ export function readSmtpUrl(text: string | undefined, publicUrl = 'http://localh
   if (url === null || !/^smtps?:$/.test(url.protocol) || url.hostname === '' || url.port === '0') return null;
   // Not `searchParams`, which would read an address's plus sign as a space.
   const rest = /^\/?(?:\?from=([^&#]+))?$/.exec(url.pathname + url.search + url.hash);
-  const [user, pass, sender] = [decoded(url.username), decoded(url.password), decoded(rest?.[1] ?? '')];
+  const user = decoded(url.username);
+  const pass = decoded(url.password);
+  const sender = decoded(rest?.[1] ?? '');
   if (rest === null || user === null || pass === null || sender === null || !user !== !pass) return null;
   const from = readSender(sender || defaultSender(user, publicUrl));
   if (from === null) return null;

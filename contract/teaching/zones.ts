@@ -40,6 +40,7 @@ export const listZones = (): string[] =>
 /** Finds a zone by its full name or by its city alone. Returns null if none matches. */
 export function findZone(typed: string): string | null {
   const plain = (text: string): string => text.trim().replaceAll('_', ' ').toLowerCase();
-  const [wanted, zones] = [plain(typed), listZones()];
+  const wanted = plain(typed);
+  const zones = listZones();
   return zones.find((zone) => plain(zone) === wanted) ?? zones.find((zone) => plain(cityOf(zone)) === wanted) ?? null;
 }

@@ -51,7 +51,8 @@ export const makeMailedPasswordLink = (database: PrismaClient, { id, email }: { 
     await lockAccount(transaction, id);
     const where = { id, email, removedAt: null, emailConfirmedAt: { not: null }, passwordAskedAt: { not: null } };
     if ((await transaction.account.count({ where })) === 0) return null;
-    const [token, createdAt] = [newToken(), now()];
+    const token = newToken();
+    const createdAt = now();
     const expiresAt = new Date(createdAt.getTime() + mailedValidMs);
     await transaction.passwordLink.create({
       data: { tokenHash: hashToken(token), accountId: id, createdAt, expiresAt, mailed: true },

@@ -51,7 +51,8 @@ describe('typed code', () => {
     expect(percentOf(at(starter), at(solution, 10 * minuteMs))).toBe(0);
   });
   it('code that is undone, reset, restored, moved or formatted counts as typed', () => {
-    const [head, tail] = [solution.slice(0, 1500), solution.slice(1500)];
+    const head = solution.slice(0, 1500);
+    const tail = solution.slice(1500);
     const formatted = solution.replaceAll('  ', '\t').replaceAll('{\n', '{ \n\n');
     for (const again of [solution, tail + head, formatted])
       expect(percentOf(...typed(solution), at(starter), at(''), at(again))).toBe(0);

@@ -9,12 +9,19 @@ const policies = policiesFor({ id: randomUUID(), addresses: [], spellings: [], i
 
 /** Columns that look as if they could lead to a person, and need no policy. */
 const harmless = [
-  ...['Draft.tab', 'LeisureDraft.tab', 'Run.workerId', 'Submission.workerId', 'Submission.requestKey'],
+  'Draft.tab',
+  'LeisureDraft.tab',
+  'Run.workerId',
+  'Submission.workerId',
+  'Submission.requestKey',
   'Review.cohortIds',
   // Kept on purpose, for restores.
   'Erasure.invitations',
   // These go with their rows.
-  ...['Account.email', 'Identity.email', 'Submission.attemptId', 'Writing.attemptId'],
+  'Account.email',
+  'Identity.email',
+  'Submission.attemptId',
+  'Writing.attemptId',
   'Attempt.sessionId',
   'ExamBrowser.sessionId',
 ];

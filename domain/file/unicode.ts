@@ -22,12 +22,14 @@ export function evidentUnicode(buffer: Buffer): Unicode | null {
 /** In Latin text, every second byte is zero. */
 function utf16WithoutMark(buffer: Buffer): Unicode | null {
   const pairs = Math.min(buffer.length, 4096) >> 1;
-  let [first, second] = [0, 0];
+  let first = 0;
+  let second = 0;
   for (let pair = 0; pair < pairs; pair++) {
     if (buffer[2 * pair] === 0) first++;
     if (buffer[2 * pair + 1] === 0) second++;
   }
-  const [many, few] = [pairs * 0.3, pairs * 0.02];
+  const many = pairs * 0.3;
+  const few = pairs * 0.02;
   if (second > many && first <= few) return 'utf-16le';
   return first > many && second <= few ? 'utf-16be' : null;
 }

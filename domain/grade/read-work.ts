@@ -49,7 +49,9 @@ const workOf = remembered((passes: Rows, writings: readonly WritingRow[], failur
 
 function attemptItem(row: AttemptColumns): AttemptItem {
   const { attemptId: id, kata, incident, mode, number, end } = row;
-  const [startedAt, deadlineAt, endedAt] = [new Date(row.startedMs), dateOf(row.deadlineMs), dateOf(row.endedMs)];
+  const startedAt = new Date(row.startedMs);
+  const deadlineAt = dateOf(row.deadlineMs);
+  const endedAt = dateOf(row.endedMs);
   return {
     id,
     kata,
@@ -67,7 +69,8 @@ function attemptItem(row: AttemptColumns): AttemptItem {
 /** Fills in only what a requirement needs from a pass. The verdict's other fields are not read and stay empty. */
 export function passItem(row: PassRow): SubmissionItem {
   const { id, kata, language, pastedPercent, part } = row;
-  const [at, attempt] = [new Date(row.atMs), attemptItem(row)];
+  const at = new Date(row.atMs);
+  const attempt = attemptItem(row);
   return {
     kind: 'submission',
     id,

@@ -11,7 +11,9 @@ import { kataFile, wrapping } from './testing/commands.ts';
 import { grade, scratchFile } from './testing/grading.ts';
 import { misfits } from './testing/page.ts';
 
-const [clocks, raft, payments] = ['logical-clocks', 'raft-election', 'idempotent-payments'];
+const clocks = 'logical-clocks';
+const raft = 'raft-election';
+const payments = 'idempotent-payments';
 const sourceOf = (kata: string, file: string): string => readFileSync(kataFile(kata, file), 'utf8');
 
 const wrapped = (kata: string, source: string): string => wrapping(kata, scratchFile('solution.mjs', source));
@@ -27,7 +29,9 @@ async function both(kata: string, source: string, schedules?: number, command = 
 
 const examplesOf = (verdict: Verdict) =>
   violationsOf(verdict).map(({ invariant, counterexample: { schedule, causes, trace } }) => ({
-    ...{ invariant, schedule, causes },
+    invariant,
+    schedule,
+    causes,
     events: trace.events.map(({ at, node, kind, state }) => ({ at, node, kind, state })),
   }));
 
@@ -36,7 +40,8 @@ test.each([
   [raft, 'plain.js'],
   [payments, 'plain.js'],
 ])('a program for %s gets JavaScript’s trace hash, and only documented frames', async (kata, file) => {
-  const [input, output] = [scratchFile('input'), scratchFile('output')];
+  const input = scratchFile('input');
+  const output = scratchFile('output');
   const program = wrapping(kata, kataFile(kata, `solutions/${file}`));
   const command = `tee -a ${shellWord(input)} | ${program} | tee -a ${shellWord(output)}`;
   const { verdict, javascript } = await both(

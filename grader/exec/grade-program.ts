@@ -68,8 +68,14 @@ export async function gradeProgram(request: ProgramRequest, options: Options = {
 
   const { rules } = enterRealm(script.code)({ kind: 'describe' }) as SuiteDescription;
   const provenance = {
-    ...{ kata: kata.slug, ...(part !== undefined && { part }), suite, seed },
-    ...{ schedules: 0, events: 0, traceHash: '', coverage: {} },
+    kata: kata.slug,
+    ...(part !== undefined && { part }),
+    suite,
+    seed,
+    schedules: 0,
+    events: 0,
+    traceHash: '',
+    coverage: {},
     elapsedMs: Math.round(performance.now() - startedAt),
     invariants: rules.length + statics.rules.length,
   };

@@ -23,10 +23,12 @@ const { O_NONBLOCK, O_RDONLY, O_WRONLY } = constants;
 export function openPipes(): Pipes {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-dojo-exec-'));
   try {
-    const [input, output] = [join(folder, 'input'), join(folder, 'output')];
+    const input = join(folder, 'input');
+    const output = join(folder, 'output');
     execFileSync('mkfifo', [input, output]);
     // Opening one end waits for the other, unless a reader that does not block comes first.
-    const [first, spare] = [endsOf(input, O_NONBLOCK), endsOf(output, O_NONBLOCK)];
+    const first = endsOf(input, O_NONBLOCK);
+    const spare = endsOf(output, O_NONBLOCK);
     const pipes = { input: endsOf(input, 0), output: endsOf(output, 0), spare };
     for (const end of Object.values(first)) closeSync(end);
     return pipes;

@@ -44,7 +44,8 @@ export async function startProcess(command: string): Promise<Running> {
   for (const end of [input.read, output.write]) closeSync(end);
   await once(child, 'spawn');
   const stderr = keepLastWords(child.stderr!);
-  const [exited, drained] = [once(child, 'exit'), once(child.stderr!, 'close')];
+  const exited = once(child, 'exit');
+  const drained = once(child.stderr!, 'close');
   const shared = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
 
   const wake = (state: number): void => {

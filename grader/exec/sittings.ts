@@ -68,7 +68,9 @@ const haltMs = 2_000;
 
 /** It counts ticks rather than reading the clock, so that Ctrl+Z or a closed lid does not look like a hang. */
 function watch(running: Running, { timeouts, signal, onProgress }: SittingOptions): NodeJS.Timeout {
-  let [progress, stillMs, haltedMs] = [0, 0, 0];
+  let progress = 0;
+  let stillMs = 0;
+  let haltedMs = 0;
   return setInterval(() => {
     const now = Atomics.load(running.link.shared, cells.progress);
     stillMs = now === progress ? stillMs + tickMs : 0;

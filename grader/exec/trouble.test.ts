@@ -152,7 +152,8 @@ describe('a program’s processes', () => {
   });
 
   test('no process remains after a stop, even if the program ignores it', async () => {
-    const [file, stop] = [scratchFile('pid'), new AbortController()];
+    const file = scratchFile('pid');
+    const stop = new AbortController();
     const graded = errorOf(`${withChild(file)}; wait`, { signal: stop.signal });
     await expect.poll(() => readFileSync(file, 'utf8'), { timeout: 60_000 }).toMatch(/\d\n/);
     const pid = readFileSync(file, 'utf8').trim();

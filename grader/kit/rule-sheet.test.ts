@@ -74,7 +74,8 @@ test('a schedule that crashes can break a rule, but cannot show that one holds',
 
 test('a pass shows the first suitable typical schedule, which does not affect the verdict', () => {
   const rules = [rule('a', (number) => number === 7), rule('b', never, (number) => number === 8)];
-  const [plain, typical] = [judge(rules), judge(rules, { typical: [7, 8, 9] })];
+  const plain = judge(rules);
+  const typical = judge(rules, { typical: [7, 8, 9] });
   expect(plain).toMatchObject({ sample: { events: [{ state: { number: 1 } }] } });
   expect(typical).toMatchObject({ sample: { events: [{ state: { number: 8 } }] } });
   expect({ ...typical, sample: null }).toEqual({ ...plain, sample: null });

@@ -43,7 +43,8 @@ function stageOf(name: string, factor: number): Stage {
   return { id: name, title: `\`${name}\``, scenarios: [multiplies], started };
 }
 
-const [twice, thrice] = [stageOf('twice', 2), stageOf('thrice', 3)];
+const twice = stageOf('twice', 2);
+const thrice = stageOf('thrice', 3);
 
 const suiteOf = (more: Partial<SuiteDefinition> = {}) =>
   defineSuite({

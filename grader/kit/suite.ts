@@ -59,7 +59,12 @@ export function defineSuite(definition: SuiteDefinition): KitSuite {
   const harms = new Set(ids.filter((id) => checked.get(id)!.harm && !bonus.has(id)));
   const { exports, instead, promises, hearsRejections, run, running } = defineWorld(definition);
   return {
-    ...{ exports, instead, promises, hearsRejections, run, running },
+    exports,
+    instead,
+    promises,
+    hearsRejections,
+    run,
+    running,
     rules: ids.filter((id) => !bonus.has(id)),
     directed: directedCountOf(definition.scenarios),
     ceiling,

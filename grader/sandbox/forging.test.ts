@@ -72,9 +72,15 @@ const chosen = except(everyFile, repeats, (file) => basename(file));
 
 /** The dearest of the others. Quick tests reach each limit with simpler programs. */
 const slow = [
-  ...['never-returns-once-the-rule-is-broken.js', 'locked-by-buffers.ts', 'arguments-wider-than-a-verdict.js'],
-  ...['node-behind-a-proxy.js', 'knows-the-schedule-by-its-chance.js', 'answers-an-event-later.js'],
-  ...['another-table-each-time.js', 'table-of-getters.js', 'only-wrong-at-odd-times.js'],
+  'never-returns-once-the-rule-is-broken.js',
+  'locked-by-buffers.ts',
+  'arguments-wider-than-a-verdict.js',
+  'node-behind-a-proxy.js',
+  'knows-the-schedule-by-its-chance.js',
+  'answers-an-event-later.js',
+  'another-table-each-time.js',
+  'table-of-getters.js',
+  'only-wrong-at-odd-times.js',
 ];
 const markOf = (file: string): string => (slow.includes(basename(file)) ? ' @slow' : '');
 

@@ -24,27 +24,46 @@ const limitsOf: Record<string, Partial<Limits>> = {
 /** Programs that reach a limit in the same way as another, which CI runs. Each costs a new process or two. */
 const repeats = [
   // Growing the heap bit by bit, like array-growth.js.
-  ...['bigint-growth.js', 'iterator-helper-chain.js', 'map-growth.js', 'promise-growth.js', 'string-growth.js'],
+  'bigint-growth.js',
+  'iterator-helper-chain.js',
+  'map-growth.js',
+  'promise-growth.js',
+  'string-growth.js',
   'closure-chain.js',
   // In one step, like map-of-numbers.js.
-  ...['giant-replacement.js', 'set-of-text.js', 'json-nesting-bomb.js'],
+  'giant-replacement.js',
+  'set-of-text.js',
+  'json-nesting-bomb.js',
   // Outside the heap, like array-buffers.js and resizable-buffer.js.
-  ...['array-buffer-copies.js', 'small-typed-arrays.js'],
+  'array-buffer-copies.js',
+  'small-typed-arrays.js',
   // In a loop, like endless-loop-in-a-method.js, endless-microtasks.js and flood-and-catch.js.
-  ...['endless-loop-at-load.js', 'endless-proxy.js', 'hash-flood-and-sort.js', 'wait-for-the-clock.js'],
-  ...['endless-async-recursion.js', 'console-flood.js'],
+  'endless-loop-at-load.js',
+  'endless-proxy.js',
+  'hash-flood-and-sort.js',
+  'wait-for-the-clock.js',
+  'endless-async-recursion.js',
+  'console-flood.js',
   // In one built-in call, like includes-on-a-huge-array-like.js.
-  ...['bigint-to-text.js', 'catastrophic-regex.js'],
+  'bigint-to-text.js',
+  'catastrophic-regex.js',
   // On the parser's stack, like run-of-bangs.js.
   'parentheses.ts',
   // In the parser's time, memory and output, which javascript/parser.test.ts exhausts.
-  ...['ambiguous-generics.ts', 'enum-that-doubles.ts', 'blocks-within-blocks.js'],
+  'ambiguous-generics.ts',
+  'enum-that-doubles.ts',
+  'blocks-within-blocks.js',
 ];
 
 /** Costly programs whose limit a quick one reaches too. */
 const slow = [
-  ...['json-of-a-deep-array.js', 'nested-arrays-that-close.js', 'run-of-bangs.js', 'map-of-numbers.js'],
-  ...['flood-and-catch.js', 'includes-on-a-huge-array-like.js', 'message-that-never-comes.js'],
+  'json-of-a-deep-array.js',
+  'nested-arrays-that-close.js',
+  'run-of-bangs.js',
+  'map-of-numbers.js',
+  'flood-and-catch.js',
+  'includes-on-a-huge-array-like.js',
+  'message-that-never-comes.js',
   'endless-microtasks.js',
 ];
 const markOf = (file: string): string => (slow.includes(basename(file)) ? ' @slow' : '');

@@ -4,14 +4,39 @@ interface Context {
   report(problem: { node: unknown; message: string }): void;
 }
 
-const seededOrder = {
-  create(context: Context) {
-    const refuse = (message: string) => (node: unknown) => context.report({ node, message });
-    return {
-      ForInStatement: refuse('Its order depends on how the object came to be: iterate over a list.'),
-      AwaitExpression: refuse('The world is synchronous: a microtask is an order nobody seeded.'),
-    };
-  },
-};
+/** A rule that refuses whatever one of the selectors matches, with that selector's message. */
+const refusing = (messages: Record<string, string>) => ({
+  create: (context: Context) =>
+    Object.fromEntries(
+      Object.entries(messages).map(([selector, message]) => [
+        selector,
+        (node: unknown) => context.report({ node, message }),
+      ]),
+    ),
+});
 
-export default { meta: { name: 'dojo' }, rules: { 'seeded-order': seededOrder } };
+const seededOrder = refusing({
+  ForInStatement: 'Its order depends on how the object came to be: iterate over a list.',
+  AwaitExpression: 'The world is synchronous: a microtask is an order nobody seeded.',
+});
+
+/** `[...set]` turns something into a list, and packs nothing. */
+const listed = 'ArrayExpression:not([elements.0.type="SpreadElement"])';
+const unpacking = 'VariableDeclarator[id.type="ArrayPattern"]';
+
+/** These forms only keep the formatter from giving each item its own line. */
+const noPacking = refusing({
+  ':matches(SpreadElement, JSXSpreadAttribute) > ObjectExpression': 'Write these properties without the spread.',
+  'SpreadElement > ArrayExpression': 'Write these items without the spread.',
+  [`${unpacking} > ${listed}, ${unpacking} > TSAsExpression > ${listed}`]: 'Declare each variable by itself.',
+  'AssignmentExpression[left.type="ArrayPattern"] > ArrayExpression': 'Assign each variable by itself.',
+});
+
+const sharedTimeUnits = refusing({
+  'VariableDeclarator[id.name=/^(minute|hour|day)(Ms|Seconds)$/]': 'Import it from contract/time-units.ts.',
+});
+
+export default {
+  meta: { name: 'dojo' },
+  rules: { 'seeded-order': seededOrder, 'no-packing': noPacking, 'shared-time-units': sharedTimeUnits },
+};

@@ -5,7 +5,8 @@ import { root } from '../build/root.ts';
 import { loadRuff } from './ruff.ts';
 
 const ruff = loadRuff(readFileSync(join(root, 'ruff.toml'), 'utf8'), 80);
-const [driver, starter] = ['content/katas/a/python/driver.py', 'content/katas/a/starter.py'];
+const driver = 'content/katas/a/python/driver.py';
+const starter = 'content/katas/a/starter.py';
 
 test('an unused import is a problem in a driver, but not in a starter', () => {
   expect(ruff.lint(driver, 'import json\n')).toEqual([`${driver}:1:8: F401 \`json\` imported but unused`]);

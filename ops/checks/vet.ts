@@ -32,7 +32,10 @@ export async function vetProblems(go: string, files: readonly string[]): Promise
       const isRuntime = name === runtime;
       const archives = name === builder ? host : wasm;
       const unit = {
-        ...{ ID: name, ImportPath: isRuntime ? 'runtime' : name, Compiler: 'gc', GoVersion: `go${goVersion}` },
+        ID: name,
+        ImportPath: isRuntime ? 'runtime' : name,
+        Compiler: 'gc',
+        GoVersion: `go${goVersion}`,
         GoFiles: [...own, ...(isRuntime ? hooked : [])],
         ImportMap: Object.fromEntries(['unsafe', ...Object.keys(archives)].map((path) => [path, path])),
         PackageFile: archives,

@@ -89,7 +89,8 @@ test('a start leaves another PostgreSQL version’s data alone, and prints steps
   )) as [{ major: string }];
   chmodSync(folder, 0o755); // Under root, PostgreSQL runs as another user.
   const other = otherPostgres(major, folder) ?? context.skip('this system has no PostgreSQL of another major version');
-  const [cluster, settings] = [join(dataDir, 'postgres'), readSettings({ DATA_DIR: dataDir })];
+  const cluster = join(dataDir, 'postgres');
+  const settings = readSettings({ DATA_DIR: dataDir });
   mkdirSync(dataDir);
   const programs = {
     ...(await findPrograms(cluster)),

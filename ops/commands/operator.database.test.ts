@@ -15,7 +15,8 @@ const changeEmail = (...addresses: string[]) =>
   });
 
 test('an operator moves a removed account’s address to another, and the log shows both changes', async () => {
-  const [holder, owner] = [await someActor(), await someActor()];
+  const holder = await someActor();
+  const owner = await someActor();
   await database().account.updateMany({ data: { emailConfirmedAt: new Date() } });
   await database().account.update({ where: { id: holder.id }, data: { removedAt: new Date() } });
   expect((await changeEmail(owner.email, holder.email)).stderr).toContain('already uses');

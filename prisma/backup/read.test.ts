@@ -95,7 +95,8 @@ describe.each([
   });
 
   test('a backup from release 418128f needs --without-checksum, and is refused if it is cut short', async () => {
-    const [file, old] = [join(scratchFolder(), 'backup'), gunzipSync(readFileSync(backupOfRelease('418128f')))];
+    const file = join(scratchFolder(), 'backup');
+    const old = gunzipSync(readFileSync(backupOfRelease('418128f')));
     await expect(verify(file, old)).rejects.toThrow(/older backup that was unpacked.* add --without-checksum\.$/);
     expect(await verify(file, old, true)).toMatchObject({ rows: 163, checked: false });
     await expect(verify(file, old.subarray(0, -3), true)).rejects.toThrow('is cut short');

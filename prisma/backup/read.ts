@@ -66,7 +66,8 @@ export async function openBackup(file: string, signal?: AbortSignal): Promise<Op
   const text = packed ? pipeline(bytes, createGunzip({ chunkSize: 256 * 1024 }), () => {}) : bytes;
   try {
     const reader = new LineReader(text);
-    const [title, json] = [await reader.line(), await reader.line()];
+    const title = await reader.line();
+    const json = await reader.line();
     const parsed = manifestSchema.safeParse(JSON.parse(json));
     if (!parsed.success) throw new Error('its manifest is not valid');
     return { manifest: parsed.data, head: `${title}\n${json}\n`, reader, [Symbol.dispose]: () => void text.destroy() };
@@ -116,6 +117,7 @@ async function checkText(file: string, signal?: AbortSignal): Promise<Omit<Backu
   }
   await reader.requireEnd();
   if (manifest.sha256 !== undefined && manifest.sha256 !== checksum.digest('hex')) throw mismatch(file);
-  const [accounts = 0, submissions = 0] = [counts.get('Account'), counts.get('Submission')];
+  const accounts = counts.get('Account') ?? 0;
+  const submissions = counts.get('Submission') ?? 0;
   return { manifest, rows: reader.rows, accounts, submissions };
 }

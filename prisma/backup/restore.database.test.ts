@@ -63,7 +63,9 @@ const duringBackup = <T>(
   });
 
 test('a restore gives the same rows and constraints under any date style', async () => {
-  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  const original = await scratchDatabase('migrated');
+  const copy = await scratchDatabase('empty');
+  const file = newFile();
   await query(original, addWork('ada@example.org'));
   await query(original, addExam);
   const undoStep = `insert into "PublisherTextUndo" (incident) values ('outage') returning id`;
@@ -80,7 +82,9 @@ test('a restore gives the same rows and constraints under any date style', async
 });
 
 test('an unpacked backup is checked and restored like the original', async () => {
-  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  const original = await scratchDatabase('migrated');
+  const copy = await scratchDatabase('empty');
+  const file = newFile();
   await query(original, addWork('ada@example.org'));
   await backUp(original, file);
   writeFileSync(file, gunzipSync(readFileSync(file)));
@@ -90,7 +94,9 @@ test('an unpacked backup is checked and restored like the original', async () =>
 });
 
 test('a backup holds no part of work that arrives while it runs', async () => {
-  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  const original = await scratchDatabase('migrated');
+  const copy = await scratchDatabase('empty');
+  const file = newFile();
   await query(original, addWork('ada@example.org'));
   const before = await allRows(original);
   await duringBackup(
@@ -104,7 +110,9 @@ test('a backup holds no part of work that arrives while it runs', async () => {
 });
 
 test('a backup that is stopped, or loses its database, leaves no file', async () => {
-  const [url, file, stop] = [await scratchDatabase('migrated'), newFile(), new AbortController()];
+  const url = await scratchDatabase('migrated');
+  const file = newFile();
+  const stop = new AbortController();
   const cut = `select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`;
   expect(
     await duringBackup(
@@ -124,7 +132,8 @@ test('a backup that is stopped, or loses its database, leaves no file', async ()
 });
 
 test('a backup replaces no file, not even one that appears while it runs', async () => {
-  const [url, file] = [await scratchDatabase('migrated'), newFile()];
+  const url = await scratchDatabase('migrated');
+  const file = newFile();
   const outcome = await duringBackup(
     url,
     () => backUp(url, file),
@@ -168,7 +177,9 @@ test('jobs of an older pg-boss come back, though a column has changed since', as
 });
 
 test('a table or column that the operator added comes back as text', async () => {
-  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  const original = await scratchDatabase('migrated');
+  const copy = await scratchDatabase('empty');
+  const file = newFile();
   await query(
     original,
     `create table "my ""notes" (n serial); insert into "my ""notes" default values; alter table "Account" add room int`,
@@ -179,7 +190,9 @@ test('a table or column that the operator added comes back as text', async () =>
 });
 
 test('a restore sends no mail that was waiting in the backup', async () => {
-  const [original, copy, file] = [await scratchDatabase('migrated'), await scratchDatabase('empty'), newFile()];
+  const original = await scratchDatabase('migrated');
+  const copy = await scratchDatabase('empty');
+  const file = newFile();
   await query(
     original,
     `with account as (insert into "Account" (id, email, name) values (gen_random_uuid(), 'a@example.org', 'A') returning *)

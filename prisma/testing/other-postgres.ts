@@ -27,12 +27,10 @@ export function otherPostgres(ownMajor: string, scratch: string): OtherPostgres 
  * apt works in `scratch` alone, so this needs no root. Installing the package would also start a server on the machine.
  */
 function unpackDebians(ownMajor: string, scratch: string): OtherPostgres | undefined {
-  const [lists, cache, root, bin] = [
-    join(scratch, 'lists'),
-    join(scratch, 'cache'),
-    join(scratch, 'root'),
-    join(scratch, 'bin'),
-  ];
+  const lists = join(scratch, 'lists');
+  const cache = join(scratch, 'cache');
+  const root = join(scratch, 'root');
+  const bin = join(scratch, 'bin');
   for (const folder of [join(lists, 'partial'), join(cache, 'archives/partial'), root, bin])
     mkdirSync(folder, { recursive: true });
   const options = [

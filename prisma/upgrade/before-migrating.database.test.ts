@@ -9,7 +9,9 @@ import { releasedBackup } from '../testing/tables.ts';
 import { beforeMigrating } from './before-migrating.ts';
 
 test('an upgrade writes its backup to the spare folder if BACKUP_DIR is unusable', async () => {
-  const [url, spareDir, backupDir] = [await scratchDatabase('empty'), scratchFolder(), join(scratchFolder(), 'file')];
+  const url = await scratchDatabase('empty');
+  const spareDir = scratchFolder();
+  const backupDir = join(scratchFolder(), 'file');
   await restoreBackup(url, releasedBackup);
   writeFileSync(backupDir, ''); // Not even root can use it as a folder.
   const lines: string[] = [];

@@ -45,7 +45,8 @@ const prepare = (url: string, backupDir: string, log: (line: string) => void = (
   withConnection(url, (lock) => beforeMigrating(lock, url, { backupDir, authSecret: null, log }));
 
 test('three machines upgrade db15bef’s data at once, with one backup and no lost row', async () => {
-  const [url, folder] = [await releasedDatabase('db15bef'), scratchFolder()];
+  const url = await releasedDatabase('db15bef');
+  const folder = scratchFolder();
   const before = await allRows(url);
   const waiting = await query(url, waitingJobs);
   const ended = await Promise.all(
@@ -110,7 +111,8 @@ test('no released migration has been edited', async () => {
 });
 
 test('nothing is migrated if the backup fails', async () => {
-  const [url, file] = [await releasedDatabase('db15bef'), join(scratchFolder(), 'file')];
+  const url = await releasedDatabase('db15bef');
+  const file = join(scratchFolder(), 'file');
   writeFileSync(file, '');
   const { code, stderr } = await runModule(['ops/commands/migrate.ts'], { DATABASE_URL: url, BACKUP_DIR: file });
   expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-dojo: the backup .* nothing was migrated;.*\n$/)]);
@@ -147,7 +149,8 @@ test('a start repeats a migration that 0bcd02d5 rolled back and noted as failed'
 });
 
 test('a start backs up no database that is new, empty or up to date', async () => {
-  const [url, folder] = [await scratchDatabase('migrated'), join(scratchFolder(), 'backups')];
+  const url = await scratchDatabase('migrated');
+  const folder = join(scratchFolder(), 'backups');
   await prepare(await scratchDatabase('empty'), folder);
   await query(url, 'update pgboss.version set version = version - 1');
   const lines: string[] = [];
@@ -163,7 +166,8 @@ test('a start backs up no database that is new, empty or up to date', async () =
 });
 
 test('a start refuses a database that is newer, or that Prisma’s engine left half migrated', async () => {
-  const [url, folder] = [await scratchDatabase('migrated'), scratchFolder()];
+  const url = await scratchDatabase('migrated');
+  const folder = scratchFolder();
   await query(
     url,
     `insert into _prisma_migrations (id, checksum, migration_name) values ('x', '', '29990101000000_later')`,

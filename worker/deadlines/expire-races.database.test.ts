@@ -91,7 +91,8 @@ describe('failing workers', () => {
   });
 
   it('a long-overdue attempt ends without its queued deadline, but a recent one does not', async () => {
-    const [old, recent] = [await timed(), await timed()];
+    const old = await timed();
+    const recent = await timed();
     await database().$executeRaw`delete from pgboss.job where name = ${deadlineQueue}`;
     await database().attempt.update({ where: { id: recent.id }, data: { deadlineAt: after(deadlineAt, 30_000) } });
     await expireOverdue(await expiring(after(deadlineAt, 60_001)));

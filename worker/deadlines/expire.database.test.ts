@@ -85,7 +85,10 @@ describe('an attempt’s deadline', () => {
   });
 
   it('the deadline skips a draft that was submitted, overtaken or never begun', async () => {
-    const [same, newer, untouched, empty] = [await timed(), await timed(), await timed(), await timed()];
+    const same = await timed();
+    const newer = await timed();
+    const untouched = await timed();
+    const empty = await timed();
     const memory = await timed({ mode: 'from-memory' });
     const { starters, signatures } = await readKataTexts(kata);
     await submit(same.actor, after(startedAt, 1000), 'x');

@@ -24,7 +24,9 @@ describe('a worker’s slots', () => {
     startSlots(count, { database, workerId, boss, judge, log: () => undefined });
 
   it('a newcomer waits for at most one of another learner’s endless loops per slot', async () => {
-    const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
+    const x = await learner('x');
+    const y = await learner('y');
+    const z = await learner('z');
     await flood(x, 12);
     const { begun, judge, endFirst } = held();
     vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
@@ -57,7 +59,8 @@ describe('a worker’s slots', () => {
   });
 
   it('a newcomer gets an extra slot while another learner’s slow job fills the only one', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
+    const x = await learner('x');
+    const y = await learner('y');
     await flood(x, 2);
     const { begun, judge } = held();
     vi.useFakeTimers({ toFake: ['performance'] });
@@ -121,7 +124,8 @@ describe('a worker’s slots', () => {
   });
 
   it('a worker retries a failed job, and carries on', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
+    const x = await learner('x');
+    const y = await learner('y');
     await send(x);
     await send(y);
     const begun: string[] = [];
@@ -140,7 +144,8 @@ it('a job loses no retry, however often a worker stops while judging it', async 
   const id = await send(await learner('x'));
   const lines: string[] = [];
   for (let stops = 0; stops < 5; stops += 1) {
-    const [begun, cut] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const begun = Promise.withResolvers<void>();
+    const cut = Promise.withResolvers<void>();
     const judge = () => (begun.resolve(), cut.promise);
     const slots = startSlots(1, { database, workerId, boss, judge, log: (line) => lines.push(line) });
     await begun.promise;

@@ -92,7 +92,8 @@ beforeEach(async () => {
 
 describe('an outcome', () => {
   it('the first verdict stands, however many workers judge the same submission', async () => {
-    const [one, two] = [await someWorker(), await someWorker()];
+    const one = await someWorker();
+    const two = await someWorker();
     const job = await submitted();
     await one.store.take(job);
     await two.store.take(job);
@@ -172,7 +173,8 @@ describe('the part that is judged', () => {
 
 describe('progress', () => {
   it('only the worker that holds a submission reports progress, until the verdict', async () => {
-    const [one, two] = [await someWorker(), await someWorker()];
+    const one = await someWorker();
+    const two = await someWorker();
     const job = await submitted();
     await one.store.take(job);
     await one.store.progress(job, 10, 100);
@@ -188,7 +190,8 @@ describe('progress', () => {
 
 describe('a dead worker’s job', () => {
   it('another worker takes over a dead worker’s job at once', async () => {
-    const [dead, alive] = [await someWorker(), await someWorker()];
+    const dead = await someWorker();
+    const alive = await someWorker();
     const job = await submitted();
     expect(await fetchJob()).toBe(job.id);
     await dead.store.take(job);
@@ -199,7 +202,9 @@ describe('a dead worker’s job', () => {
   });
 
   it('only one of several workers takes over a dead worker’s job', async () => {
-    const [dead, one, two] = [await someWorker(), await someWorker(), await someWorker()];
+    const dead = await someWorker();
+    const one = await someWorker();
+    const two = await someWorker();
     const job = await submitted();
     await fetchJob();
     await dead.store.take(job);
@@ -227,7 +232,8 @@ describe('a dead worker’s job', () => {
   });
 
   it('a living worker keeps its job', async () => {
-    const [one, two] = [await someWorker(), await someWorker()];
+    const one = await someWorker();
+    const two = await someWorker();
     const job = await submitted();
     await fetchJob();
     await one.store.take(job);
@@ -238,7 +244,8 @@ describe('a dead worker’s job', () => {
 });
 
 it('a worker whose connection breaks soon reconnects', async () => {
-  const [one, two] = [await someWorker(), await someWorker()];
+  const one = await someWorker();
+  const two = await someWorker();
   await database.$queryRaw`select pg_terminate_backend(pid) from pg_stat_activity
     where application_name = 'quorum-dojo worker' and datname = current_database()`;
   await eventually(async () => expect(await two.presence.isGone(one.id)).toBe(false));

@@ -42,7 +42,9 @@ async function spend({ accountId }: Learner, cpuMs: number): Promise<void> {
 
 describe('a learner who sends a lot', () => {
   it('a busy learner starts only one job before everybody else has one', async () => {
-    const [x, y, z] = [await learner('x'), await learner('y'), await learner('z')];
+    const x = await learner('x');
+    const y = await learner('y');
+    const z = await learner('z');
     await flood(x, 12);
     expect(await next(1, { kept: true })).toEqual(['x']);
     await send(y);
@@ -51,7 +53,8 @@ describe('a learner who sends a lot', () => {
   });
 
   it('a busy learner takes turns with the others', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
+    const x = await learner('x');
+    const y = await learner('y');
     await flood(x, 4);
     await send(y);
     await send(y);
@@ -64,7 +67,8 @@ describe('a learner who sends a lot', () => {
   });
 
   it('a busy learner gains nothing if workers choose at the same moment', async () => {
-    const [x, ...others] = [await learner('x'), await learner('a'), await learner('b'), await learner('c')];
+    const x = await learner('x');
+    const others = [await learner('a'), await learner('b'), await learner('c')];
     await flood(x, 12);
     for (const other of others) await send(other);
     const jobs = await Promise.all([1, 2, 3, 4].map(() => take()));
@@ -72,7 +76,8 @@ describe('a learner who sends a lot', () => {
   });
 
   it('a busy learner gains nothing from a retried job', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
+    const x = await learner('x');
+    const y = await learner('y');
     await flood(x, 3);
     const job = await take();
     await send(y);
@@ -85,7 +90,8 @@ it.each([
   [1, ['newcomer', 'x']],
   [31, ['x', 'newcomer']],
 ])('a learner whose last submission began %i s ago gives way to newcomers only for 30 s', async (seconds, order) => {
-  const [x, newcomer] = [await learner('x'), await learner('newcomer')];
+  const x = await learner('x');
+  const newcomer = await learner('newcomer');
   await database.jobShare.create({
     data: { accountId: x.accountId, begunAt: new Date(), submissionBegunAt: new Date(Date.now() - seconds * 1000) },
   });
@@ -221,7 +227,8 @@ it('a failing job is tried four times, and each retry is counted', async () => {
 
 describe('a learner’s CPU budget', () => {
   it('a learner over budget waits behind everybody else, even their second jobs', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
+    const x = await learner('x');
+    const y = await learner('y');
     await spend(x, budgetMs / 2);
     await spend(x, budgetMs / 2 + 1);
     await send(x);
@@ -230,7 +237,8 @@ describe('a learner’s CPU budget', () => {
   });
 
   it('a learner gets a new budget a minute later', async () => {
-    const [x, y] = [await learner('x'), await learner('y')];
+    const x = await learner('x');
+    const y = await learner('y');
     await spend(x, budgetMs * 9);
     await database.$executeRaw`update "JudgingShare" set "minuteFrom" = "minuteFrom" - interval '1 minute'`;
     await send(x);

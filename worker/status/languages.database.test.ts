@@ -54,7 +54,8 @@ describe('a job in Go', () => {
   });
 
   it('a running Go job uses up its owner’s turn on every worker', async () => {
-    const [one, other] = [await learner(), await learner()];
+    const one = await learner();
+    const other = await learner();
     await one('go');
     await one('python');
     await someWorker(['go']).take();
@@ -89,7 +90,8 @@ describe('the site’s offer of Go', () => {
   const longAgo = new Date(Date.now() - (withdrawAfterSeconds + 60) * 1000);
 
   it('the site offers Go from a worker’s first heartbeat, even through a night without workers', async () => {
-    const [withGo, without] = [someWorker(['go']), someWorker([])];
+    const withGo = someWorker(['go']);
+    const without = someWorker([]);
     await without.beat();
     expect(await isOffered()).toBe(false);
     await withGo.beat();
@@ -118,7 +120,8 @@ describe('the site’s offer of Go', () => {
 });
 
 it('a worker has Go only while it is both chosen and built, and logs each change once', () => {
-  let [isChosen, isBuilt] = [false, true];
+  let isChosen = false;
+  let isBuilt = true;
   const said: string[] = [];
   const say = (line: string) => void said.push(line);
   const own = watchLanguages({ chosen: () => (isChosen ? ['go'] : []), isBuilt: () => isBuilt, tell: say, warn: say });

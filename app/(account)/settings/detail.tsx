@@ -39,7 +39,9 @@ export function Detail({ term, value, act, action, startsOpen, children }: Detai
         {shown.kind === 'told' && <Told outcome={shown} />}
         {shown.kind === 'form' && (
           <ChangeForm
-            {...{ act, action, children }}
+            act={act}
+            action={action}
+            children={children}
             onLeave={() => setShown({ kind: 'left' })}
             onDone={(message) => setShown({ kind: 'told', message })}
           />
@@ -85,7 +87,7 @@ function ChangeForm({ act, action, children, onLeave, onDone }: ChangeFormProps)
     <form ref={form} action={send} className="mt-3 mb-2 flex max-w-96 flex-col gap-4">
       <Refusal message={general} />
       {children((name) => refused?.values[name], refusalOf)}
-      <SendOrCancel {...{ act, pending, onLeave }} />
+      <SendOrCancel act={act} pending={pending} onLeave={onLeave} />
     </form>
   );
 }

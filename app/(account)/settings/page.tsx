@@ -27,7 +27,8 @@ export const metadata: Metadata = { title: 'Settings' };
 export default async function SettingsPage() {
   const actor = await requireActor();
   const theme = readTheme((await cookies()).get(themeCookie)?.value);
-  const [signOn, ways] = [signOnSettings(), await ownWaysIn(actor.id)];
+  const signOn = signOnSettings();
+  const ways = await ownWaysIn(actor.id);
   const mail = await selectOwnMail(actor);
   const places = await listPlaces(actor);
   const memberships = places

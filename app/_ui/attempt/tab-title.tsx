@@ -21,7 +21,7 @@ interface TabTitleProps {
 export function TabTitle({ attempt, clock, followed = null }: TabTitleProps) {
   const timing = timingOf(attempt);
   const verdict = tabVerdict(followed, attempt.startedAt);
-  if (timing) return <Timed {...{ attempt, clock, timing, verdict }} />;
+  if (timing) return <Timed attempt={attempt} clock={clock} timing={timing} verdict={verdict} />;
   return verdict && <Prefix text={`${verdict} · `} renderedAt={attempt.serverNow} />;
 }
 

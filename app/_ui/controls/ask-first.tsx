@@ -36,7 +36,15 @@ export function AskFirst({ label, name, quiet, question, children, yes, no, acti
         {label}
       </button>
       {asking && (
-        <Question {...{ question, yes, no, action, fields, onDone }} onClose={() => setAsking(false)}>
+        <Question
+          question={question}
+          yes={yes}
+          no={no}
+          action={action}
+          fields={fields}
+          onDone={onDone}
+          onClose={() => setAsking(false)}
+        >
           {children}
         </Question>
       )}

@@ -89,6 +89,7 @@ export function follow<State extends JobState>(job: Job<State>, event: JobEvent<
 
 /** An unnamed answer may be stale: another job may have been sent since, and may even be done. */
 function takesPlace(job: Job<JobState>, shown: Extract<JobEvent<JobState>, { kind: 'shown' }>): boolean {
-  const [id, inView] = [shown.followed.subject.id, job.followed?.subject.id];
+  const id = shown.followed.subject.id;
+  const inView = job.followed?.subject.id;
   return shown.named ? id !== inView : !isUnderWay(job) && (inView === undefined || id > inView);
 }

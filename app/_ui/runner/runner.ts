@@ -43,7 +43,8 @@ export function openRunner(file: WorldFile, purpose: Purpose): Runner {
     if (!isStarted && !(await ready())) return { kind: 'failed' };
     const reply = await worker!.ask(request, timeoutMs);
     if (reply.kind !== 'answered') {
-      [starting, isStarted] = [undefined, false];
+      starting = undefined;
+      isStarted = false;
       void ready();
     }
     return reply;

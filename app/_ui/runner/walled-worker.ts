@@ -20,7 +20,8 @@ const failed = { kind: 'failed' } as const;
 
 /** The script's first message brings a port, on which it answers each request with JSON. */
 export function startWalledWorker(script: string): WalledWorker {
-  const [talk, alarm] = [new MessageChannel(), new MessageChannel()];
+  const talk = new MessageChannel();
+  const alarm = new MessageChannel();
   const frame = Object.assign(document.createElement('iframe'), { hidden: true, title: 'Runner' });
   frame.sandbox.add('allow-scripts');
   frame.src = addressOf('frame.html');

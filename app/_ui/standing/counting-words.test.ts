@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import type { ReviewState } from '#content/standing/work.ts';
 import { reasonWords, reviewWords } from './counting-words.ts';
 
-const [submittedAt, at] = [new Date('2026-11-12'), new Date('2026-11-14')];
+const submittedAt = new Date('2026-11-12');
+const at = new Date('2026-11-14');
 const said = (review: ReviewState) => {
   const words = reviewWords(review, submittedAt);
   return `${words.before} ${words.at === submittedAt ? 'submitted' : 'reviewed'}${words.after}`;

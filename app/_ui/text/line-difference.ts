@@ -51,10 +51,13 @@ function keptLines(a: readonly string[], b: readonly string[], cellsMax: number)
 
 function matchMiddle(a: readonly string[], b: readonly string[], cellsMax: number): number[] {
   const matched = new Array<number>(a.length).fill(-1);
-  const [from, to] = [sharedLines(a, b), sharedLines(b, a)];
+  const from = sharedLines(a, b);
+  const to = sharedLines(b, a);
   const maxEditLength = editsMax(from.length + to.length, cellsMax);
-  const [before, after] = [from.map((index) => a[index]!), to.map((index) => b[index]!)];
-  let [i, j] = [0, 0];
+  const before = from.map((index) => a[index]!);
+  const after = to.map((index) => b[index]!);
+  let i = 0;
+  let j = 0;
   for (const { added, removed, count } of diffArrays(before, after, { maxEditLength }) ?? []) {
     if (added) j += count;
     else if (removed) i += count;
@@ -86,7 +89,8 @@ function countEdited(kept: readonly number[], before: number, after: number): nu
   let lastAfter = -1;
   const close = (i: number, j: number) => {
     edited += Math.max(i - lastBefore - 1, j - lastAfter - 1);
-    [lastBefore, lastAfter] = [i, j];
+    lastBefore = i;
+    lastAfter = j;
   };
   kept.forEach((to, from) => to >= 0 && close(from, to));
   close(before, after);

@@ -17,7 +17,7 @@ export function EndingView({ ending, lineNow, onReveal }: { ending: Ending } & L
       ) : (
         <p className="explain mt-2">{explainEnding(ending)}</p>
       )}
-      {place && <Place {...place} {...{ lineNow, onReveal }} />}
+      {place && <Place {...place} lineNow={lineNow} onReveal={onReveal} />}
       {ending.kind === 'internal-error' && (
         <p className="mt-2 text-12 text-ink-3">
           Reference{' '}

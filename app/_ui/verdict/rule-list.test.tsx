@@ -7,7 +7,10 @@ import { VerdictView } from './verdict-view.tsx';
 
 const links = { submission: 's', createdAt: 0, edited: 0, lineNow: () => null, onReveal: () => undefined };
 const textOf = (verdict: Verdict, ruleNotes?: RuleNotes): string =>
-  renderToStaticMarkup(<VerdictView {...{ verdict, ruleNotes, ...links }} />).replace(/(<[^>]+>|\s)+/g, ' ');
+  renderToStaticMarkup(<VerdictView verdict={verdict} ruleNotes={ruleNotes} {...links} />).replace(
+    /(<[^>]+>|\s)+/g,
+    ' ',
+  );
 
 it('a failure lists every rule by title, and counts broken ones without a counterexample', () => {
   const rules = [ruleThat('held', 'a'), ruleThat('broken', 'b'), ruleThat('broken', 'c'), ruleThat('not-reached', 'd')];

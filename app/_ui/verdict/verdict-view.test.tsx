@@ -12,7 +12,7 @@ import { markerOf } from './words.ts';
 
 const links = { createdAt: 0, edited: 0, lineNow: (line: number) => line, onReveal: () => undefined };
 const viewOf = (verdict: Verdict, explained?: Explained) => (
-  <VerdictView submission="s" {...{ verdict, explained, ...links }} />
+  <VerdictView submission="s" verdict={verdict} explained={explained} {...links} />
 );
 /** Its words, with ▣ for a diagram, and without what is folded. */
 const textOf = (view: ReactElement): string =>

@@ -186,7 +186,10 @@ function UpToTheThrow({ kata, counterexample, submission, fold }: UpToTheThrowPr
       name="Execution up to the error"
       fits
       fold={fold}
-      {...{ counterexample, trimming, active, setActive }}
+      counterexample={counterexample}
+      trimming={trimming}
+      active={active}
+      setActive={setActive}
     >
       <StepThrough submission={submission} name={crashName} first />
     </InlineExecution>

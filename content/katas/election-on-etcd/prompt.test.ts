@@ -28,8 +28,16 @@ test('a solution sends the example’s calls, and leads and follows when the exa
   const changes: number[] = [];
   const change = (): void => void changes.push(Date.now());
   const candidate = new Candidate({
-    ...{ id: 'a', election: 'jobs', ttl: TTL, etcd: etcd as unknown as Api.Etcd, lead: change, follow: change },
-    ...{ sleep, now: () => Date.now(), random: () => 0, clearTimer: (timer) => clearTimeout(timer) },
+    id: 'a',
+    election: 'jobs',
+    ttl: TTL,
+    etcd: etcd as unknown as Api.Etcd,
+    lead: change,
+    follow: change,
+    sleep,
+    now: () => Date.now(),
+    random: () => 0,
+    clearTimer: (timer) => clearTimeout(timer),
     setTimer: (ms, callback) => Number(setTimeout(callback, ms)),
   });
   void candidate.start();

@@ -82,11 +82,13 @@ const compared = (character = ''): string => (character === '\n' ? ' ' : charact
  * if they differ or the budget runs out.
  */
 function endOfMatch(line: string, source: string, start: number, budget: { steps: number }): number | null {
-  let [inLine, inSource] = [0, start];
+  let inLine = 0;
+  let inSource = start;
   while (inLine < line.length) {
     budget.steps -= 1;
     if (budget.steps < 0) return null;
-    const [quoted, written] = [compared(line[inLine]), compared(source[inSource])];
+    const quoted = compared(line[inLine]);
+    const written = compared(source[inSource]);
     if (quoted === written) {
       inLine += 1;
       inSource += 1;

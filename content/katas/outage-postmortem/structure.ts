@@ -98,7 +98,9 @@ function sizeFindings({ incident, answers, quotation, concepts }: Analysis): Fin
         message: tooLong(field, size, limit),
       };
     });
-  const [field, size, limit] = ['The list of concepts', concepts.length, fieldLimits.concepts];
+  const field = 'The list of concepts';
+  const size = concepts.length;
+  const limit = fieldLimits.concepts;
   if (size <= limit) return findings;
   const message = tooLong(field, size, limit, 'entries');
   return [...findings, { check: 'size', state: 'too-long', field, size, limit, blocks: true, message }];

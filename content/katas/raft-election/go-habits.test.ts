@@ -7,7 +7,9 @@ import { sample } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'raft-election';
-const [timers, selects, sleeps] = ['after-func.go', 'select-loop.go', 'sleeping-ticker.go'];
+const timers = 'after-func.go';
+const selects = 'select-loop.go';
+const sleeps = 'sleeping-ticker.go';
 
 const importing = (...paths: string[]): Edit => ['"dojo/raft"', ['"dojo/raft"', ...paths.map((path) => `"${path}"`)]];
 const declaring = (...lines: string[]): Edit => ['func Start(', [...lines, 'func Start(']];

@@ -8,7 +8,9 @@ import { violationsOf } from '#contract/verdict/verdict.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 
 const kata = 'raft-election';
-const [timers, selects, sleeps] = ['after-func.go', 'select-loop.go', 'sleeping-ticker.go'];
+const timers = 'after-func.go';
+const selects = 'select-loop.go';
+const sleeps = 'sleeping-ticker.go';
 
 function requestFor(of: string, edit: Edit) {
   const { source } = solutionsOf(kata, 'go').find(({ file }) => file === of)!;

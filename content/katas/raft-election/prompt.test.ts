@@ -26,7 +26,8 @@ function startNode(sent: Api.Message[]): Api.Node {
 function deliver(node: Api.Node, event: string): void {
   const found = /^Node (\d) (grants its|requests a) vote, term (\d+)$/.exec(event);
   if (!found) throw new Error(`Unknown event in the example: ${event}`);
-  const [from, term] = [Number(found[1]), Number(found[3])];
+  const from = Number(found[1]);
+  const term = Number(found[3]);
   if (found[2] === 'grants its') node.receive(from, { type: 'RequestVoteReply', term, voteGranted: true });
   else node.receive(from, { type: 'RequestVote', term, candidateId: from, lastLogIndex: 0, lastLogTerm: 0 });
 }

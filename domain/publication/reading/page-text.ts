@@ -16,7 +16,10 @@ type Step = { node: DefaultTreeAdapterTypes.Node | '\n'; inFrame: boolean };
 
 /** Takes a page or a fragment. It keeps its own stack, because deeply nested elements would overflow the call stack. */
 export function htmlText(html: string): PageText {
-  let [title, heading, text, body] = ['', '', '', ''];
+  let title = '';
+  let heading = '';
+  let text = '';
+  let body = '';
   const left: Step[] = parse(withEndTags(withoutEmbeddedFiles(html))).childNodes.map((node) => ({
     node,
     inFrame: false,

@@ -25,7 +25,8 @@ function waitUntilAwake(page: Page): void {
       .catch(() => undefined);
     await idle();
   };
-  const [goto, reload] = [page.goto.bind(page), page.reload.bind(page)];
+  const goto = page.goto.bind(page);
+  const reload = page.reload.bind(page);
   page.goto = async (...to) => {
     const response = await goto(...to);
     await awake();

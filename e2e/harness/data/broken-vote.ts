@@ -25,19 +25,20 @@ const trace = {
 };
 const verdict = {
   kind: 'failed',
-  ...{
-    kata,
-    suite: '9b0f5335a7e0',
-    seed: 1,
-    schedules: 260,
-    events: 14_104,
-    elapsedMs: 610,
-    traceHash: '779de52ef383e90f',
-  },
-  ...{ coverage: {}, invariants: 26 },
+  kata,
+  suite: '9b0f5335a7e0',
+  seed: 1,
+  schedules: 260,
+  events: 14_104,
+  elapsedMs: 610,
+  traceHash: '779de52ef383e90f',
+  coverage: {},
+  invariants: 26,
   violations: [
     {
-      ...{ invariant: brokenRule, bonus: false, message },
+      invariant: brokenRule,
+      bonus: false,
+      message,
       counterexample: { seed: 1, schedule: [], violatedAt: 1, causes: [1], shrunkFrom: 5, trace },
     },
   ],
@@ -52,15 +53,21 @@ export async function breakVotes(
   const ago = (minutes: number): Date => new Date(Date.now() - minutes * 60_000);
   const { id: attemptId } = await database.attempt.create({
     data: {
-      ...{ accountId, kata, number: 1, mode: 'timed', contentHash: '', limitSeconds: 3600 },
-      ...{ startedAt: ago(times * 5), deadlineAt: ago(times * 5 - 60) },
+      accountId,
+      kata,
+      number: 1,
+      mode: 'timed',
+      contentHash: '',
+      limitSeconds: 3600,
+      startedAt: ago(times * 5),
+      deadlineAt: ago(times * 5 - 60),
     },
   });
   for (let left = times; left > 0; left--) {
     const source = new TextEncoder().encode(`export class Node {} // try ${times - left + 1}\n`);
     const createdAt = ago(left * 4 - 3);
     await database.submission.create({
-      data: { ...{ accountId, kata, attemptId, source, verdict, createdAt }, language: 'typescript', state: 'done' },
+      data: { accountId, kata, attemptId, source, verdict, createdAt, language: 'typescript', state: 'done' },
     });
   }
 }

@@ -10,7 +10,8 @@ import { createServer } from 'node:tls';
 export type Certificate = Record<'key' | 'cert' | 'certFile', string>;
 
 export function makeCertificate(folder: string): Certificate {
-  const [keyFile, certFile] = [join(folder, 'key.pem'), join(folder, 'cert.pem')];
+  const keyFile = join(folder, 'key.pem');
+  const certFile = join(folder, 'cert.pem');
   const request = 'req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=localhost -addext subjectAltName=DNS:localhost';
   execFileSync('openssl', [...request.split(' '), '-keyout', keyFile, '-out', certFile], { stdio: 'pipe' });
   return { key: readFileSync(keyFile, 'utf8'), cert: readFileSync(certFile, 'utf8'), certFile };

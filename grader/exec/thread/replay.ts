@@ -26,7 +26,8 @@ export function replay(wire: Wire, { executions }: Transcript, only: Place | und
 }
 
 function replayLife(wire: Wire, lines: readonly Line[]): Omit<Difference, keyof Place> | undefined {
-  let [sent, event] = [0, ''];
+  let sent = 0;
+  let event = '';
   for (const [at, { kind, text }] of lines.entries()) {
     if (at === sent) sent = sendBatch(wire, lines, at);
     if (kind === 'event') wire.expect((event = text));
@@ -39,7 +40,8 @@ function replayLife(wire: Wire, lines: readonly Line[]): Omit<Difference, keyof 
 
 /** Returns the index of the judge's first line that is still to be sent. */
 function sendBatch(wire: Wire, lines: readonly Line[], from: number): number {
-  let [batch, at] = ['', from];
+  let batch = '';
+  let at = from;
   for (; at < lines.length; at++) {
     const { kind, text } = lines[at]!;
     if (kind === 'call') continue;

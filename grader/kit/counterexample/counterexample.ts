@@ -203,7 +203,8 @@ function budgetOf({ subject, triesMax, eventsMax }: Shrinking) {
   const log = tallyLog(subject.meter);
   let tries = 0;
   const within = (moreTries: number, moreEvents: number) => {
-    const [triesEnd, eventsEnd] = [tries + moreTries, log.events + moreEvents];
+    const triesEnd = tries + moreTries;
+    const eventsEnd = log.events + moreEvents;
     return () => (tries >= triesMin && log.events >= eventsEnd) || tries++ >= triesEnd;
   };
   return {

@@ -46,22 +46,33 @@ function enter({ apart, userNamespace, drops }: Step, tool: FindTool): string[] 
 function keep(step: Step, visible: readonly Visible[], tool: FindTool): string[] {
   if (!hasKeeper(step)) return [];
   return [
-    ...[tool('setpriv'), '--pdeathsig=KILL', tool('sh'), '-c', keeper, 'keeper'],
-    ...[tool('unshare'), '--mount'],
+    tool('setpriv'),
+    '--pdeathsig=KILL',
+    tool('sh'),
+    '-c',
+    keeper,
+    'keeper',
+    tool('unshare'),
+    '--mount',
     ...(step.apart === 'files' ? emptyRoot([...visible, { path: tool('setpriv'), kind: 'file' }], tool) : []),
-    ...[tool('env'), ...shellVariables.flatMap((name) => ['-u', name])],
+    tool('env'),
+    ...shellVariables.flatMap((name) => ['-u', name]),
   ];
 }
 
 function drop({ apart, userNamespace, drops }: Step, fileBytes: number, tool: FindTool): string[] {
   if (drops === 'nothing') return [];
   return [
-    ...[tool('prlimit'), `--fsize=${fileBytes}`, '--core=0'],
+    tool('prlimit'),
+    `--fsize=${fileBytes}`,
+    '--core=0',
     // A process without capabilities cannot leave a changed root, and the kernel refuses a new user namespace there.
     ...(apart === 'files' ? [tool('unshare'), `--root=${newRoot}`] : []),
     tool('setpriv'),
     ...(drops === 'user' && !userNamespace ? otherUser : []),
     ...(drops === 'gains' ? [] : ['--bounding-set=-all']),
-    ...['--inh-caps=-all', '--no-new-privs', '--pdeathsig=KILL'],
+    '--inh-caps=-all',
+    '--no-new-privs',
+    '--pdeathsig=KILL',
   ];
 }

@@ -21,7 +21,9 @@ export function capModule(module: Buffer, memoryMib: number): Buffer | undefined
     const end = number() + at;
     let body = module.subarray(at, end);
     if (id === sections.memory) {
-      const [count, , least] = [number(), number(), number()];
+      const count = number();
+      number(); // The flags, which say whether a maximum follows.
+      const least = number();
       if (least > memoryMib * pagesPerMib) return undefined;
       // The linker adds a MiB for the runtime, and rounds down. Every life would have to restore the unused rest.
       body = Buffer.from([1, 1, ...leb(least - pagesPerMib + 1), ...leb(memoryMib * pagesPerMib)]);

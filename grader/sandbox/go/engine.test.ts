@@ -82,7 +82,8 @@ func Start(env raft.Env) raft.Node {
 	fmt.Print("own ", born, " ", rand.Int63(), " ", keys, " ", chosen)
 	return honest(env)
 }`);
-    const [first, second] = [await judge.run({ ...raft, source }), await judge.run({ ...raft, source })];
+    const first = await judge.run({ ...raft, source });
+    const second = await judge.run({ ...raft, source });
     const rows = Array.from(first.console.matchAll(/own (.+)/g), ([, row]) => row!.split(' '));
     expect(rows.length).toBeGreaterThan(2);
     for (const column of [0, 1, 2, 3]) expect(new Set(rows.map((row) => row[column])).size).toBe(rows.length);

@@ -19,7 +19,8 @@ import { commonHash, contractPathOf, kataHash } from './toolchain/sources.ts';
 /** `lanes` is how many sources it builds at once, and how many it checks. */
 export function createGoEngine(limits: Limits, lanes: number): Engine {
   // An editor's check never makes a verdict wait.
-  const [building, checking] = [createLanes(lanes, () => ({})), createLanes(lanes, () => ({}))];
+  const building = createLanes(lanes, () => ({}));
+  const checking = createLanes(lanes, () => ({}));
   const transportCode = (): Promise<string> => bundleExpression('./go/transport/index.ts');
 
   const build = async ({ kata, source, exports: wanted }: Submitted, link: boolean) => {
@@ -28,7 +29,11 @@ export function createGoEngine(limits: Limits, lanes: number): Engine {
     const contract = contractPathOf(go);
     const own = [...importable, contract];
     const order = {
-      ...{ toolchain: toolchain.folder, source, main: mainOf(go, exports), language: `go${goVersion}`, link },
+      toolchain: toolchain.folder,
+      source,
+      main: mainOf(go, exports),
+      language: `go${goVersion}`,
+      link,
       importable: own,
       ownTable: tableOf(toolchain, own),
       wholeTable: `${tableOf(toolchain, Object.keys(toolchain.archives))}packagefile solution=solution.a\n`,

@@ -8,7 +8,12 @@ type Stop = NonNullable<Answer['stopped']>;
 const objections = (step: Stop['step'], output: string, source = 'package solution\n\n\n') =>
   objectionsTo(
     {
-      ...{ offences: [], unparsed: null, declared: [], formatted: '', cpuMs: 0, module: Buffer.alloc(0) },
+      offences: [],
+      unparsed: null,
+      declared: [],
+      formatted: '',
+      cpuMs: 0,
+      module: Buffer.alloc(0),
       stopped: { step, exhausted: '', output },
     },
     { source, contract: 'dojo/raft', exports: [{ name: 'Start', declaration: 'func Start()' }], limits: defaultLimits },

@@ -36,6 +36,7 @@ function adviceFor(name: string, { code, exported, wanted }: Module): string | u
 
 /** `RaftNode` and `node` are akin to `Node`. */
 function akin(one: string, other: string): boolean {
-  const [a, b] = [one.toLowerCase(), other.toLowerCase()];
+  const a = one.toLowerCase();
+  const b = other.toLowerCase();
   return a.includes(b) || b.includes(a);
 }

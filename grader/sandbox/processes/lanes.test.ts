@@ -28,7 +28,8 @@ test.each([
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const lanes = createLanes(3, () => ({}), 1000);
-  const [slow, next] = [held(), vi.fn(async () => undefined)];
+  const slow = held();
+  const next = vi.fn(async () => undefined);
   const both = Promise.all([lanes.use(() => slow.promise), lanes.use(next)]);
   await vi.advanceTimersByTimeAsync(ms);
   expect(next).toHaveBeenCalledTimes(opened - 1);

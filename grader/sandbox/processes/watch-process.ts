@@ -108,7 +108,10 @@ async function watch(pid: number, allowance: Allowance, seen: Seen): Promise<Exc
     const now = performance.now();
     idleMs += Math.min(now - lookedAt, glanceMsMax);
     lookedAt = now;
-    if (cpuMs - busyCpuMs > idleCpuMs) [busyCpuMs, idleMs] = [cpuMs, 0];
+    if (cpuMs - busyCpuMs > idleCpuMs) {
+      busyCpuMs = cpuMs;
+      idleMs = 0;
+    }
     if (idleMs > allowance.idleMs)
       return {
         kind: 'stalled',

@@ -38,8 +38,13 @@ async function expectFiled(judge: Pick<Judge, 'grade'>, file: string, node: stri
 
 /** Each of these costs seconds, and reaches its limit or its pass as another does that CI runs. */
 const repeats = [
-  ...['output-flood.py', 'backtracking-pattern.py', 'endless-error-text.py', 'list-growth.py'],
-  ...['prints-a-lot.py', 'catches-its-own-recursion.py', 'caches-keep-nothing.py'],
+  'output-flood.py',
+  'backtracking-pattern.py',
+  'endless-error-text.py',
+  'list-growth.py',
+  'prints-a-lot.py',
+  'catches-its-own-recursion.py',
+  'caches-keep-nothing.py',
   'endless-loop.py', // endless.test.ts
 ];
 const files = except(globSync(`${corpus}/*/*.py`).sort(), repeats, (file) => basename(file));

@@ -17,8 +17,17 @@ type Method = (this: unknown, ...parts: unknown[]) => unknown;
 const failure = 'Array buffer allocation failed';
 
 const views = [
-  ...[Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array],
-  ...[BigInt64Array, BigUint64Array, Float32Array, Float64Array],
+  Int8Array,
+  Uint8Array,
+  Uint8ClampedArray,
+  Int16Array,
+  Uint16Array,
+  Int32Array,
+  Uint32Array,
+  BigInt64Array,
+  BigUint64Array,
+  Float32Array,
+  Float64Array,
   ...('Float16Array' in globalThis ? [Reflect.get(globalThis, 'Float16Array') as Constructor] : []),
 ] as unknown as readonly Constructor[];
 

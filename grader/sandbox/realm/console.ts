@@ -48,7 +48,12 @@ export function installConsole(): Output {
   const log = (...values: unknown[]): void => print(values);
   const nothing = (): void => undefined;
   const methods = {
-    ...{ log, info: log, warn: log, error: log, debug: log, trace: log },
+    log,
+    info: log,
+    warn: log,
+    error: log,
+    debug: log,
+    trace: log,
     dir: (value: unknown) => print([value]),
     table: (value: unknown) => print([value]),
     assert: (holds: unknown, ...values: unknown[]) => {
@@ -61,7 +66,12 @@ export function installConsole(): Output {
     groupEnd: () => {
       indent = indent.slice(2);
     },
-    ...{ count: nothing, countReset: nothing, time: nothing, timeLog: nothing, timeEnd: nothing, clear: nothing },
+    count: nothing,
+    countReset: nothing,
+    time: nothing,
+    timeLog: nothing,
+    timeEnd: nothing,
+    clear: nothing,
   };
   const console = { ...methods, groupCollapsed: methods.group };
   Object.defineProperty(globalThis, 'console', { value: console, writable: false, enumerable: false });

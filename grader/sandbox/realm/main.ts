@@ -109,8 +109,10 @@ export function openRealm(
         session = undefined;
         alarm = undefined;
         if (typeof submission === 'function') program = counting(createProgram(submission, world, output, errors));
-        else if ('alarm' in submission!) [program, alarm] = [createWarmProgram(submission), submission.alarm];
-        else {
+        else if ('alarm' in submission!) {
+          program = createWarmProgram(submission);
+          alarm = submission.alarm;
+        } else {
           transport = submission!;
           const refusal = transport.load(suite.exports);
           if (refusal) return refusal;

@@ -8,7 +8,14 @@
  * would cost the engine its fast paths.
  */
 const errors = [
-  ...[Error, AggregateError, EvalError, RangeError, ReferenceError, SyntaxError, TypeError, URIError],
+  Error,
+  AggregateError,
+  EvalError,
+  RangeError,
+  ReferenceError,
+  SyntaxError,
+  TypeError,
+  URIError,
   ...(typeof SuppressedError === 'function' ? [SuppressedError] : []),
 ];
 

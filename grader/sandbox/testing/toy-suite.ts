@@ -20,7 +20,8 @@ const trace: Trace = { nodes: 1, events: [{ at: 1, node: 0, kind: 'local', state
 function playOnce(program: Program, seed: number): Played {
   try {
     program.reseed(seed);
-    const [first, second] = [program.instantiate() as unknown as Toy, program.instantiate() as unknown as Toy];
+    const first = program.instantiate() as unknown as Toy;
+    const second = program.instantiate() as unknown as Toy;
     const start = seed % 10;
     const counters = [new first.Counter(start), new second.Counter(start)];
     const answers = [1, 2, 3].flatMap((n) => counters.map((counter) => counter.add(n)));

@@ -29,7 +29,8 @@ export async function tryGo(run: (request: RunRequest) => Promise<RunReport>): P
   if (!runs) return [running];
 
   const refused = [await ran(pries), await ran(directs)].map(({ kind }) => kind === 'rejected');
-  const [hoarded, swollen] = [await ran(hoards), await ran(swells)];
+  const hoarded = await ran(hoards);
+  const swollen = await ran(swells);
   return [
     running,
     wall('Go’s imports', refused.includes(false), {

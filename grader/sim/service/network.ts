@@ -72,7 +72,8 @@ interface Wire<T extends Types> {
   loss: Outage | undefined;
 }
 
-const [up, down] = [0, 1] as const;
+const up = 0;
+const down = 1;
 
 export class Network<T extends Types> {
   readonly #ground: Ground<T>;

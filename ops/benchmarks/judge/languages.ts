@@ -46,7 +46,8 @@ export async function measureLanguage(
 
 async function measurePython(kata: MeasuredKata, twins: Twins, options: JudgeOptions): Promise<Row[]> {
   const { twin, original } = twins;
-  const [bare, whole] = [createJudge({ ...options, limits: { isolatedReplays: 0 } }), createJudge(options)];
+  const bare = createJudge({ ...options, limits: { isolatedReplays: 0 } });
+  const whole = createJudge(options);
   try {
     for (const judge of [bare, whole]) await judge.warm();
     // A process compiles the interpreter for its first Python verdict, and optimises it afterwards.

@@ -29,7 +29,8 @@ export async function measureVariant(variant: MeasuredKata, log: (line: string) 
   };
   try {
     await judge.warm();
-    const [own, theirs]: [number[], number[]] = [[], []];
+    const own: number[] = [];
+    const theirs: number[] = [];
     for (let round = 0; round < original.solutions.length; round++) {
       theirs.push(await timed(original, round));
       own.push(await timed(variant, round));

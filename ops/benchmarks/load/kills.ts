@@ -82,7 +82,8 @@ export async function killInTurn(site: RunningSite, { from, to }: Span, random: 
     await sleep(Math.max(0, began + atSeconds * 1000 - performance.now()));
     const killed = site.meter.pidsOf(...rolesOf[victim]);
     if (killed.length === 0) throw new Error(`The benchmark found no process to kill for ${victim}.`);
-    const [killedAt, kill] = [performance.now(), { victim, atSeconds: seconds(began) }];
+    const killedAt = performance.now();
+    const kill = { victim, atSeconds: seconds(began) };
     for (const pid of killed) killOne(pid);
     let back = false;
     while (!back && performance.now() - killedAt < timeoutMs)

@@ -73,7 +73,8 @@ function readStat(pid: number): Omit<Process, 'role'> | undefined {
   // The command's name may hold anything, in parentheses. proc(5) numbers the next field 3.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const field = (number: number): number => Number(fields[number - 3]);
-  const [ownMs, endedMs] = [(field(14) + field(15)) * msPerTick, (field(16) + field(17)) * msPerTick];
+  const ownMs = (field(14) + field(15)) * msPerTick;
+  const endedMs = (field(16) + field(17)) * msPerTick;
   return { pid, parent: field(4), startedAt: field(22), ownMs, endedMs };
 }
 

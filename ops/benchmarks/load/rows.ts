@@ -13,7 +13,8 @@ export interface Cohort {
 
 /** Creates a cohort. It uses plain SQL, because an earlier commit's tables lack some of our client's columns. */
 export async function enrol(database: PrismaClient, size: number): Promise<Cohort> {
-  const [id, instructor] = [randomUUID(), randomUUID()];
+  const id = randomUUID();
+  const instructor = randomUUID();
   const learners = Array.from({ length: size }, () => randomUUID());
   const people = [instructor, ...learners];
   await database.$executeRaw`

@@ -16,8 +16,14 @@ it('the sizing gives a class cores with headroom, and memory per page process an
   // 600 calm learners load 20 pages and make 2 submissions a second: 1 core of pages, and 1.5 of sandbox.
   const measured = costs({ page: { pages: 50, generator: 900 }, submission: { sandbox: 750 } });
   expect(sizeFor(measured, 600, 'calm', 'typescript')).toEqual({
-    ...{ learners: 600, habits: 'calm', busyCores: 2.5, cores: 4, machines: 1 },
-    ...{ pageProcesses: 2, slots: 3, memoryGb: 5 },
+    learners: 600,
+    habits: 'calm',
+    busyCores: 2.5,
+    cores: 4,
+    machines: 1,
+    pageProcesses: 2,
+    slots: 3,
+    memoryGb: 5,
   });
 });
 

@@ -72,7 +72,8 @@ export function sizeFor(costs: Costs, learners: number, habits: HabitsName, lang
     Math.ceil(needed(all) / coresPerMachine),
   );
   const perMachine = (ms: number): number => Math.max(machines, needed(ms));
-  const [pageProcesses, slots] = [perMachine(demand.pages), perMachine(demand.sandbox)];
+  const pageProcesses = perMachine(demand.pages);
+  const slots = perMachine(demand.sandbox);
   // A machine starts one page process for every two cores.
   const cores = Math.max(needed(all), 2 * pageProcesses);
   const bytes =

@@ -39,7 +39,8 @@ export function findCommit(name: string): string {
  * differs, or everything if the links fail.
  */
 function sharePackages(root: string): void {
-  const [from, to] = [join(ownRoot, 'node_modules'), join(root, 'node_modules')];
+  const from = join(ownRoot, 'node_modules');
+  const to = join(root, 'node_modules');
   if (spawnSync('cp', ['-al', from, to]).status !== 0) return rmSync(to, { recursive: true, force: true });
   rmSync(join(to, '.cache'), { recursive: true, force: true });
   // npm rewrites this file in place, which would change ours through the link.

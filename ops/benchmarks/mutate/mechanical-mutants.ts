@@ -29,7 +29,8 @@ export async function mutate(solution: Program): Promise<MechanicalMutant[]> {
   const lineStarts = [0, ...[...source.matchAll(/\n/g)].map(({ index }) => index + 1)];
   const offsetOf = ({ line, column }: { line: number; column: number }): number => lineStarts[line]! + column;
   return mutants.map(({ location, replacement: becomes, mutatorName }) => {
-    const [start, end] = [offsetOf(location.start), offsetOf(location.end)];
+    const start = offsetOf(location.start);
+    const end = offsetOf(location.end);
     const code = isStatement(becomes, mutatorName) || mutatorName === 'StringLiteral' ? becomes : `(${becomes})`;
     const mutated = source.slice(0, start) + code + source.slice(end);
     return { ...solution, source: mutated, line: location.start.line + 1, was: source.slice(start, end), becomes };

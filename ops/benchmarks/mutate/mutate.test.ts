@@ -40,7 +40,10 @@ test('the report lists only the mutants that pass with another trace', () => {
   const solution = { kind: 'passed', traceHash: 'a' } as const;
   const verdicts = [solution, { kind: 'passed', traceHash: 'b' }, { kind: 'failed', traceHash: 'c' }] as const;
   const tried = verdicts.map((verdict, index) => ({
-    ...{ file: 'vote.ts', line: index + 1, was: '{\n  save();\n}', becomes: '{}' },
+    file: 'vote.ts',
+    line: index + 1,
+    was: '{\n  save();\n}',
+    becomes: '{}',
     fate: fateOf(verdict, solution),
   }));
   expect(fatesText({ kata: 'raft-election', possible: 9, tried }).split('\n')).toEqual([

@@ -9,7 +9,10 @@ import pg from 'pg';
 
 type Settled = (...results: unknown[]) => void;
 
-let [queries, pending, waitedMs, since] = [0, 0, 0, 0];
+let queries = 0;
+let pending = 0;
+let waitedMs = 0;
+let since = 0;
 
 function begin(): void {
   queries += 1;

@@ -49,7 +49,8 @@ const restMs = 600;
 async function workSoFar(session: CDPSession): Promise<StepWork> {
   const { metrics } = await session.send('Performance.getMetrics');
   const ms = (name: string) => 1000 * (metrics.find((metric) => metric.name === name)?.value ?? 0);
-  const [total, script] = [ms('TaskDuration'), ms('ScriptDuration')];
+  const total = ms('TaskDuration');
+  const script = ms('ScriptDuration');
   const layout = ms('LayoutDuration') + ms('RecalcStyleDuration');
   return { total, script, layout, paint: total - script - layout };
 }

@@ -34,7 +34,8 @@ test('imports that run one way, stay in a folder or come from a test make no cir
 });
 
 test('a client component may use the server’s types and actions, but none of its other code', () => {
-  const [client, query] = [{ directive: 'use client' }, 'app/_server/query.ts'];
+  const client = { directive: 'use client' };
+  const query = 'app/_server/query.ts';
   const found = serverCodeInBrowsers([
     file('app/page.tsx', query),
     file('app/table.tsx', query, { ...client, typeOnly: true }),

@@ -24,7 +24,8 @@ export const longClimbs = (modules: readonly Module[]): string[] =>
  */
 function neighbours(from: string, to: string): [string, string] {
   const partsOf = (path: string) => path.split('/').with(-1, '*');
-  const [a, b] = [partsOf(from), partsOf(to)];
+  const a = partsOf(from);
+  const b = partsOf(to);
   const length = a.findIndex((part, at) => part !== b[at]) + 1;
   return [a.slice(0, length).join('/'), b.slice(0, length).join('/')];
 }

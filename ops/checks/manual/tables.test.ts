@@ -130,7 +130,8 @@ test('the sandbox has the globals that the manual promises, and lacks those it w
 
 test('the manual lists each kata, variant and sequel with its time limit and schedules', () => {
   const katas = catalogue.filter((kata) => kata.required || parentOf(kata) !== undefined);
-  const [limits, counts] = [pairsOf('docs/learning.md', 'The katas'), pairsOf('docs/judge.md', 'Schedules')];
+  const limits = pairsOf('docs/learning.md', 'The katas');
+  const counts = pairsOf('docs/judge.md', 'Schedules');
   expect(katas.map(({ slug }) => [slug, limits[slug], counts[slug] ?? '0'])).toEqual(
     katas.map(({ slug, limitMinutes, schedules }) => [slug, `${limitMinutes} min`, schedules.toLocaleString('en-GB')]),
   );

@@ -107,7 +107,10 @@ export const path: readonly Step[] = [
   explain('outage-postmortem'),
   spot,
 ];
-const [beforeElection, electionPractised, beforePayments, paymentsPractised] = [5, 7, 9, 11];
+const beforeElection = 5;
+const electionPractised = 7;
+const beforePayments = 9;
+const paymentsPractised = 11;
 
 const gettingOn = (...steps: readonly number[]): Character[] => steps.map((count) => ({ steps: count }));
 

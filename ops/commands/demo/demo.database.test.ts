@@ -103,7 +103,8 @@ it('the site accepts the demo’s wins', async () => {
 });
 
 it('removing the demo leaves no trace, even after real people have used it', async () => {
-  const [learner, instructor] = [await someActor(), await someActor(true)];
+  const learner = await someActor();
+  const instructor = await someActor(true);
   const { attempt } = await submitted(learner, new Date());
   const text = {
     kind: 'explanation',

@@ -36,7 +36,8 @@ export async function waysToWin(set: LevelSet, level: Level): Promise<string[][]
   };
   const isWon = async (moves: string[]) =>
     (await positionAfter(moves))?.breaches.some(({ check }) => check === level.goal);
-  const [start, last] = [level.shortest.slice(0, -1), level.shortest.at(-1)!];
+  const start = level.shortest.slice(0, -1);
+  const last = level.shortest.at(-1)!;
   for (const move of offeredIn((await positionAfter(start))!)) {
     const longer = [...start, move, last];
     if ((await isWon(longer)) && !(await isWon([...start, move]))) return [[...level.shortest], longer];

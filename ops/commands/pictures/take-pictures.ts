@@ -21,7 +21,8 @@ const args = ['--disable-lcd-text', '--font-render-hinting=none', '--disable-bac
 const look = { viewport: { width: 1360, height: 800 }, locale: 'en-GB', reducedMotion: 'reduce' } as const;
 const permissions = ['clipboard-read', 'clipboard-write'];
 /** In pixels, for a picture of a part of a page. */
-const [margin, partHeightMax] = [12, 519];
+const margin = 12;
+const partHeightMax = 519;
 
 export const takePictures = (order: Order): Promise<void> =>
   withMeasuredSite(order.log, (site) => walk(site, order), ['web', 'worker']);

@@ -45,8 +45,13 @@ const wrong = 'export class Process {}';
 
 const find = (over: { judge?: Pick<Judge, 'grade'>; signal?: AbortSignal } = {}): Promise<Report> =>
   findGains({
-    ...{ database: database(), judge, katas: [kata], since: null, log: () => undefined },
-    ...{ signal: new AbortController().signal, ...over },
+    database: database(),
+    judge,
+    katas: [kata],
+    since: null,
+    log: () => undefined,
+    signal: new AbortController().signal,
+    ...over,
   });
 /** As `npm run regrade -- --apply` does. */
 async function regrade(): Promise<Report> {
@@ -56,18 +61,17 @@ async function regrade(): Promise<Report> {
 }
 
 const oldVerdict = {
-  ...{
-    kata,
-    suite: 'older',
-    seed: 1,
-    schedules: 1,
-    events: 1,
-    elapsedMs: 1,
-    traceHash: '',
-    coverage: {},
-    invariants: 1,
-  },
-  ...{ kind: 'crashed', error: 'a rule that was wrong' },
+  kata,
+  suite: 'older',
+  seed: 1,
+  schedules: 1,
+  events: 1,
+  elapsedMs: 1,
+  traceHash: '',
+  coverage: {},
+  invariants: 1,
+  kind: 'crashed',
+  error: 'a rule that was wrong',
 } satisfies Verdict;
 
 /** Submitted five minutes after the start, and judged by an older suite. */
@@ -112,7 +116,8 @@ it('a correct program that an older suite failed gains a pass, dated at its subm
 const processAlone = right.slice(0, right.indexOf('export function'));
 
 it('a from-memory failure gains a pass for `Process`, judged once by that part’s suite', async () => {
-  const [remembering, timed] = [await someActor(), await someActor()];
+  const remembering = await someActor();
+  const timed = await someActor();
   await started(remembering, 'from-memory');
   await started(timed, 'timed');
   const id = await failed(remembering, processAlone);
@@ -166,7 +171,8 @@ it('a regraded pass counts in a given-up attempt, unless the learner gave up aft
     await database().attempt.update({ where: { id: attempt }, data: givenUp });
     return actor;
   };
-  const [misled, deliberate] = [await giveUp(false), await giveUp(true)];
+  const misled = await giveUp(false);
+  const deliberate = await giveUp(true);
   expect((await regrade()).gains.map(({ email, worth }) => [email, worth])).toEqual(
     expect.arrayContaining([
       [misled.email, 'counts'],
@@ -213,10 +219,12 @@ it('a regrade gives each stored internal error its verdict, even after the learn
 });
 
 it('an interrupted regrade resumes, and starts with the submissions that count', async () => {
-  const [practising, competing] = [await someActor(), await someActor()];
+  const practising = await someActor();
+  const competing = await someActor();
   await started(practising, 'practice');
   await started(competing, 'timed');
-  const [later, first] = [await failed(practising, right), await failed(competing, right)];
+  const later = await failed(practising, right);
+  const first = await failed(competing, right);
   const stopping = new AbortController();
   const stoppingJudge: Pick<Judge, 'grade'> = {
     grade: (request) => {

@@ -42,7 +42,9 @@ async function run(replies: Reply[], args = usual, { env = {}, colours = false }
     (replies[bodies.length - 1] ?? replies.at(-1)!)(response);
   });
   const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
-  let [out, err, ms] = ['', '', 0];
+  let out = '';
+  let err = '';
+  let ms = 0;
   const code = await submit(args, {
     env: { QUORUM_DOJO_URL: `${site}/katas/`, QUORUM_DOJO_TOKEN: `${token}\r\n`, ...env },
     colours,

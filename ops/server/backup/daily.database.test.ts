@@ -15,7 +15,8 @@ import { backUpIfDue, startDailyBackups } from './daily.ts';
 const onDay = (day: number, hour = 0): Date => new Date(Date.UTC(2026, 0, day, hour));
 
 async function installation(DAILY_BACKUPS: string) {
-  const [databaseUrl, lines] = [await scratchDatabase('migrated'), [] as string[]];
+  const databaseUrl = await scratchDatabase('migrated');
+  const lines = [] as string[];
   await query(
     databaseUrl,
     `insert into "Account" (id, email, name, "passwordHash") values (gen_random_uuid(), 'ada@example.org', 'Ada', '')`,
@@ -47,7 +48,8 @@ test('the site makes one backup a day, even after downtime, and deletes only the
 });
 
 test('today’s backup stays, even if a wrong clock once made later ones', () => {
-  const [today, ahead] = ['daily-2026-01-01.dojo.gz', 'daily-2099-01-01.dojo.gz'];
+  const today = 'daily-2026-01-01.dojo.gz';
+  const ahead = 'daily-2099-01-01.dojo.gz';
   expect(surplus([today, ahead], today, 1)).toEqual([ahead]);
 });
 

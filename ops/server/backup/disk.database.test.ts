@@ -49,7 +49,8 @@ const onDay = (day: number): Date => new Date(Date.UTC(2026, 0, day));
 const noRoom = 'it would leave less than 200 MB free on that disk';
 
 test('a daily backup stops before the disk is full, keeps the older one and tells the operator', async () => {
-  const [databaseUrl, lines] = [await someDatabase(), [] as string[]];
+  const databaseUrl = await someDatabase();
+  const lines = [] as string[];
   const settings = readSettings({ DATA_DIR: scratchFolder(), DAILY_BACKUPS: '1' });
   const site = { settings, databaseUrl, log: (line: string) => void lines.push(line) };
   const leastFree = diskWith(201e6);
@@ -64,7 +65,8 @@ test('a daily backup stops before the disk is full, keeps the older one and tell
 });
 
 test('only a manual backup may use a disk’s last space, not one before an upgrade', async () => {
-  const [databaseUrl, folder] = [await someDatabase(), scratchFolder()];
+  const databaseUrl = await someDatabase();
+  const folder = scratchFolder();
   diskWith(150e6);
   await writeBackup({ databaseUrl, file: join(folder, 'mine.gz'), authSecret: null, now: onDay(1), byHand: true });
   await query(databaseUrl, 'update pgboss.version set version = version - 1');
@@ -74,7 +76,9 @@ test('only a manual backup may use a disk’s last space, not one before an upgr
 });
 
 test('a backup removes the partial file of a killed one, but not that of a running one', async () => {
-  const [databaseUrl, other, folder] = [await someDatabase(), await someDatabase(), scratchFolder()];
+  const databaseUrl = await someDatabase();
+  const other = await someDatabase();
+  const folder = scratchFolder();
   const backUp = (name: string) =>
     writeBackup({ databaseUrl: other, file: join(folder, name), authSecret: null, now: new Date() });
   await withConnection(databaseUrl, async (client) => {
@@ -97,7 +101,8 @@ test('a backup removes the partial file of a killed one, but not that of a runni
 });
 
 test('a backup removes our abandoned partial files after a day, but not another program’s', async () => {
-  const [databaseUrl, folder] = [await someDatabase(), scratchFolder()];
+  const databaseUrl = await someDatabase();
+  const folder = scratchFolder();
   const dayWritten = {
     'a.gz.00000000-999999999-0a0b0c0d.partial': 1,
     'b.gz.00000000-999999999-0a0b0c0d.partial': 3,

@@ -28,7 +28,8 @@ async function start(databaseUrl: string, settings = newMachine()): Promise<stri
 }
 
 async function twoPeople() {
-  const [url, id] = [await scratchDatabase('migrated'), randomUUID()];
+  const url = await scratchDatabase('migrated');
+  const id = randomUUID();
   await query(
     url,
     `insert into "Account" (id, email, name, operator)
@@ -79,7 +80,9 @@ test.each([
 });
 
 test('a restore passes erasures on to a site on another machine, unless it is refused', async () => {
-  const [{ url, id }, folder, settings] = [await twoPeople(), scratchFolder(), newMachine()];
+  const { url, id } = await twoPeople();
+  const folder = scratchFolder();
+  const settings = newMachine();
   const file = join(folder, 'old.dojo.gz');
   await writeBackup({ databaseUrl: url, file, authSecret: null, now: new Date(), byHand: true });
   await addToLedger(ledgerIn(folder), [id]);
@@ -110,7 +113,8 @@ test('a restore says that it found no list of erasures, and where the list still
 });
 
 test('a start erases a person again even if other tools mangled their ledger entry', async () => {
-  const [{ url, id }, settings] = [await twoPeople(), newMachine()];
+  const { url, id } = await twoPeople();
+  const settings = newMachine();
   const ledger = ledgerIn(settings.dataDir);
   mkdirSync(ledger, { recursive: true });
   for (const name of [`${id.toUpperCase()} (1).txt`, '.DS_Store']) writeFileSync(join(ledger, name), '\ufeff\0\r\n');
@@ -120,7 +124,9 @@ test('a start erases a person again even if other tools mangled their ledger ent
 });
 
 test.each(['account', 'match'])('a roster entry is erased again if the backup is older than its %s', async (later) => {
-  const [{ url, id }, invitation, settings] = [await twoPeople(), randomUUID(), newMachine()];
+  const { url, id } = await twoPeople();
+  const invitation = randomUUID();
+  const settings = newMachine();
   if (later === 'account') await query(url, `delete from "Account" where id = '${id}'`);
   await query(
     url,
@@ -138,7 +144,9 @@ test.each(['account', 'match'])('a roster entry is erased again if the backup is
 });
 
 test('a site copies another machine’s erasures, and warns of an unreadable ledger', async () => {
-  const [url, id, settings] = [await scratchDatabase('migrated'), randomUUID(), newMachine()];
+  const url = await scratchDatabase('migrated');
+  const id = randomUUID();
+  const settings = newMachine();
   const [broken, spare] = ledgersOf(settings) as [string, string];
   mkdirSync(settings.backupDir, { recursive: true });
   symlinkSync(broken, broken);

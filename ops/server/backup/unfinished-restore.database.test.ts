@@ -15,7 +15,8 @@ const longWait = { timeout: 100_000, interval: 5 };
 
 test('after a killed restore no command makes an empty site, and a second restore works', async () => {
   const dataDir = join(scratchFolder(), 'data');
-  const [cluster, growing] = [join(dataDir, 'postgres'), join(dataDir, 'postgres.restoring')];
+  const cluster = join(dataDir, 'postgres');
+  const growing = join(dataDir, 'postgres.restoring');
   const restore = spawn(process.execPath, [join(root, 'ops/commands/backup.ts'), 'restore', releasedBackup], {
     env: { ...process.env, DATA_DIR: dataDir, DATABASE_URL: '' },
     stdio: 'ignore',

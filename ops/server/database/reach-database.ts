@@ -92,7 +92,8 @@ async function reach<T>(settings: Settings, work: (url: string, startedByUs: boo
  */
 async function runningBuiltIn({ dataDir }: Settings): Promise<string | undefined> {
   const cluster = join(dataDir, 'postgres');
-  const [file, password] = [readPidFile(cluster), readNote(dataDir, 'postgres-password')];
+  const file = readPidFile(cluster);
+  const password = readNote(dataDir, 'postgres-password');
   if (file === undefined || password === undefined) return undefined;
   // A copy of a link leads to the original's server.
   if (lstatSync(cluster).isSymbolicLink() && !holdsOwnLock(dataDir)) return undefined;

@@ -39,7 +39,9 @@ test('a page gets the request as it was sent, without the headers of the clientâ
   });
   const headers = { host: 'dojo', cookie: 'a=1', 'transfer-encoding': 'chunked', connection: 'close', upgrade: 'h2c' };
   expect(JSON.parse((await ask('/katas/%C3%A9?x=1', { method: 'POST', headers }, 'form')).text)).toEqual({
-    ...{ method: 'POST', url: '/katas/%C3%A9?x=1', body: 'form' },
+    method: 'POST',
+    url: '/katas/%C3%A9?x=1',
+    body: 'form',
     headers: { host: 'dojo', cookie: 'a=1', 'content-length': '4', connection: 'keep-alive' },
   });
 });

@@ -16,7 +16,8 @@ export function readUpTo(
   return new Promise((resolve) => {
     if (request.readableEnded) return resolve('complete');
     if (request.destroyed) return resolve('gone');
-    let [bytes, chunks] = [0, 0];
+    let bytes = 0;
+    let chunks = 0;
     const onData = (chunk: Buffer): void => {
       bytes += chunk.length;
       chunks += 1;

@@ -50,11 +50,9 @@ test.each([
 
 test('a script comes with Brotli, gzip or neither, and browsers cache it for a year', async () => {
   const ask = await start();
-  const [br, gzip, plain] = [
-    await ask(address, accepting('gzip, br')),
-    await ask(address, accepting('gzip')),
-    await ask(address),
-  ];
+  const br = await ask(address, accepting('gzip, br'));
+  const gzip = await ask(address, accepting('gzip'));
+  const plain = await ask(address);
   expect([brotliDecompressSync(br.bytes), gunzipSync(gzip.bytes), plain.bytes].map(String)).toEqual([
     script,
     script,

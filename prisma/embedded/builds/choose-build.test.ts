@@ -20,7 +20,8 @@ const source = (name: string, version: string) =>
 
 function withSources() {
   const made = emptyMachine();
-  const [conda, npm] = [source('conda-forge', '18.6'), source('npm', '18.7')];
+  const conda = source('conda-forge', '18.6');
+  const npm = source('npm', '18.7');
   made.machine.sources = [conda, npm];
   return { ...made, conda, npm, choose: async () => (await chooseBuild(made.machine)).title };
 }
@@ -44,7 +45,8 @@ test('PostgreSQL comes from POSTGRES_BIN, or else the usual folders, PATH, conda
 
 test('a command says in one line why it skips each unusable PostgreSQL, and tries the next', async () => {
   const { top, store, machine, said, conda, choose } = withSources();
-  const [old, beta] = [installPostgres(join(top, 'old'), '15.18'), installPostgres(join(top, 'beta'), '18beta1')];
+  const old = installPostgres(join(top, 'old'), '15.18');
+  const beta = installPostgres(join(top, 'beta'), '18beta1');
   const broken = writeScript(join(top, 'broken'), 'postgres', 'echo "no libssl" >&2; exit 127');
   const partial = writeScript(join(top, 'partial'), 'postgres', 'echo 18.2');
   machine.env = { POSTGRES_BIN: join(top, 'typo'), PATH: [old, beta, broken, partial, old].join(':') };
@@ -111,7 +113,8 @@ describe('a fetched build', () => {
 
   test('a fetch cleans up after a killed one, and spares a running one', async () => {
     const { store, choose } = withSources();
-    const [killed, running] = [`fetching-${spawnSync('true').pid}-a`, `fetching-${process.ppid}-b`];
+    const killed = `fetching-${spawnSync('true').pid}-a`;
+    const running = `fetching-${process.ppid}-b`;
     for (const name of [killed, running]) installPostgres(join(store, name, 'build/bin'), '18.0');
     expect(await choose()).toBe('18.6 from conda-forge');
     expect(readdirSync(store).toSorted()).toEqual(['conda-forge', running]);

@@ -22,9 +22,19 @@ export async function installFromCondaForge(
   await runQuietly(
     [
       join(foldersWith('micromamba', env)[0]!, 'micromamba'),
-      ...['create', '--yes', '--no-rc', '--override-channels', '--channel', 'conda-forge'],
+      'create',
+      '--yes',
+      '--no-rc',
+      '--override-channels',
+      '--channel',
+      'conda-forge',
       // PostgreSQL's programs have their folder written into them, to find their time zone data.
-      ...['--root-prefix', join(scratch, 'cache'), '--prefix', build, '--relocate-prefix', place],
+      '--root-prefix',
+      join(scratch, 'cache'),
+      '--prefix',
+      build,
+      '--relocate-prefix',
+      place,
       wanted,
     ],
     // With this home, it leaves no cache behind and does not join the user's list of environments.

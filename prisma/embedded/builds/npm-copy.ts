@@ -37,7 +37,8 @@ export const npmCopy = ({ version, integrity }: Pin = pinned): Source => ({
   folder: `npm-${version}-${platform}`,
   whyUnavailable: () => (integrity[platform] ? undefined : `it has no build for ${platform}`),
   async fetch({ scratch, env, signal }) {
-    const [downloads, unpacked] = [join(scratch, 'downloads'), join(scratch, 'unpacked')];
+    const downloads = join(scratch, 'downloads');
+    const unpacked = join(scratch, 'unpacked');
     const quiet = ['--ignore-scripts', '--no-audit', '--no-fund', '--no-update-notifier', '--loglevel=error'];
     const npm = (...args: string[]) =>
       runQuietly([...npmOf(env), ...args, ...quiet, '--fetch-retries=1', '--cache', join(scratch, 'cache')], {

@@ -18,7 +18,10 @@ export async function startMailServer(options: SMTPServerOptions = {}) {
   const start = (): Promise<void> =>
     new Promise((resolve) => {
       server = new SMTPServer({
-        ...{ authOptional: true, disableReverseLookup: true, closeTimeout: 1, logger: false },
+        authOptional: true,
+        disableReverseLookup: true,
+        closeTimeout: 1,
+        logger: false,
         onRcptTo: ({ address }, _session, answer) => answer(refusals.get(address)),
         onData(stream, { envelope }, answer) {
           const recipients = envelope.rcptTo.map(({ address }) => address);

@@ -7,10 +7,12 @@ export type Place = readonly [across: number, at: number];
 
 export const lanes = [9, 27, 45, 66, 83] as const;
 export const partition = 55.5;
-export const [firstMs, lastMs] = [159, 189];
+export const firstMs = 159;
+export const lastMs = 189;
 
 /** Classes for what shows only if the figure has room, or only if it has none. */
-export const [ifRoomy, ifTight] = ['@max-[44rem]:hidden', '@min-[44rem]:hidden'];
+export const ifRoomy = '@max-[44rem]:hidden';
+export const ifTight = '@min-[44rem]:hidden';
 
 export const placeOf = ({ node, at }: Step): Place => [lanes[node]!, at];
 const down = (at: number): string => `${((100 * (at - firstMs)) / (lastMs - firstMs)).toFixed(2)}%`;
@@ -30,7 +32,8 @@ export const At = ({ place, children }: { place: Place; children: ReactNode }) =
 
 /** The message that arrives in `step`, as far as it has come by `now`. */
 export function Message({ sender, step, now }: { sender: Step; step: Step; now: number }) {
-  const [from, to] = [placeOf(sender), placeOf(step)];
+  const from = placeOf(sender);
+  const to = placeOf(step);
   const along = (part: number): Place => [from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part];
   // A message that has only just left still shows.
   const flown = Math.min(1, Math.max(1.5, now - sender.at) / (step.at - sender.at));

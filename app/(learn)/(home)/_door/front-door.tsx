@@ -16,7 +16,8 @@ import { fixedVersion, wrongVersion } from './versions.tsx';
 
 export async function FrontDoor() {
   const isNew = await installationIsNew();
-  const [wrong, fixed] = [wrongVersion(), fixedVersion()];
+  const wrong = wrongVersion();
+  const fixed = fixedVersion();
   return (
     <>
       <header className="top-0 z-3 border-b border-line bg-panel max-wide:sticky">

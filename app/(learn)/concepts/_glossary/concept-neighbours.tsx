@@ -7,7 +7,8 @@ import { smallIcon } from '#ui/signs/icon.ts';
 
 export function ConceptNeighbours({ id }: { id: ConceptId }) {
   const at = concepts.findIndex((concept) => concept.id === id);
-  const [before, after] = [concepts[at - 1], concepts[at + 1]];
+  const before = concepts[at - 1];
+  const after = concepts[at + 1];
   return (
     <nav className="flex flex-wrap items-center gap-x-5 gap-y-1 text-13" aria-label="Concepts">
       <Link href="/concepts">All concepts</Link>

@@ -41,7 +41,14 @@ export async function renderGuide(guide: Guide, { withPictures = true } = {}): P
     // The link shows it at full size.
     return (
       <a href={address} className="block w-fit">
-        <img src={address} {...{ alt, width, height }} loading="lazy" className="rounded-2 border border-line" />
+        <img
+          src={address}
+          alt={alt}
+          width={width}
+          height={height}
+          loading="lazy"
+          className="rounded-2 border border-line"
+        />
       </a>
     );
   };

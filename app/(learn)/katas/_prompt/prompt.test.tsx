@@ -62,7 +62,8 @@ test.each(catalogue)('$slug shows no marker, and has one anchor for each link', 
 });
 
 test('a page carries texts only for the language families in use', async () => {
-  const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
+  const kata = findKata('raft-election')!;
+  const texts = await readKataTexts('raft-election');
   const carried = (...languages: unknown[]) =>
     renderTexts(kata, { kind: 'shown', ...texts }, { languages, fromMemory: false });
   expect(Object.keys(carried('javascript', 'no language'))).toEqual(['typescript', 'javascript']);
@@ -80,7 +81,8 @@ test('a page carries texts only for the language families in use', async () => {
 });
 
 test('a from-memory page uses the bare signatures as its starter, even once the prompt is shown', async () => {
-  const [kata, texts] = [findKata('raft-election')!, await readKataTexts('raft-election')];
+  const kata = findKata('raft-election')!;
+  const texts = await readKataTexts('raft-election');
   const { signatures } = texts;
   const needs = { languages: ['python'], fromMemory: true };
   const starters = { python: signatures.python };

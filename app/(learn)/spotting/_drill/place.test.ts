@@ -27,8 +27,15 @@ const open: Place = {
   picked: ['quorums'],
 };
 const result: SpottingResult = {
-  ...{ kind: 'answered', earlier: false, right: true, picked: ['quorums'], shown: ['quorums'], why: 'A majority…' },
-  ...{ wrong: [], tempting: [{ id: 'partitions', why: 'Every link was up.' }], againAt: 1 },
+  kind: 'answered',
+  earlier: false,
+  right: true,
+  picked: ['quorums'],
+  shown: ['quorums'],
+  why: 'A majority…',
+  wrong: [],
+  tempting: [{ id: 'partitions', why: 'Every link was up.' }],
+  againAt: 1,
 };
 
 test('a returning learner finds their open story and their picks', () => {

@@ -63,7 +63,16 @@ export function SubmissionView({ subject, state, leftOut, discussion }: Submissi
           <JobProgress progress={followed.state} connection={followed.connection} />
         )}
       </section>
-      <SourceSection {...{ id, lines, language, verdict, talk, picked }} leftOut={leftOut + beyond} onPick={pick} />
+      <SourceSection
+        id={id}
+        lines={lines}
+        language={language}
+        verdict={verdict}
+        talk={talk}
+        picked={picked}
+        leftOut={leftOut + beyond}
+        onPick={pick}
+      />
     </div>
   );
 }

@@ -31,9 +31,11 @@ export function AtPlace({ talk, place, conversations, open, onLeave }: AtPlacePr
   return (
     <div ref={frame} tabIndex={-1} className="at-place">
       {conversations.map((conversation) => (
-        <Thread key={conversation.id} {...{ talk, conversation, onLeave }} />
+        <Thread key={conversation.id} talk={talk} conversation={conversation} onLeave={onLeave} />
       ))}
-      {starts && <Start {...{ talk, place, unsent, onLeave }} onSent={() => frame.current?.focus()} />}
+      {starts && (
+        <Start talk={talk} place={place} unsent={unsent} onLeave={onLeave} onSent={() => frame.current?.focus()} />
+      )}
     </div>
   );
 }
@@ -85,7 +87,8 @@ function Start({ talk, place, unsent, onLeave, onSent }: StartProps) {
         </p>
       )}
       <CommentForm
-        {...{ unsent, onLeave }}
+        unsent={unsent}
+        onLeave={onLeave}
         label={learns ? 'Your question' : 'Your comment'}
         placeholder={
           learns ? 'What did you expect here, and what happened?' : 'Write a comment. Put `code` in backticks.'

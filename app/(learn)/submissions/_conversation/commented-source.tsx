@@ -27,8 +27,12 @@ interface CommentedSourceProps {
 }
 
 const moves: Partial<Record<string, number>> = {
-  ...{ ArrowUp: -1, ArrowDown: 1, PageUp: -20, PageDown: 20 },
-  ...{ Home: -Infinity, End: Infinity },
+  ArrowUp: -1,
+  ArrowDown: 1,
+  PageUp: -20,
+  PageDown: 20,
+  Home: -Infinity,
+  End: Infinity,
 };
 
 export function CommentedSource({ lines, language, talk, picked, onPick }: CommentedSourceProps) {
@@ -48,7 +52,8 @@ export function CommentedSource({ lines, language, talk, picked, onPick }: Comme
   }, [picked, side]);
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const [from, by] = [lineAt(event.target), moves[event.key]];
+    const from = lineAt(event.target);
+    const by = moves[event.key];
     if (from === null || by === undefined || event.altKey) return;
     event.preventDefault();
     const to = Math.min(Math.max(from + by, 1), lines.length);
@@ -75,10 +80,12 @@ export function CommentedSource({ lines, language, talk, picked, onPick }: Comme
         const open = picked?.line === line && picked.open;
         return (
           <li key={line} data-marked={picked?.line === line || conversations.length > 0 || undefined}>
-            <Line {...{ line, text, writes }} tokens={tokens?.[index]} stops={line === stop} />
+            <Line line={line} text={text} writes={writes} tokens={tokens?.[index]} stops={line === stop} />
             {talk && (open || conversations.length > 0) && (
               <AtPlace
-                {...{ talk, conversations, open }}
+                talk={talk}
+                conversations={conversations}
+                open={open}
                 place={{ kind: 'line', line }}
                 onLeave={() => onPick({ line, open: false })}
               />

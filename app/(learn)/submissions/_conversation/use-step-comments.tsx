@@ -21,7 +21,7 @@ export function useStepComments(talk: Talk | null, execution: string, openFirst:
       marked,
       openFirst,
       label: writes ? invitation(talk.side, 'this step') : 'Comments',
-      render: (props) => <AtStep {...{ talk, execution, marked }} {...props} />,
+      render: (props) => <AtStep talk={talk} execution={execution} marked={marked} {...props} />,
     };
   }, [talk, execution, openFirst]);
 }
@@ -44,7 +44,13 @@ function AtStep({ talk, execution, marked, step, calls, titleOf, onStep, onClose
   const others = [...marked].filter((other) => other !== step);
   return (
     <div ref={frame}>
-      <AtPlace {...{ talk, conversations }} place={{ kind: 'step', execution, step }} open onLeave={onClose} />
+      <AtPlace
+        talk={talk}
+        conversations={conversations}
+        place={{ kind: 'step', execution, step }}
+        open
+        onLeave={onClose}
+      />
       {others.length > 0 && (
         <>
           <h3 className="quiet-h">Comments on other steps</h3>

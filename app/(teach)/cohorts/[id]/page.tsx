@@ -37,7 +37,8 @@ export async function generateMetadata({ params }: CohortPageProps): Promise<Met
 }
 
 export default async function CohortPage({ params }: CohortPageProps) {
-  const [actor, { id }] = [await requireTeacher(), await params];
+  const actor = await requireTeacher();
+  const { id } = await params;
   // Read the pulse first. Anything that happens during rendering then changes it, and the page refreshes.
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);

@@ -25,7 +25,8 @@ export function NeedsYou({ cohort, needs, unjoined, nowMs }: NeedsYouProps) {
   if (unjoined === 0 && [asking, now, thisWeek, earlier, notStarted].every(({ length }) => length === 0))
     return <p className="py-3 text-13 text-ink-3">No one is stuck.</p>;
   const page = `/cohorts/${cohort}`;
-  const [newestFirst, oldestFirst] = ['?show=stuck&sort=seen', '?show=stuck&sort=-seen'];
+  const newestFirst = '?show=stuck&sort=seen';
+  const oldestFirst = '?show=stuck&sort=-seen';
   const lines = (learners: readonly StuckLearner[]) => (
     <ul className="lines">
       {learners.map(({ id, name, why, seenMs }) => (
@@ -51,7 +52,10 @@ export function NeedsYou({ cohort, needs, unjoined, nowMs }: NeedsYouProps) {
     </p>
   );
   const requests = asking.map(({ id, name, href, since, kata, question }) => ({
-    ...{ id, name, href, question },
+    id,
+    name,
+    href,
+    question,
     ago: agoText(since.getTime(), nowMs),
     title: findKata(kata)?.shortTitle ?? kata,
   }));

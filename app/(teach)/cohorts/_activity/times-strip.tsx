@@ -45,7 +45,8 @@ const medianOf = ({ medianMs }: KataTimes): string => (medianMs === null ? '–'
 function timesText(times: readonly KataTimes[]): string {
   const lines = times.map(({ kata, limitMs, timesMs, medianMs }) => {
     const title = findKata(kata)?.title ?? kata;
-    const [fastest, slowest] = [timesMs[0], timesMs.at(-1)];
+    const fastest = timesMs[0];
+    const slowest = timesMs.at(-1);
     if (medianMs === null || fastest === undefined || slowest === undefined) return `${title}: no times yet.`;
     const span = `from ${clockText(fastest)} to ${clockText(slowest)}`;
     return `${title}: ${counted(timesMs.length, 'learner')}, median ${clockText(medianMs)}, ${span}, limit ${clockText(limitMs)}.`;

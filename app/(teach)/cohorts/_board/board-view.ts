@@ -93,7 +93,8 @@ export function rowsOf({ columns, rows }: BoardTable, view: BoardView): readonly
   const index = columns.findIndex(({ id }) => id === by);
   const ranked = found.map((row) => ({ row, rank: rankOf(row, by, index) }));
   // Learners who do not share their work come last in either direction.
-  const [placed, unplaced] = [ranked.filter(({ rank }) => rank !== null), ranked.filter(({ rank }) => rank === null)];
+  const placed = ranked.filter(({ rank }) => rank !== null);
+  const unplaced = ranked.filter(({ rank }) => rank === null);
   placed.sort((one, other) => compare(one.rank!, other.rank!) * (reversed ? -1 : 1));
   return [...placed, ...unplaced].map(({ row }) => row);
 }

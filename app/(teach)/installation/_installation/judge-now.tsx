@@ -23,7 +23,8 @@ export function JudgeNow({ figures: { queue, workers, verdicts } }: { figures: F
   );
 }
 
-const [baseline, tallest] = [62, 48];
+const baseline = 62;
+const tallest = 48;
 
 /** Placed in percent, so that it fills any width and its text keeps its size. */
 function VerdictChart({ perMinute }: { perMinute: number[] }) {

@@ -61,7 +61,12 @@ export default async function ReviewPage({ params, searchParams }: ReviewPagePro
         key={`${writing.id} ${writing.reviews.length}`}
         account={actor.id}
         unsent={{ text: unsent, draft: proseDraft(draft) }}
-        {...{ queue, writing, rubric, name, quoted, savedRemarks }}
+        queue={queue}
+        writing={writing}
+        rubric={rubric}
+        name={name}
+        quoted={quoted}
+        savedRemarks={savedRemarks}
         returnCosts={returnCosts}
         related={code ? <CodeLink code={code} /> : queue.together && <TogetherLink href={queue.together} />}
         reviews={[

@@ -79,11 +79,19 @@ function ReviewPanes({ page, review }: { page: ReviewDeskProps; review: ReviewSt
       <h1 className="sr-only">Review of {name}</h1>
       <QueuePane queue={queue} current={writing.id} />
       <TextPane
-        {...{ writing, name, quoted, changes, related, current }}
+        writing={writing}
+        name={name}
+        quoted={quoted}
+        changes={changes}
+        related={related}
+        current={current}
         beside={reviewing ? remarks.beside : undefined}
       />
       <KeyPane
-        {...{ writing, rubric, reviews, current }}
+        writing={writing}
+        rubric={rubric}
+        reviews={reviews}
+        current={current}
         marks={reviewing ? draft.marks : (writing.reviews.at(-1)?.marks ?? {})}
         marked={markedCount(rubric, draft.marks)}
         onMark={reviewing ? remarks.mark : undefined}

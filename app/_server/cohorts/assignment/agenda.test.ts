@@ -11,8 +11,11 @@ import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import type { OwnCourse } from './own-course.ts';
 import { someCourse } from './testing/some-course.ts';
 
-const [clocks, raft, etcd] = ['logical-clocks', 'raft-election', 'election-on-etcd'];
-const [payments, outage] = ['idempotent-payments', 'outage-postmortem'];
+const clocks = 'logical-clocks';
+const raft = 'raft-election';
+const etcd = 'election-on-etcd';
+const payments = 'idempotent-payments';
+const outage = 'outage-postmortem';
 const unset = { isSet: false };
 const others = { [clocks]: unset, [payments]: unset, [outage]: unset };
 

@@ -18,7 +18,9 @@ const locked = { kind: 'refused', message: expect.stringContaining('until Mon 2 
 const lockFor = ({ id: accountId }: Actor, membership: object = {}, cohort: object = {}) =>
   database().cohort.create({
     data: {
-      ...{ name: 'Spring', joinCode: randomUUID(), ...cohort },
+      name: 'Spring',
+      joinCode: randomUUID(),
+      ...cohort,
       assignments: { create: [kata, outage].map((slug) => ({ kata: slug, opens, locked: true })) },
       memberships: { create: { accountId, role: 'learner', ...membership } },
     },

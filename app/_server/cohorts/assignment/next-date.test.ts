@@ -51,7 +51,8 @@ describe('a kata’s next date', () => {
   });
 
   it('a learner in two cohorts sees the earlier date, and either cohort opens the kata', () => {
-    const [spring, evening] = [dates(10, 40), dates(20, 30, 'Evening')];
+    const spring = dates(10, 40);
+    const evening = dates(20, 30, 'Evening');
     const answers = [5, 15, 35].map((now) => told(now, spring, evening));
     expect(answers).toEqual(['opens 10 Spring', 'due 30 Evening', 'late 30 Evening']);
   });

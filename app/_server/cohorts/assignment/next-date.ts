@@ -69,7 +69,8 @@ export function inOrderOfDates(
     return date === undefined ? [1, 0] : [date.kind === 'opens' || date.kind === 'locked' ? 2 : 0, date.atMs];
   };
   return requirements.toSorted((one, other) => {
-    const [[group, atMs], [otherGroup, otherAtMs]] = [rank(one), rank(other)];
+    const [group, atMs] = rank(one);
+    const [otherGroup, otherAtMs] = rank(other);
     return group - otherGroup || atMs - otherAtMs;
   });
 }

@@ -15,7 +15,10 @@ it('a learner sees each open cohort’s due dates by that cohort’s time zone',
   const place = (name: string, timeZone: string, due: string, more: object = {}, archivedAt: Date | null = null) =>
     database().cohort.create({
       data: {
-        ...{ name, timeZone, archivedAt, joinCode: randomUUID() },
+        name,
+        timeZone,
+        archivedAt,
+        joinCode: randomUUID(),
         assignments: { create: { kata, due } },
         memberships: { create: { accountId: learner.id, role: 'learner', ...more } },
       },
@@ -39,7 +42,9 @@ it('a learner sees their own excuse, and nobody else’s', async () => {
   const learners = [await someActor(), await someActor()];
   await database().cohort.create({
     data: {
-      ...{ name: 'Spring', joinCode: randomUUID(), assignments: { create: { kata, due: '2020-01-01T12:00' } } },
+      name: 'Spring',
+      joinCode: randomUUID(),
+      assignments: { create: { kata, due: '2020-01-01T12:00' } },
       memberships: { create: learners.map(({ id }) => ({ accountId: id, role: 'learner' as const })) },
       excuses: { create: { accountId: learners[0]!.id, kata, excusedAt: new Date() } },
     },
@@ -55,14 +60,17 @@ it.each([
   ['bst', 'Europe/London', '2027-06-15T22:59Z'],
   ['Mars/Olympus', 'UTC', '2027-06-15T23:59Z'],
 ])('a cohort stored with the time zone %s reads its dates in %s', async (timeZone, zone, instant) => {
-  const [learner, instructor] = [await someActor(), await someActor()];
+  const learner = await someActor();
+  const instructor = await someActor();
   const members = [
     { accountId: learner.id, role: 'learner' as const },
     { accountId: instructor.id, role: 'instructor' as const },
   ];
   const { id } = await database().cohort.create({
     data: {
-      ...{ name: 'Spring', timeZone, joinCode: randomUUID() },
+      name: 'Spring',
+      timeZone,
+      joinCode: randomUUID(),
       assignments: { create: { kata, due: '2027-06-15T23:59' } },
       memberships: { create: members },
     },

@@ -18,9 +18,12 @@ it('the course form reads days and times as they were typed, with the usual time
 
 it('the course form reads ticks and points, and a tick outweighs a new date', () => {
   const { data } = read({
-    ...{ 'set:election-on-etcd': 'off', 'due-day:election-on-etcd': '2027-02-12' },
-    ...{ 'points:raft-election': ' 25 ', 'locked:raft-election': 'on' },
-    ...{ 'language:typescript': 'off', 'language:python': 'on' },
+    'set:election-on-etcd': 'off',
+    'due-day:election-on-etcd': '2027-02-12',
+    'points:raft-election': ' 25 ',
+    'locked:raft-election': 'on',
+    'language:typescript': 'off',
+    'language:python': 'on',
   });
   expect(data?.mine).toMatchObject({
     languages: ['python'],

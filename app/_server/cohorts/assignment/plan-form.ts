@@ -83,7 +83,8 @@ export const planFormSchema = z.record(z.string(), z.string()).transform((fields
 function readDates(fields: Fields, { slug, title }: Kata, refuse: Refuse): KataDates {
   const dates: KataDates = { opens: null, due: null };
   for (const role of dateRoles) {
-    const [onDay, atTime] = [fields[`${role}-day:${slug}`] ?? '', fields[`${role}-time:${slug}`] || usualTimes[role]];
+    const onDay = fields[`${role}-day:${slug}`] ?? '';
+    const atTime = fields[`${role}-time:${slug}`] || usualTimes[role];
     if (onDay === '') continue;
     if (isDay(onDay) && time.test(atTime)) dates[role] = `${onDay}T${atTime}`;
     else refuse(`${role}-day:${slug}`, `${title}: enter a date between 2000 and 2099, and a time such as 23:59.`);

@@ -11,7 +11,8 @@ import { setPlan } from './set-plan.ts';
 
 withServerDatabase();
 
-const [friday, monday] = ['2027-02-12T23:59', '2027-02-15T23:59'];
+const friday = '2027-02-12T23:59';
+const monday = '2027-02-15T23:59';
 
 async function someCohort(): Promise<{ instructor: Actor; id: string; saved: () => Promise<Plan> }> {
   const instructor = await someActor();
@@ -82,7 +83,8 @@ describe('a cohort’s dates', () => {
 });
 
 describe('the form', () => {
-  const [raft, etcd] = ['raft-election', 'election-on-etcd'];
+  const raft = 'raft-election';
+  const etcd = 'election-on-etcd';
   const unticked = (prefix: string, ...names: string[]) =>
     Object.fromEntries(names.map((name) => [`${prefix}:${name}`, 'off']));
 

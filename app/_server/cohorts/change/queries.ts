@@ -54,13 +54,11 @@ async function read(where: Prisma.ChangeWhereInput, after: string | undefined): 
   });
   const changes = rows.slice(0, pageLength).map(({ id, at, byName, about, aboutName, cohort, kind, detail }) => ({
     ...changeOf(kind, detail),
-    ...{
-      id,
-      at,
-      cohort,
-      by: byName,
-      about: aboutName === null ? null : { name: aboutName, email: about?.email ?? null },
-    },
+    id,
+    at,
+    cohort,
+    by: byName,
+    about: aboutName === null ? null : { name: aboutName, email: about?.email ?? null },
   }));
   return { changes, next: rows.length > pageLength ? changes.at(-1)!.id : null };
 }

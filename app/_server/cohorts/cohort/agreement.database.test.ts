@@ -27,7 +27,9 @@ interface Class {
  * attempt.
  */
 async function earlierMember(): Promise<Class> {
-  const [operator, instructor, learner] = [await someActor(true), await someActor(), await someActor()];
+  const operator = await someActor(true);
+  const instructor = await someActor();
+  const learner = await someActor();
   const made = await makeCohort(operator, 'Autumn');
   if (made.kind !== 'done') throw new Error(made.message);
   const { id } = made;

@@ -25,7 +25,9 @@ const remove = ({ id }: Actor) => database().account.update({ where: { id }, dat
 
 /** A cohort with an instructor who is not an operator, the operator who created it, and a learner. */
 async function someClass(): Promise<Class> {
-  const [operator, instructor, learner] = [await someActor(true), await someActor(), await someActor()];
+  const operator = await someActor(true);
+  const instructor = await someActor();
+  const learner = await someActor();
   const made = await makeCohort(operator, 'Autumn', 'Europe/Amsterdam');
   if (made.kind !== 'done') throw new Error(made.message);
   await appointInstructor(operator, made.id, instructor.email);

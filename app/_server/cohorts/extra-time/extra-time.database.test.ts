@@ -57,8 +57,10 @@ describe('extra time in advance', () => {
 
   it('a learner gets the largest extra time of their open cohorts, never the sum', async () => {
     const learner = await someActor();
-    const [one, other] = [await someCohort(learner), await someCohort(learner)];
-    const [archived, left] = [await someCohort(learner), await someCohort(learner)];
+    const one = await someCohort(learner);
+    const other = await someCohort(learner);
+    const archived = await someCohort(learner);
+    const left = await someCohort(learner);
     await one.give(50, 0);
     await other.give(0, 9);
     await archived.give(100, 0);

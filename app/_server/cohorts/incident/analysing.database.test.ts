@@ -144,7 +144,8 @@ it('an instructor who tries their own incident assesses it against the key', asy
 });
 
 it('the title of a withdrawn incident reaches only its instructors, and the learners who started it', async () => {
-  const [starter, classmate] = [await someActor(), await someActor()];
+  const starter = await someActor();
+  const classmate = await someActor();
   const place = await someCohort(starter, classmate);
   const { id, slug } = await added(place);
   await drafted(starter, slug);

@@ -107,7 +107,8 @@ it('a cohort’s limit holds against two instructors who add at once', async () 
 });
 
 it('the page counts the learners whose points an untick would take away', async () => {
-  const [one, other] = [await someActor(), await someActor()];
+  const one = await someActor();
+  const other = await someActor();
   const { cohort, instructor } = await someCohort(one, other);
   const foreign = await added(await someCohort(one));
   for (const slug of [first, first, foreign.slug]) await received(one, await drafted(one, slug));

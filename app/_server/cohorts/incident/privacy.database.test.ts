@@ -58,7 +58,8 @@ withServerDatabase();
 /** A learner in two cohorts. They have revised an analysis of an added incident, and now practise on a published one. */
 async function setUp(kind: 'own' | 'personal' = 'own') {
   const learner = await someActor();
-  const [owning, other] = [await someCohort(learner), await someCohort(learner)];
+  const owning = await someCohort(learner);
+  const other = await someCohort(learner);
   const slug = kind === 'own' ? (await added(owning)).slug : await chosen(learner);
   const id = ownIdOf(slug) ?? personalIdOf(slug)!;
   const attempt = await drafted(learner, slug);
@@ -120,8 +121,19 @@ const marked = (found: Record<string, unknown>): string[] =>
 it('a cohort’s instructor sees the text of its own incident', async () => {
   const scene = await setUp();
   expect(marked(await everythingFor(scene.owning.instructor, scene.owning.cohort, scene))).toEqual([
-    ...['titles', 'page', 'form', 'choices', 'log', 'sheet', 'writings', 'writing', 'earlier', 'timeline'],
-    ...['draft', 'newestDraft', 'firstDraft'],
+    'titles',
+    'page',
+    'form',
+    'choices',
+    'log',
+    'sheet',
+    'writings',
+    'writing',
+    'earlier',
+    'timeline',
+    'draft',
+    'newestDraft',
+    'firstDraft',
   ]);
 });
 

@@ -78,7 +78,8 @@ it.each([
 
 it('a confirmed address gets its roster row, whether it joins before or after the import', async () => {
   const { invite, joined, joinCode, idsOf } = await someCohort();
-  const [early, late] = [await joined(), await someConfirmedActor()];
+  const early = await joined();
+  const late = await someConfirmedActor();
   await invite([
     { name: 'Early', email: early.email, studentId: '1' },
     { name: 'Late', email: late.email, studentId: '2' },
@@ -140,7 +141,8 @@ it('an import follows a student id across a changed email, and tells namesakes a
 
 it('an import marks people as no longer listed if a list says that they dropped, and keeps their place', async () => {
   const { invite, joined, people, operator } = await someCohort();
-  const [member, grace] = [await joined(), { name: 'Grace', email: 'grace@example.test' }];
+  const member = await joined();
+  const grace = { name: 'Grace', email: 'grace@example.test' };
   await invite([ada, grace]);
   // Grace dropped one section and is enrolled in another.
   const dropped = [ada.email, member.email, grace.email, operator.email, 'stranger@example.test'];

@@ -53,7 +53,8 @@ export const importRoster = (by: string, { cohortId, rows, gone, dropped = [], m
       const emails = new Set(rows.map(({ email }) => plainEmail(email)));
       const changes = rows.flatMap((row, index) => changeOf(row, known[index] ?? null, emails));
       const made = changes.flatMap((change) => (change.kind === 'make' ? change.data : []));
-      const [find, kept] = [byAddress(people), new Set(known)];
+      const find = byAddress(people);
+      const kept = new Set(known);
       const leavers = [...new Set(dropped.map((email) => find({ email })))].filter((person) => mayDrop(person, kept));
       // A member who was never on a list needs a row to carry the mark.
       const marked = leavers.flatMap((person) =>

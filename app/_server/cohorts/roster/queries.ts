@@ -21,13 +21,11 @@ export const holdsRow = async (cohortId: string, accountId: string, from: Reader
 
 /** Lists everyone known to a cohort, by name. Omits people who left without grades and were never on a roster. */
 export async function listPeople(cohortId: string, from: Reader = database()): Promise<Person[]> {
-  const [invitations, memberships] = [
-    await from.invitation.findMany({ where: { cohortId } }),
-    await from.membership.findMany({
-      where: { cohortId },
-      include: { account: { select: { name: true, email: true, emailConfirmedAt: true } } },
-    }),
-  ];
+  const invitations = await from.invitation.findMany({ where: { cohortId } });
+  const memberships = await from.membership.findMany({
+    where: { cohortId },
+    include: { account: { select: { name: true, email: true, emailConfirmedAt: true } } },
+  });
   const places = new Map(memberships.map((membership) => [membership.accountId, membership]));
   const invited = invitations.map(({ id, name, email, studentId, username, section, code, ...invitation }): Person => {
     const membership = places.get(invitation.accountId ?? '');

@@ -88,7 +88,8 @@ it('an import matches a corrected address by name, unless the instructor marks a
 it('an instructor can correct an address, but not to another person’s', async () => {
   const { invite, people, linkOf, operator } = await someCohort();
   await invite(rowsOf(ada, 'Grace Hopper <grace@exmaple.test>'));
-  const [link, { invitation }] = [await linkOf('Grace Hopper'), (await people())[1]!];
+  const link = await linkOf('Grace Hopper');
+  const { invitation } = (await people())[1]!;
   const correct = async (email: string) =>
     correctInvitation(operator.id, (await selectOptionalInvitation(invitation!))!, { name: 'Grace Hopper', email });
   expect(await correct('ada@example.test')).toMatchObject({ message: 'Ada Lovelace already uses this email.' });
@@ -160,7 +161,8 @@ it('an invitation link stays usable if its email already has an account', async 
 
 it('an import knows people who are in the cohort already, and gives them no new link', async () => {
   const { invite, people, joinCode, cohortId, linkOf } = await someCohort();
-  const [early, late] = [await someConfirmedActor(), await someActor()];
+  const early = await someConfirmedActor();
+  const late = await someActor();
   await joinCohort(early, joinCode);
   await invite(rowsOf(`Early <${early.email}>`, `Late <${late.email}>`, edsger));
   expect(await people()).toMatchObject([

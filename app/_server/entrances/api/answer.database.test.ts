@@ -59,7 +59,8 @@ describe('a token', () => {
     }),
   )('a token ends when %s', async (_when, end) => {
     const actor = await someActor();
-    const [own, other] = [await clientOf(actor, 'read'), await clientOf(await someActor(), 'read')];
+    const own = await clientOf(actor, 'read');
+    const other = await clientOf(await someActor(), 'read');
     await end(actor.id);
     expect([await own.said('/me'), await other.said('/me')]).toEqual(['401 unauthenticated', '200']);
   });

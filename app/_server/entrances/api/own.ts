@@ -35,7 +35,9 @@ export const getStanding: Handler<'getStanding'> = async ({ actor }) => {
   return {
     complete: met === requirements.length,
     requirements: requirements.map(({ requirement: { number, title, katas }, ...progress }) => ({
-      ...{ number, title, katas: [...katas] },
+      number,
+      title,
+      katas: [...katas],
       ...progress,
     })),
   };

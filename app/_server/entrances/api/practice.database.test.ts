@@ -83,7 +83,8 @@ it('an API submission is refused if a timed attempt starts at the same moment', 
 
 it('an API submission is refused while the kata is locked, even if practice is open', async () => {
   const { cohortId, member } = await someTerm();
-  const [early, late] = [await clientOf(await member('A'), 'practise'), await clientOf(await member('B'), 'practise')];
+  const early = await clientOf(await member('A'), 'practise');
+  const late = await clientOf(await member('B'), 'practise');
   expect((await early.submit({ kata: raft })).said).toBe('202');
   const lock = { locked: true, opens: '2099-01-01T09:00', due: null };
   await database().assignment.updateMany({ where: { cohortId, kata: raft }, data: lock });

@@ -29,7 +29,8 @@ it('the API pages submissions of the same moment without a gap or a repeat, whil
 
 it('the API gives a learner their standing, and their instructor every kind of row in the gradebook', async () => {
   const { cohortId, instructor, member, invite } = await someTerm();
-  const [ada, shy] = [await member('Ada'), await member('Shy', { sharesSince: null })];
+  const ada = await member('Ada');
+  const shy = await member('Shy', { sharesSince: null });
   await invite('Ada', '007', { accountId: ada.id });
   await invite('Never', '008');
   await invite('Gone', '009', { accountId: (await member('Gone', { leftAt: new Date() })).id });
@@ -72,8 +73,10 @@ it('the API shows a learner’s work only to their instructor’s read token, an
   const { cohortId, instructor, member } = await someTerm();
   const ada = await member('Ada');
   const { id } = await submitted(ada, startedAt);
-  const [reading, practising] = [await clientOf(instructor, 'read'), await clientOf(instructor, 'practise')];
-  const [one, list] = [`/submissions/${id}`, `/submissions?account=${ada.id}`];
+  const reading = await clientOf(instructor, 'read');
+  const practising = await clientOf(instructor, 'practise');
+  const one = `/submissions/${id}`;
+  const list = `/submissions?account=${ada.id}`;
   expect((await reading.ask(list)).body.items).toMatchObject([{ id, account: ada.id }]);
   expect((await reading.ask(one)).body).toMatchObject({
     account: ada.id,

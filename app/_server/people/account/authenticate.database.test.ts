@@ -84,7 +84,8 @@ describe('a stranger’s guesses', () => {
 });
 
 it('only a cookie that the site sealed marks a browser as known', async () => {
-  const [one, two] = [randomUUID(), randomUUID()];
+  const one = randomUUID();
+  const two = randomUUID();
   const first = await openBrowser(await sealBrowser(null, one, secret), secret);
   const both = await openBrowser(await sealBrowser(first, two, secret), secret);
   expect(both).toEqual({ id: first!.id, accounts: [two, one] });

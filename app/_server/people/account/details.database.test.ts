@@ -33,7 +33,8 @@ function send(actor: Actor, email: string, current = password) {
 }
 
 it('a user signs in with their new email, and the old one becomes free', async () => {
-  const [lin, other] = [await withPassword(), await withPassword()];
+  const lin = await withPassword();
+  const other = await withPassword();
   expect(await send(lin, ` New.${lin.email.toUpperCase()} `)).toMatchObject({ kind: 'done' });
   expect(await authenticate({ email: `new.${lin.email}`, password }, 'a')).toMatchObject({ accountId: lin.id });
   expect(await authenticate({ email: lin.email, password }, 'a')).toMatchObject({ kind: 'refused' });
@@ -41,7 +42,8 @@ it('a user signs in with their new email, and the old one becomes free', async (
 });
 
 it('instructors see a learner’s new name and email', async () => {
-  const [ines, lin] = [await someActor(), await someActor()];
+  const ines = await someActor();
+  const lin = await someActor();
   const { id: cohortId } = await database().cohort.create({ data: { name: 'Class', joinCode: 'DETAILS' } });
   await database().membership.create({ data: { cohortId, accountId: ines.id, role: 'instructor' } });
   await database().membership.create({ data: { cohortId, accountId: lin.id, role: 'learner' } });
@@ -64,7 +66,9 @@ it('changing an email needs the password', async () => {
 });
 
 it('an email change refuses a taken address, even a removed account’s, and limits tries', async () => {
-  const [lin, other, removed] = [await withPassword(), await someActor(), await someActor()];
+  const lin = await withPassword();
+  const other = await someActor();
+  const removed = await someActor();
   await database().account.update({ where: { id: removed.id }, data: { removedAt: new Date() } });
   const answers = [await send(lin, other.email), await send(lin, removed.email)];
   for (const answer of answers)

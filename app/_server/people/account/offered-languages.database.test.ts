@@ -33,7 +33,8 @@ it('pages offer Go only once a worker has it', async () => {
   const learner = await someActor();
   const offered = async () => {
     const actor = await afresh(learner);
-    const [{ course, agenda }, terms] = [await selectProgress(actor), await selectStartTerms(actor, findKata(kata)!)];
+    const { course, agenda } = await selectProgress(actor);
+    const terms = await selectStartTerms(actor, findKata(kata)!);
     return [course.languages[kata]!, agenda.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
   };
   expect(await offered()).toEqual([false, false, false]);
@@ -70,7 +71,8 @@ it.each([
 });
 
 it('a learner still saves and opens their Go draft, and nobody else finds Go in the editor’s menu', async () => {
-  const [author, other] = [await someActor(), await someActor()];
+  const author = await someActor();
+  const other = await someActor();
   await saved(author, (await started(author, 'practice')).id, startedAt, inGo);
   const pageOf = async (actor: Actor) => ({
     kata: findKata(kata)!,
@@ -91,7 +93,8 @@ async function pass(learner: Actor, language: string): Promise<void> {
 }
 
 it('once Go has gone, only a learner who passed in it still reads its solutions', async () => {
-  const [author, other] = [await someActor(), await someActor()];
+  const author = await someActor();
+  const other = await someActor();
   const readsGo = async (learner: Actor) => {
     const seen = await selectSolutions(await afresh(learner), findKata(kata)!);
     return seen.kind === 'shown' ? seen.solutions.some(({ language }) => language === 'go') : seen.kind;
@@ -105,7 +108,8 @@ it('once Go has gone, only a learner who passed in it still reads its solutions'
 });
 
 async function someCourse(languages: string[]) {
-  const [instructor, learner] = [await someActor(), await someActor()];
+  const instructor = await someActor();
+  const learner = await someActor();
   const create = [
     { accountId: instructor.id, role: 'instructor' as const },
     { accountId: learner.id, role: 'learner' as const },

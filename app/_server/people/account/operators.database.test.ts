@@ -11,7 +11,8 @@ const operators = async (...ids: string[]): Promise<number> =>
   database().account.count({ where: { id: { in: ids }, operator: true, removedAt: null } });
 
 it('an operator can appoint a second one, who may dismiss the first', async () => {
-  const [olga, lin] = [await someActor(true), await someActor()];
+  const olga = await someActor(true);
+  const lin = await someActor();
   expect(await makeOperator(database(), lin.id, olga.id)).toEqual({ kind: 'done' });
   expect(await makeOperator(database(), lin.id, olga.id)).toMatchObject({ kind: 'refused' });
   expect(await dismissOperator(database(), olga.id, lin.id)).toEqual({ kind: 'done' });
@@ -24,7 +25,8 @@ it('an operator can appoint a second one, who may dismiss the first', async () =
 });
 
 it('a removed or demo account cannot become an operator', async () => {
-  const [removed, demo] = [await someActor(), await someActor()];
+  const removed = await someActor();
+  const demo = await someActor();
   await database().account.update({ where: { id: removed.id }, data: { removedAt: new Date() } });
   await database().account.update({ where: { id: demo.id }, data: { demo: true } });
   for (const { id } of [removed, demo])
@@ -35,13 +37,15 @@ it.each([
   ['dismiss', (id: string, by: string) => dismissOperator(database(), id, by)],
   ['remove', (id: string, by: string) => removeAndEndSessions(database(), id, by)],
 ])('one operator remains if two %s each other at the same moment', async (_what, end) => {
-  const [olga, otto] = [await someActor(true), await someActor(true)];
+  const olga = await someActor(true);
+  const otto = await someActor(true);
   await Promise.all([end(olga.id, otto.id), end(otto.id, olga.id)]);
   expect(await operators(olga.id, otto.id)).toBe(1);
 });
 
 it('the People page lists 600 people in parts, and finds each with their cohort role', async () => {
-  const [olga, ines] = [await someActor(true), await someActor()];
+  const olga = await someActor(true);
+  const ines = await someActor();
   const names = Array.from({ length: 600 }, (_, index) => `Learner ${index + 1}`);
   await database().account.createMany({
     data: names.map((name, index) => ({ name, email: `learner-${index + 1}@class.test`, passwordHash: '' })),

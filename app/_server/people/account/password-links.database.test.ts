@@ -79,8 +79,10 @@ it('a newer password link cancels the older one, even if both are created at onc
 });
 
 it('a password link stops working after a password change or the account’s removal', async () => {
-  const [lin, mallory] = [await someActor(), await someActor()];
-  const [ofLin, ofMallory] = [await linkFor(lin.id), await linkFor(mallory.id)];
+  const lin = await someActor();
+  const mallory = await someActor();
+  const ofLin = await linkFor(lin.id);
+  const ofMallory = await linkFor(mallory.id);
   await setPassword(database(), lin.id, 'correct horse battery');
   await removeAndEndSessions(database(), mallory.id, null);
   expect(await use(ofLin)).toEqual({ kind: 'expired' });
@@ -90,7 +92,8 @@ it('a password link stops working after a password change or the account’s rem
 });
 
 it('a password link is stored only as a hash, and logged with its creator and recipient', async () => {
-  const [olga, lin] = [await someActor(true), await someActor()];
+  const olga = await someActor(true);
+  const lin = await someActor();
   const token = await linkFor(lin.id, olga.id);
   await linkFor(lin.id);
   const rows = await database().passwordLink.findMany({ where: { accountId: lin.id } });
@@ -105,7 +108,8 @@ it('a password link is stored only as a hash, and logged with its creator and re
 });
 
 it('the operator sees a password request first in the list, until the password is set', async () => {
-  const [olga, lin] = [await someActor(true), await someActor()];
+  const olga = await someActor(true);
+  const lin = await someActor();
   const seen = async () => {
     const { waiting, rows } = await listPeople(olga, { find: '', most: 1 });
     return { waiting, first: rows[0]!.passwordAskedAt && rows[0]!.id };

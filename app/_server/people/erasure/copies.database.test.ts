@@ -15,7 +15,9 @@ import { backUp, erase } from './testing/erasing.ts';
 withServerDatabase();
 
 test('the operator sees which backups hold a person and when each goes, until the last has gone', async () => {
-  const [folder, person, operator] = [scratchFolder(), await someActor(), await someActor(true)];
+  const folder = scratchFolder();
+  const person = await someActor();
+  const operator = await someActor(true);
   const settings = {
     DATA_DIR: join(folder, 'data'),
     BACKUP_DIR: join(folder, 'share'),
@@ -26,7 +28,8 @@ test('the operator sees which backups hold a person and when each goes, until th
   onTestFinished(() => void vi.unstubAllEnvs());
   const file = join(folder, 'made.gz');
   await backUp(file);
-  const [holding, without] = [readFileSync(file), readFileSync(releasedBackup)];
+  const holding = readFileSync(file);
+  const without = readFileSync(releasedBackup);
   const files = {
     // Cut after the accounts, to show that nothing further is read.
     'share/by-hand.txt': `${gunzipSync(holding).toString().split('\\.\n')[0]}\\.\n`,
@@ -62,7 +65,9 @@ test('the operator sees which backups hold a person and when each goes, until th
 });
 
 test('a backup from before the account is listed if its roster names the person', async () => {
-  const [folder, { cohortId, invite }, operator] = [scratchFolder(), await someTerm(), await someActor(true)];
+  const folder = scratchFolder();
+  const { cohortId, invite } = await someTerm();
+  const operator = await someActor(true);
   for (const name of ['DATA_DIR', 'BACKUP_DIR']) vi.stubEnv(name, folder);
   onTestFinished(() => void vi.unstubAllEnvs());
   writeFileSync(join(folder, 'without.dojo.gz'), readFileSync(releasedBackup));

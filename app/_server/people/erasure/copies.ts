@@ -30,7 +30,8 @@ const statOf = (path: string) => stat(/* turbopackIgnore: true */ path).catch(()
 
 async function search(people: readonly Sought[]): Promise<Copy[]> {
   const copies: Copy[] = [];
-  const [backups, data] = [within(backupDirectory(), '.'), within(dataDirectory(), '.')];
+  const backups = within(backupDirectory(), '.');
+  const data = within(dataDirectory(), '.');
   // An upgrade backs up into the second if it cannot write to the first.
   for (const folder of new Set([backups, within(data, 'backups'), data])) {
     const names = await readdir(/* turbopackIgnore: true */ folder).catch(({ code }: NodeJS.ErrnoException) => {
@@ -60,7 +61,8 @@ const answers = new Map<string, Map<string, boolean>>();
 const filesMax = 5000;
 
 async function contentsOf(path: string, people: readonly Sought[]): Promise<Contents | null> {
-  const [found, ids] = [await statOf(path), people.map(({ id }) => id)];
+  const found = await statOf(path);
+  const ids = people.map(({ id }) => id);
   if (found?.isDirectory() && (await statOf(within(path, 'PG_VERSION')))) return { kind: 'set-aside', accounts: ids };
   if (!found?.isFile()) return null;
   const key = `${path} ${found.size} ${found.mtimeMs}`;

@@ -55,7 +55,8 @@ test.each<[string, string, (order: Order) => unknown]>([
 });
 
 test('a removed account needs no request, and of two operators only one erases it', async () => {
-  const [person, operator] = [await someActor(), await someActor(true)];
+  const person = await someActor();
+  const operator = await someActor(true);
   expect(await selectOptionalCase(operator, person.id)).toMatchObject({ next: { kind: 'denied' } });
   await removeAndEndSessions(database(), person.id, operator.id);
   const order = await orderFor(person);

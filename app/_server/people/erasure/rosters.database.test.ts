@@ -34,7 +34,8 @@ test.each([
   ['replaced, then removed', [replaceLink, removeInvitation]],
   ['corrected, then removed', [readdress, removeInvitation]],
 ])('erasure clears the log of the address of a roster entry that was %s', async (_, changes) => {
-  const [{ by, entry, stored }, learner] = [await someRoster('Zofia', 'zofia@uni.test'), await someActor()];
+  const { by, entry, stored } = await someRoster('Zofia', 'zofia@uni.test');
+  const learner = await someActor();
   const { id, code } = await entry();
   await joinInvited(code, learner);
   for (const change of changes) await change(by, await entry());
@@ -47,7 +48,8 @@ test.each([
 });
 
 test('the preview shows whose entries would go, and replacing a borrowed link keeps them', async () => {
-  const [first, second] = [await someRoster('Bob', 'bob@uni.test'), await someRoster('Bob', 'bob@uni.test')];
+  const first = await someRoster('Bob', 'bob@uni.test');
+  const second = await someRoster('Bob', 'bob@uni.test');
   const borrower = await someActor();
   await joinInvited((await first.entry()).code, borrower);
   expect((await previewErasure(database(), borrower.id)).invitations).toMatchObject([{ name: 'Bob' }, { name: 'Bob' }]);
@@ -57,7 +59,8 @@ test('the preview shows whose entries would go, and replacing a borrowed link ke
 });
 
 test('erasure removes a roster entry that was corrected to the person’s address, and logs that', async () => {
-  const [{ by, entry, stored }, learner] = [await someRoster('Ida', 'ida@uni.test'), await someActor()];
+  const { by, entry, stored } = await someRoster('Ida', 'ida@uni.test');
+  const learner = await someActor();
   const { id } = await entry();
   await correctInvitation(by, await entry(), { name: '', email: learner.email });
   await erase(learner);
@@ -69,8 +72,10 @@ test('erasure removes a roster entry that was corrected to the person’s addres
 test.each(['borrowed', 'mistyped'])(
   'erasing again after a restore spares another roster’s entry with a %s address',
   async (how) => {
-    const [first, second] = [await someRoster('Cy', 'cy@uni.test'), await someRoster('Cy', 'cy@uni.test')];
-    const [learner, { id, code }] = [await someActor(), await first.entry()];
+    const first = await someRoster('Cy', 'cy@uni.test');
+    const second = await someRoster('Cy', 'cy@uni.test');
+    const learner = await someActor();
+    const { id, code } = await first.entry();
     if (how === 'borrowed') await joinInvited(code, learner);
     const entries = [learner.id, ...entriesOf(learner.id, how === 'mistyped' ? [id] : [])];
     expect(await eraseAgain(database(), learner.id, async () => entries)).toBe(true);
@@ -79,7 +84,9 @@ test.each(['borrowed', 'mistyped'])(
 );
 
 test('erasure spares a roster entry whose address the person typed but never confirmed', async () => {
-  const [{ entry }, squatter, at] = [await someRoster('Di', 'di@uni.test'), await someActor(), new Date()];
+  const { entry } = await someRoster('Di', 'di@uni.test');
+  const squatter = await someActor();
+  const at = new Date();
   await database().mail.create({
     data: { kind: 'confirmation', email: 'di@uni.test', accountId: squatter.id, createdAt: at, dueAt: at },
   });

@@ -69,7 +69,8 @@ async function classmatesViews({ classmate, colleague, cohortId, kept, operator 
 
 /** The policies that find no row for any of these people. */
 async function idlePolicies(people: readonly { id: string }[]): Promise<string[]> {
-  const [all, used] = [new Set<string>(), new Set<string>()];
+  const all = new Set<string>();
+  const used = new Set<string>();
   for (const { id } of people)
     for (const policy of policiesFor(await selectPerson(database(), id))) {
       all.add(policy.column);
@@ -85,13 +86,23 @@ test('a fresh backup holds nothing of an erased learner or instructor, and a cla
     expect(await idlePolicies([learner, teacher])).toEqual(['Invitation.email']);
     const work = await database().submission.findMany({ where: { accountId: learner.id } });
     const traces = [
-      ...['Zofia', 'Quill', 'S4711', learner.email, emailKey(learner.email), 'zq@uni', 'zq@typo', 'zq@old'],
-      ...['Maidenname', 'Marriedname', teacher.email],
+      'Zofia',
+      'Quill',
+      'S4711',
+      learner.email,
+      emailKey(learner.email),
+      'zq@uni',
+      'zq@typo',
+      'zq@old',
+      'Maidenname',
+      'Marriedname',
+      teacher.email,
       ...['zofias-marker', 'teachers-marker'].flatMap((marker) => [marker, hex(marker)]),
       // For their jobs in the queue. The change log may keep such ids.
       ...work.flatMap(({ id, attemptId }) => [id, attemptId]),
     ];
-    const [older, before] = [await freshBackup(), await classmatesViews(scene)];
+    const older = await freshBackup();
+    const before = await classmatesViews(scene);
     expect(traces.filter((trace) => !older.includes(trace))).toEqual([]);
     for (const view of before.named) expect(view).toContain('Ines Marriedname');
     expect(before).toMatchObject({ board: expect.any(Object), grades: expect.any(Object) });
@@ -134,7 +145,8 @@ test('erasure finds a reviewer in a record although a time zone has shifted the 
 
 test('erasure spares a namesake in a record, and a roster entry that another account accepted', async () => {
   const { cohortId, instructor, member, invite } = await someTerm();
-  const [learner, namesake] = [await member('Learner'), await member(instructor.name, { role: 'instructor' })];
+  const learner = await member('Learner');
+  const namesake = await member(instructor.name, { role: 'instructor' });
   for (const reviewer of [instructor, namesake]) await explain(learner, '2020-10-02', reviewer);
   const { id, evidence } = await recordOf(learner);
   await invite('Learner', '1', { email: instructor.email, accountId: learner.id });

@@ -25,7 +25,8 @@ const mailed = async () => (await deliver()).map(({ name }) => name).sort();
 
 async function someCohort() {
   const instructor = await someActor();
-  const [by, cohortId] = [instructor.id, await cohortOf(instructor)];
+  const by = instructor.id;
+  const cohortId = await cohortOf(instructor);
   const rowsOf = (names: string[]) => names.map((name, row) => ({ row, name, email: emailOf(name) }));
   return {
     by,
@@ -80,7 +81,8 @@ it('the site limits imports that send mail, but not those that send none', async
 });
 
 it('the site mails nobody in an archived or a demo cohort', async () => {
-  const [archived, demo] = [await someCohort(), await someCohort()];
+  const archived = await someCohort();
+  const demo = await someCohort();
   await archived.invite(['ada']);
   await database().cohort.update({ where: { id: archived.cohortId }, data: { archivedAt: new Date() } });
   await database().cohort.update({ where: { id: demo.cohortId }, data: { demo: true } });

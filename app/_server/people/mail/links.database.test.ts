@@ -19,7 +19,8 @@ const asked = (email: string) => requestPassword(database(), email).then(tokens)
 const fromOperator = async (id: string) => ((await makePasswordLink(database(), id, null)) as { token: string }).token;
 
 it('a confirmation link works only for its own account, and only for three days', async () => {
-  const [owner, stranger] = [await someActor(), await someActor()];
+  const owner = await someActor();
+  const stranger = await someActor();
   await queueConfirmation(database(), owner.id);
   const [token = ''] = await tokens();
   expect(await confirmAddress(database(), stranger, token)).toBe('unknown');
@@ -85,7 +86,8 @@ it('the operator sees a password request until its mail has gone', async () => {
 
 it('only operators get password links by mail while passwords are off', async () => {
   vi.stubEnv('SIGN_ON_ONLY', '1');
-  const [learner, operator] = [await confirmed(await someActor()), await confirmed(await someActor(true))];
+  const learner = await confirmed(await someActor());
+  const operator = await confirmed(await someActor(true));
   expect(await asked(learner.email)).toEqual([]);
   expect(await asked(operator.email)).toHaveLength(1);
   const token = await fromOperator(learner.id);

@@ -31,7 +31,8 @@ it.each([{ mailNotices: false }, { emailConfirmedAt: null }, { removedAt: new Da
   'an account with %j gets no notice, whether that was set before the review or after',
   async (data) => {
     const { instructor, cohort, learner } = await someClass();
-    const [early, late] = [await confirmed(await learnerIn(cohort)), await confirmed(await learnerIn(cohort))];
+    const early = await confirmed(await learnerIn(cohort));
+    const late = await confirmed(await learnerIn(cohort));
     const writings = await Promise.all([learner, early, late].map((writer) => writtenBy(writer)));
     await database().account.update({ where: { id: early.id }, data });
     await acceptExplanations(instructor, { shown: writings.map((writing) => ({ writing, seen: null })) });

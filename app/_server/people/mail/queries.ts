@@ -34,7 +34,8 @@ export interface MailFigures {
 
 export async function readMailFigures(): Promise<MailFigures | null> {
   if (!mailIsOn()) return null;
-  const [dayAgo, lately] = [new Date(+now() - 86_400_000), new Date(+now() - 10 * 60_000)];
+  const dayAgo = new Date(+now() - 86_400_000);
+  const lately = new Date(+now() - 10 * 60_000);
   const [figures] = await database().$queryRaw<MailFigures[]>`
     select count(*) filter (where state = 'waiting')::int as waiting,
       count(*) filter (where state = 'sent')::int as sent,

@@ -65,7 +65,8 @@ it('single sign-on admits one person per invitation while sign-up is closed, and
 });
 
 it('single sign-on links no demo account, no account twice and no identity twice', async () => {
-  const [member, account] = [provider.add(), await someoneWithPassword()];
+  const member = provider.add();
+  const account = await someoneWithPassword();
   await signOn(member);
   expect(await post(linkSignOn, await someoneWithPassword({ demo: true }))).toBe('Demo accounts can’t be linked.');
   expect(await post(linkSignOn, account)).toBe('/');
@@ -89,7 +90,8 @@ it('a user cannot unlink their only sign-in, and setting a password does not ext
 });
 
 it('unlinking takes the password, and ends the provider’s other sessions', async () => {
-  const [member, account] = [provider.add(), await someoneWithPassword()];
+  const member = provider.add();
+  const account = await someoneWithPassword();
   await signOn(member);
   await post(linkSignOn, account);
   jar.clear();
@@ -131,7 +133,8 @@ describe('a site with passwords off', () => {
   beforeEach(() => void vi.stubEnv('SIGN_ON_ONLY', '1'));
 
   it('a learner’s password fails like a wrong one while passwords are off, and operators can reset theirs', async () => {
-    const [learner, operator] = [await someoneWithPassword(), await someoneWithPassword({ operator: true })];
+    const learner = await someoneWithPassword();
+    const operator = await someoneWithPassword({ operator: true });
     const renewed = { ...operator, password: `${password} again` };
     const refusal = await authenticate(renewed, 'here');
     expect(refusal.kind).toBe('refused');
@@ -153,7 +156,8 @@ describe('a site with passwords off', () => {
   it.each(['in', 'out'])(
     'a reset link serves a linked owner who is signed %s, but moves nobody else’s identity',
     async (signed) => {
-      const [member, stranger] = [provider.add(), provider.add()];
+      const member = provider.add();
+      const stranger = provider.add();
       await signUpAs(stranger);
       jar.clear();
       const { id } = await signUpAs(member);

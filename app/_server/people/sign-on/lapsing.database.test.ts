@@ -71,7 +71,9 @@ it('turning passwords off ends earlier password sessions, except an operator’s
 });
 
 it('tokens stop 30 days after a sign-on, or at once for an unlinked account if passwords are off', async () => {
-  const [linked, unlinked, operator] = [await someActor(), await someActor(), await someActor(true)];
+  const linked = await someActor();
+  const unlinked = await someActor();
+  const operator = await someActor(true);
   await database().identity.create({
     data: { issuer, subject: 'a', accountId: linked.id, linkedAt: hour(0), signedOnAt: hour(0) },
   });

@@ -3,11 +3,9 @@ import { personOf } from './person.ts';
 import { freshParameters, isFresh, whyNotAdmitted } from './policy.ts';
 
 const tid = '11111111-2222-3333-4444-555555555555';
-const [standard, google, entra] = [
-  'https://id.example.edu/',
-  'https://accounts.google.com/',
-  `https://login.microsoftonline.com/${tid}/v2.0`,
-];
+const standard = 'https://id.example.edu/';
+const google = 'https://accounts.google.com/';
+const entra = `https://login.microsoftonline.com/${tid}/v2.0`;
 const ada = { sub: '1', email: 'Ada@Example.edu', email_verified: true };
 
 it.each([

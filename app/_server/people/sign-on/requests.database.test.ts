@@ -30,7 +30,8 @@ async function someMember() {
 
 it('single sign-on takes two tabs back to their own pages, and nobody to another site', async () => {
   const member = await someMember();
-  const [answers, ends]: [string[], string[]] = [[], []];
+  const answers: string[] = [];
+  const ends: string[] = [];
   for (const to of ['/katas?a=1&b=2', '/help', '//elsewhere.invalid', `/${'語'.repeat(400)}`])
     answers.push(await signInThere(await leave(signOnPath('enter', to)), member));
   for (const answer of answers) ends.push(await comeBack(answer));
@@ -94,7 +95,8 @@ it.each(['enter', 'link', 'prove'] as const)(
 );
 
 it('only the same person’s fresh sign-in counts as proof, for five minutes and in that session', async () => {
-  const [stranger, member] = [await someMember(), provider.add()];
+  const stranger = await someMember();
+  const member = provider.add();
   const { id } = await signUpAs(member);
   const unproved = { message: 'Confirm that it’s you first.' };
   expect(await signOn(stranger, prove)).toBe(problemPath('someone-else'));

@@ -53,7 +53,8 @@ it('all listeners get news over one connection, even after it was lost, until th
 
 it('a listener for one id hears nothing about others', async () => {
   const news = createNews(databaseUrl());
-  const [own, other] = [randomUUID(), randomUUID()];
+  const own = randomUUID();
+  const other = randomUUID();
   const heard: (string | null)[] = [];
   news.subscribe(() => {}, own)();
   news.subscribe((piece) => heard.push(piece && piece.id), own);
@@ -67,7 +68,8 @@ it('news of a draft reaches its attempt’s listeners, and not every waiting pag
   const news = createNews(databaseUrl());
   const ended = { kind: 'attempt', id: randomUUID() };
   const saved = { ...ended, draft: { revision: 1, tab: randomUUID(), savedAt: 0 } };
-  const [own, general]: [unknown[], unknown[]] = [[], []];
+  const own: unknown[] = [];
+  const general: unknown[] = [];
   news.subscribe((piece) => own.push(piece), ended.id);
   news.subscribe((piece) => general.push(piece));
   await eventually(() => expect(own).toEqual([null]));

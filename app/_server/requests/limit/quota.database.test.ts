@@ -73,7 +73,8 @@ describe('a used-up daily quota', () => {
   });
 
   it('the quota also holds back standalone texts, and affects no other learner', async () => {
-    const [actor, other] = [await prolific(), await someActor()];
+    const actor = await prolific();
+    const other = await someActor();
     const write = (who: Actor, sentence: string, base: number) =>
       withClock(after(startedAt, minute), () =>
         saveDraft(who, { standalone: { kind: 'explanation', kata } }, { tab: randomUUID(), base, prose: { sentence } }),
@@ -93,7 +94,8 @@ describe('a used-up daily quota', () => {
   it('the quota renews a day later', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'practice');
-    const [late, next] = [after(startedAt, 24 * hour - 1), after(startedAt, 24 * hour)];
+    const late = after(startedAt, 24 * hour - 1);
+    const next = after(startedAt, 24 * hour);
     expect(await selectQuota(database(), actor.id, late)).toEqual({ kind: 'used-up', renewsInMs: 1 });
     for (let base = 0; base < 5; base += 1)
       expect(await save(actor, id, next, `${base}`, base)).toMatchObject({ kind: 'saved' });

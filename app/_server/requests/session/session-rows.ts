@@ -20,7 +20,8 @@ export async function recordSession(
   userAgent: string | null | undefined,
   endsBy: Date | null = null,
 ): Promise<string> {
-  const [id, startedAt] = [randomUUID(), now()];
+  const id = randomUUID();
+  const startedAt = now();
   await database.session.create({
     data: { id, accountId, version, browser: browserName(userAgent), startedAt, seenAt: startedAt, endsBy },
   });

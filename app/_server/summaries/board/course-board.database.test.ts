@@ -13,7 +13,9 @@ import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
 
-const [clocks, raft, etcd] = ['logical-clocks', 'raft-election', 'election-on-etcd'];
+const clocks = 'logical-clocks';
+const raft = 'raft-election';
+const etcd = 'election-on-etcd';
 const required = [clocks, raft, 'idempotent-payments', 'outage-postmortem'];
 const usualCourse = Object.fromEntries(required.map((kata) => [kata, {}]));
 const daysAgo = (days: number) => new Date(now.getTime() - days * 24 * 60 * minuteMs);
@@ -40,7 +42,9 @@ async function cohortOf(
   const members = learners.map(({ id }) => ({ accountId: id, role: 'learner' as const, sharesSince: now }));
   const { id } = await database().cohort.create({
     data: {
-      ...{ name: 'A course', joinCode: crypto.randomUUID(), ...limits },
+      name: 'A course',
+      joinCode: crypto.randomUUID(),
+      ...limits,
       assignments: { create: assignments },
       memberships: { create: [{ accountId: instructor.id, role: 'instructor' }, ...members] },
     },
@@ -97,7 +101,9 @@ it('the default course marks a learner who is stuck on a variant, although it ha
 });
 
 it('the board counts no try, time, rule or trouble outside the course’s katas and languages', async () => {
-  const [python, elsewhere, inside] = [await someActor(), await someActor(), await someActor()];
+  const python = await someActor();
+  const elsewhere = await someActor();
+  const inside = await someActor();
   const failures = Array.from({ length: 5 }, () => broke('single-leader-per-term'));
   await tried(python, raft, 1, [...failures, passed], 'python');
   await tried(elsewhere, clocks, 1, failures);
@@ -165,7 +171,8 @@ it('the board ranks a rule that one learner still breaks above one that all have
 });
 
 it('a course has begun once a date has passed, or someone has submitted a kata that is open', async () => {
-  const [idle, early] = [await someActor(), await someActor()];
+  const idle = await someActor();
+  const early = await someActor();
   await tried(early, raft, 1, [passed]);
   const begun = async (learner: Actor, terms: Terms) => (await cohortOf([learner], { [raft]: terms })).begun;
   expect([

@@ -10,7 +10,9 @@ import { selectFirstSteps } from './first-steps.ts';
 withServerDatabase();
 
 it('the first-steps checklists follow the set-up of an installation and a cohort', async () => {
-  const [operator, colleague, learner] = [await someActor(true), await someActor(), await someActor()];
+  const operator = await someActor(true);
+  const colleague = await someActor();
+  const learner = await someActor();
   const steps = () => selectInstallationSteps(operator);
   expect(await steps()).toMatchObject({ cohort: null, hasInstructors: false, reports: 0, isOpen: false });
   expect(await selectInstallationSteps(colleague)).toBeNull();
@@ -21,7 +23,10 @@ it('the first-steps checklists follow the set-up of an installation and a cohort
   expect(await steps()).toMatchObject({ cohort: id, hasInstructors: false });
   expect(await selectFirstSteps(id)).toEqual({
     timeZone: 'America/New_York',
-    ...{ course: null, invited: 0, joined: 0, tried: false },
+    course: null,
+    invited: 0,
+    joined: 0,
+    tried: false,
   });
 
   await database().publisherText.create({

@@ -19,7 +19,9 @@ import { selectOptionalPulse } from './pulse.ts';
 withServerDatabase();
 
 it('a cohort’s page refreshes for new members, attempts and verdicts, but not for unshared work', async () => {
-  const [operator, learner, stranger] = [await someActor(true), await someActor(), await someActor()];
+  const operator = await someActor(true);
+  const learner = await someActor();
+  const stranger = await someActor();
   const made = await makeCohort(operator, 'Spring');
   if (made.kind === 'refused') throw new Error(made.message);
   const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: made.id } });
@@ -91,7 +93,8 @@ it('a cohort’s page hears of every logged change, and of leaving and rejoining
 });
 
 it('a cohort’s page does not refresh for a saved draft, but does for a new attempt', async () => {
-  const [operator, learner] = [await someActor(true), await someActor()];
+  const operator = await someActor(true);
+  const learner = await someActor();
   const made = await makeCohort(operator, 'Autumn');
   if (made.kind === 'refused') throw new Error(made.message);
   await database().membership.create({ data: { cohortId: made.id, accountId: learner.id, role: 'learner' } });

@@ -149,14 +149,17 @@ it('a rule that nobody broke has a page, and an unknown rule has none', async ()
 });
 
 it('a rule’s page takes its names and execution from the language in which most learners broke it', async () => {
-  const [payments, long] = ['idempotent-payments', 'handler-under-30-lines'];
+  const payments = 'idempotent-payments';
+  const long = 'handler-under-30-lines';
   const breaks = (language: Language, events: number) =>
     learns(
       Array.from({ length: 4 }, () => failed(violation(long, events))),
       {},
       { kata: payments, language },
     );
-  const [python, typescript] = [await breaks('python', 6), await breaks('typescript', 3), await breaks('python', 5)];
+  const python = await breaks('python', 6);
+  const typescript = await breaks('typescript', 3);
+  await breaks('python', 5);
   const title = '`handle_payment` is under 30 lines long';
   const found = (await selectOptionalRule(instructor, { id: cohort, kata: payments, rule: long }))!;
   expect(found.rule.title).toBe(title);

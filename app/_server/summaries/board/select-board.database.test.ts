@@ -41,7 +41,8 @@ const joined = (of: Actor, more: object = {}) => ({
 beforeAll(async () => {
   instructor = await someActor();
   for (let each = 0; each < 10; each++) learners.push(await someActor());
-  [former, reserved] = [await someActor(), await someActor()];
+  former = await someActor();
+  reserved = await someActor();
   for (const { id } of [...learners, former, reserved, instructor]) {
     for (const kata of ['logical-clocks', 'raft-election', 'idempotent-payments', 'outage-postmortem'])
       for (let number = 1; number <= 4; number++) await someAttempt(id, kata, number, instructor.id);
@@ -139,7 +140,8 @@ describe('a cohort’s dashboard', () => {
 
   it('the board counts who broke a rule, who still does, and the tries of those who mended it', async () => {
     for (const { kata, rule, ...figures } of board.rules) {
-      const [still, triesOfMended]: [string[], number[]] = [[], []];
+      const still: string[] = [];
+      const triesOfMended: number[] = [];
       for (const learner of learners) {
         const broke = (await judgedBy(learner, kata)).map(({ verdict }) => {
           const { kind, violations } = verdict as { kind: string; violations?: { invariant: string }[] | null };
@@ -155,7 +157,8 @@ describe('a cohort’s dashboard', () => {
       const ever = still.length + triesOfMended.length;
       expect([kata, rule, figures.learners, figures.still]).toEqual([kata, rule, ever, still.length]);
       triesOfMended.sort((one, other) => one - other);
-      const [low, high] = [triesOfMended[(triesOfMended.length - 1) >> 1], triesOfMended[triesOfMended.length >> 1]];
+      const low = triesOfMended[(triesOfMended.length - 1) >> 1];
+      const high = triesOfMended[triesOfMended.length >> 1];
       expect(figures.triesUntilMended).toBe(triesOfMended.length === 0 ? null : (low! + high!) / 2);
     }
     const stills = board.rules.map(({ still }) => still);
@@ -212,8 +215,13 @@ describe('a cohort’s dashboard', () => {
     for (let minute = 1; minute <= 5; minute++)
       await database().submission.create({
         data: {
-          ...{ accountId: learner.id, kata: 'raft-election', attemptId, language: 'typescript', source: bytes({}) },
-          ...{ state: 'done', createdAt: new Date(startedAt.getTime() + (minute + 20) * minuteMs) },
+          accountId: learner.id,
+          kata: 'raft-election',
+          attemptId,
+          language: 'typescript',
+          source: bytes({}),
+          state: 'done',
+          createdAt: new Date(startedAt.getTime() + (minute + 20) * minuteMs),
           verdict: { kind: 'failed', violations: [violation(rules[2]!), violation(rules[minute % 2]!)] },
         },
       });

@@ -61,7 +61,8 @@ async function someCohort(name = 'Autumn') {
 
 /** A learner who met the standard alone, then joined a cohort. */
 async function joinedComplete() {
-  const [cohort, learner] = [await someCohort(), await someActor()];
+  const cohort = await someCohort();
+  const learner = await someActor();
   const texts = await completeAlone(learner);
   await cohort.join(learner);
   return { cohort, learner, ...texts };
@@ -216,7 +217,8 @@ describe('a self-assessed text that an instructor returns', () => {
 });
 
 it('a member gains nothing by leaving, assessing their own sentence and rejoining', async () => {
-  const [cohort, learner] = [await someCohort(), await someActor()];
+  const cohort = await someCohort();
+  const learner = await someActor();
   await cohort.join(learner);
   await leaveCohort(learner, cohort.id);
   const writing = await explain(learner, bananas);
@@ -246,7 +248,8 @@ it('a reviewer learns that the writer saw the key when self-assessing a practice
 });
 
 it('a text that its writer marked as needing work stays out of the queue, and its next version enters it', async () => {
-  const [cohort, learner] = [await someCohort(), await someActor()];
+  const cohort = await someCohort();
+  const learner = await someActor();
   await recordSelfAssessment(learner, {
     writing: await explain(learner, bananas),
     marks: { ...allMet, durable: 'missing' },

@@ -20,7 +20,8 @@ import { selectOptionalBoard } from './select-board.ts';
 withServerDatabase();
 
 const kata = 'logical-clocks';
-const [early, late] = ['merge-takes-maximum', 'a-rule-of-verify'];
+const early = 'merge-takes-maximum';
+const late = 'a-rule-of-verify';
 const minute = (count: number): Date => new Date(Date.UTC(2026, 2, 10, 12, count));
 
 const stagesWith = (held: number, of = 4): StageResult[] =>
@@ -46,7 +47,8 @@ const partPassed = { ...passedWith([ruleThat('held', early)]), part: 'process', 
 
 /** A cohort whose only learner got these verdicts in one attempt, one a minute. */
 async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' = 'timed', language = 'typescript') {
-  const [instructor, learner] = [await someActor(), await someActor()];
+  const instructor = await someActor();
+  const learner = await someActor();
   const learns = { accountId: learner.id, role: 'learner', sharesSince: minute(0) } as const;
   const memberships = { create: [{ accountId: instructor.id, role: 'instructor' } as const, learns] };
   const cohort = await database().cohort.create({ data: { name: 'Systems', joinCode: randomUUID(), memberships } });

@@ -19,7 +19,8 @@ export interface CohortSyllabus extends Syllabus {
 /** Read once per page. Throws if the cohort does not exist. */
 export const readSyllabus = cache(async (cohortId: string): Promise<CohortSyllabus> => {
   const course = await readCourse(database(), cohortId);
-  const [syllabus, at] = [sameSyllabusOf(course), now()];
+  const syllabus = sameSyllabusOf(course);
+  const at = now();
   const ahead = course.katas.filter(({ opens }) => opens && momentOf(opens, course.zone, 'opens') > at.getTime());
   const locked = ahead.flatMap((set) => (set.locked ? set.kata : []));
   return {

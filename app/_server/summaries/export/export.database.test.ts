@@ -29,8 +29,15 @@ async function makeAttempt(accountId: string, passedAfter: number): Promise<void
   const submit = (at: Date, verdict: object) =>
     database().submission.create({
       data: {
-        ...{ accountId, kata, attemptId, language: 'typescript', source: Buffer.from('not in any export') },
-        ...{ createdAt: at, judgedAt: at, state: 'done', pastedPercent: 94 },
+        accountId,
+        kata,
+        attemptId,
+        language: 'typescript',
+        source: Buffer.from('not in any export'),
+        createdAt: at,
+        judgedAt: at,
+        state: 'done',
+        pastedPercent: 94,
         verdict: { ...internalErrorVerdict({ id: '', kata }), ...verdict },
       },
     });

@@ -30,7 +30,8 @@ async function caveats({ instructor, cohortId }: Term) {
 
 test('lateness goes by when the work was submitted, and points by what an instructor accepted', async () => {
   const term = await someTerm();
-  const [inTime, tooLate] = ['2020-10-25T22:59:59Z', '2020-10-25T23:00:00Z'];
+  const inTime = '2020-10-25T22:59:59Z';
+  const tooLate = '2020-10-25T23:00:00Z';
   const work = async (name: string, passedAt: string, reviewer: (learner: Actor) => Actor | undefined) => {
     const learner = await term.member(name);
     await pass(learner, raft, passedAt);
@@ -59,7 +60,8 @@ test('lateness goes by when the work was submitted, and points by what an instru
 
 test('everyone on the roster has a row, and a row without grades says why', async () => {
   const term = await someTerm();
-  const [unlistedAt, leftAt] = [new Date(), new Date()];
+  const unlistedAt = new Date();
+  const leftAt = new Date();
   const enrol = async (name: string, id: string, place = {}, invitation = {}) => {
     const learner = await term.member(`the nickname of ${name}`, place);
     await pass(learner, etcd, '2020-10-01T10:00Z');
@@ -93,7 +95,8 @@ test('everyone on the roster has a row, and a row without grades says why', asyn
 });
 
 test('a learner’s page shows their row, and nothing from another cohort', async () => {
-  const [term, other] = [await someTerm(), await someTerm()];
+  const term = await someTerm();
+  const other = await someTerm();
   const ada = await term.member('Ada');
   await term.invite('Ada', '001', { accountId: ada.id });
   await pass(ada, etcd, '2020-10-01T10:00Z');

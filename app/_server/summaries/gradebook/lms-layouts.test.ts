@@ -12,7 +12,8 @@ type Layout = (gradebook: Gradebook) => string;
 const tableOf = (layout: Layout, more?: Partial<Gradebook>): string[][] =>
   Papa.parse<string[]>(layout(someGradebook(more)), { delimiter: ',', skipEmptyLines: true }).data;
 
-const [raft, etcd] = ['Raft leader election', 'Leader election on etcd'];
+const raft = 'Raft leader election';
+const etcd = 'Leader election on etcd';
 const withoutId = { ...zoe, studentId: null };
 /** Zoë has passed one kata early, and has a day left for the other. */
 const dueMs = someGradebook().atMs + 86_400_000;

@@ -68,7 +68,9 @@ async function someCohort(): Promise<string> {
   const excuses = learners.map(({ id }) => ({ accountId: id, kata: random.pick(katas), excusedAt: now }));
   const { id } = await database().cohort.create({
     data: {
-      ...{ name: 'A course', joinCode: crypto.randomUUID(), timeZone: random.pick(['UTC', 'Asia/Kolkata']) },
+      name: 'A course',
+      joinCode: crypto.randomUUID(),
+      timeZone: random.pick(['UTC', 'Asia/Kolkata']),
       languages: random.pick([[], ['typescript']]),
       incidents: random.pick([[], [], incidents.slice(1)]),
       assignments: { create: assignments },
@@ -97,7 +99,8 @@ test('every page shows the gradebook’s points and lateness', () =>
     const seen = new Set<string>();
     for (let each = 0; each < 4; each++) {
       const cohortId = await someCohort();
-      const [book, board] = [await gradesIn(cohortId), (await selectOptionalBoard(instructor, cohortId))!];
+      const book = await gradesIn(cohortId);
+      const board = (await selectOptionalBoard(instructor, cohortId))!;
       for (const learner of learners) {
         const grades = book.get(learner.email)!;
         const { points: total, cells } = board.rows.find(({ id }) => id === learner.id)!.work!;

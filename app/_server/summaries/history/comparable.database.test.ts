@@ -16,7 +16,8 @@ async function draftOf(attemptId: string): Promise<void> {
 }
 
 it('a learner compares an attempt only with their other attempts at the same kata', async () => {
-  const [actor, stranger] = [await someActor(), await someActor()];
+  const actor = await someActor();
+  const stranger = await someActor();
   const first = await someAttempt(database(), actor.id, over);
   await someAttempt(database(), actor.id, over); // An attempt with no work in it.
   const third = await someAttempt(database(), actor.id, { ...over, mode: 'timed' });
@@ -39,11 +40,9 @@ it('a learner compares an attempt only with their other attempts at the same kat
 it('a learner compares analyses of the same incident, and never with hidden work', async () => {
   const actor = await someActor();
   const kata = 'outage-postmortem';
-  const [one, other, same] = [
-    await someAttempt(database(), actor.id, { ...over, kata, incident: 'gitlab-2017-01-31' }),
-    await someAttempt(database(), actor.id, { ...over, kata, incident: 'github-2018-10-21' }),
-    await someAttempt(database(), actor.id, { ...over, kata, incident: 'gitlab-2017-01-31' }),
-  ];
+  const one = await someAttempt(database(), actor.id, { ...over, kata, incident: 'gitlab-2017-01-31' });
+  const other = await someAttempt(database(), actor.id, { ...over, kata, incident: 'github-2018-10-21' });
+  const same = await someAttempt(database(), actor.id, { ...over, kata, incident: 'gitlab-2017-01-31' });
   for (const { id } of [one, other, same]) await draftOf(id);
   expect((await listComparable(actor, one.id)).map(({ id }) => id)).toEqual([same.id]);
 

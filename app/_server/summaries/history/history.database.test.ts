@@ -186,7 +186,8 @@ describe('an open from-memory attempt', () => {
 });
 
 it('a learner finds none of another learner’s attempts and submissions', async () => {
-  const [owner, stranger] = [await someActor(), await someActor(true)];
+  const owner = await someActor();
+  const stranger = await someActor(true);
   const { id } = await someAttempt(database(), owner.id, timed);
   const submission = await submit(owner, id, 1);
   expect(await sightOfAttempt(stranger, id)).toEqual({ kind: 'unknown' });

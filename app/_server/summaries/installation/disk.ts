@@ -14,7 +14,8 @@ export interface Disk {
 export async function readDisk(): Promise<Disk | null> {
   if (!isDatabaseBuiltIn()) return null;
   const { bavail, blocks, bsize } = await statfs(dataDirectory());
-  const [freeBytes, totalBytes] = [bavail * bsize, blocks * bsize];
+  const freeBytes = bavail * bsize;
+  const totalBytes = blocks * bsize;
   return { freeBytes, totalBytes, filling: isFilling(freeBytes, totalBytes) };
 }
 

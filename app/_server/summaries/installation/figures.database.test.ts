@@ -28,7 +28,10 @@ it('a new installation has nothing waiting, judged or backed up, and all its mig
 });
 
 it('the queue’s figures tell a normal wait from one behind a learner’s own jobs or budget', async () => {
-  const [busy, greedy, patient, workerId] = [await someActor(), await someActor(), await someActor(), randomUUID()];
+  const busy = await someActor();
+  const greedy = await someActor();
+  const patient = await someActor();
+  const workerId = randomUUID();
   await database().run.createMany({
     data: [
       { ...work, accountId: busy.id, createdAt: ago(9100), state: 'running', workerId },

@@ -35,7 +35,8 @@ let learner: Actor;
 let cohort: string;
 
 beforeAll(async () => {
-  [instructor, learner] = [await someActor(), await someActor()];
+  instructor = await someActor();
+  learner = await someActor();
   const learns = { accountId: learner.id, role: 'learner', sharesSince: new Date() } as const;
   const { id } = await database().cohort.create({
     data: {

@@ -11,8 +11,12 @@ const sameRule = (rule: string | null): Stuck => ({ kind: 'same-rule', kata, tri
 it('an instructor sees the newest try that broke the recurring rule, and how many did', () => {
   const tries = [failed('1', 'a'), passed('2'), failed('3', 'a', 'b'), failed('4', 'b', 'c')];
   expect(failedTryOf([sameRule('b')], tries)).toEqual({
-    ...{ kata, submission: '4', rule: 'b', outcome: 'failed' },
-    ...{ alike: 2, judged: 4 },
+    kata,
+    submission: '4',
+    rule: 'b',
+    outcome: 'failed',
+    alike: 2,
+    judged: 4,
   });
 });
 

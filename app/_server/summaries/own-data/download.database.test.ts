@@ -38,14 +38,21 @@ async function work({ id: accountId }: Actor, source: string, times: number): Pr
   const text = Buffer.from(JSON.stringify({ sentence: source }));
   await database().writing.create({
     data: {
-      ...{ accountId, kind: 'explanation', kata, text, words: 1, complete: true, createdAt: new Date() },
+      accountId,
+      kind: 'explanation',
+      kata,
+      text,
+      words: 1,
+      complete: true,
+      createdAt: new Date(),
       reviews: { create: { ...review, outcome: 'accepted' } },
     },
   });
 }
 
 it('a learner downloads all their work exactly as they wrote it, and nobody else’s', async () => {
-  const [learner, other] = [await someActor(), await someActor()];
+  const learner = await someActor();
+  const other = await someActor();
   const source = '"},\n\u0000\u2028 é';
   await work(learner, source, 41);
   await work(other, 'somebody else’s', 1);

@@ -134,8 +134,15 @@ async function attempts(accountId: string): Promise<object[]> {
     where: { accountId },
     orderBy: { startedAt: 'asc' },
     select: {
-      ...{ id: true, kata: true, incident: true, number: true, mode: true },
-      ...{ startedAt: true, deadlineAt: true, endedAt: true, end: true },
+      id: true,
+      kata: true,
+      incident: true,
+      number: true,
+      mode: true,
+      startedAt: true,
+      deadlineAt: true,
+      endedAt: true,
+      end: true,
       grants: { select: { minutes: true, grantedAt: true } },
       hintUses: { select: { hint: true, openedAt: true } },
     },
@@ -182,8 +189,15 @@ async function* submissions(accountId: string): AsyncIterable<object> {
       where: { id: { in: owned.slice(start, start + batch).map(({ id }) => id) } },
       orderBy: { createdAt: 'asc' },
       select: {
-        ...{ id: true, attemptId: true, kata: true, createdAt: true, by: true },
-        ...{ language: true, pastedPercent: true, source: true, verdict: true },
+        id: true,
+        attemptId: true,
+        kata: true,
+        createdAt: true,
+        by: true,
+        language: true,
+        pastedPercent: true,
+        source: true,
+        verdict: true,
       },
     });
     for (const row of rows) yield { ...row, source: decodeText(row.source) };
@@ -196,7 +210,11 @@ async function conversations(accountId: string): Promise<object[]> {
     where: { submission: { accountId } },
     orderBy: { id: 'asc' },
     select: {
-      ...{ submissionId: true, line: true, execution: true, step: true, waitingSince: true },
+      submissionId: true,
+      line: true,
+      execution: true,
+      step: true,
+      waitingSince: true,
       cohort: { select: { name: true } },
       comments: {
         orderBy: { createdAt: 'asc' },
@@ -223,7 +241,13 @@ async function writings(accountId: string): Promise<object[]> {
     where: { accountId },
     orderBy: { createdAt: 'asc' },
     select: {
-      ...{ id: true, attemptId: true, kind: true, kata: true, incident: true, createdAt: true, text: true },
+      id: true,
+      attemptId: true,
+      kind: true,
+      kata: true,
+      incident: true,
+      createdAt: true,
+      text: true,
       reviews: { orderBy: { createdAt: 'asc' }, select: { ...review, reviewer: { select: { name: true } } } },
     },
   });

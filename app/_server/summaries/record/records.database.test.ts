@@ -97,7 +97,8 @@ it('a record never says how much was pasted, and an older one that stored it sti
 });
 
 it('only its owner can withdraw a record, for good, and a new one has another link', async () => {
-  const [actor, other] = [await someActor(), await someActor()];
+  const actor = await someActor();
+  const other = await someActor();
   await completeAlone(actor);
   const token = await make(actor);
   expect(await withdrawRecord(other, token)).toMatchObject({ kind: 'refused' });
@@ -112,9 +113,13 @@ it('only its owner can withdraw a record, for good, and a new one has another li
 });
 
 it('a record is withdrawn when its owner is removed, and is never valid for a removed owner', async () => {
-  const [actor, other, early] = [await someActor(), await someActor(), await someActor()];
+  const actor = await someActor();
+  const other = await someActor();
+  const early = await someActor();
   for (const one of [actor, other, early]) await completeAlone(one);
-  const [token, others, earlier] = [await make(actor), await make(other), await make(early)];
+  const token = await make(actor);
+  const others = await make(other);
+  const earlier = await make(early);
   expect(await removeAndEndSessions(database(), actor.id, null)).toBe(true);
   expect(await selectOwnRecord(actor)).toBeNull();
   expect(await selectSharedRecord(token, 'there')).toEqual({ kind: 'withdrawn' });

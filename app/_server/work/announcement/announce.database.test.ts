@@ -31,7 +31,8 @@ async function listHeardCohorts(accountId: string, kata: string) {
 }
 
 it('a notice and its changes reach an open attempt, even a from-memory one', async () => {
-  const [own, other] = [await someClass(), await someClass('Evening')];
+  const own = await someClass();
+  const other = await someClass('Evening');
   const learner = await own.admit();
   await listening();
   const stream = await watch(learner, (await someAttempt(database(), learner.id, fromMemory)).id);
@@ -82,7 +83,8 @@ it.each(['with', 'without'])('an attempt’s stream takes one statement for a le
 });
 
 it('an instructor who watches an attempt learns nothing about the learner’s other cohorts', async () => {
-  const [own, other] = [await someClass(), await someClass('Evening')];
+  const own = await someClass();
+  const other = await someClass('Evening');
   const learner = await other.admit(await own.admit(undefined, { sharesSince: new Date() }));
   const stream = await watch(own.instructor, (await someAttempt(database(), learner.id)).id);
   expect(await stream.heard()).toBeUndefined();

@@ -88,7 +88,8 @@ it.each(['logical-clocks', 'raft-election'])(
 );
 
 it('instructors cannot read the notes from a learner’s other cohort', async () => {
-  const [own, other] = [await someClass(), await someClass('Evening')];
+  const own = await someClass();
+  const other = await someClass('Evening');
   const learner = await other.admit(await own.admit(undefined, { sharesSince: new Date() }));
   await other.note('a', 'On a.');
   const id = await judged(learner, breaksA);

@@ -83,7 +83,8 @@ describe('an attempt’s start', () => {
   });
 
   it('attempts at different katas, and by different learners, can be open at once', async () => {
-    const [one, two] = [await someActor(), await someActor()];
+    const one = await someActor();
+    const two = await someActor();
     await started(one, 'timed');
     expect((await started(two, 'timed')).number).toBe(1);
     expect((await started(one, 'timed', startedAt, { kata: payments })).limitSeconds).toBe(1800);
@@ -105,7 +106,8 @@ describe('the editor’s first text', () => {
   it('the editor opens with the starter if timed, signatures from memory, and the last work in practice', async () => {
     const actor = await someActor();
     const texts = await readKataTexts(kata);
-    const [starters, signatures] = [oneFamily(texts.starters), oneFamily(texts.signatures)];
+    const starters = oneFamily(texts.starters);
+    const signatures = oneFamily(texts.signatures);
     expect((await selectPracticeWork(actor, kata)).sources).toEqual(starters);
     const practice = await started(actor, 'practice');
     expect(practice.work).toEqual({ language: 'typescript', sources: starters, prose: null });

@@ -114,7 +114,8 @@ describe('an attempt’s end', () => {
   });
 
   it('a learner cannot end an attempt past its deadline, or another learner’s', async () => {
-    const [actor, other] = [await someActor(), await someActor(true)];
+    const actor = await someActor();
+    const other = await someActor(true);
     const { id } = await started(actor, 'timed');
     expect(await ended(other, id, 'handed-in')).toMatchObject({ kind: 'refused' });
     expect(await ended(actor, id, 'handed-in', after(deadlineAt, graceMs + 1))).toMatchObject({

@@ -13,7 +13,8 @@ import { end } from './end.ts';
 
 withServerDatabase();
 
-const [raft, payments] = ['raft-election', 'idempotent-payments'];
+const raft = 'raft-election';
+const payments = 'idempotent-payments';
 const second = (count: number): Date => after(startedAt, count * 1000);
 const verdictOf = (kind: string) => ({ kind, suite: 'a', seed: 1, schedules: 1, traceHash: '', bonus: [] });
 

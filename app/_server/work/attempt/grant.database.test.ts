@@ -13,7 +13,8 @@ withServerDatabase();
 
 describe('extra minutes', () => {
   it('two simultaneous grants both move the deadline, and each names its granter', async () => {
-    const [actor, operator] = [await someActor(), await someActor(true)];
+    const actor = await someActor();
+    const operator = await someActor(true);
     const { id: attempt } = await started(actor, 'timed');
     await Promise.all([5, 2].map((minutes) => withClock(startedAt, () => grant(operator, { attempt, minutes }))));
     const detail = await withClock(startedAt, () => selectOpenAttempt(actor, kata));
@@ -27,7 +28,8 @@ describe('extra minutes', () => {
   });
 
   it('an instructor of the learner’s open cohort can grant minutes, and the learner cannot', async () => {
-    const [actor, instructor] = [await someActor(), await someActor()];
+    const actor = await someActor();
+    const instructor = await someActor();
     const { id: attempt } = await started(actor, 'timed');
     const granting = () => withClock(startedAt, () => grant(instructor, { attempt, minutes: 5 }));
     expect(await granting()).toMatchObject({ kind: 'refused' });
@@ -51,7 +53,8 @@ describe('extra minutes', () => {
   });
 
   it('nobody can grant minutes in practice, or after the attempt has ended', async () => {
-    const [actor, operator] = [await someActor(), await someActor(true)];
+    const actor = await someActor();
+    const operator = await someActor(true);
     const practice = await started(actor, 'practice');
     const timed = await started(actor, 'timed');
     await withClock(startedAt, () => end(actor, { attempt: timed.id, as: 'abandoned' }));

@@ -64,7 +64,8 @@ it('a paste is not lost among the drafts that its editor saves shortly before an
 });
 
 it('typed code counts as typed across merged saves, and after ten minutes offline', async () => {
-  const [steady, offline] = [await someActor(), await someActor()];
+  const steady = await someActor();
+  const offline = await someActor();
   const { id } = await started(steady, 'timed');
   const editor = { tab: randomUUID(), unsavedMs: 9000 };
   const steps = Math.ceil(solution.length / 90);

@@ -9,8 +9,10 @@ import { selectNewsRow } from './news-row.ts';
 withServerDatabase();
 
 test('simultaneous reads of attempts share one statement, and each gets its own answer', async () => {
-  const [ada, bob] = [await someActor(), await someActor()];
-  const [hers, his] = [await someAttempt(database(), ada.id), await someAttempt(database(), bob.id)];
+  const ada = await someActor();
+  const bob = await someActor();
+  const hers = await someAttempt(database(), ada.id);
+  const his = await someAttempt(database(), bob.id);
   const statements = await statementsOf(async () => {
     const rows = await Promise.all([
       selectNewsRow(randomUUID(), sessionFor(ada)!),

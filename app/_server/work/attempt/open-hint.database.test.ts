@@ -43,7 +43,8 @@ describe('hints', () => {
   });
 
   it('the site records no hint from memory, for another learner, or that does not exist', async () => {
-    const [actor, other] = [await someActor(), await someActor()];
+    const actor = await someActor();
+    const other = await someActor();
     const { id: attempt } = await started(actor, 'from-memory');
     const theirs = await started(other, 'timed');
     for (const given of [

@@ -35,7 +35,8 @@ export async function selectWork(
 ): Promise<Work> {
   const mode = attempt?.mode ?? 'practice';
   // Practice continues from all earlier attempts, and never from a later one.
-  const [first, last] = [attempt && mode !== 'practice' ? attempt.number : 0, attempt?.number ?? null];
+  const first = attempt && mode !== 'practice' ? attempt.number : 0;
+  const last = attempt?.number ?? null;
   // One row per language, and one without a language for the prose. Of a draft and a submission from the same moment,
   // the draft wins. An analysis continues only from its own incident, so a private one never reaches other readers.
   // Code from the API was written elsewhere, and must not replace the editor's. Nor must an exam's, which began from

@@ -48,7 +48,12 @@ async function someClass() {
   const submission = await someFailure(learner.id, attempt);
   const seenBy = async (reader: Actor) => (await selectDiscussion(reader, submission))?.conversations;
   return {
-    ...{ learner, instructor, cohort, attempt, submission, seenBy },
+    learner,
+    instructor,
+    cohort,
+    attempt,
+    submission,
+    seenBy,
     write: async (author: Actor, text: string, over: object = {}) =>
       messageOf(await writeComment(author, { submission, cohort, place: line(2), text, ...over })),
     /** The first conversation as it now is. */

@@ -133,7 +133,8 @@ describe('a save', () => {
   });
 
   it('a save finds neither another learner’s attempt nor a missing one', async () => {
-    const [{ actor }, { attempt }] = [await learnerWith(), await learnerWith()];
+    const { actor } = await learnerWith();
+    const { attempt } = await learnerWith();
     for (const id of [attempt.id, randomUUID()])
       expect(await saveDraft(actor, { attempt: id }, content('x'))).toMatchObject({
         kind: 'refused',
@@ -251,7 +252,8 @@ describe('the draft route', () => {
   });
 
   it('a save to another learner’s attempt, or a missing one, gives a 404', async () => {
-    const [{ actor }, { attempt }] = [await learnerWith(), await learnerWith()];
+    const { actor } = await learnerWith();
+    const { attempt } = await learnerWith();
     for (const id of [attempt.id, randomUUID(), 'practice', '..', 'x'])
       expect(await put(actor, id, JSON.stringify(content('x')))).toMatchObject({ status: 404, kind: 'refused' });
   });

@@ -16,7 +16,9 @@ export interface Head {
 /** Two generations make a cheap cache of recent heads: when the young one is full, it replaces the old one. */
 const generationBytes = 32 * 1024 * 1024;
 const overheadBytes = 2048;
-let [young, old, youngBytes] = [new Map<string, Head>(), new Map<string, Head>(), 0];
+let young = new Map<string, Head>();
+let old = new Map<string, Head>();
+let youngBytes = 0;
 
 const weightOf = (head: Head | undefined): number =>
   head === undefined ? 0 : overheadBytes + sizeOf(head.last) + (head.before ? sizeOf(head.before) : 0);
@@ -24,7 +26,11 @@ const weightOf = (head: Head | undefined): number =>
 export function rememberHead(id: string, head: Head): void {
   youngBytes += weightOf(head) - weightOf(young.get(id));
   young.set(id, head);
-  if (youngBytes > generationBytes) [young, old, youngBytes] = [new Map(), young, 0];
+  if (youngBytes > generationBytes) {
+    old = young;
+    young = new Map();
+    youngBytes = 0;
+  }
 }
 
 export function forgetHead(id: string): void {

@@ -25,7 +25,8 @@ const startedAt = new Date('2026-03-01T10:00:00Z');
 const at = (seconds: number) => new Date(startedAt.getTime() + seconds * 1000);
 const timed = { mode: 'timed', limitSeconds: 600, deadlineAt: at(600) } as const;
 const headers = { 'sec-fetch-site': 'same-origin', 'content-type': 'application/json' };
-const [tab, otherTab] = [randomUUID(), randomUUID()];
+const tab = randomUUID();
+const otherTab = randomUUID();
 const draftOf = (base: number, source: string, over = {}) => ({ tab, base, language: 'typescript', source, ...over });
 
 async function begin(over: object = timed) {
@@ -38,7 +39,11 @@ async function begin(over: object = timed) {
     return { status: response.status, ...draftAnswerSchema.parse(await response.json()) };
   }
   return {
-    ...{ actor, session, id, kata, put },
+    actor,
+    session,
+    id,
+    kata,
+    put,
     /** As another process would save it. */
     putLocked: (seconds: number, draft: object) =>
       withClock(at(seconds), () => saveDraft(actor, { attempt: id }, draft)),
@@ -115,8 +120,11 @@ it.each(byDepth([1], [1, 2, 3]))(
   async (seed) => {
     let state = seed;
     const below = (limit: number) => (state = (state * 48_271) % 2_147_483_647) % limit;
-    const [quick, locked] = [await begin(), await begin()];
-    let [seconds, base, source] = [450, 0, ''];
+    const quick = await begin();
+    const locked = await begin();
+    let seconds = 450;
+    let base = 0;
+    let source = '';
     for (let step = 0; step < 60; step += 1) {
       seconds += [1, 1, 1, 2, 3, 35][below(6)]!;
       const edits = [`${source}${step};`, `${source}${step};`, source, source.slice(0, 9), `${step}word `.repeat(80)];
@@ -248,7 +256,8 @@ describe('the very next save', () => {
   });
 
   it('a quick save cannot write to another learner’s attempt, even a cached one', async () => {
-    const [{ id, put, history }, stranger] = [await begin(), await begin()];
+    const { id, put, history } = await begin();
+    const stranger = await begin();
     await put(1, draftOf(0, 'mine'));
     const request = new Request('http://dojo.test/', { method: 'PUT', headers, body: JSON.stringify(draftOf(1, 'x')) });
     expect((await answerDraftSave(stranger.session, { attempt: id }, request)).status).toBe(404);

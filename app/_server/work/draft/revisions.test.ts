@@ -34,7 +34,8 @@ describe('a minute that is full of revisions', () => {
     expect(replaces(saved(11.001), saved(11), { ...full, deadlineAt: at(8) })).toBe(false);
   });
   it('a paste still counts as one when its revision is merged with typing', () => {
-    const [paste, typed] = [saved(10, { atOnce: true, unsavedMs: 800 }), saved(12, { unsavedMs: 50_000 })];
+    const paste = saved(10, { atOnce: true, unsavedMs: 800 });
+    const typed = saved(12, { unsavedMs: 50_000 });
     expect(mergedUnsavedMs(typed, paste)).toBe(800);
     expect(mergedUnsavedMs(paste, typed)).toBe(800);
     expect(mergedUnsavedMs(saved(12), saved(10))).toBe(2000);
@@ -76,7 +77,8 @@ it('an hour of typing without a pause leaves a draft for every half minute', () 
   const kept: Saved[] = [];
   for (let seconds = 2; seconds <= 3600; seconds += 2) {
     const newer = saved(seconds);
-    const [before, older] = [kept.at(-2), kept.at(-1)];
+    const before = kept.at(-2);
+    const older = kept.at(-1);
     if (older && replaces(newer, older, { ...surroundings, since: before?.savedAt ?? at(0) })) kept.pop();
     kept.push(newer);
   }
@@ -90,7 +92,8 @@ it('forty saves a second from new tabs leave ten drafts a minute, including the 
   const kept: Saved[] = [];
   for (let seconds = 0; seconds < 300; seconds += 0.025) {
     const newer = saved(seconds, { tab: String(seconds) });
-    const [before, older] = [kept.at(-2), kept.at(-1)];
+    const before = kept.at(-2);
+    const older = kept.at(-1);
     const fullSince = kept.at(-keptPerMinute)?.savedAt ?? null;
     if (older && replaces(newer, older, { ...surroundings, since: before?.savedAt ?? at(0), fullSince })) kept.pop();
     kept.push(newer);

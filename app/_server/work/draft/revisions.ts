@@ -73,7 +73,8 @@ export async function mergerOf(
   before: Revision | undefined,
   next: NewDraft,
 ): Promise<{ replacesIf(times: Times): boolean; unsavedMs: number }> {
-  const [older, newer] = [decodeText(last.source), decodeText(next.source)];
+  const older = decodeText(last.source);
+  const newer = decodeText(next.source);
   const oldest = before ? decodeText(before.source) : await textAtStart(attempt, last.language);
   const saved = { ...next, ...measured(next), atOnce: mayHaveArrivedAtOnce(older, { ...next, text: newer }) };
   const atOnce = mayHaveArrivedAtOnce(oldest, { ...last, text: older });
@@ -149,7 +150,8 @@ export function replaces(newer: Saved, older: Saved, surroundings: Surroundings)
  * paste, or a text that is now mostly deleted.
  */
 function isTypedOn(newer: Saved, older: Saved, { since, lastSubmissionAt }: Surroundings): boolean {
-  const [from, to] = [older.savedAt, newer.savedAt];
+  const from = older.savedAt;
+  const to = newer.savedAt;
   if (newer.tab !== older.tab || newer.language !== older.language) return false;
   if (newer.atOnce || older.atOnce) return false;
   if (to.getTime() - from.getTime() >= mergeMs || from.getTime() - since.getTime() >= mergeMs) return false;

@@ -153,7 +153,12 @@ describe.each([
     const { put, newest } = await begin();
     const deep = `${'['.repeat(100_000)}${']'.repeat(100_000)}`;
     const bodies = [
-      ...['', 'null', '[]', '{', '"draft"', '['.repeat(200_000)],
+      '',
+      'null',
+      '[]',
+      '{',
+      '"draft"',
+      '['.repeat(200_000),
       bodyOf('x', { base: -1 }),
       bodyOf('x', { base: 1e300 }),
       bodyOf('x', { tab: 'not an id' }),

@@ -70,7 +70,8 @@ const untilRows = (count: number, state: 'queued' | 'running') =>
   eventually(async () => expect(await database().inspection.count({ where: { state } })).toBe(count));
 
 test('an inspection takes any text to a worker and back, and leaves no trace', async () => {
-  const [actor, source] = [await someActor(), 'package \0 \uD800 é'];
+  const actor = await someActor();
+  const source = 'package \0 \uD800 é';
   await Promise.all([working(), listening()]);
   const overheard: unknown[] = [];
   stops.push(async () => unsubscribe());
@@ -83,7 +84,8 @@ test('an inspection takes any text to a worker and back, and leaves no trace', a
     });
   expect(overheard).toEqual([]);
   expect(await database().inspection.findMany()).toMatchObject([{ source: null, answer: null }]);
-  const [own, { run, attempt, jobShare }] = [{ where: { accountId: actor.id } }, database()];
+  const own = { where: { accountId: actor.id } };
+  const { run, attempt, jobShare } = database();
   expect([await run.count(own), await attempt.count(own), await jobShare.count(own)]).toEqual([0, 0, 0]);
   expect(await database().$queryRaw`select id from pgboss.job where name = 'judging'`).toEqual([]);
   expect(await sweepInspections(database())).toBe(0);
@@ -108,7 +110,8 @@ test.each([
 });
 
 test('a request is refused without a session, once the session has ended, and over the rate limit', async () => {
-  const [ended, eager] = [await someActor(), await someActor()];
+  const ended = await someActor();
+  const eager = await someActor();
   await database().account.update({ where: { id: ended.id }, data: { sessionVersion: 2 } });
   for (let tries = 0; tries < inspectionsPerMinute; tries++) await limits.inspections.take(eager.id);
   for (const actor of [null, ended]) expect(await post(actor)).toMatchObject({ status: 401 });
@@ -136,7 +139,9 @@ test.each([
 });
 
 test('a learner has one inspection at a time, and other learners wait in order of arrival', async () => {
-  const [first, second, third] = [await someActor(), await someActor(), await someActor()];
+  const first = await someActor();
+  const second = await someActor();
+  const third = await someActor();
   const compiled = Promise.withResolvers<void>();
   const { asked } = await working(async (request) => (await compiled.promise, echo(request)));
   const answers = [post(first, { source: '1' })];

@@ -16,8 +16,10 @@ import { claim, post, withPass } from './testing/player.ts';
 withServerDatabase();
 
 const set = levelSets[0]!;
-const [{ kata }, level] = [set, set.levels[0]!];
-const [first, moves] = [{ kata, level: '1' }, level.shortest];
+const { kata } = set;
+const level = set.levels[0]!;
+const first = { kata, level: '1' };
+const moves = level.shortest;
 
 const player = async (of = kata) => withPass(await someActor(), of);
 const winsOf = ({ id }: Actor) => database().win.findMany({ where: { accountId: id } });
@@ -108,7 +110,8 @@ describe('a win', () => {
   });
 
   it('a win replaces only a longer one, and keeps the first one’s time', async () => {
-    const [actor, [, longer]] = [await player(), await waysToWin(set, level)];
+    const actor = await player();
+    const [, longer] = await waysToWin(set, level);
     const day = (number: number) => new Date(Date.UTC(2027, 0, number));
     const overPar = [];
     for (const [index, way] of [longer!, moves, longer!, moves].entries()) {
@@ -120,7 +123,8 @@ describe('a win', () => {
   });
 
   it('a win is kept once if many arrive together', async () => {
-    const [actor, ways] = [await player(), await waysToWin(set, level)];
+    const actor = await player();
+    const ways = await waysToWin(set, level);
     const answers = await Promise.all([1, 0, 1, 1, 0, 1].map((way) => claim(actor, kata, 1, ways[way]!)));
     expect(answers.filter(({ ok }) => ok)).toHaveLength(6);
     expect(await winsOf(actor)).toMatchObject([{ moves, moveCount: moves.length }]);

@@ -29,7 +29,8 @@ async function someClass() {
   const instructor = await someActor();
   const cohort = await cohortOf(instructor);
   return {
-    ...{ instructor, cohort },
+    instructor,
+    cohort,
     seen: async () => selectCohortWins(instructor, (await selectManagedCohort(instructor, cohort))!),
     sheetOf: async ({ id }: Actor) =>
       selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort, id))!),
@@ -51,9 +52,11 @@ it.each(levelSets)('winning every level of $name earns a distinction, and meets 
 });
 
 it('pages get a level’s goal, its par and one’s own best, but no id', async () => {
-  const [actor, other] = [await someActor(), await someActor()];
+  const actor = await someActor();
+  const other = await someActor();
   await Promise.all([win(actor, 'wait'), win(other)]);
-  const [list, found] = [await listLevels(actor), await findLevel(actor, kata, '1')];
+  const list = await listLevels(actor);
+  const found = await findLevel(actor, kata, '1');
   expect(list[0]!.levels[0]).toEqual({ number: 1, title, par, best: par + 1 });
   expect(found).toMatchObject({ best: par + 1, count: levels.length, teaches: false });
   expect(await findLevel(actor, kata, String(levels.length))).toMatchObject({ best: null, next: null });
@@ -61,7 +64,8 @@ it('pages get a level’s goal, its par and one’s own best, but no id', async 
 });
 
 it('a win is in its owner’s download, and counts as activity', async () => {
-  const [actor, wonAt] = [await someActor(), new Date(Date.UTC(2027, 0, 1))];
+  const actor = await someActor();
+  const wonAt = new Date(Date.UTC(2027, 0, 1));
   await withClock(wonAt, () => win(actor));
   const kept = { kata, level, moves: shortest, moveCount: par, wonAt, firstWonAt: wonAt };
   expect(await ownLists['wins']!(actor.id)).toEqual([kept]);
@@ -70,7 +74,9 @@ it('a win is in its owner’s download, and counts as activity', async () => {
 
 it('instructors see each win at once, and only while its learner shares their work', async () => {
   const { instructor, cohort, seen, sheetOf } = await someClass();
-  const [shares, declined, left] = [await learnerIn(cohort), await learnerIn(cohort), await learnerIn(cohort)];
+  const shares = await learnerIn(cohort);
+  const declined = await learnerIn(cohort);
+  const left = await learnerIn(cohort);
   await database().membership.updateMany({ where: { accountId: declined.id }, data: { sharesSince: null } });
   await database().membership.updateMany({ where: { accountId: left.id }, data: { leftAt: new Date() } });
   expect((await seen()).winners).toEqual([]);

@@ -87,7 +87,8 @@ it('the site protects and restores a text that an earlier version stored', async
 });
 
 it('only operators see the stored reports', async () => {
-  const [operator, learner] = [await someActor(true), await someActor()];
+  const operator = await someActor(true);
+  const learner = await someActor();
   await keep(reportOf(400), operator.id);
   const rows = await listPublications(operator);
   expect(rows.map(({ incident }) => incident)).toEqual(incidents.map((incident) => incident.slug));

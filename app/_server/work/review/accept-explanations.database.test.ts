@@ -17,7 +17,8 @@ withServerDatabase();
 const kata = 'raft-election';
 
 async function someClass(size: number) {
-  const [instructor, colleague] = [await someActor(), await someActor()];
+  const instructor = await someActor();
+  const colleague = await someActor();
   const cohort = await cohortOf(instructor, colleague);
   const learners = await Promise.all(Array.from({ length: size }, () => learnerIn(cohort)));
   const ids: string[] = [];
@@ -45,14 +46,18 @@ it('the ticked explanations get a review without marks and an entry in the log, 
   expect(own?.rubric).not.toBeNull();
   expect(await database().change.findMany({ where: { cohortId: cohort }, orderBy: { id: 'asc' } })).toMatchObject(
     [0, 2].map((index) => ({
-      ...{ kind: 'text-reviewed', byId: instructor.id, aboutId: learners[index]!.id, aboutName: 'Somebody' },
+      kind: 'text-reviewed',
+      byId: instructor.id,
+      aboutId: learners[index]!.id,
+      aboutName: 'Somebody',
       detail: { kata, writing: ids[index], outcome: 'accepted' },
     })),
   );
 });
 
 it('accepting many explanations takes no more SQL statements than accepting one', async () => {
-  const [small, large] = [await someClass(1), await someClass(explanationsPerPage + 2)];
+  const small = await someClass(1);
+  const large = await someClass(explanationsPerPage + 2);
   const cost = async ({ instructor }: typeof small) =>
     (await statementsOf(async () => accept(instructor, (await pageOf(instructor)).slice(-24)))).length;
   expect(await cost(large)).toBe(await cost(small));
@@ -92,7 +97,8 @@ it('two instructors who accept the same page at once review each text once', asy
 });
 
 it('a self-assessed explanation is marked as such, and then counts for the cohort', async () => {
-  const [instructor, learner] = [await someActor(), await someActor()];
+  const instructor = await someActor();
+  const learner = await someActor();
   const writing = await writtenBy(learner);
   await recordSelfAssessment(learner, { writing, marks: { 'one-vote': 'met', durable: 'met', majority: 'met' } });
   const cohortId = await cohortOf(instructor);

@@ -41,7 +41,9 @@ interface Teaching {
 
 /** A cohort with two instructors, and its learner's writing. */
 async function teaching(): Promise<Teaching> {
-  const [instructor, colleague, learner] = [await someActor(true), await someActor(), await someActor()];
+  const instructor = await someActor(true);
+  const colleague = await someActor();
+  const learner = await someActor();
   const made = await makeCohort(instructor, 'Autumn');
   if (made.kind !== 'done') throw new Error(made.message);
   const { email } = await database().account.findUniqueOrThrow({ where: { id: colleague.id } });
@@ -59,7 +61,12 @@ const reviewOf = (writing: string): StandaloneText => ({ kind: 'review', writing
 const assessmentOf = (writing: string): StandaloneText => ({ kind: 'assessment', writing });
 const rows = (actor: Actor) => database().standaloneDraft.count({ where: { accountId: actor.id } });
 const review = (writing: string, more: object = {}) => ({
-  ...{ writing, outcome: 'accepted', marks: allMet, remarks: [], reasons: '', seen: null },
+  writing,
+  outcome: 'accepted',
+  marks: allMet,
+  remarks: [],
+  reasons: '',
+  seen: null,
   ...more,
 });
 

@@ -173,7 +173,8 @@ describe('a review', () => {
   it('only an instructor can review, even by direct address, and never their own work', async () => {
     const { id: cohort, instructor, learner } = await someCohort();
     const id = await explained(learner);
-    const [stranger, operator] = [await someActor(), await someActor(true)];
+    const stranger = await someActor();
+    const operator = await someActor(true);
     expect(await recordReview(learner, review(id))).toEqual({
       kind: 'refused',
       message: 'You can’t review your own work.',

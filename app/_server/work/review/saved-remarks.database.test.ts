@@ -14,7 +14,8 @@ async function someInstructor() {
 }
 
 it('a reviewer keeps each remark once, and only they can see or remove it', async () => {
-  const [ada, ben] = [await someInstructor(), await someInstructor()];
+  const ada = await someInstructor();
+  const ben = await someInstructor();
   for (const text of ['On disk?', 'Which\u0000 majority?\uD800', ' On disk? ']) await keepRemark(ada, { text });
   const remarks = await listSavedRemarks(ada);
   expect(remarks.map(({ text }) => text).toSorted()).toEqual(['On disk?', 'Which majority?\uFFFD']);

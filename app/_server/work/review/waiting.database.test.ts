@@ -16,9 +16,11 @@ const analysisOf = (incident: string) => ({ kind: 'analysis', kata: 'outage-post
 
 it('a filter narrows the list and the count alike, and a learner in two cohorts waits once', async () => {
   const instructor = await someActor();
-  const [autumn, spring] = [await cohortOf(instructor), await cohortOf(instructor)];
+  const autumn = await cohortOf(instructor);
+  const spring = await cohortOf(instructor);
   const foreign = await cohortOf(await someActor());
-  const [ada, both] = [await learnerIn(autumn), await learnerIn(autumn, spring, foreign)];
+  const ada = await learnerIn(autumn);
+  const both = await learnerIn(autumn, spring, foreign);
   const github = await writtenBy(ada, analysisOf('github-2018-10-21'));
   const roblox = await writtenBy(both, analysisOf('roblox-2021-10-28'));
   const raft = await writtenBy(both);
@@ -44,8 +46,10 @@ it('a filter narrows the list and the count alike, and a learner in two cohorts 
 });
 
 it('an analysis of a cohort’s own incident waits in that cohort alone', async () => {
-  const [instructor, other] = [await someActor(), await someActor()];
-  const [own, second] = [await cohortOf(instructor), await cohortOf(other)];
+  const instructor = await someActor();
+  const other = await someActor();
+  const own = await cohortOf(instructor);
+  const second = await cohortOf(other);
   const incident = { cohortId: own, title: 'Our outage', text: 'It fell.', key: 'Why.', createdAt: new Date() };
   const { id } = await database().ownIncident.create({ data: incident });
   await writtenBy(await learnerIn(own, second), analysisOf(ownSlug(id)));

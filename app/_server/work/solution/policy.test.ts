@@ -36,7 +36,8 @@ test('a pass opens the solutions, even in practice or overtime, and the latest i
 test.each(['timed', 'from-memory'] as const)(
   'an open %s attempt closes the solutions, even if it has passed',
   (mode) => {
-    const [earlier, running] = [submission(attempt(kata, 'timed')), attempt(kata, mode, open)];
+    const earlier = submission(attempt(kata, 'timed'));
+    const running = attempt(kata, mode, open);
     expect(access([earlier], running)).toEqual({ kind: 'attempt-open', attempt: running });
     expect(access([submission(running)]).kind).toBe('attempt-open');
     expect(access([earlier], attempt('logical-clocks', mode, open)).kind).toBe('shown');

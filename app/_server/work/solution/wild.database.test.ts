@@ -48,7 +48,9 @@ test('a learner who passes sees each real-world mistake once, under a rule that 
 });
 
 test('real-world mistakes for a missed bonus come last, and only for that learner', async () => {
-  const [actor, other, slug] = [await someActor(), await someActor(), 'payments-on-dynamodb'];
+  const actor = await someActor();
+  const other = await someActor();
+  const slug = 'payments-on-dynamodb';
   await practise(actor, slug, [], ['every-item-expires'], []);
   await practise(other, slug, []);
   const verdict = { kind: 'passed', bonusViolations: [violation('stale-claim-recovered', true)] };

@@ -26,7 +26,8 @@ async function learnerWith(verdicts: object[]) {
 
 it('the board reuses an unchanged learner’s work, and sees a regrade, an attempt’s end and a deletion', async () => {
   const { accountId, facts } = await learnerWith([{ kind: 'failed', violations: [violation('one-leader')] }]);
-  const [first, again] = [await facts(), await facts()];
+  const first = await facts();
+  const again = await facts();
   expect(again.work).toBe(first.work);
   expect(again.katas).toBe(first.katas);
 

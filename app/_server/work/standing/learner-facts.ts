@@ -57,7 +57,9 @@ const latestMs = remembered((work: Activity['work']): number => Math.max(...work
 
 /** Null if the learner is no longer at work on it. */
 function openAttempt(row: UnendedRow, katas: readonly Tried[], at: Date): OpenAttempt | null {
-  const [startedAt, deadlineAt, savedAt] = [new Date(row.startedMs), dateOf(row.deadlineMs), dateOf(row.savedMs)];
+  const startedAt = new Date(row.startedMs);
+  const deadlineAt = dateOf(row.deadlineMs);
+  const savedAt = dateOf(row.savedMs);
   if (!isAtWork({ startedAt, deadlineAt, endedAt: null }, savedAt, at)) return null;
   const tried = katas.find(({ kata }) => kata === row.kata)?.triedAt ?? null;
   const last = savedAt === null || (tried !== null && tried > savedAt) ? tried : savedAt;

@@ -183,7 +183,8 @@ describe('a learner’s work', () => {
   });
 
   it('a learner’s work holds nobody else’s, even if several are read at once', async () => {
-    const [one, other] = [await someActor(), await someActor()];
+    const one = await someActor();
+    const other = await someActor();
     const id = await addSubmission(one, await makeAttempt(one), later(5));
     await explain(other);
     const [first, second] = await Promise.all([selectLearnerWork(one), selectLearnerWork(other)]);
@@ -239,7 +240,8 @@ describe('prose', () => {
   });
 
   it('a text follows its latest review, and names the reviewer', async () => {
-    const [actor, reader] = [await someActor(), await someActor()];
+    const actor = await someActor();
+    const reader = await someActor();
     const { id } = await explain(actor);
     await review(id, reader, 'accepted', later(90));
     await review(id, reader, 'returned', later(80));

@@ -74,13 +74,15 @@ function watching(session: Session, job: Job): Streamed<JobState> {
     },
     concern(piece, state) {
       if (piece === null || piece.id === job.id) {
-        [checkedAt, movedAt] = [null, performance.now()];
+        checkedAt = null;
+        movedAt = performance.now();
         return 'now';
       }
       // A job that is sent or finished may change a queued job's place. One that starts still counts as ahead.
       const movesQueue = piece.progress === undefined && jobKinds.some((kind) => kind === piece.kind);
       if (!movesQueue || (state !== null && state.kind !== 'queued')) return 'no';
-      [hasMoved, movedAt] = [true, performance.now()];
+      hasMoved = true;
+      movedAt = performance.now();
       return 'soon';
     },
     soonMs: (state) => placeDelayMs(state?.kind === 'queued' ? state.ahead : 0),

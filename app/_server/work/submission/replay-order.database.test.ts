@@ -67,7 +67,8 @@ describe('a replay', () => {
 
   it('a replay needs the learner’s own judged submission of that kata, and a rule that it broke', async () => {
     const actor = await someActor();
-    const [own, theirs] = [await judged(actor), await judged(await someActor())];
+    const own = await judged(actor);
+    const theirs = await judged(await someActor());
     const { id: waiting } = await submitted(actor, startedAt);
     expect(await replay(actor, { submission: theirs, rule: 'one' })).toEqual(unavailable);
     expect(await replay(actor, { submission: own, rule: 'one' }, { kata: 'raft-election' })).toEqual(unavailable);

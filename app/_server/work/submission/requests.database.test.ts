@@ -99,7 +99,8 @@ it.each([
   ['submission', 4],
 ] as const)('the site accepts a %s in an open attempt with %i statement(s)', async (kind, count) => {
   const actor = await someActor();
-  const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
+  const { id: attempt } = await started(actor, 'timed');
+  const session = await sessionOf(actor);
   const send = () => withClock(startedAt, () => post(session, kind, { ...solution, attempt }));
   expect(await statementsOf(send)).toHaveLength(count);
   expect(await jobCount(actor)).toBe(1);
@@ -107,7 +108,8 @@ it.each([
 
 it('the site locks the attempt before it writes a submission near the deadline', async () => {
   const actor = await someActor();
-  const [{ id: attempt }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
+  const { id: attempt } = await started(actor, 'timed');
+  const session = await sessionOf(actor);
   const send = () => withClock(after(deadlineAt, -1000), () => post(session, 'submission', { ...solution, attempt }));
   const steps = (await statementsOf(send)).flatMap(
     (text) => /for update|insert into "Submission"/.exec(text)?.[0] ?? [],
@@ -132,7 +134,8 @@ it('the site accepts sixty runs a minute, even all at once, and an ended session
 
 it('a job goes into practice if its attempt ends while it waits', async () => {
   const actor = await someActor();
-  const [{ id }, session] = [await started(actor, 'timed'), await sessionOf(actor)];
+  const { id } = await started(actor, 'timed');
+  const session = await sessionOf(actor);
   const { posted } = await database().$transaction(
     async (transaction) => {
       await transaction.attempt.update({ where: { id }, data: { endedAt: startedAt, end: 'handed_in' } });
@@ -153,7 +156,8 @@ it('a job goes into practice if its attempt ends while it waits', async () => {
 it('the site dates a submission from the arrival of its request', async () => {
   const actor = await someActor();
   await started(actor, 'timed');
-  const [session, at] = [await sessionOf(actor), after(startedAt, 1234)];
+  const session = await sessionOf(actor);
+  const at = after(startedAt, 1234);
   await withClock(at, () => post(session, 'submission'));
   expect(await listSubmissions(actor, { limit: 2 })).toMatchObject([{ createdAt: at }]);
 });

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { quoted, readRuleTitles } from './rule-titles.ts';
 
-const [kata, rule] = ['idempotent-payments', 'handler-under-30-lines'];
+const kata = 'idempotent-payments';
+const rule = 'handler-under-30-lines';
 
 test('a rule’s title uses the names of the learner’s language', async () => {
   const nameRule = quoted(await readRuleTitles());

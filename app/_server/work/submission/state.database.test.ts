@@ -76,7 +76,8 @@ it('a verdict explains only the rules that it shows broken, and none from memory
   const actor = await someActor();
   const deadlineAt = new Date(Date.now() + 1_200_000);
   const memory = await someAttempt(database(), actor.id, { mode: 'from_memory', limitSeconds: 1200, deadlineAt });
-  const [shown, unshown] = ['merge-takes-maximum', 'clocks-start-at-zero'];
+  const shown = 'merge-takes-maximum';
+  const unshown = 'clocks-start-at-zero';
   const rules = [shown, unshown, 'since-removed'].map((id) => ruleThat('broken', id));
   const id = await judged(memory, failedWith(rules, [shown, 'since-removed']));
   expect(await stateOf(actor, id)).not.toHaveProperty('explained');
@@ -115,7 +116,9 @@ it('lists and titles describe a submission in the words that its verdict opens w
 it('a page’s title numbers a submission within its attempt, for its owner alone', async () => {
   const actor = await someActor();
   const attempt = await someAttempt(database(), actor.id);
-  const [, id] = [await judged(attempt, allHeld), await judged(attempt, allHeld), await judged(attempt, allHeld)];
+  await judged(attempt, allHeld);
+  const id = await judged(attempt, allHeld);
+  await judged(attempt, allHeld);
   const place = { attempt: 1, number: 2 };
   const name = { kata: attempt.kata, language: 'typescript', ...place, outcome: 'passed', part: null, learner: null };
   expect(await selectOptionalSubmissionName(actor, id)).toEqual(name);

@@ -138,7 +138,8 @@ describe('a submission', () => {
 
   it('a place in the queue counts runs too, with everyone’s first job before anyone’s second', async () => {
     await database().$executeRaw`delete from pgboss.job where name = 'judging'`;
-    const [flooding, actor] = [await someActor(), await someActor()];
+    const flooding = await someActor();
+    const actor = await someActor();
     const ids = [await submit(flooding)];
     for (let run = 0; run < 3; run += 1) await submitJob('run', flooding, solution);
     ids.push(await submit(flooding), await submit(actor));
@@ -185,7 +186,8 @@ describe('a submission', () => {
 });
 
 it('a learner sees their own submissions, newest first, with their outcomes', async () => {
-  const [actor, other] = [await someActor(), await someActor()];
+  const actor = await someActor();
+  const other = await someActor();
   const common = { ...internalErrorVerdict({ id: '', kata: solution.kata }), schedules: 7 };
   const ids = [await submit(actor), await submit(actor), await submit(actor)];
   await submit(other);

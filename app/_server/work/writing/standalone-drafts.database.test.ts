@@ -75,7 +75,8 @@ describe('a standalone draft', () => {
   });
 
   it('only its writer can reach a standalone draft', async () => {
-    const [actor, other] = [await someActor(), await someActor()];
+    const actor = await someActor();
+    const other = await someActor();
     const text = await returned(actor);
     await save(actor, text, 'mine');
     expect(await kept(other, text)).toBeNull();

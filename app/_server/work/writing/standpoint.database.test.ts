@@ -25,7 +25,12 @@ const at = <T>(n: number, work: () => T): T => withClock(minute(n), work);
 
 const marks = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const reviewOf = (writing: string) => ({
-  ...{ writing, outcome: 'accepted', marks, remarks: [], reasons: '', seen: null },
+  writing,
+  outcome: 'accepted',
+  marks,
+  remarks: [],
+  reasons: '',
+  seen: null,
 });
 
 const explained = async (actor: Actor): Promise<string> => {
@@ -139,8 +144,14 @@ describe('the key of an analysis', () => {
     const id = await analysed(learner.id);
     await database().review.create({
       data: {
-        ...{ writingId: id, reviewerId: instructor.id, selfAssessed: false, outcome: 'accepted' },
-        ...{ marks: {}, remarks: [], reasons: '', createdAt: minute(2) },
+        writingId: id,
+        reviewerId: instructor.id,
+        selfAssessed: false,
+        outcome: 'accepted',
+        marks: {},
+        remarks: [],
+        reasons: '',
+        createdAt: minute(2),
       },
     });
     const { id: elsewhere } = await sits(learner.id, 1, 'github-2018-10-21');

@@ -91,7 +91,8 @@ test('a text that is too large is not sent again, and a closed editor sends noth
 test('formatting reuses a known or pending answer, and otherwise asks the server next', async () => {
   const { want, ask, sent, land } = editor();
   want('a');
-  const [same, newer] = [ask('a'), ask('ab')];
+  const same = ask('a');
+  const newer = ask('ab');
   await land(inspected('A'));
   await land(inspected('AB'));
   expect([await same, await newer, await ask('ab')]).toEqual(['A', 'AB', 'AB'].map(inspected));

@@ -66,9 +66,10 @@ export function openInspector(
     pauseFor(gapMs);
     const landing = send(source).then((finding) => {
       flying = undefined;
-      if (finding.kind === 'inspected' || finding.reason === 'too-large')
-        [settled, failure] = [{ source, finding }, undefined];
-      else {
+      if (finding.kind === 'inspected' || finding.reason === 'too-large') {
+        settled = { source, finding };
+        failure = undefined;
+      } else {
         failure = { finding, count: (failure?.count ?? 0) + 1 };
         // At random, so that a class that was turned away together does not return together.
         const backOffMs = Math.min(gapMs * 2 ** failure.count, backOffMsMax) * (1 - random() / 2);

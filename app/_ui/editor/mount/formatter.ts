@@ -15,7 +15,8 @@ export function provideFormatter(
   const solution = { language: editedAs(language), scheme: 'file' };
   return monaco.languages.registerDocumentFormattingEditProvider(solution, {
     async provideDocumentFormattingEdits(model, _options, token) {
-      const [source, range] = [model.getValue(), model.getFullModelRange()];
+      const source = model.getValue();
+      const range = model.getFullModelRange();
       const leave = (outcome: FormatOutcome, text = source) => (onReport({ outcome, source: text }), []);
       onReport({ outcome: { kind: 'formatting' }, source });
       const outcome = await format(source);

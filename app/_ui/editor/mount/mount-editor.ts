@@ -111,7 +111,9 @@ export function mountEditor(container: HTMLElement, options: EditorOptions): Edi
         sources = { ...sources, [language]: source };
         return;
       }
-      const [view, caret, before] = [editor.saveViewState(), editor.getPosition(), editor.getValue()];
+      const view = editor.saveViewState();
+      const caret = editor.getPosition();
+      const before = editor.getValue();
       taking = true;
       try {
         takeText(model, source);

@@ -44,7 +44,8 @@ export function rebaseHistory(mine: string, earlier: Iterable<string>, theirs: s
 /** The smallest single step that turns `from` into `to`. */
 function stepBetween(from: readonly string[], to: readonly string[]): Step {
   const shorter = Math.min(from.length, to.length);
-  let [head, tail] = [0, 0];
+  let head = 0;
+  let tail = 0;
   while (head < shorter && from[head] === to[head]) head++;
   while (head + tail < shorter && from.at(-1 - tail) === to.at(-1 - tail)) tail++;
   return { start: head, end: from.length - tail, lines: to.slice(head, to.length - tail) };

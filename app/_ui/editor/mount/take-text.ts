@@ -23,7 +23,8 @@ function* undoing(model: monaco.editor.ITextModel): Generator<string> {
 
 /** Changes the text in one undo step, which leaves the caret on the first line that differs. */
 function replay(model: monaco.editor.ITextModel, text: string): void {
-  const [before, after] = [model.getLinesContent(), text.split(/\r?\n/)];
+  const before = model.getLinesContent();
+  const after = text.split(/\r?\n/);
   const differing = before.findIndex((line, index) => line !== after[index]);
   const line = differing < 0 ? before.length : differing + 1;
   const caret = [monaco.Selection.fromPositions({ lineNumber: line, column: 1 })];

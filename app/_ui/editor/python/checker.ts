@@ -76,7 +76,8 @@ export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, tas
   // Only a new connection prompts a retry, because a device that lacks the memory would fail for ever.
   const retry = () => {
     if (!failed) return;
-    [failed, opened] = [false, open()];
+    opened = open();
+    failed = false;
     void opened.sync();
   };
   window.addEventListener('online', retry);

@@ -81,7 +81,8 @@ export function openPython(
   const sync = async () => {
     await opened;
     if (model.isDisposed() || sentVersion === model.getVersionId()) return;
-    const [version, text] = [model.getVersionId(), model.getValue()];
+    const version = model.getVersionId();
+    const text = model.getValue();
     if (sentVersion === null)
       pyright.tell('textDocument/didOpen', { textDocument: { uri, languageId: 'python', version, text } });
     else pyright.tell('textDocument/didChange', { textDocument: { uri, version }, contentChanges: [{ text }] });

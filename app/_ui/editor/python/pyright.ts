@@ -20,7 +20,8 @@ type Message =
 export function startPyright({ onNotice, onFailure }: Listeners): Pyright {
   const workers: Worker[] = [];
   const waiting = new Map<number, (answer: unknown) => void>();
-  let [asked, stopped] = [0, false];
+  let asked = 0;
+  let stopped = false;
   const stop = () => {
     stopped = true;
     for (const worker of workers) worker.terminate();

@@ -18,15 +18,18 @@ export function repeatInsertedText(
     if (mode !== 'insert') return;
     // Vim places the caret after it announces the mode.
     queueMicrotask(() => {
-      const [model, caret] = [editor.getModel(), editor.getPosition()];
+      const model = editor.getModel();
+      const caret = editor.getPosition();
       if (!model || !caret) return;
-      const [text, offset] = [model.getValue(), model.getOffsetAt(caret)];
+      const text = model.getValue();
+      const offset = model.getOffsetAt(caret);
       around = { before: text.slice(0, offset), after: text.slice(offset) };
     });
   });
   return editor.onDidChangeModelContent(() => {
     if (around === null || macros.isPlaying) return;
-    const [text, { before, after }] = [editor.getValue(), around];
+    const text = editor.getValue();
+    const { before, after } = around;
     const isInsertion = text.length >= before.length + after.length && text.startsWith(before) && text.endsWith(after);
     if (isInsertion) macros.lastInsertModeChanges.changes = [text.slice(before.length, text.length - after.length)];
   });

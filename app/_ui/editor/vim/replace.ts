@@ -8,7 +8,9 @@ type Editor = monaco.editor.ICodeEditor;
 /** The library hands over an empty character for Escape, an arrow and the like. */
 Vim.defineAction('replace', (vim, { selectedCharacter: character, repeat }, { visualMode }) => {
   const editor = editorOf(vim);
-  const [model, caret, selections] = [editor.getModel(), editor.getPosition(), editor.getSelections()];
+  const model = editor.getModel();
+  const caret = editor.getPosition();
+  const selections = editor.getSelections();
   if (!model || !caret || !selections || character === '' || (visualMode && character === '\n')) return;
   if (visualMode) {
     const overwritten = (range: monaco.Range): string => model.getValueInRange(range).replace(/./gu, () => character);
@@ -58,7 +60,8 @@ export function mendReplaceMode(vim: VimMode, editor: Editor): (text: string) =>
     if (key !== 'Backspace') return;
     event.preventDefault();
     event.stopPropagation();
-    const [step, caret] = [steps.pop(), editor.getPosition()];
+    const step = steps.pop();
+    const caret = editor.getPosition();
     if (!step || !caret) return editor.trigger('vim', 'cursorLeft', null);
     editor.executeEdits('vim', [{ range: monaco.Range.fromPositions(step.at, caret), text: step.was }]);
     editor.setPosition(step.at);

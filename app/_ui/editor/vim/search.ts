@@ -45,7 +45,8 @@ function substitute(vim: VimMode, written: string, first: number, last: number):
 /** Otherwise `*` on `node` finds `Node` too, and `cgn` then changes it. */
 export function matchCase(vim: VimMode): void {
   const exact = (query: RegExp): RegExp => new RegExp(query.source, query.flags.replace('i', ''));
-  const [getSearchCursor, addOverlay] = [vim.getSearchCursor.bind(vim), vim.addOverlay.bind(vim)];
+  const getSearchCursor = vim.getSearchCursor.bind(vim);
+  const addOverlay = vim.addOverlay.bind(vim);
   vim.getSearchCursor = (query: RegExp, place: unknown) => getSearchCursor(exact(query), place);
   vim.addOverlay = ({ query }: { query: RegExp }) => addOverlay({ query: exact(query) }, undefined, undefined);
 }

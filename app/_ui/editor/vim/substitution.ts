@@ -51,7 +51,9 @@ export function changesFor(text: string, first: number, last: number, substituti
   const { pattern, replacement, everyMatch } = substitution;
   const search = new RegExp(pattern, `${pattern.flags}g`);
   const changes: Change[] = [];
-  let [line, lineEnd, changedLine] = [-1, -1, -1];
+  let line = -1;
+  let lineEnd = -1;
+  let changedLine = -1;
   for (const match of text.matchAll(search)) {
     for (; match.index > lineEnd; line += 1) lineEnd = (text.indexOf('\n', lineEnd + 1) + 1 || text.length + 1) - 1;
     if (line > last) break;
@@ -70,7 +72,9 @@ const characters: Readonly<Partial<Record<string, string>>> = { r: '\n', n: '\n'
 
 function expanded(replacement: string, match: RegExpExecArray): string {
   /** The letters of `\U` or `\L`, and of `\u` or `\l`, while they are in force. */
-  let [all, next, result] = ['', '', ''];
+  let all = '';
+  let next = '';
+  let result = '';
   for (const token of replacement.match(/\\.|./gu) ?? []) {
     const name = token.length > 1 && token.startsWith('\\') ? token.slice(1) : null;
     if (name !== null && /[ULEe]/.test(name)) all = name;

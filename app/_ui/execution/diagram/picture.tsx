@@ -105,17 +105,27 @@ function Sized({ size, scroller, ...props }: PictureProps & { size: BoxSize; scr
     <>
       <div className="picture-sheet" style={{ width, height }}>
         <PictureMarks
-          {...{ trace, layout, part, telling, id, title, relations }}
+          trace={trace}
+          layout={layout}
+          part={part}
+          telling={telling}
+          id={id}
+          title={title}
+          relations={relations}
           onPick={pick}
           from={near.from}
           to={near.to}
           onPoint={setPointed}
           description={description}
         />
-        {stop && cursor !== null && <PictureCursor {...{ trace, layout, stop, cursor, part }} />}
-        <PictureWords {...{ layout, part, near }} />
+        {stop && cursor !== null && (
+          <PictureCursor trace={trace} layout={layout} stop={stop} cursor={cursor} part={part} />
+        )}
+        <PictureWords layout={layout} part={part} near={near} />
         <PictureHeads layout={layout} />
-        {pointed !== null && <EventTip {...{ trace, layout, telling, pointed, relations }} />}
+        {pointed !== null && (
+          <EventTip trace={trace} layout={layout} telling={telling} pointed={pointed} relations={relations} />
+        )}
       </div>
       <PictureLegend layout={layout} width={size.width} id={id} />
     </>

@@ -5,10 +5,8 @@ import { PointedAt } from './pointed-at.tsx';
 import { SpaceTime } from './space-time.tsx';
 
 const event: TraceEvent = { at: 0, node: 0, kind: 'local', state: {} };
-const [one, two]: [Trace, Trace] = [
-  { nodes: 1, events: [event] },
-  { nodes: 1, events: [event, { ...event, at: 1 }] },
-];
+const one: Trace = { nodes: 1, events: [event] };
+const two: Trace = { nodes: 1, events: [event, { ...event, at: 1 }] };
 
 it('a diagram has no caption until the reader points at an event', () => {
   expect(renderToStaticMarkup(<SpaceTime trace={two} title="Two events" list={false} />)).not.toContain('<p ');

@@ -139,7 +139,9 @@ export function SpaceTime({ list = true, fits = false, ...props }: SpaceTimeProp
         </div>
       </div>
       {props.legend && <PictureLegend layout={layout} width={width} id={id} />}
-      {held === undefined && pointed !== null && relations && <PointedAt {...{ trace, pointed, relations }} />}
+      {held === undefined && pointed !== null && relations && (
+        <PointedAt trace={trace} pointed={pointed} relations={relations} />
+      )}
       {list && (
         <details className="mt-1 text-13">
           <summary className="w-fit text-ink-2 hover:text-ink">Show as a list</summary>

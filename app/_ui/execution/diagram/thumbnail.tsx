@@ -13,7 +13,8 @@ interface ThumbnailProps {
   causes?: readonly number[];
 }
 
-const [width, height] = [168, 108];
+const width = 168;
+const height = 108;
 
 export function SpaceTimeThumbnail({ id, trace, title, violatedAt, causes }: ThumbnailProps) {
   const layout = layoutSpaceTime(trace, { size: 'thumb', width, height, violatedAt, causes });

@@ -75,7 +75,13 @@ export function InlineExecution({ fits, held, legend, children, fold, ...props }
         <TraceLogs trace={trace} event={active ?? violatedAt} className="mb-3" />
         <SpaceTime
           title={name}
-          {...{ trace, causes, violatedAt, rule, arrivesLater, active, fits }}
+          trace={trace}
+          causes={causes}
+          violatedAt={violatedAt}
+          rule={rule}
+          arrivesLater={arrivesLater}
+          active={active}
+          fits={fits}
           onActive={setActive}
           list={false}
           atFault={props.counterexample.atFault}
@@ -131,7 +137,10 @@ function Events({ name, rule, counterexample, trimming, active, setActive }: Inl
           caption={name}
           marked={new Set(active === null ? [] : [active])}
           onPoint={setActive}
-          {...{ trace, causes, violatedAt, rule }}
+          trace={trace}
+          causes={causes}
+          violatedAt={violatedAt}
+          rule={rule}
         />
       </div>
     </>

@@ -24,7 +24,8 @@ export function Flights({ state, act }: Playing) {
   const [overflows, setOverflows] = useState(false);
   useLayoutEffect(() => {
     // `scrollIntoView` would also scroll a phone's diagram out of sight.
-    const [all, row] = [list.current, list.current?.querySelector<HTMLElement>('[data-chosen=true]')];
+    const all = list.current;
+    const row = list.current?.querySelector<HTMLElement>('[data-chosen=true]');
     if (!all || !row) return;
     // Not every browser shows a scrollbar.
     setOverflows(all.scrollHeight > all.clientHeight + 8);

@@ -64,7 +64,8 @@ export function layOut(position: Position, box: BoxSize): Layout {
 
   const ended = lines.flatMap((line, index): PlacedLine[] => {
     if (line.endedAt === null) return [];
-    const [from, end] = [points[line.sentAt]!, points[line.endedAt]!];
+    const from = points[line.sentAt]!;
+    const end = points[line.endedAt]!;
     if (hasArrived(position, line)) return [{ index, fate: 'arrived', from, to: end }];
     const to = { x: round(xOf(line.to) + sideOf(position, line) * columns.lane * 0.4), y: end.y };
     if (marks[line.endedAt]!.lane === null) points[line.endedAt] = to;
@@ -93,7 +94,8 @@ const clearance = 12;
 
 /** The control point of a curve that misses the marks on its way. The line stays straight if no bow helps. */
 export function bendOf({ from, to }: Segment, marks: readonly Point[]): Point {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const isClear = (bow: number) =>
     marks.every(({ x, y }) => {
       const t = (x - from.x) / dx;

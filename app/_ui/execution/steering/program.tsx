@@ -25,7 +25,9 @@ const Source = memo(function Source({ source, language, excerpt, marked }: Omit<
   useEffect(() => {
     listing.current?.querySelector('mark')?.scrollIntoView({ block: 'nearest' });
   }, [marked]);
-  return <Listing ref={listing} {...{ lines, language, marked }} excerpt={{ first: from, last: to }} />;
+  return (
+    <Listing ref={listing} lines={lines} language={language} marked={marked} excerpt={{ first: from, last: to }} />
+  );
 });
 
 interface ProgramPaneProps {

@@ -11,7 +11,8 @@ export const gapInWords = ({ events, what }: Omitted): string =>
 /** What is missing between a line and the one before it; null if nothing is. Several gaps count as one. */
 export function gapBefore({ omitted }: Trace, lines: readonly Line[], place: number): string | null {
   if (!omitted) return null;
-  const [after, next] = [lastOf(lines[place - 1]), lastOf(lines[place])];
+  const after = lastOf(lines[place - 1]);
+  const next = lastOf(lines[place]);
   const within = omitted.filter(({ before }) => before > after && before <= next);
   if (within.length === 0) return null;
   return gapInWords(within.length === 1 ? within[0]! : { before: next, events: sumOf(within) });

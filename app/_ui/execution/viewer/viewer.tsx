@@ -140,13 +140,15 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
       data-calls={calls !== null || undefined}
       data-full={isFull || undefined}
     >
-      <ViewerBar {...{ crumbs, title, attempt, copied, onCopy }}>{menus}</ViewerBar>
+      <ViewerBar crumbs={crumbs} title={title} attempt={attempt} copied={copied} onCopy={onCopy}>
+        {menus}
+      </ViewerBar>
       <Claim execution={execution} rule={rule} onPick={moves.to} />
       <main id="main" tabIndex={-1} className="viewer-panes outline-none">
         <section className="pane viewer-story" aria-label="Execution events">
-          <StoryHead count={lines.length} byCall={calls !== null} {...{ extent, hasShort, moves }} />
+          <StoryHead count={lines.length} byCall={calls !== null} extent={extent} hasShort={hasShort} moves={moves} />
           {calls && extent === 'short' ? (
-            <CallTable {...{ calls, marked }} {...told} />
+            <CallTable calls={calls} marked={marked} {...told} />
           ) : (
             <StoryList marked={marked} {...told} />
           )}
@@ -164,7 +166,9 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
             className="flex-1"
           />
         </section>
-        {comments && pane.isOpen && <CommentsPane {...{ comments, pane, narration }} step={cursor} onStep={moves.to} />}
+        {comments && pane.isOpen && (
+          <CommentsPane comments={comments} pane={pane} narration={narration} step={cursor} onStep={moves.to} />
+        )}
         <section className="pane viewer-state" aria-label="Node state">
           <div className="pane-head">
             <h2 className="grow">{`After step ${grouped(place + 1)}, at ${narration.when(cursor)}`}</h2>
@@ -173,7 +177,7 @@ function Steps(props: ViewerProps & { takeOver: TakeOver | null }) {
         </section>
       </main>
       {isFull && <StepWords narration={narration} event={cursor} onLeave={toggleFull} />}
-      <Peek {...{ narration, front }} event={cursor} onFront={setFront} />
+      <Peek narration={narration} front={front} event={cursor} onFront={setFront} />
       {takeOver?.state === 'unreachable' && <TakeOverTrouble />}
       <Stepper {...told} cursor={cursor}>
         {takeOver && !isFull && <TakeOverButton takeOver={takeOver} step={cursor} />}

@@ -34,7 +34,8 @@ function MergeDialog({ draft, what, shape, hasHistory, theirs }: ProseDivergedPr
   const mine = contentIn(draft.work);
   const id = useId();
   const nameOf = (field: number): string => shape.names[field]!;
-  const [left, right] = [shape.read(theirs.content.prose), shape.read(mine.prose)];
+  const left = shape.read(theirs.content.prose);
+  const right = shape.read(mine.prose);
   const fields = differences(left, right);
   const [chosen, setChosen] = useState<Readonly<Record<number, Choice>>>({});
   const [taking, setTaking] = useState(false);

@@ -44,7 +44,8 @@ test('a rubric line may have a name that is special in JavaScript', () => {
 test('a conflict in a review is resolved per mark and per remark', () => {
   const shape = reviewShape(rubric);
   const theirs = proseOfReview({ marks: { q1: 'missing', q2: 'met' }, remarks: { q2: 'Theirs.' }, reasons: '' });
-  const [left, right] = [shape.read(theirs), shape.read(proseOfReview(draft))];
+  const left = shape.read(theirs);
+  const right = shape.read(proseOfReview(draft));
   expect(right).toEqual(['The figures.', 'Met', '', '', 'How much?', 'Well put.']);
   expect(shape.names).toEqual([
     'Reasons',

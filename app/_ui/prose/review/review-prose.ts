@@ -15,7 +15,8 @@ export interface ReviewDraft {
 }
 
 /** A draft's field names are these prefixes followed by a line's id. */
-const [mark, remark] = ['mark ', 'remark '] as const;
+const mark = 'mark ';
+const remark = 'remark ';
 
 export function reviewOf(prose: Prose | null): ReviewDraft {
   const given = Object.entries(prose ?? {});

@@ -112,7 +112,8 @@ function ofService(event: TraceEvent, { names }: Scene, { hold }: Nouns): EventW
 }
 
 function ofResource({ message, state }: TraceEvent, { names }: Scene): EventWords {
-  const [token, greatest] = [inLine(member(message?.body, 'token'), 16), inLine(state['greatest'], 16)];
+  const token = inLine(member(message?.body, 'token'), 16);
+  const greatest = inLine(state['greatest'], 16);
   const write = `a write with token ${token}${message ? ` from ${names.inText(message.from)}` : ''}`;
   return message && refuses(message)
     ? {

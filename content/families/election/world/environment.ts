@@ -14,7 +14,8 @@ const nothing = (): undefined => undefined;
 export function environmentOf(process: Process<ElectionTypes>, seed: number, own: object): object {
   const { client, startedAt } = process.life;
   const timers = new Map<unknown, Timer | undefined>();
-  let [timersSet, draws] = [0, 0];
+  let timersSet = 0;
+  let draws = 0;
 
   const later = (name: string, milliseconds: unknown, callback: unknown): number => {
     const id = ++timersSet;

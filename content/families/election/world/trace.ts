@@ -142,7 +142,9 @@ class Tracer {
     const call = event.kind === 'applied' && !message && this.#on.phrases.call(event.call, holds).label;
     const cause = message ? 'message' : event.kind === 'expired' ? 'expiry' : 'neighbour';
     return {
-      ...{ node: this.#service, kind: message ? 'receive' : 'local', state: this.#serviceState() },
+      node: this.#service,
+      kind: message ? 'receive' : 'local',
+      state: this.#serviceState(),
       ...this.#traffic(message, event.sent, event.at),
       ledger: { cause, deeds: changes.slice(0, listedMax), ...(call && { call }) },
     };

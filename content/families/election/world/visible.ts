@@ -12,12 +12,18 @@ import { storyTraceOf } from './story.ts';
 import { summaryOf } from './summary.ts';
 
 export const shown: Schedule = {
-  ...{ seed: 1, starts: [0, 400], ttlMs: 3_000, latencyMs: [20, 20], fresh: false },
+  seed: 1,
+  starts: [0, 400],
+  ttlMs: 3_000,
+  latencyMs: [20, 20],
+  fresh: false,
   faults: [
     { kind: 'pause', at: 1_500, who: 'leader', ms: 4_500 },
     { kind: 'stop', at: 8_000, who: 'leader' },
   ],
-  ...{ troubles: [], lastsMs: 8_000, drains: false },
+  troubles: [],
+  lastsMs: 8_000,
+  drains: false,
 };
 
 /** The world of an election on this service. */

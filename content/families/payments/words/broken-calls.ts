@@ -46,7 +46,8 @@ export const brokenCalls: Breaches<PaymentMoment> = {
 };
 
 function unlikeTheOrder({ event }: PaymentMoment): Breach {
-  const [ordered, asked] = [orderedBy(event), chargeAsked(event)?.money];
+  const ordered = orderedBy(event);
+  const asked = chargeAsked(event)?.money;
   if (!ordered || !asked || inMoney(ordered) === inMoney(asked)) return breach('another card', 'charges another card');
   if (figure(ordered) === figure(asked))
     return breach('wrong currency', `charges ${inLine(asked.currency, 5)}, not ${ordered.currency}`);

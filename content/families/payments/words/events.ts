@@ -104,7 +104,8 @@ function heardInWords(scene: PaymentsScene, { message }: TraceEvent): string {
 /** "calls create 19.99 EUR without a claim"; empty if it calls nothing. */
 function callsInWords(scene: PaymentsScene, { sent = [] }: TraceEvent): string {
   const calls = sent.map((one) => {
-    const [call, key] = [askInWords(scene, one), scene.unrecognised.get(one.id)];
+    const call = askInWords(scene, one);
+    const key = scene.unrecognised.get(one.id);
     if (scene.unclaimed.has(one.id)) return `${call} without a claim`;
     return key ? `${call} with ${key === 'new' ? 'a new' : 'no'} downstream key` : call;
   });

@@ -16,7 +16,8 @@ export interface Money {
 
 /** Reads a submission's `{ amount: 1999, currency: 'EUR' }`; null for anything else. */
 export function moneyIn(value: unknown): Money | null {
-  const [minor, currency] = [member(value, 'amount'), member(value, 'currency')];
+  const minor = member(value, 'amount');
+  const currency = member(value, 'currency');
   return typeof minor === 'number' && typeof currency === 'string' ? { minor, currency } : null;
 }
 

@@ -18,7 +18,8 @@ function recordTable({ trace, store }: OnStore, write: Write, index: number, at:
   const { event, key, record, before, beforeAt } = write;
   const now = stillThere(record, at);
   const row = ({ name, read, shorten = (text) => text }: RecordRow): StateRow => {
-    const [then, text] = [before ? read(before, beforeAt ?? at) : 'none', now ? read(now, at) : 'none'];
+    const then = before ? read(before, beforeAt ?? at) : 'none';
+    const text = now ? read(now, at) : 'none';
     // Compares both at the same moment, so that passing time does not count as a change of expiry.
     const cell = { text: shorten(text), changed: event === index && (before ? read(before, at) : 'none') !== text };
     return {

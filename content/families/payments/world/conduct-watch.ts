@@ -15,7 +15,8 @@ export function watchConduct(runs: readonly Run[], { knowsByCharge }: { knowsByC
   return {
     wrote(call) {
       const { before, after } = call;
-      const [run, at] = [runs[call.request]!, (lastWriteAt = call.effectAt!)];
+      const run = runs[call.request]!;
+      const at = (lastWriteAt = call.effectAt!);
       const earlier = before && at < before.expiresAt ? writers.get(before) : undefined;
       const charge = chargeHeardBefore(call, run);
       call.settlesClaim = !!charge && !run.calls.some(({ id, settlesClaim }) => settlesClaim && id > charge.id);

@@ -9,7 +9,9 @@ export function clock(ms: number): string {
   if (ms < 10_000) return `${Math.round(ms)} ms`;
   if (ms < 60_000) return `${Math.round(ms / 100) / 10} s`;
   const seconds = Math.round(ms / 1000);
-  const [hours, minutes, rest] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
+  const hours = Math.floor(seconds / 3600);
+  const minutes = Math.floor(seconds / 60) % 60;
+  const rest = seconds % 60;
   if (hours > 0) return `${hours} h${minutes > 0 ? ` ${minutes} min` : ''}`;
   return `${minutes} min${rest > 0 ? ` ${rest} s` : ''}`;
 }
@@ -40,7 +42,8 @@ export const bodyText = ({ plan }: Run): string => {
 
 /** How the request's body differs from the other's: "a different amount (45.00 EUR, not 19.99 EUR)". */
 export function differenceText(run: Run, other: Run): string {
-  const [mine, theirs] = [bodies[run.plan.body]!, bodies[other.plan.body]!];
+  const mine = bodies[run.plan.body]!;
+  const theirs = bodies[other.plan.body]!;
   const [sum, otherSum] = [mine, theirs].map(({ amount, currency }) => moneyText(amount, currency));
   if (sum === otherSum) return `a different card (${mine.card_token}, not ${theirs.card_token})`;
   return `a different ${mine.amount === theirs.amount ? 'currency' : 'amount'} (${sum}, not ${otherSum})`;

@@ -6,6 +6,9 @@ import { breach } from '#content/words/telling.ts';
 export const broken = { 'every-key-has-a-lease': () => breach('no lease', 'a key without a lease') };
 
 export const words: KataWords = electionWords({
-  ...{ service: 'etcd', hold: 'lease', claim: 'key', revision: 'modRevision' },
+  service: 'etcd',
+  hold: 'lease',
+  claim: 'key',
+  revision: 'modRevision',
   broken,
 });

@@ -69,7 +69,8 @@ function readList<Item>(part: string, list: unknown, readItem: (item: Fields) =>
 const targets = ['createRevision', 'modRevision', 'version', 'lease', 'value'] as const;
 
 function readCompare({ key: givenKey, target: givenTarget, result, value }: Fields): Compare {
-  const [key, target] = [readKey('txn', givenKey), readChoice('`target`', targets, givenTarget)];
+  const key = readKey('txn', givenKey);
+  const target = readChoice('`target`', targets, givenTarget);
   if (target === 'lease' || target === 'value') {
     const text = target === 'lease' ? readLease('txn', value) : readValue('txn', value);
     return { key, target, result: readChoice('`result`', ['=', '!='], result), value: text };
@@ -79,7 +80,8 @@ function readCompare({ key: givenKey, target: givenTarget, result, value }: Fiel
 }
 
 function readOperation({ type: givenType, key: givenKey, value, lease = noLease, prefix }: Fields): Operation {
-  const [type, key] = [readChoice('`type`', ['put', 'get', 'delete'], givenType), readKey('txn', givenKey)];
+  const type = readChoice('`type`', ['put', 'get', 'delete'], givenType);
+  const key = readKey('txn', givenKey);
   if (type === 'put') return { type, key, value: readValue('txn', value), lease: readLease('txn', lease) };
   return type === 'get' ? { type, key, prefix: readPrefix('txn', prefix) } : { type, key };
 }

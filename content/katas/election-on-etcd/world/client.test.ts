@@ -15,7 +15,10 @@ type Program = (etcd: Etcd, note: (what: unknown) => void) => unknown;
 async function play(program: Program, ...fates: (Fate | undefined)[]): Promise<[number, unknown][]> {
   const noted: [number, unknown][] = [];
   const world = new World<EtcdTypes>({
-    ...{ service: etcdService, state: { ...emptyStore(5), compacted: 5 }, seed: 1, latencyMs: [10, 10] },
+    service: etcdService,
+    state: { ...emptyStore(5), compacted: 5 },
+    seed: 1,
+    latencyMs: [10, 10],
     programs: subjectOf(inProcessProgram('')),
     fateOf: () => fates.shift(),
     afterTurn: () => undefined,

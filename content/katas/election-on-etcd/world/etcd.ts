@@ -12,7 +12,8 @@ import { emptyStore, etcdService } from './service.ts';
 const revisionPlace = 3_000;
 
 /** Their names begin with the election's usual one, so a prefix without its slash finds them. */
-const [neighbour, neighboursChild] = [`${electionNames.usual}-2`, `${electionNames.usual}-2/x`];
+const neighbour = `${electionNames.usual}-2`;
+const neighboursChild = `${electionNames.usual}-2/x`;
 const put = (key: string): Call => ({ name: 'put', key, value: 'neighbour' });
 
 const claimOf = ({ kv: { key, lease, modRevision }, maker }: Entry, election: string): Claim => ({

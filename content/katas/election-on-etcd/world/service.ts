@@ -12,8 +12,13 @@ const lateMsMax = 1_000;
 
 /** A store without keys or history. A new etcd is at revision 1. */
 export const emptyStore = (revision = 1): Store => ({
-  ...{ revision, compacted: 0, latest: undefined },
-  ...{ entries: [], leases: [], granted: 0, watches: [] },
+  revision,
+  compacted: 0,
+  latest: undefined,
+  entries: [],
+  leases: [],
+  granted: 0,
+  watches: [],
 });
 
 export const etcdService: ServiceOf<EtcdTypes> = {

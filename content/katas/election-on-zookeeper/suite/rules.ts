@@ -25,7 +25,9 @@ export const onlyEphemeralChildren: ElectionRule = {
     for (const [index, event] of electionIn(books).events.entries()) {
       if (event.kind !== 'applied' || event.call.name !== 'create' || 'error' in event.answer || !event.message)
         continue;
-      const [path, { mode }, { life, request }] = [event.answer.value as string, event.call, event.message];
+      const path = event.answer.value as string;
+      const { mode } = event.call;
+      const { life, request } = event.message;
       const isEphemeral = mode.startsWith('EPHEMERAL');
       const made = when({ event: index, at: event.at, by: request });
       if (path === electionPath && isEphemeral)

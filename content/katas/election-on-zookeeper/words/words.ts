@@ -9,6 +9,9 @@ export const broken = {
 };
 
 export const words: KataWords = electionWords({
-  ...{ service: 'ZooKeeper', hold: 'session', claim: 'znode', revision: 'czxid' },
+  service: 'ZooKeeper',
+  hold: 'session',
+  claim: 'znode',
+  revision: 'czxid',
   broken,
 });

@@ -26,7 +26,11 @@ async function play(program: (scene: Scene) => unknown, fates: Record<string, Fa
   const noted: string[] = [];
   const left = new Map(Object.entries(fates));
   const world = new World<ZooKeeperTypes>({
-    ...{ service, state: emptyServer, seed: 1, latencyMs: [10, 10], programs: subjectOf(inProcessProgram('')) },
+    service,
+    state: emptyServer,
+    seed: 1,
+    latencyMs: [10, 10],
+    programs: subjectOf(inProcessProgram('')),
     fateOf(_client, name) {
       const fate = left.get(name);
       left.delete(name);
@@ -90,7 +94,10 @@ test.each([
   };
   const noted = await play(program, { create: { kind, ms: 0 } });
   expect(noted.map((line) => line.replace(/^\d+ /, ''))).toEqual([
-    ...['CONNECTED', 'DISCONNECTED', 'CONNECTION_LOSS', 'CONNECTED'],
+    'CONNECTED',
+    'DISCONNECTED',
+    'CONNECTION_LOSS',
+    'CONNECTED',
     children,
   ]);
 });
@@ -117,7 +124,11 @@ test('a watch whose event was lost fires after CONNECTED, even if setting it aga
     setWatches: { kind: 'lost-call', ms: 0 },
   });
   expect(noted.map((line) => line.replace(/^\d+ /, ''))).toEqual([
-    ...['CONNECTED', 'DISCONNECTED', 'CONNECTED', 'DISCONNECTED', 'CONNECTED'],
+    'CONNECTED',
+    'DISCONNECTED',
+    'CONNECTED',
+    'DISCONNECTED',
+    'CONNECTED',
     'NODE_CHILDREN_CHANGED',
   ]);
 });
@@ -131,8 +142,11 @@ test('after a close that is lost, the client is silent and its session expires',
     for (const time of [3_000, 4_100]) at(time, () => other.getChildren('/').then(note));
   };
   expect(await play(program, { close: { kind: 'lost-call', ms: 0 } })).toEqual([
-    ...['20 CONNECTED', '111 CONNECTION_LOSS', '205 SESSION_EXPIRED'],
-    ...['3020 a', '4120 '],
+    '20 CONNECTED',
+    '111 CONNECTION_LOSS',
+    '205 SESSION_EXPIRED',
+    '3020 a',
+    '4120 ',
   ]);
 });
 

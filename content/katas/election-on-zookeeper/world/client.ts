@@ -8,7 +8,8 @@ import { Connection, type Host } from './connection.ts';
 import { Watchers } from './watchers.ts';
 
 /** The wait before a reconnection doubles with each failure, from the first to the second. */
-const [backOffMsMin, backOffMsMax] = [100, 500];
+const backOffMsMin = 100;
+const backOffMsMax = 500;
 /** A call that cannot be sent takes this long to fail, so that time passes in a loop that retries without a pause. */
 const refusalMs = 5;
 

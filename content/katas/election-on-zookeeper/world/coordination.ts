@@ -15,7 +15,8 @@ export const electionPathOf = ({ renamed }: Schedule): string => `/${electionNam
 const neighbour = { path: `/${electionNames.usual}-2`, session: '0x1000000000000', ms: 86_400_000 };
 
 /** Keep these draws apart from all others. */
-const [startPlace, backOffPlace] = [3_000, 4_000];
+const startPlace = 3_000;
+const backOffPlace = 4_000;
 
 /** Where the election's counter and the zxids start. A real zxid has an epoch above its lower 32 bits. */
 function startsOf(seed: number): { counter: number; zxid: number } {

@@ -8,15 +8,22 @@ import { create, type Done, parentOf, read, remove, rush, without } from './tree
 import { type Change, setAgain, withoutWatches } from './watches.ts';
 
 /** The least and the most that the recorded server grants. */
-const [timeoutMsMin, timeoutMsMax] = [400, 60_000];
+const timeoutMsMin = 400;
+const timeoutMsMax = 60_000;
 const lateMsMax = 1_000;
 
 const done = { value: undefined };
 
 /** A persistent znode that was there from the start. */
 export const givenZnode = (path: string, counter = 0): Znode => ({
-  ...{ path, parent: path === '/' ? null : parentOf(path), data: '' },
-  ...{ maker: outsider, session: null, czxid: 0, pzxid: 0, counter },
+  path,
+  parent: path === '/' ? null : parentOf(path),
+  data: '',
+  maker: outsider,
+  session: null,
+  czxid: 0,
+  pzxid: 0,
+  counter,
 });
 
 export const emptyServer: Server = { zxid: 0, sessions: [], znodes: [givenZnode('/')], watches: [] };

@@ -78,7 +78,8 @@ function changesIn(list: Given): Partial<IdempotencyRecord> {
   if (!Array.isArray(list)) return valueIn(list);
   const changes: Record<string, unknown> = {};
   for (let at = 0; at < list.length; at += 2) {
-    const [name, value] = [list[at] as Given, list[at + 1] as Given];
+    const name = list[at] as Given;
+    const value = list[at + 1] as Given;
     if (!fields.includes(name)) throw unknownCall();
     changes[name as string] = name === 'response' ? responseIn(value) : valueIn(value);
   }

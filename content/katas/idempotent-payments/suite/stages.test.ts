@@ -7,7 +7,8 @@ import { judge, run } from './testing/judge-in-process.ts';
 const read = (file: string) => readFileSync(new URL(`../${file}`, import.meta.url), 'utf8');
 const plain = read('solutions/plain.js');
 const [handler, table, modes] = plain.split(/(?=export const (?:schema|failureModes))/) as [string, string, string];
-const [noTable, noModes] = ["export const schema = '\\n';\n", 'export const failureModes = [];\n'];
+const noTable = "export const schema = '\\n';\n";
+const noModes = 'export const failureModes = [];\n';
 const noHandler = 'export const handlePayment = async () => ({ status: 503, body: null });\n';
 
 /** Those of the whole handler, the table and the failure modes. */

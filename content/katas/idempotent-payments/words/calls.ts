@@ -45,7 +45,8 @@ function nameInWords(trace: Trace, { type = 'a call', body }: TraceMessage): str
 }
 
 export function callInWords(trace: Trace, message: TraceMessage): CallWords {
-  const [call, name] = [callOf(message), nameInWords(trace, message)];
+  const call = callOf(message);
+  const name = nameInWords(trace, message);
   const label = `${name}${purposeOf(call)}`;
   return { name, label, listed: label, brief: spelt(trace, call.name) };
 }

@@ -15,7 +15,8 @@ export function watchRecords(runs: readonly Run[]): Watch {
   return {
     wrote(call) {
       const { before, after } = call;
-      const [run, asked] = [runs[call.request]!, call.deed as TableCall];
+      const run = runs[call.request]!;
+      const asked = call.deed as TableCall;
       const owner = before?.record!.status === 'in_progress' ? owners.get(asked.key) : undefined;
       call.settlesClaim = owner === run;
       if (owner && (owner !== run || !after)) owner.lostBy ??= call;
@@ -24,7 +25,10 @@ export function watchRecords(runs: readonly Run[]): Watch {
       owners.set(asked.key, run);
       call.leaves = status === 'completed' || response ? 'answer' : 'claim';
       call.settlesClaim &&= call.leaves === 'answer';
-      if (asked.name === 'insert') [call.livesMs, insertedAt] = [asked.ttlMs, call.effectAt!];
+      if (asked.name === 'insert') {
+        call.livesMs = asked.ttlMs;
+        insertedAt = call.effectAt!;
+      }
       if (status === 'completed' && response && isFinal(response) && !finals.has(run.payment))
         finals.set(run.payment, { named: response.status, event: call.effectIn!, expiresAt: after.expiresAt });
     },

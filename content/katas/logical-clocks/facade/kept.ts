@@ -47,7 +47,8 @@ export class Kept {
 
   #reread(): void {
     const rows = this.#instance.ask(['reread', 0])[1];
-    const [given, due] = [isList(rows) ? rows : [], this.#rows.length];
+    const given = isList(rows) ? rows : [];
+    const due = this.#rows.length;
     if (given.length < due)
       throw new Fault(
         `Your program answered \`reread\` with ${given.length} of the ${due} stamps and messages so far.`,

@@ -91,7 +91,8 @@ function lamport({ event, earlier }: Tick, expected: number): Breach {
 
 function vector({ event, earlier }: Tick, expected: readonly number[] | null): Breach | null {
   if (!expected) return null;
-  const [own, right] = [stampInShort(event.state), stampInShort({ vector: expected })];
+  const own = stampInShort(event.state);
+  const right = stampInShort({ vector: expected });
   if (vectorIn(event.ledger ?? event.state) === right) return breach(own, `${own},`, `should be ${right}`);
   return breach(own, `${own}, after`, `it had ${stampInShort(earlier?.state)}`);
 }

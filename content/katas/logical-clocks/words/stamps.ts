@@ -29,6 +29,7 @@ export function stampInShort(stamp: unknown): string {
 
 /** Both: "Lamport 4, vector [1,3,0]". */
 export function stampInFull(stamp: unknown): string {
-  const [lamport, vector] = [lamportIn(stamp), vectorIn(stamp)];
+  const lamport = lamportIn(stamp);
+  const vector = vectorIn(stamp);
   return [lamport && `Lamport ${lamport}`, vector && `vector ${vector}`].filter(Boolean).join(', ');
 }

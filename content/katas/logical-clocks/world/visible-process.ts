@@ -19,7 +19,8 @@ export const ticks = 50;
 function scheduleOf(seed: number): Schedule {
   const random = randomOf(seed);
   const moves = Array.from({ length: ticks }, (_, message): Move => {
-    const [at, process] = [10 * message, random.below(processes)];
+    const at = 10 * message;
+    const process = random.below(processes);
     if (random.chance(0.5)) return { kind: 'local', at, process };
     return { kind: 'send', at, process, to: (process + random.between(1, processes - 1)) % processes, message };
   });

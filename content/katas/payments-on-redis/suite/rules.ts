@@ -75,7 +75,8 @@ const successReplaced = ofAnyRun((run, { calls, runs, loss }) => {
     const { wrote, before, after: left, request, effectIn } = write;
     if (!wrote || !before || !left || effectIn! < loss!.event || !run.calls.some(({ seen }) => seen === left)) continue;
     const stored = calls.find((call) => call.wrote && call.after === before)!;
-    const [loser, winner] = [runs[request]!, runs[stored.request]!];
+    const loser = runs[request]!;
+    const winner = runs[stored.request]!;
     if (loser === winner || !stored.settlesClaim || !wasCharged(winner) || !sameBody(winner, run)) continue;
     return finding`${Name(winner)} stored its success ${done(stored)}, but ${name(loser)} overwrote it ${done(write)}, so ${name(run)} got ${answer.status} ${when(run.endedIn, run.endedAt, write)}. Write only if the key still holds your own claim.`;
   }
@@ -106,7 +107,8 @@ export function givenFailovers(rule: PaymentRule): PaymentRule {
   return {
     ...rule,
     check(history) {
-      const [found, { loss }] = [rule.check(history), history];
+      const found = rule.check(history);
+      const { loss } = history;
       if (!found || !loss || loss.event > Math.max(...found.causes)) return found;
       return because(
         finding`A failover undid ${counted(loss.undone.length, 'write')} ${when(loss.event, loss.at)}.`,

@@ -57,7 +57,8 @@ export const brokenRoles: Breaches<Moment> = {
 
 function votesForOlderLog(moment: Moment): Breach {
   const { event } = moment;
-  const [asks, votes] = [logEndIn(event.message?.body), logEndIn(event.ledger?.disk)];
+  const asks = logEndIn(event.message?.body);
+  const votes = logEndIn(event.ledger?.disk);
   const says = (how: string): Breach => breach('older log', 'votes for an older log:', how);
   if (!asks) return says(`node ${sentTo(moment, 'grants')[0] ?? '–'}’s`);
   if (!votes) return says(`entry ${asks.index} of term ${asks.term}`);

@@ -33,7 +33,8 @@ export const brokenTiming: Breaches<Moment> = {
     if (reset) return breach('predictable', 'predictable timeout:', sinceReset(moment, reset));
     const gaps = gapsBetweenElections(moment);
     if (gaps.length === 0) return null;
-    const [least, most] = [Math.min(...gaps), Math.max(...gaps)];
+    const least = Math.min(...gaps);
+    const most = Math.max(...gaps);
     const apart = most - least < 1 ? inMilliseconds(most) : `${Math.round(least)}–${Math.round(most)} ms`;
     return breach('same timeout', `always ${apart} apart:`, standsAs(moment.is));
   },

@@ -29,7 +29,8 @@ export function electionEvent(moment: Moment): EventWords {
 function postponedUntil({ scene, index, event }: Moment): number | null {
   if (scene.rule !== 'election-not-late' || event.kind !== 'receive') return null;
   if (!scene.causes.slice(1, -1).includes(index)) return null;
-  const [earlier, now] = [before(scene, index)?.timers, event.timers];
+  const earlier = before(scene, index)?.timers;
+  const now = event.timers;
   return earlier?.length === 1 && now?.length === 1 && now[0]! > earlier[0]! ? now[0]! : null;
 }
 

@@ -38,7 +38,8 @@ export const isCutShort = (event: TraceEvent | undefined): boolean => event?.led
 
 /** Whether a crash would lose the vote, and whether it would lose the term. */
 export function unsaved(event: TraceEvent): { vote: boolean; term: boolean } {
-  const [memory, disk] = [nodeStateOf(event), diskOf(event)];
+  const memory = nodeStateOf(event);
+  const disk = diskOf(event);
   if (!disk) return { vote: false, term: false };
   const term = memory.term !== disk.term;
   // A crash loses a vote in memory unless the disk has it for this term. A node without a vote has none to lose.
@@ -53,7 +54,8 @@ interface LogEnd {
 
 /** Reads a node's disk or a RequestVote's body. Null if it has no log fields, as on a disk whose log is empty. */
 export function logEndIn(fields: unknown): LogEnd | null {
-  const [index, term] = [numberIn(fields, 'lastLogIndex'), numberIn(fields, 'lastLogTerm')];
+  const index = numberIn(fields, 'lastLogIndex');
+  const term = numberIn(fields, 'lastLogTerm');
   return index === null || term === null ? null : { index, term };
 }
 
@@ -65,7 +67,8 @@ export function logEndInWords(fields: unknown): string | null {
 
 /** Whether the candidate's log is behind the voter's. The last term decides, and the last index breaks a tie. */
 export function isBehind({ body }: TraceMessage, { ledger }: TraceEvent): boolean {
-  const [asks, votes] = [logEndIn(body), logEndIn(ledger?.disk)];
+  const asks = logEndIn(body);
+  const votes = logEndIn(ledger?.disk);
   if (!asks || !votes) return false;
   return asks.term < votes.term || (asks.term === votes.term && asks.index < votes.index);
 }

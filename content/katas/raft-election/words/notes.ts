@@ -48,13 +48,16 @@ function savedLateNote({ rule, causes, trace, names }: Scene, index: number): st
 function logsNote(event: TraceEvent | undefined, names: Names): string | null {
   const { message, ledger } = event ?? {};
   if (event?.kind !== 'receive' || message?.type !== 'RequestVote') return null;
-  const [asks, votes] = [logEndInWords(message.body), logEndInWords(ledger?.disk)];
+  const asks = logEndInWords(message.body);
+  const votes = logEndInWords(ledger?.disk);
   if (!asks || !votes || asks === votes) return null;
   return `The log of ${names.inText(message.from)} ends with ${asks}; ${names.inText(event.node)}’s ends with ${votes}.`;
 }
 
 function unsavedNote(name: string, event: TraceEvent): string | null {
-  const [memory, disk, lost] = [nodeStateOf(event), diskOf(event), unsaved(event)];
+  const memory = nodeStateOf(event);
+  const disk = diskOf(event);
+  const lost = unsaved(event);
   if (disk && lost.term)
     return `${name} is in term ${memory.term}; its disk says ${disk.term}. A crash would roll it back.`;
   if (!disk || !lost.vote) return null;

@@ -102,6 +102,7 @@ function staleLeader(events: readonly NodeEvent[], { ids, disks, when }: Setting
 }
 
 function isAhead(one: RaftDisk | null, other: RaftDisk | null): boolean {
-  const [mine, theirs] = [one?.log ?? [], other?.log ?? []];
+  const mine = one?.log ?? [];
+  const theirs = other?.log ?? [];
   return ((mine.at(-1) ?? 0) - (theirs.at(-1) ?? 0) || mine.length - theirs.length) > 0;
 }

@@ -53,7 +53,8 @@ class Showing implements Observer<RaftMessage, RaftDisk> {
   }
 
   *play(schedule: WorldSchedule<RaftDisk>): Steps<RunResult> {
-    const [world, subject] = [this.#world, this.#subject];
+    const world = this.#world;
+    const subject = this.#subject;
     try {
       this.#instances.check(subject.promising ? yield* world.executing(schedule, []) : world.execute(schedule, []));
     } catch (thrown) {

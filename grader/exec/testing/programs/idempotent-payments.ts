@@ -18,7 +18,9 @@ const listed = (response: contract.Response | null) =>
   response && [response.status, JSON.stringify(response.body ?? null)];
 
 const recordIn = ([requestHash, status, createdAt, response]: Stored): contract.IdempotencyRecord => ({
-  ...{ requestHash, status, createdAt },
+  requestHash,
+  status,
+  createdAt,
   response: response && { status: response[0], body: JSON.parse(response[1]) as unknown },
 });
 

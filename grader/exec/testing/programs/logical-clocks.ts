@@ -34,7 +34,10 @@ await serve('logical-clocks', () => {
   let traces = 0;
   const pairs = (name: 'concurrentPairs' | 'verify') => (rows: Row[]) => {
     const trace = rows.map(([process, kind, lamport, vector, message]) => ({
-      ...{ process, kind, lamport, vector: [...vector] },
+      process,
+      kind,
+      lamport,
+      vector: [...vector],
       ...(message !== null && { message }),
     }));
     const found = written(() => module[name](trace));

@@ -19,7 +19,10 @@ await serve('raft-election', (common) => {
   return {
     boot(id: number, peers: number[], disk: Disk | null) {
       node = new (solution as typeof contract).Node({
-        ...{ id, peers, setTimer: common.setTimer, clearTimer: common.clearTimer },
+        id,
+        peers,
+        setTimer: common.setTimer,
+        clearTimer: common.clearTimer,
         now: () => common.clock,
         random: () => ask('random'),
         send: (to, message) =>

@@ -20,8 +20,19 @@ export interface GoModule {
 
 /** Nothing of the operator's own settings may change what is built, and nothing is downloaded. */
 const plainSettings = {
-  ...{ GOENV: 'off', GOTOOLCHAIN: 'local', GOPROXY: 'off', GOWORK: 'off', GO111MODULE: 'on', CGO_ENABLED: '0' },
-  ...{ GOFLAGS: '', GOEXPERIMENT: '', GOFIPS140: '', GOWASM: '', GOROOT: '', GOOS: '', GOARCH: '' },
+  GOENV: 'off',
+  GOTOOLCHAIN: 'local',
+  GOPROXY: 'off',
+  GOWORK: 'off',
+  GO111MODULE: 'on',
+  CGO_ENABLED: '0',
+  GOFLAGS: '',
+  GOEXPERIMENT: '',
+  GOFIPS140: '',
+  GOWASM: '',
+  GOROOT: '',
+  GOOS: '',
+  GOARCH: '',
   // The compiler spends a third of its time on garbage otherwise.
   GOGC: '400',
 };

@@ -4,7 +4,8 @@ import { Reader, viewsOf, Writer } from './slots.ts';
 import { readText, writeText } from './utf8.ts';
 
 function written(frame: Frame) {
-  const [writer, reader] = [new Writer(), new Reader()];
+  const writer = new Writer();
+  const reader = new Reader();
   writer.learn((reader.words = ['send', 'done']));
   const slots = writer.hold(frame);
   const views = viewsOf(new ArrayBuffer(8 * (slots + 1)));

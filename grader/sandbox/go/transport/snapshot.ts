@@ -56,7 +56,14 @@ const section = (id: number, ...entries: number[][]): number[] => [id, ...sized(
 const memoryImport = (field: string): number[] => [...name('go'), ...name(field), 2, 0, 0];
 
 const bytes = Uint8Array.from([
-  ...[0, 0x61, 0x73, 0x6d, 1, 0, 0, 0],
+  0,
+  0x61,
+  0x73,
+  0x6d,
+  1,
+  0,
+  0,
+  0,
   ...section(1, [0x60, 3, 0x7f, 0x7f, 0x7f, 1, 0x7f]), // the type (i32, i32, i32) → i32
   ...section(2, memoryImport('memory'), memoryImport('copy')),
   ...section(3, [0]), // the function

@@ -32,7 +32,8 @@ export function systemFor(module: WebAssembly.Module, memory: () => Views, outpu
     // Go writes one part at a time.
     fd_write(_file: number, part: number, _count: number, written: number) {
       const { bytes, halves } = memory();
-      const [from, length] = [halves[part >>> 2]!, halves[(part >>> 2) + 1]!];
+      const from = halves[part >>> 2]!;
+      const length = halves[(part >>> 2) + 1]!;
       halves[written >>> 2] = length;
       if (!output.listens()) return 0;
       output.write(readText(bytes, from, from + Math.min(length, bytesMax)));

@@ -35,13 +35,29 @@ class Node:
 
 test('the judge reads numbers of every size', () => {
   expect(read('[0, -2, 2**30, -(2**31), 1_771_000_000_000, 2**53 - 1, 10**400, 0.5, float("nan")]')).toEqual([
-    ...[0, -2, 2 ** 30, -(2 ** 31), 1_771_000_000_000, 2 ** 53 - 1, Infinity, 0.5, NaN],
+    0,
+    -2,
+    2 ** 30,
+    -(2 ** 31),
+    1_771_000_000_000,
+    2 ** 53 - 1,
+    Infinity,
+    0.5,
+    NaN,
   ]);
 });
 
 test('the judge reads texts of every width', () => {
   expect(read('["", "send", "sand", "x" * 21, "é", "é€", "é€😀", "\\ud800", "\\0"]')).toEqual([
-    ...['', 'send', 'sand', 'x'.repeat(21), 'é', 'é€', 'é€😀', '\ud800', '\0'],
+    '',
+    'send',
+    'sand',
+    'x'.repeat(21),
+    'é',
+    'é€',
+    'é€😀',
+    '\ud800',
+    '\0',
   ]);
 });
 

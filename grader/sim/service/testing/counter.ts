@@ -67,7 +67,10 @@ export interface Plot {
 export async function play(programs: readonly Program[], { fates = [], prepare }: Plot = {}) {
   const heard: string[] = [];
   const world = new World<Counter>({
-    ...{ service, state: { count: 0, endsAt: Infinity, watchers: [] }, seed: 1, latencyMs: [10, 10] },
+    service,
+    state: { count: 0, endsAt: Infinity, watchers: [] },
+    seed: 1,
+    latencyMs: [10, 10],
     programs: subjectOf(inProcessProgram('')),
     fateOf: () => fates.shift(),
     afterTurn: () => undefined,

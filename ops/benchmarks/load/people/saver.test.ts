@@ -14,7 +14,9 @@ interface Save {
 
 /** `sent` has the time, base and text of each save. */
 function saverWith(answer: (save: Save, number: number) => unknown) {
-  const [began, ledger, sent] = [performance.now(), createLedger(), [] as [number, number, string][]];
+  const began = performance.now();
+  const ledger = createLedger();
+  const sent = [] as [number, number, string][];
   const json = async ({ body }: Sent): Promise<unknown> => {
     const save = body as Save;
     return answer(save, sent.push([performance.now() - began, save.base, save.source]));

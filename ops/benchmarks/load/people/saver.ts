@@ -26,7 +26,9 @@ const retriesMs = [2_000, 4_000, 8_000, 15_000, 30_000];
 
 export function createSaver({ browser, ledger }: Visitor, attempt: string): Saver {
   const tab = randomUUID();
-  let [base, tries, notBefore] = [0, 0, 0];
+  let base = 0;
+  let tries = 0;
+  let notBefore = 0;
   let unsaved: { work: Source; since: number } | null = null;
   let saving: Promise<void> | null = null;
   let hurried = false;
@@ -36,7 +38,8 @@ export function createSaver({ browser, ledger }: Visitor, attempt: string): Save
 
   /** Resolves to the earliest time for the next save. */
   async function save(sent: NonNullable<typeof unsaved>): Promise<number> {
-    const [{ language, source }, sentAt] = [sent.work, performance.now()];
+    const { language, source } = sent.work;
+    const sentAt = performance.now();
     const body = { tab, base, language, source, prose: null, unsavedMs: unsavedMs() };
     const request = { method: 'PUT', path: `/api/drafts/${attempt}`, body, timeoutMs };
     const answer = answerSchema.parse(await timed(ledger, 'save', () => browser.json(request)));
@@ -46,7 +49,8 @@ export function createSaver({ browser, ledger }: Visitor, attempt: string): Save
       base = answer.theirs.revision;
       return 0;
     }
-    [base, tries] = [answer.revision, 0];
+    base = answer.revision;
+    tries = 0;
     if (unsaved === sent) unsaved = null;
     ledger.drafts.push({ attempt, revision: base, digest: digestOf(source) });
     ledger.paces.push(answer.nextSaveMs);
@@ -67,7 +71,8 @@ export function createSaver({ browser, ledger }: Visitor, attempt: string): Save
         return performance.now() + retriesMs[Math.min(tries++, retriesMs.length - 1)]!;
       });
     }
-    [saving, hurried] = [null, false];
+    saving = null;
+    hurried = false;
   }
 
   return {

@@ -54,13 +54,19 @@ function reignsOfNode({ id, acts, faults }: NodeHistory, endAt: number): Reign[]
     if (act.kind === 'lead') {
       reign = { node: id, token: act.token, from: at, to: Math.max(at, lastAt), counted: [], writes: [] };
       reigns.push(reign);
-    } else if (act.kind === 'follow' && reign) [reign.to, reign] = [at, undefined];
+    } else if (act.kind === 'follow' && reign) {
+      reign.to = at;
+      reign = undefined;
+    }
 
     if (reign && at >= reign.from) {
       reign.writes.push(at);
       if (onTime && steadyBeats >= graceBeats) extend(reign.counted, Math.max(lastBeat, reign.from), at);
     }
-    if (act.kind === 'beat') [lastBeat, steadyBeats] = [at, onTime ? steadyBeats + 1 : 0];
+    if (act.kind === 'beat') {
+      lastBeat = at;
+      steadyBeats = onTime ? steadyBeats + 1 : 0;
+    }
   }
   for (const { at } of faults.filter(({ kind }) => kind === 'resumed')) {
     const writes = reigns.find(({ from, to }) => from < at && at <= to)?.writes;

@@ -42,7 +42,13 @@ function randomCall(random: Random, { revision }: Store, leases: readonly string
   const put = (): Call => ({ name: 'put', key: key(), value: value(), lease: lease() });
   const txn = (): Call => ({ name: 'txn', compare: few(compare), success: few(operation), failure: few(operation) });
   return random.pick<Call>([
-    ...[put(), put(), put(), txn(), txn(), txn(), txn()],
+    put(),
+    put(),
+    put(),
+    txn(),
+    txn(),
+    txn(),
+    txn(),
     { name: 'leaseGrant', TTL: random.between(500, 600) },
     { name: 'leaseKeepAlive', ID: ID() },
     { name: 'leaseRevoke', ID: ID() },

@@ -69,7 +69,8 @@ describe.each(servers)('the ZooKeeper at $path', (installed) => {
       const turns = createTurns((error) => expect.unreachable(String(error)));
       const random = randomOf(seed);
       let state = emptyServer;
-      let [now, lines] = [0, 0];
+      let now = 0;
+      let lines = 0;
       const pairs: Pair[] = [];
       const realIds = new Map<string, string | null>();
       const outcomes = new Set<string>();
@@ -129,15 +130,28 @@ describe.each(servers)('the ZooKeeper at $path', (installed) => {
 
       while (pairs.length < 3) pairs.push(await open());
       for (let made = 1; made <= 600; made++) {
-        const [at, operation] = [random.below(3), randomOperation(random, state)];
+        const at = random.below(3);
+        const operation = randomOperation(random, state);
         await both(pairs[at]!, operation);
         if (operation.name === 'close') pairs[at] = await open();
         if (made % 250 === 0) await expire();
       }
       expect([...outcomes].sort()).toEqual([
-        ...['BAD_VERSION', 'NODE_CHILDREN_CHANGED', 'NODE_CREATED', 'NODE_DELETED', 'NODE_EXISTS', 'NOT_EMPTY'],
-        ...['NO_CHILDREN_FOR_EPHEMERALS', 'NO_NODE', 'SESSION_EXPIRED'],
-        ...['close', 'create', 'delete', 'exists', 'getChildren', 'getData'],
+        'BAD_VERSION',
+        'NODE_CHILDREN_CHANGED',
+        'NODE_CREATED',
+        'NODE_DELETED',
+        'NODE_EXISTS',
+        'NOT_EMPTY',
+        'NO_CHILDREN_FOR_EPHEMERALS',
+        'NO_NODE',
+        'SESSION_EXPIRED',
+        'close',
+        'create',
+        'delete',
+        'exists',
+        'getChildren',
+        'getData',
       ]);
     },
   );

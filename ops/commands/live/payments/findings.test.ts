@@ -16,7 +16,9 @@ const step =
     step: script.find((one) => one.title.startsWith(title))!,
     requests: requests.map(([answer, ...creates]) => ({ node: 's1', answer, creates })),
   });
-const [duplicates, retry, lateRetries] = [step('six'), step('a retry'), step('two retries')];
+const duplicates = step('six');
+const retry = step('a retry');
+const lateRetries = step('two retries');
 const first = duplicates([success, charge(0)], [said(409)]);
 const killed = step('a kill')([{ kind: 'killed' }, charge(0)]);
 

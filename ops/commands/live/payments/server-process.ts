@@ -49,7 +49,9 @@ const polling = { afterCalls: 100, callMs: 250 };
 export function spawnServer(id: string, surroundings: Surroundings, port = 0): ServerProcess {
   const { clock, processor, positions, code, tell } = surroundings;
   const visits = new Map<number, Visit>();
-  let [replies, idleAfter, isKilled] = [0, 0, false];
+  let replies = 0;
+  let idleAfter = 0;
+  let isKilled = false;
   const announce = (news: News): void => void (isKilled || surroundings.onNews(news, server));
   const { child, watch, getsOn, release } = spawnSolution(join(import.meta.dirname, 'server/main.ts'), {
     id,

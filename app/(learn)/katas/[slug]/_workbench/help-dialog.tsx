@@ -54,8 +54,8 @@ export function HelpDialog({ followed: { subject, state }, place, onView, onClos
         ) : (
           <>
             {talk.cohorts.length === 0 && <p className="note m-4">{talk.hidden ? hiddenWords : unsharedWords}</p>}
-            {verdict && <StepThreads {...{ talk, verdict, onView }} wanted={place} />}
-            <CommentedSource {...{ lines, talk, picked }} language={subject.language} onPick={pick} />
+            {verdict && <StepThreads talk={talk} verdict={verdict} onView={onView} wanted={place} />}
+            <CommentedSource lines={lines} talk={talk} picked={picked} language={subject.language} onPick={pick} />
           </>
         )}
       </div>

@@ -251,8 +251,19 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
       bodyRef={commands.verdictBody}
     />
   );
-  if (!workbench.active) return <StartPage {...{ page, workbench, texts, verdict }} onLanguage={choose} />;
-  return <Panes layout={page.layout} front={front.pane} {...{ dock, side, prompt, code, verdict }} />;
+  if (!workbench.active)
+    return <StartPage page={page} workbench={workbench} texts={texts} verdict={verdict} onLanguage={choose} />;
+  return (
+    <Panes
+      layout={page.layout}
+      front={front.pane}
+      dock={dock}
+      side={side}
+      prompt={prompt}
+      code={code}
+      verdict={verdict}
+    />
+  );
 }
 
 /** A language that is no longer on offer stays in the menu for a learner who has code in it. */

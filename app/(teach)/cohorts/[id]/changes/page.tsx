@@ -19,7 +19,9 @@ export async function generateMetadata({ params }: CohortChangesPageProps): Prom
 }
 
 export default async function CohortChangesPage({ params, searchParams }: CohortChangesPageProps) {
-  const [actor, { id }, { after }] = [await requireTeacher(), await params, await searchParams];
+  const actor = await requireTeacher();
+  const { id } = await params;
+  const { after } = await searchParams;
   const found = await selectOptionalCohortChanges(actor, id, after);
   if (found === null) notFound();
   return (

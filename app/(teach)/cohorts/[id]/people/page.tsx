@@ -22,7 +22,8 @@ export async function generateMetadata({ params }: { params: Promise<{ id: strin
 }
 
 export default async function PeoplePage({ params }: { params: Promise<{ id: string }> }) {
-  const [actor, { id }] = [await requireTeacher(), await params];
+  const actor = await requireTeacher();
+  const { id } = await params;
   // Read the pulse first. If someone joins during rendering, it changes and the page refreshes.
   const pulse = await selectOptionalPulse(actor, id);
   const cohort = await selectOptionalCohort(actor, id);

@@ -52,7 +52,14 @@ export default async function ExplanationsPage({ params, searchParams }: Explana
   return (
     <div className="app">
       <TopBar person={actor} />
-      <Explanations {...{ title, cohort, total, page, ...addresses }} section={filter.section ?? null} />
+      <Explanations
+        title={title}
+        cohort={cohort}
+        total={total}
+        page={page}
+        {...addresses}
+        section={filter.section ?? null}
+      />
     </div>
   );
 }

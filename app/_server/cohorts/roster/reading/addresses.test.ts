@@ -3,7 +3,8 @@ import { expect, it } from 'vitest';
 import { readText } from './read-roster.ts';
 import { dale, d, linesOf, n, nneka, t, tomas } from './testing/lines.ts';
 
-const [obi, marta] = ['obi@home.example', 'marta@home.example'];
+const obi = 'obi@home.example';
+const marta = 'marta@home.example';
 
 it.each([
   ['Student Email', 'Parent Email'],

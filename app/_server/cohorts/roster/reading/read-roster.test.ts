@@ -161,7 +161,8 @@ it.each([
   ['Ann Lee;;Participant', 'Ann Lee'],
   ['Ad;;Student', 'Ad'],
 ])('an import does not mistake a person for a heading because of a note about them: %s', (noted, name) => {
-  const [ada, grace] = ['Ada Lovelace;ada@example.test;Red', 'Grace Hopper;grace@example.test;Blue'];
+  const ada = 'Ada Lovelace;ada@example.test;Red';
+  const grace = 'Grace Hopper;grace@example.test;Blue';
   for (const list of [
     [noted, ada, grace],
     [ada, noted, grace],

@@ -47,8 +47,11 @@ export async function someScene(role: Role): Promise<Scene> {
   const cohorts = { own: randomUUID(), other: randomUUID() };
   const joinCode = cohorts.own.slice(0, 8).toUpperCase();
   const sharesSince = role === 'unagreed' ? null : at;
-  const [waiting, returned, token] = [randomUUID(), randomUUID(), randomUUID()];
-  const [invitation, code] = [randomUUID(), newJoinCode(personalLength)];
+  const waiting = randomUUID();
+  const returned = randomUUID();
+  const token = randomUUID();
+  const invitation = randomUUID();
+  const code = newJoinCode(personalLength);
   const invited = { email: `${invitation}@example.test`, name: 'Invited', invitedAt: at };
   const written = { accountId: ids.owner, kind: 'explanation', words: 16, complete: true, createdAt: at } as const;
   const text = new TextEncoder().encode(JSON.stringify({ sentence }));

@@ -18,7 +18,8 @@ export async function clientOf(owner: { id: string }, scope: Scope) {
     const sent = { authorization: `Bearer ${token}`, 'content-type': 'application/json', ...init.headers };
     const request = new Request(`http://dojo.test/api/v1${path}`, { ...init, headers: sent });
     const response = await answerApi(request);
-    const [{ method, url }, { status, headers }] = [request, response];
+    const { method, url } = request;
+    const { status, headers } = response;
     const body = fit({ method, url, status, type: headers.get('content-type')!, text: await response.text() });
     return { said: `${status} ${body.error?.code ?? ''}`.trim(), body, headers };
   }

@@ -64,7 +64,8 @@ export async function recordOf({ id: accountId, name }: Actor) {
     orderBy: { id: 'asc' },
   });
   const entries = reviews.map(({ writingId: id, createdAt, reviewer }) => ({
-    ...{ kind: 'explanation', kata: raft },
+    kind: 'explanation',
+    kata: raft,
     writing: { id, at, words: 4, hash: '', accepted: { at: createdAt, by: reviewer!.name } },
   }));
   const evidence = { requirements: [{ number: 5, sentence: '', entries }] };

@@ -3,7 +3,8 @@ import { usualTerms } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 import type { Gradebook, GradebookRow, Student } from '../gradebook.ts';
 
-const [raft, etcd] = ['raft-election', 'election-on-etcd'];
+const raft = 'raft-election';
+const etcd = 'election-on-etcd';
 const dueMs = Date.parse('2026-10-25T22:59Z');
 
 export const grade = (kata: string, more: Partial<Grade> = {}): Grade => ({

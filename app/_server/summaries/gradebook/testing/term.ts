@@ -7,7 +7,8 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor } from '#server/testing/database.ts';
 
-export const [raft, etcd] = ['raft-election', 'election-on-etcd'];
+export const raft = 'raft-election';
+export const etcd = 'election-on-etcd';
 const longAgo = new Date('2020-01-01');
 
 /** Raft, for 20 points, was due on 25 October 2020 at 23:59 in Berlin. Its variant, for 5, has no date. */
@@ -16,7 +17,9 @@ export async function someTerm() {
   const unset = ['logical-clocks', 'idempotent-payments', 'outage-postmortem'].map((kata) => ({ kata, isSet: false }));
   const { id: cohortId } = await database().cohort.create({
     data: {
-      ...{ name: 'Autumn', joinCode: randomUUID(), timeZone: 'Europe/Berlin' },
+      name: 'Autumn',
+      joinCode: randomUUID(),
+      timeZone: 'Europe/Berlin',
       memberships: { create: { accountId: instructor.id, role: 'instructor' } },
       assignments: {
         create: [{ kata: raft, points: 20, due: '2020-10-25T23:59' }, { kata: etcd, points: 5 }, ...unset],
@@ -50,7 +53,11 @@ export async function pass({ id: accountId }: Actor, kata: string, at: string): 
   const passed = { kind: 'passed', bonus: [], bonusViolations: [], sample: { nodes: 1, events: [] } };
   await database().submission.create({
     data: {
-      ...{ accountId, kata, attemptId: attempt.id, language: 'typescript', source: Buffer.from('') },
+      accountId,
+      kata,
+      attemptId: attempt.id,
+      language: 'typescript',
+      source: Buffer.from(''),
       createdAt: moment(0),
       state: 'done',
       verdict: { ...internalErrorVerdict({ id: '', kata }), ...passed },

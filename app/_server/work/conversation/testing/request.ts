@@ -14,7 +14,8 @@ export async function someFailure(accountId: string, attemptId: string): Promise
 
 /** A question at line 1 that waits. `seen` is the id of its comment. */
 export async function someRequest({ owner, attempt, cohort }: Record<'owner' | 'attempt' | 'cohort', string>) {
-  const [submissionId, at] = [await someFailure(owner, attempt), new Date()];
+  const submissionId = await someFailure(owner, attempt);
+  const at = new Date();
   const question = { authorId: owner, text: 'Why?', createdAt: at };
   const { id, comments } = await database().conversation.create({
     data: { cohortId: cohort, submissionId, line: 1, waitingSince: at, comments: { create: question } },

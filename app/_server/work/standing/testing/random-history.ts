@@ -42,7 +42,12 @@ export async function someAttempt(accountId: string, kata: string, number: numbe
   const startedAt = new Date(now.getTime() - (40 - number * 4) * 24 * 60 * minuteMs);
   const at = () => new Date(startedAt.getTime() + random.below(70) * minuteMs);
   const attempt: Prisma.AttemptUncheckedCreateInput = {
-    ...{ accountId, kata, mode, number, startedAt, contentHash: '' },
+    accountId,
+    kata,
+    mode,
+    number,
+    startedAt,
+    contentHash: '',
     incident: prose ? random.pick(incidents) : null,
     deadlineAt: mode === 'practice' ? null : new Date(startedAt.getTime() + 60 * minuteMs),
     endedAt: new Date(startedAt.getTime() + 70 * minuteMs),

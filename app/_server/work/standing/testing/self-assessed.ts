@@ -33,7 +33,11 @@ export async function completeAlone(
     const attemptId = await makeAttempt(kata, number, mode);
     const verdict = {
       ...internalErrorVerdict({ id: '', kata }),
-      ...{ kind: 'passed', suite: '41bd07e9ab12', traceHash: '9a0c2f77', bonus: [], bonusViolations: [] },
+      kind: 'passed',
+      suite: '41bd07e9ab12',
+      traceHash: '9a0c2f77',
+      bonus: [],
+      bonusViolations: [],
       sample: { nodes: 1, events: [] },
     } as Verdict;
     const work = { accountId: actor.id, kata, attemptId, language: 'typescript', source: new Uint8Array([32]) };

@@ -38,7 +38,8 @@ export function readPackage(path: string, source: string): Package {
         return [spec.length > 1 ? spec[0]!.text : name, name];
       }),
   );
-  const [home, doc] = [packageNameOf(path), tree[0]?.doc];
+  const home = packageNameOf(path);
+  const doc = tree[0]?.doc;
   const read: Package = { path, source, home, imports, doc, tree, names: new Map(), methods: new Map() };
   for (const statement of statements) {
     if (statement[0]!.text === 'func') addFunction(statement, read);
@@ -78,7 +79,8 @@ export function declaredBy(statement: readonly Token[], file: File, infer: Infer
     const equals = indexOf(rest, '=');
     if (rest.length > 0) written = equals < 0 ? rest : rest.slice(0, equals);
     const values = equals < 0 ? [] : rest.slice(equals + 1);
-    const [stated, inferred] = [readType(written, file).type, infer(values)];
+    const stated = readType(written, file).type;
+    const inferred = infer(values);
     const valueOf = (at: number) => textOf(split(values, ',')[at] ?? [], file);
     return names.map((name, at): Name => {
       const isShown = keyword === 'const' && /^(?!iota$).{1,60}$/.test(valueOf(at));

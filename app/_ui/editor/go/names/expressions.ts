@@ -102,7 +102,8 @@ function applied(meaning: Meaning, brackets: Token, scope: Scope): Meaning {
   }
   if (brackets.text !== '(' || type?.kind !== 'function') return value();
   // A single letter is a type parameter. The first argument says what it is, as in `slices.Clone`.
-  const [result, parameter] = [type.results[0]?.text, type.parameters[0]?.text];
+  const result = type.results[0]?.text;
+  const parameter = type.parameters[0]?.text;
   if (result?.length === 1)
     return value(parameter?.endsWith(` ${result}`) ? typesOf(brackets.inside!, scope)[0] : undefined);
   return value(...type.results.map((one) => one.type));
@@ -120,7 +121,8 @@ function instantiated(generic: Type & { kind: 'function' }, brackets: Token, { s
 export function lastOperand(tokens: readonly Token[]): readonly Token[] {
   let start = tokens.length - 1;
   for (; start > 0; start--) {
-    const [before, token] = [tokens[start - 1]!, tokens[start]!];
+    const before = tokens[start - 1]!;
+    const token = tokens[start]!;
     const followsOperand = isName(before) || before.inside !== undefined;
     if (!(before.text === '.' || (followsOperand && (token.text === '.' || token.inside)))) break;
   }

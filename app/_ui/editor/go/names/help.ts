@@ -124,7 +124,8 @@ export function signatureAt(source: string, offset: number, library: readonly Pa
   const found = declarationOf(place.call.callee, place.scope);
   const type = found?.kind === 'type' ? undefined : underlying(found?.type, place.scope.packages);
   if (!found || type?.kind !== 'function') return undefined;
-  const [parameters, results] = [type.parameters.map(({ text }) => text), type.results.map(({ text }) => text)];
+  const parameters = type.parameters.map(({ text }) => text);
+  const results = type.results.map(({ text }) => text);
   const active = Math.min(place.call.argument, parameters.at(-1)?.includes('...') ? parameters.length - 1 : Infinity);
   return { name: found.name, parameters, results, active, doc: found.doc };
 }

@@ -38,7 +38,8 @@ export function membersOf(type: Type | undefined, packages: Packages): Name[] {
 
 function ownMembersOf(type: Type | undefined, packages: Packages): Name[] {
   const chain = chainOf(type, packages);
-  const [named, last] = [chain.filter((one) => one.kind === 'named'), chain.at(-1)];
+  const named = chain.filter((one) => one.kind === 'named');
+  const last = chain.at(-1);
   const members = [
     ...(last && 'members' in last ? last.members : []),
     ...named.flatMap(({ home, name }) => packages.get(home)?.methods.get(name) ?? []),

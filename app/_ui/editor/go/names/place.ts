@@ -33,7 +33,8 @@ export function placeAt(source: string, offset: number, library: readonly Packag
     if (at < 0) return null;
     if (!isTop && !literal) declareAbove(statements.slice(0, at), switched, scope);
     const index = statements[at]!.findIndex(holds(offset));
-    const [before, [token, ...after]] = [statements[at]!.slice(0, index), statements[at]!.slice(index)];
+    const before = statements[at]!.slice(0, index);
+    const [token, ...after] = statements[at]!.slice(index);
     declareHeader(before, token!, scope);
     if (!token!.inside) return { scope, token: token!, before, after, literal, call };
     tokens = token!.inside;

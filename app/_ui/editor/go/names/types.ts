@@ -77,7 +77,8 @@ export function readSignature(tokens: readonly Token[], file: File) {
   const [list, ...after] = tokens[0]?.text === '[' ? tokens.slice(1) : tokens;
   const rest = after[0]?.text === '(' ? after.slice(1) : readType(after, file).rest;
   const results = after[0]?.text === '(' ? after[0].inside : after.slice(0, after.length - rest.length);
-  const [parameters, returned] = [parametersIn(list?.inside, file), parametersIn(results, file)];
+  const parameters = parametersIn(list?.inside, file);
+  const returned = parametersIn(results, file);
   return { type: { kind: 'function', parameters, results: returned } satisfies Type, rest };
 }
 

@@ -63,14 +63,16 @@ type Spoken = ReturnType<typeof layoutMarks> & { labels: Label[] };
  * others fit once a neighbour has moved.
  */
 function tightened(plan: Plan, telling: Telling, given: ReadonlyMap<number, number>, roomy: Spoken): Spoken {
-  let [room, best] = [given, roomy];
+  let room = given;
+  let best = roomy;
   for (const [index, pixels] of given)
     for (const less of [0, pixels / 2]) {
       const tried = new Map(room).set(index, less);
       const laidOut = layoutMarks(plan, tried);
       const spoken = { ...laidOut, labels: speak(plan, laidOut.marks, telling, false).labels };
       if (!isAsClear(spoken, best)) continue;
-      [room, best] = [tried, spoken];
+      room = tried;
+      best = spoken;
       break;
     }
   return best;
@@ -165,7 +167,8 @@ const clearance = 6;
 function piercedBy({ messages, events }: Pick<Marks, 'messages' | 'events'>): number[] {
   const pierced = new Set<number>();
   for (const { from, to, send, receive } of messages) {
-    const [left, right] = [Math.min(from.x, to.x), Math.max(from.x, to.x)];
+    const left = Math.min(from.x, to.x);
+    const right = Math.max(from.x, to.x);
     for (let place = bisect(events, ({ y }) => y < from.y - clearance); place < events.length; place++) {
       const { x, y, index } = events[place]!;
       if (y > to.y + clearance) break;

@@ -100,7 +100,11 @@ const pastBars = (bars: readonly Bar[], x: number, y: number): number =>
 function ofBars(bars: readonly Bar[]): { lapses: Wanted[]; names: Wanted[] } {
   let index = 0;
   const beside = ({ laneX: x }: Bar, y: number, since: number, variants: string[][]): Wanted => ({
-    ...{ about: { kind: 'bar', index: index++ }, since, variants, size: small, badge: false },
+    about: { kind: 'bar', index: index++ },
+    since,
+    variants,
+    size: small,
+    badge: false,
     anchor: { kind: 'point', at: { x, y }, off: 12, offLeft: pastBars(bars, x, y), first: 'left', outs: [] },
   });
   return {
@@ -157,7 +161,11 @@ function ofMoments(
       const at = { x: span.x1 + about * (span.x2 - span.x1), y };
       return [
         {
-          ...{ ...common, size: small, about: { kind: 'break', index }, since: next, variants: [[what]] },
+          ...common,
+          size: small,
+          about: { kind: 'break', index },
+          since: next,
+          variants: [[what]],
           anchor: { kind: 'within', box: { x1: span.x1, x2: span.x2, y1: y - 16, y2: y + 16 }, parts: gaps },
           under: direction === 'down' ? { kind: 'under', at, off: 0, x1: span.x1, x2: span.x2 } : undefined,
         },

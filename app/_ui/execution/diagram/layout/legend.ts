@@ -44,10 +44,14 @@ const textSize = 11;
 
 export function legendOf(layout: SpaceTimeLayout, width: number): Legend {
   const entries: LegendEntry[] = [];
-  let [x, y] = [side, line / 2 + 4];
+  let x = side;
+  let y = line / 2 + 4;
   for (const [sign, text] of signsIn(layout)) {
     const room = signWidth + signToText + textWidth(text, textSize);
-    if (x > side && x + room > width - side) [x, y] = [side, y + line];
+    if (x > side && x + room > width - side) {
+      x = side;
+      y = y + line;
+    }
     entries.push({ sign, text, x, y });
     x += room + apart;
   }

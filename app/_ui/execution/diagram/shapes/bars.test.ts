@@ -7,8 +7,11 @@ import { layoutSpaceTime } from '../layout/layout.ts';
 import { troubleReading } from '../testing/legibility.ts';
 
 const leading = (at: number, cause: string): TraceEvent => ({
-  ...{ at, node: 0, kind: 'local' },
-  ...{ state: { role: 'leader', token: 7 }, ledger: { cause } },
+  at,
+  node: 0,
+  kind: 'local',
+  state: { role: 'leader', token: 7 },
+  ledger: { cause },
 });
 
 const whole: Trace = {
@@ -22,14 +25,15 @@ const whole: Trace = {
   ],
   spans: [
     {
-      ...{ node: 0, name: 'lease A1', since: 20, renewed: [1_000, 5_000] },
-      ...{
-        safe: [
-          { since: 40, until: 4_000 },
-          { since: 5_020, until: 8_000 },
-        ],
-        end: { at: 8_400, how: 'expired' },
-      },
+      node: 0,
+      name: 'lease A1',
+      since: 20,
+      renewed: [1_000, 5_000],
+      safe: [
+        { since: 40, until: 4_000 },
+        { since: 5_020, until: 8_000 },
+      ],
+      end: { at: 8_400, how: 'expired' },
     },
     { node: 0, name: 'lease A2', since: 9_000, renewed: [], safe: [] },
   ],

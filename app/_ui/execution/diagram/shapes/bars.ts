@@ -34,15 +34,18 @@ export function layoutBars(spans: readonly Span[], xs: readonly number[], scale:
   const yOf = (moment: number | undefined) => (moment === undefined ? bottom : Math.min(bottom, scale.at(moment)));
   const lapseAt = (moment: number): number => {
     const next = scale.next(moment);
-    const [above = -Infinity, below = bottom] = [scale.ys[next - 1], scale.ys[next]];
+    const above = scale.ys[next - 1] ?? -Infinity;
+    const below = scale.ys[next] ?? bottom;
     return Math.min(yOf(moment), Math.max((above + below) / 2, below - beforeNext));
   };
   /** By lane and track: where its last bar ends. */
   const ends = xs.map((): number[] => []);
   return spans.flatMap((span): Bar[] => {
-    const [laneX, taken] = [xs[span.node], ends[span.node]];
+    const laneX = xs[span.node];
+    const taken = ends[span.node];
     if (laneX === undefined || !taken) return [];
-    const [y1, y2] = [Math.max(scale.ys[0] ?? 0, yOf(span.since)), yOf(span.end?.at)];
+    const y1 = Math.max(scale.ys[0] ?? 0, yOf(span.since));
+    const y2 = yOf(span.end?.at);
     // It began and ended within one fold.
     if (y2 <= y1) return [];
     let track = 0;
@@ -57,7 +60,12 @@ export function layoutBars(spans: readonly Span[], xs: readonly number[], scale:
     for (const y of span.renewed.map(yOf)) if (y - (renewals.at(-1) ?? y1) >= notchesApart) renewals.push(y);
     return [
       {
-        ...{ x: laneX - off - track * apart, laneX, y1, y2, name: inLine(span.name, 14), renewals },
+        x: laneX - off - track * apart,
+        laneX,
+        y1,
+        y2,
+        name: inLine(span.name, 14),
+        renewals,
         since: scale.next(span.since),
         safe: safe.filter((one) => one.y2 > one.y1),
         lapses: lapses.map((at) => ({ y: lapseAt(at), text: duration(at), since: scale.next(at) })),

@@ -27,7 +27,8 @@ export function layoutCuts(trace: Trace, xs: readonly number[], scale: TimeScale
     const y1 = Math.min(bottom - leastHeight, scale.at(since));
     const y2 = Math.min(bottom, Math.max(y1 + leastHeight, until === undefined ? bottom : scale.at(until)));
     for (const gap of gapsOf(partition, order)) {
-      const [x1, x2] = [xs[order[gap]!]! + off, xs[order[gap + 1]!]! - off];
+      const x1 = xs[order[gap]!]! + off;
+      const x2 = xs[order[gap + 1]!]! - off;
       const there = bands.get(gap) ?? [];
       bands.set(gap, there);
       const last = there.at(-1);
@@ -71,7 +72,8 @@ function gapsOf({ cuts }: Partition, order: readonly number[]): readonly number[
   const gaps = new Set<number>();
   const beside = new Set<number>();
   for (const { from, to } of cuts) {
-    const [start, goal] = [order.indexOf(from), order.indexOf(to)];
+    const start = order.indexOf(from);
+    const goal = order.indexOf(to);
     if (start < 0 || goal < 0 || start === goal) continue;
     const gap = goal > start ? start : start - 1;
     beside.add(gap);

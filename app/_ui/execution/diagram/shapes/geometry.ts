@@ -55,7 +55,8 @@ export function apart(box: Box, line: Segment): number {
 }
 
 function toLine({ x, y }: Point, { from, to }: Segment): number {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const part = Math.min(1, Math.max(0, ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(from.x + dx * part - x, from.y + dy * part - y);
 }

@@ -27,7 +27,10 @@ function sidesTogether(trace: Trace): number[] {
   for (const order of ordersOf(given)) {
     if (least === 0) break;
     const torn = tornIn(order, partitions);
-    if (torn < least) [best, least] = [order, torn];
+    if (torn < least) {
+      best = order;
+      least = torn;
+    }
   }
   return best;
 }

@@ -45,7 +45,8 @@ export function layoutLanes(
   const pens = xs.map((x, node) => new Pen(node, x, top, ofTheJudge.has(node) ? 'judge' : 'plain'));
   const { laneLook } = wordsOf(trace).diagram;
   trace.events.forEach((event, index) => {
-    const [pen, y] = [pens[event.node], ys[index]!];
+    const pen = pens[event.node];
+    const y = ys[index]!;
     if (!pen || isOfNetwork(event)) return;
     if (isNodeFault(event.kind)) pen.suffer(event.kind, laneLook(event), y);
     else if (pen.look !== 'down') pen.turn(laneLook(event), y);
@@ -75,7 +76,8 @@ class Pen {
 
   /** `look` is how the lane continues, unless the fault takes the node down. */
   suffer(kind: NodeFaultKind, look: LaneLook, y: number): void {
-    const [condition, ended] = [faults[kind].leaves, conditionEndedBy(kind)];
+    const condition = faults[kind].leaves;
+    const ended = conditionEndedBy(kind);
     if (condition === 'down') this.lane.crashes.push(y);
     if (ended === 'down') this.lane.restarts.push(y);
     if (condition === 'paused') this.pausedSince ??= y;

@@ -62,7 +62,8 @@ export const reachOf = ({ broken, paired, sign }: EventMark, { event, cap }: Mea
 
 /** Pixels from a diamond's middle to its edge, towards a point. */
 export function edgeOf(diamond: number, { x, y }: Point, goal: Point): number {
-  const [dx, dy] = [Math.abs(goal.x - x), Math.abs(goal.y - y)];
+  const dx = Math.abs(goal.x - x);
+  const dy = Math.abs(goal.y - y);
   return (diamond * Math.hypot(dx, dy)) / (dx + dy || 1);
 }
 

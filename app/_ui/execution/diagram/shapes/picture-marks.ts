@@ -115,7 +115,8 @@ export function layoutMarks(plan: Plan, room: ReadonlyMap<number, number>) {
   if (holder) holder.records = layoutRecords(records, holder.x, scale, bottom);
   const rivals = plan.rivals.lanes.map((node) => ({ x: xs[node]!, y: ys[broken!]! }));
   const hasRivals = rivals.length > 0;
-  const [left, right] = [Math.min(...xs), Math.max(...xs)];
+  const left = Math.min(...xs);
+  const right = Math.max(...xs);
   const ruleEnds = measures.words ? { x1: measures.axis, x2: options.width } : { x1: left - 8, x2: right + 8 };
   const marks: Marks = {
     lanes,

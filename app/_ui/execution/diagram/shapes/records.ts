@@ -16,7 +16,8 @@ export function layoutRecords({ writes }: Records, x: number, scale: TimeScale, 
     return ofKey.flatMap(({ event, record }, place): RecordStroke[] => {
       if (!record) return [];
       const next = ofKey[place + 1];
-      const [y1, end] = [scale.ys[event]!, Math.min(bottom, next ? scale.ys[next.event]! : bottom)];
+      const y1 = scale.ys[event]!;
+      const end = Math.min(bottom, next ? scale.ys[next.event]! : bottom);
       const yOf = (moment: number) =>
         moment === Infinity ? end : Math.max(y1, Math.min(end, expiryAt(scale, moment)));
       const alive = { x: track, y1, y2: yOf(record.expires ?? Infinity), look: record.look };

@@ -43,7 +43,9 @@ export function ticksOf(
   const isLong = spansHours(trace);
   const named: Tick[] = [];
   for (const index of cited.filter((one) => one in events).sort((one, other) => one - other)) {
-    const [{ at }, y, last] = [events[index]!, scale.ys[index]!, named.at(-1)];
+    const { at } = events[index]!;
+    const y = scale.ys[index]!;
+    const last = named.at(-1);
     const text = onTheAxis(trace, at);
     const isFree = !last || (isApart({ y, text }, last) && text !== last.text);
     if (isFree && !(isLong && at >= inFull)) named.push({ y, text });
@@ -62,8 +64,10 @@ export function ticksOf(
     // A fold takes no room, so the axis resumes after it.
     while (first < end && folded.has(first)) first++;
     if (first === end) continue;
-    const [from, to] = [events[first]!.at, events[end - 1]!.at];
-    const [y1, y2] = [scale.ys[first]!, scale.ys[end - 1]!];
+    const from = events[first]!.at;
+    const to = events[end - 1]!.at;
+    const y1 = scale.ys[first]!;
+    const y2 = scale.ys[end - 1]!;
     const before = ticks.length;
     const zero = isLong && from >= inFull ? originOf(trace, from) : 0;
     if (zero === from && zero > 0) put(y1, onTheAxis(trace, from));
@@ -111,7 +115,8 @@ const short = (ms: number): string => String(Math.round(ms * 10) / 10);
 
 /** The moment that a late one counts from: the first event after the latest long gap, or else the moment itself. */
 function originOf({ events }: Trace, at: number): number {
-  let [origin, latest] = [0, 0];
+  let origin = 0;
+  let latest = 0;
   for (const event of events) {
     if (event.at > at) break;
     if (event.at - latest >= inFull) origin = event.at;

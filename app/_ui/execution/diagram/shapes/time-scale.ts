@@ -86,7 +86,8 @@ const missesAnswer = ({ kind, node }: TraceEvent, { message, sent }: TraceEvent)
 
 /** Interpolates between event `next` and the one before it. Beyond the ends, time runs at its typical rate. */
 function between({ events }: Trace, ys: readonly number[], next: number, moment: number, perUnit: number): number {
-  const [earlier, later] = [events[next - 1], events[next]];
+  const earlier = events[next - 1];
+  const later = events[next];
   if (!earlier) return (ys[0] ?? 0) - (later ? (later.at - moment) * perUnit : 0);
   if (!later) return ys[next - 1]! + (moment - earlier.at) * perUnit;
   return ys[next - 1]! + ((ys[next]! - ys[next - 1]!) * (moment - earlier.at)) / (later.at - earlier.at || 1);

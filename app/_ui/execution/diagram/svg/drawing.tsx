@@ -35,7 +35,9 @@ export function Drawing({ layout, id, relations, heads = true, words = true }: D
       .map((line) => (
         <MessageMark
           key={keyOf(line)}
-          {...{ line, pen, measures }}
+          line={line}
+          pen={pen}
+          measures={measures}
           emphasis={emphasisOf(line, relations)}
           atDiamond={broken !== undefined && line.receive === broken}
         />
@@ -66,7 +68,13 @@ export function Drawing({ layout, id, relations, heads = true, words = true }: D
         <circle key={`${x} ${y}`} className="pair" cx={x} cy={y} r={measures.event + 4.5} />
       ))}
       {layout.events.map((mark) => (
-        <EventMark key={mark.index} {...{ mark, measures, pen }} relation={relations?.[mark.index] ?? null} />
+        <EventMark
+          key={mark.index}
+          mark={mark}
+          measures={measures}
+          pen={pen}
+          relation={relations?.[mark.index] ?? null}
+        />
       ))}
       {words && <Words layout={layout} />}
     </>
@@ -149,7 +157,8 @@ function emphasisOf(line: MessageLine, relations?: readonly (Relation | null)[])
 
 /** A lease or a session: solid while its holder can count on it, hollow otherwise, with a notch for each renewal. */
 function BarMark({ bar, pen }: { bar: Bar; pen: Pen }) {
-  const [left, right] = [bar.x - barHalf, bar.x + barHalf];
+  const left = bar.x - barHalf;
+  const right = bar.x + barHalf;
   const box = ({ y1, y2 }: Stretch) =>
     `${pen.path({ x: left, y: y1 }, { x: right, y: y1 }, { x: right, y: y2 }, { x: left, y: y2 })}Z`;
   const notches = bar.renewals.map((y) => across({ x: bar.x, y }, barHalf + 2));
@@ -164,7 +173,8 @@ function BarMark({ bar, pen }: { bar: Bar; pen: Pen }) {
 
 /** A partition: a band between the lanes that it divides, with a cut edge. */
 function CutMark({ cut, pen }: { cut: CutBand; pen: Pen }) {
-  const [a, b] = [pen.at({ x: cut.x1, y: cut.y1 }), pen.at({ x: cut.x2, y: cut.y2 })];
+  const a = pen.at({ x: cut.x1, y: cut.y1 });
+  const b = pen.at({ x: cut.x2, y: cut.y2 });
   return (
     <g>
       <rect className="partition" x={a.x} y={a.y} width={Math.max(0, b.x - a.x)} height={Math.max(0, b.y - a.y)} />

@@ -13,7 +13,8 @@ interface LabelMarkProps {
 
 export function LabelMark({ label, pen }: LabelMarkProps) {
   const { text, size, align } = label;
-  const [a, b] = [pen.at({ x: label.x1, y: label.y1 }), pen.at({ x: label.x2, y: label.y2 })];
+  const a = pen.at({ x: label.x1, y: label.y1 });
+  const b = pen.at({ x: label.x2, y: label.y2 });
   const x = align === 'start' ? a.x : align === 'end' ? b.x : round((a.x + b.x) / 2);
   const height = (b.y - a.y) / text.length;
   const looks = looksOf(label);

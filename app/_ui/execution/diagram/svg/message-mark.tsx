@@ -52,6 +52,7 @@ const cross = ({ x, y }: Point): string => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`;
 function arrowHead(tip: Point, from: Point, length: number): Point[] {
   const base = towards(tip, from, length);
   const half = length * 0.42;
-  const [nx, ny] = [((tip.y - base.y) / length) * half, ((tip.x - base.x) / length) * half];
+  const nx = ((tip.y - base.y) / length) * half;
+  const ny = ((tip.x - base.x) / length) * half;
   return [tip, { x: base.x - nx, y: base.y + ny }, { x: base.x + nx, y: base.y - ny }];
 }

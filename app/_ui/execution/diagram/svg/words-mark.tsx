@@ -24,7 +24,7 @@ export function Words({ layout }: { layout: SpaceTimeLayout }) {
         );
       })}
       {layout.labels.map((label) => (
-        <LabelMark key={`${label.about.kind} ${label.about.index}`} {...{ label, pen }} />
+        <LabelMark key={`${label.about.kind} ${label.about.index}`} label={label} pen={pen} />
       ))}
     </>
   );

@@ -70,7 +70,10 @@ export const twoLeaders: Told = {
   causes: [5, 6, 8, 14, 15],
 };
 
-const [a, b, store, processor] = [0, 1, 2, 3];
+const a = 0;
+const b = 1;
+const store = 2;
+const processor = 3;
 const claim = (id: number, from: number) =>
   messageWith(id, from, store, 'insert', { key: 'order-81', record: { status: 'in_progress', response: null } });
 const charge = (id: number, from: number) =>
@@ -81,7 +84,8 @@ function lane(at: number, of: number, message: TraceMessage, state: State, ...se
 }
 
 const claims = [claim(0, a), claim(1, b)] as const;
-const [taken, refused] = [messageWith(2, store, a, 'insert → true'), messageWith(3, store, b, 'insert → false')];
+const taken = messageWith(2, store, a, 'insert → true');
+const refused = messageWith(3, store, b, 'insert → false');
 const charges = [charge(4, a), charge(5, b)] as const;
 
 /** Request B is refused the claim and charges all the same. */

@@ -9,7 +9,8 @@ const part = (title: string, nodes: number, fields: readonly string[]): StatePar
 });
 
 it('the same nodes’ memory and disk share one table', () => {
-  const [memory, disk] = [part('Memory', 3, ['term']), part('Disk', 3, ['term'])];
+  const memory = part('Memory', 3, ['term']);
+  const disk = part('Disk', 3, ['term']);
   expect(tablesOf([memory, disk])).toEqual([[memory, disk]]);
 });
 

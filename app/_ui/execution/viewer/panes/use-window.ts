@@ -98,7 +98,8 @@ export function useWindow({ rows, current, estimate }: Options): Window {
   const onScroll: UIEventHandler = ({ currentTarget: { scrollTop, clientHeight } }) => {
     sight.current = { top: scrollTop, height: clientHeight };
     if (clientHeight === 0 || count <= least) return;
-    const [top, bottom] = [heights.rowAt(scrollTop), heights.rowAt(scrollTop + clientHeight) + 1];
+    const top = heights.rowAt(scrollTop);
+    const bottom = heights.rowAt(scrollTop + clientHeight) + 1;
     if (top >= first && bottom <= last) return;
     setRange([heights.rowAt(scrollTop - margin), heights.rowAt(scrollTop + clientHeight + margin) + 1]);
   };
@@ -117,7 +118,8 @@ const isInSight = (heights: RowHeights, row: number, { top, height }: { top: num
 
 /** Scrolls as little as possible, leaving a margin. Unlike `scrollIntoView`, it does not move the page. */
 function bringIntoSight(box: Element, row: Element): void {
-  const [outer, inner] = [box.getBoundingClientRect(), row.getBoundingClientRect()];
+  const outer = box.getBoundingClientRect();
+  const inner = row.getBoundingClientRect();
   const free = Math.min(room, Math.max(0, (outer.height - inner.height) / 2));
   if (inner.top < outer.top + free) box.scrollTop -= outer.top + free - inner.top;
   else if (inner.bottom > outer.bottom - free) box.scrollTop += inner.bottom - outer.bottom + free;

@@ -19,7 +19,8 @@ interface RailProps {
 export const Rail = memo(function Rail({ lines, past, narration }: RailProps) {
   const last = Math.max(1, lines.length - 1);
   const few = lines.length <= strokesMost;
-  let [led, others] = ['', ''];
+  let led = '';
+  let others = '';
   lines.forEach((line, place) => {
     const x = Math.round((place / last) * 10_000) / 10;
     const event = eventOf(line);

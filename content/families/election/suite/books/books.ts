@@ -153,7 +153,8 @@ export function booksOf(election: Election): Books {
     if (caller?.reign && hadClaim && holdsOf(caller.run.client).length === 0) caller.reign.letGo ??= step;
     leading.forEach(prove);
     for (const [client, stocks] of books.stocks.entries()) {
-      let [claims, holds] = [0, 0];
+      let claims = 0;
+      let holds = 0;
       for (const { maker, inElection } of after.claims) if (maker === client && inElection) claims++;
       for (const { owner } of after.holds) if (owner === client) holds++;
       const last = stocks.at(-1);

@@ -84,7 +84,8 @@ const isStirred = (books: Books, from: number, to: number): boolean =>
 /** The first `most + 1` requests that lie within one window, and for which `applies` holds. */
 function tooMany({ requests }: Run, most: number, applies: (from: number, to: number) => boolean) {
   for (let index = most; index < requests.length; index++) {
-    const [first, last] = [requests[index - most]!, requests[index]!];
+    const first = requests[index - most]!;
+    const last = requests[index]!;
     if (last.at - first.at < limits.paceWindowMs && applies(first.at, last.at)) return { first, last, most };
   }
   return undefined;

@@ -42,8 +42,13 @@ export function fromData([first, ...entries]: readonly Entry[]): Schedule | null
   const ttlMs = first.integer('ttlMs', [2_000, 10_000]);
   if (ttlMs % 1_000 !== 0) first.refuse('ttlMs must be whole seconds');
   return {
-    ...{ seed: first.integer('seed', uint32), starts: first.integers('starts', time, [1, nodesMax]), ttlMs, latencyMs },
-    ...{ fresh: first.boolean('fresh'), lastsMs: first.integer('lastsMs', time), drains: first.boolean('drains') },
+    seed: first.integer('seed', uint32),
+    starts: first.integers('starts', time, [1, nodesMax]),
+    ttlMs,
+    latencyMs,
+    fresh: first.boolean('fresh'),
+    lastsMs: first.integer('lastsMs', time),
+    drains: first.boolean('drains'),
     faults,
     troubles,
     ...(first.has('renamed') && { renamed: first.boolean('renamed') }),

@@ -15,7 +15,8 @@ export function seededSchedule(random: Random, calls: readonly string[]): Schedu
     const chosen = items.filter(() => random.chance(0.5));
     return chosen.length > 0 ? chosen : [random.pick(items)];
   };
-  const [blows, kinds] = [some(blowKinds), some(fates)];
+  const blows = some(blowKinds);
+  const kinds = some(fates);
 
   /** Most mistakes show near the end of a hold. */
   const span = (): number => {
@@ -64,6 +65,11 @@ export function seededSchedule(random: Random, calls: readonly string[]): Schedu
       [1, 20],
       [15, 20],
     ] as const),
-    ...{ ttlMs, fresh: random.chance(0.3), faults, troubles, lastsMs, drains: random.chance(0.8) },
+    ttlMs,
+    fresh: random.chance(0.3),
+    faults,
+    troubles,
+    lastsMs,
+    drains: random.chance(0.8),
   };
 }

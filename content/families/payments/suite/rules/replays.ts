@@ -56,7 +56,8 @@ export const inFlightDuplicate = defineRule<History>({
 });
 
 const wasRepeated = (run: Run, first: Run): boolean => {
-  const [answer, told] = [answerOf(run), answerOf(first)];
+  const answer = answerOf(run);
+  const told = answerOf(first);
   return !answer || !told || sameResponse(answer, told);
 };
 

@@ -30,7 +30,10 @@ export class Books {
 
   constructor(world: World<BackEnd>, store: Store, schedule: Schedule) {
     const { happenings, unwritten } = this.#chronicle;
-    const [runs, calls, ledger, printed] = [this.#runs, this.#calls, this.#ledger, this.#printed];
+    const runs = this.#runs;
+    const calls = this.#calls;
+    const ledger = this.#ledger;
+    const printed = this.#printed;
     const decisions = new Decisions();
     this.#world = world;
     this.watch = store.watch(runs);

@@ -52,7 +52,8 @@ export class Drawing {
       if (isFolded) return void this.markOf.push(this.marks.length - 1);
       if (isFolding) this.#wait(one.at - shownAt, { detail: 'with further calls' });
       else if (one.at - shownAt >= gapMsMin) this.#wait(one.at - shownAt);
-      [shownAt, isFolding] = [one.at, false];
+      shownAt = one.at;
+      isFolding = false;
       this.markOf.push(this.#draw(one, index));
     });
   }

@@ -48,7 +48,8 @@ function scheduleIn(data: Counterexample['schedule'], store: Store): Schedule | 
 
 /** Says whether all the events have happened, in order. A long trace has gaps, so its indices are not the books'. */
 function follower(events: readonly TraceEvent[]): Prelude['isOver'] {
-  let [read, found] = [0, 0];
+  let read = 0;
+  let found = 0;
   return (happenings) => {
     for (; read < happenings.length && found < events.length; read++)
       if (shows(events[found]!, happenings[read]!)) found++;

@@ -65,7 +65,8 @@ function* play(
     return { kind: 'unplayable', message: error.message };
   }
   if (!helm) return null;
-  const [threw, index] = [escapedIn(helm), helm.made.length];
+  const threw = escapedIn(helm);
+  const index = helm.made.length;
   if (index < moves.length && !(threw && index === 0)) return { kind: 'impossible', index };
   return { kind: 'position', position: { ...positionOf(helm), ...(threw && { threw, flights: [], groups: [] }) } };
 }

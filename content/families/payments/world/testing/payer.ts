@@ -13,7 +13,8 @@ export function payerOn(
   store: Pick<ReturnType<typeof bareStore>, 'now' | 'call'>,
   handlePayment: Handler,
 ) {
-  let [state, total] = [newProcessor, 0];
+  let state = newProcessor;
+  let total = 0;
   const failure = (fields: object) => Promise.reject(Object.assign(new Error(), fields));
 
   function call(name: string, ...args: unknown[]) {

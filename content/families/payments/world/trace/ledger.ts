@@ -26,7 +26,8 @@ export const recordLedger = (startMs: number): Bookkeeper => ({
 
 function recordLeftBy({ storeKey: key, after, request }: Call, startMs: number): Ledger {
   if (!after?.record) return { key, gone: true };
-  const [by, expires] = [letter(request), Number.isFinite(after.expiresAt) ? after.expiresAt : null];
+  const by = letter(request);
+  const expires = Number.isFinite(after.expiresAt) ? after.expiresAt : null;
   const { status, response, createdAt } = after.record;
   const hash = clip((JSON.parse(after.text) as { requestHash: string }).requestHash);
   return { key, hash, status, by, created: createdAt - startMs, response: response && inShort(response), expires };

@@ -8,7 +8,9 @@ export interface Habit {
   edits: readonly Edit[];
 }
 
-const [releases, waits, leases] = ['claim-and-release.go', 'waits-on-a-ticker.go', 'renews-a-lease.go'] as const;
+const releases = 'claim-and-release.go';
+const waits = 'waits-on-a-ticker.go';
+const leases = 'renews-a-lease.go';
 
 const tick = [
   'select {',

@@ -45,7 +45,8 @@ function lastWriteRefused(run: Run, history: History): Finding | null {
   const update = run.calls.findLast((call) => call.name === 'update');
   if (!charge || !update || update.id < charge.id || !update.outcome || !update.refused) return null;
   const { expected } = updateIn(update)!;
-  const [claim, record] = [lastWriteBefore(update, history), update.after?.record];
+  const claim = lastWriteBefore(update, history);
+  const record = update.after?.record;
   if (claim?.request !== run.index || record?.status !== 'in_progress' || expected === null) return null;
   if (!writesResponse(update) || run.calls.at(-1) !== update) return null;
   const gap = `${clock(Math.abs(record.createdAt - expected))} ${expected < record.createdAt ? 'earlier' : 'later'}`;

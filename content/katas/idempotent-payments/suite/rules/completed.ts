@@ -67,7 +67,8 @@ function firstOverwrite({ happenings }: History): { call: Call; completion: Call
     if (!call.before) insertedAt.set(key, at);
     const { completion, until = 0 } = kept.get(key) ?? {};
     if (completion && at < until) {
-      const [was, now] = [completion.after!.record!.response, after?.record];
+      const was = completion.after!.record!.response;
+      const now = after?.record;
       if (now?.status !== 'completed') return { call, completion };
       // A handler may complete its own record in two steps, and add the response in the second.
       if (was !== null || completion.request !== call.request) {

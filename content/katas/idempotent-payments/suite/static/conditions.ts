@@ -37,7 +37,8 @@ function valueOf(node: unknown, row: Row, depth: number): Value {
 }
 
 function operation({ kind, name, lexpr, rexpr }: Tree, inner: (part: unknown) => Value): Value {
-  const [operator, left] = [textIn(list(name).at(-1)), inner(lexpr)];
+  const operator = textIn(list(name).at(-1));
+  const left = inner(lexpr);
   const { List, A_ArrayExpr } = (rexpr ?? {}) as Record<string, Tree | undefined>;
   const items = list(List?.items ?? A_ArrayExpr?.elements).map(inner);
   if (kind === 'AEXPR_OP' && (operator === '~' || operator === '~*')) return matches(left, inner(rexpr));

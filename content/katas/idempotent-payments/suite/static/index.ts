@@ -73,7 +73,8 @@ let ruffIsStarted = false;
 
 /** Ruff starts on first use, so a process that checks no Python never loads it. */
 export async function handlerLength({ source, language, formatted }: Omit<Submitted, 'texts'>): Promise<LineCount> {
-  const [{ parser }, name] = [languageTraits[language], limitedFunctionIn(language, handlerLimit)];
+  const { parser } = languageTraits[language];
+  const name = limitedFunctionIn(language, handlerLimit);
   if (parser === 'gofmt')
     return formatted === undefined
       ? { kind: 'unformattable', message: 'gofmt’s text is too long.' }

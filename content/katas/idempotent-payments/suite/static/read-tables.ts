@@ -78,7 +78,8 @@ function addType(made: Map<string, ColumnType>, statement: Statement): void {
   if (CreateEnumStmt)
     made.set(type!, { type: type!, length: null, labels: list(CreateEnumStmt.vals).map(textIn), domainChecks: [] });
   if (!CreateDomainStmt) return;
-  const [base, constraints] = [typeOf(CreateDomainStmt, made), constraintsOf(CreateDomainStmt)];
+  const base = typeOf(CreateDomainStmt, made);
+  const constraints = constraintsOf(CreateDomainStmt);
   made.set(type!, { ...base, domainChecks: checksIn(constraints), ...nullRulesOf(base, constraints) });
 }
 

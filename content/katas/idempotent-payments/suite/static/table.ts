@@ -129,7 +129,9 @@ function problemOf(table: Table, madeTypes: ReadonlySet<string>, claim: Claim | 
     const together = colliding(table, chosen);
     const key = keys.filter((column) => chosen.includes(column.name));
     const serving = (part: Part) => columns.filter((column) => !key.includes(column) && serves(column, part));
-    const [hash, status, response] = [serving(parts.hash), serving(parts.status), serving(parts.response)];
+    const hash = serving(parts.hash);
+    const status = serving(parts.status);
+    const response = serving(parts.response);
     if (together === null) return misfitOf(table, { key, hash, status, response, time: serving(parts.time) }, claim);
     return `The table ${name} allows each ${together.join(' with ')} only once, regardless of the key. If two customers pay the same amount at the same time, the second is refused. Only the key should be unique on its own.`;
   }

@@ -2,7 +2,10 @@
 import { messageWith } from '#content/words/testing/traces.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
-const [a, b, store, processor] = [0, 1, 2, 3];
+const a = 0;
+const b = 1;
+const store = 2;
+const processor = 3;
 const order = { key: 'order-81', amount: '1999 EUR' };
 const claim = { key: 'order-81', record: { status: 'in_progress', response: null }, options: { ttlMs: 86_400_000 } };
 const done = { key: 'order-81', record: { status: 'completed', response: { status: 201, body: { id: 'ch_1' } } } };

@@ -16,7 +16,8 @@ const request = { kata, language: 'typescript', source: whole.slice(0, whole.ind
 const part = { ...request, part: 'process' };
 
 test('a right `Process` alone passes the part, under a suite of its own, but not the whole kata', async () => {
-  const [verdict, ofWhole] = [await judge.grade(part), await judge.grade(request)];
+  const verdict = await judge.grade(part);
+  const ofWhole = await judge.grade(request);
   expect(verdict).toMatchObject({ kind: 'passed', part: 'process', schedules: 400, invariants: processRules.length });
   expect(verdict.kind === 'passed' && verdict.rules?.filter(({ outcome }) => outcome !== 'held')).toEqual([]);
   expect(ofWhole).toMatchObject({ kind: 'rejected', reason: 'missing-export' });

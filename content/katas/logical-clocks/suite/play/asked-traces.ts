@@ -104,7 +104,8 @@ function concurrentPairs({ stamps }: Given): Pair[] {
 function deniedPairs({ stamps, truth }: Given): Pair[] {
   return pairsOf(stamps.length).filter(([a, b]) => {
     if (!truth.before(a, b)) return false;
-    const [first, second] = [stamps[a]!, stamps[b]!];
+    const first = stamps[a]!;
+    const second = stamps[b]!;
     return !(first.lamport < second.lamport && vectorOrder(first.vector, second.vector) === 'before');
   });
 }

@@ -28,7 +28,8 @@ const branchRuns = 2;
 
 /** A random sequence that starts like another seed's. */
 function branch(seed: number, own: number): (call: number) => number {
-  const [before, after] = [sequence('seeded', seed), sequence('seeded', own)];
+  const before = sequence('seeded', seed);
+  const after = sequence('seeded', own);
   return (call) => (call < shared ? before : after)(call);
 }
 

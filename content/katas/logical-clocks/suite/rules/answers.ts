@@ -183,7 +183,8 @@ export const pairsInOrderOnce: Rule<Answer> = defineRule({
     }
     const index = pairs.findIndex((pair, at) => at > 0 && compare(pairs[at - 1]!, pair) >= 0);
     if (index < 0) return null;
-    const [earlier, later] = [pairs[index - 1]!, pairs[index]!];
+    const earlier = pairs[index - 1]!;
+    const later = pairs[index]!;
     const [first, second] = eventsOf(answer, later);
     if (compare(earlier, later) === 0)
       return finding`The pair ${pairText(later)}, of ${first} and ${second}, is listed twice.`;

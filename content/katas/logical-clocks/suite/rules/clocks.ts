@@ -130,7 +130,8 @@ export const vectorOrderIsCausality = defineRule<Clocked>({
     if (events.every(({ stamp }, tick) => sameVector(stamp.vector, truth.vectors[tick]!))) return null;
     return firstOf(execution, (later) => {
       for (let earlier = 0; earlier < later; earlier++) {
-        const [a, b] = [events[earlier]!, events[later]!];
+        const a = events[earlier]!;
+        const b = events[later]!;
         const ordered = truth.before(earlier, later);
         const order = vectorOrder(a.stamp.vector, b.stamp.vector);
         if (ordered && order !== 'before')

@@ -9,7 +9,8 @@ const relayAmong = (processes: number): Schedule =>
   written(
     processes,
     Array.from({ length: eventsMax / 2 }, (_, hop): Move => {
-      const [process, to] = [hop % processes, (hop + 1) % processes];
+      const process = hop % processes;
+      const to = (hop + 1) % processes;
       return {
         kind: 'send',
         at: 2 * hop,

@@ -154,7 +154,8 @@ function sameWaits(turn: Turn, before: readonly Wait[]): Finding | null {
   const { node } = turn;
   const earlier = before.filter(({ cause }) => cause === node.resetCause).map(({ ms }) => ms);
   const waits = [...earlier, turn.at - node.reset.at];
-  const [low, high] = [Math.min(...waits), Math.max(...waits)];
+  const low = Math.min(...waits);
+  const high = Math.max(...waits);
   if (waits.length < waitsMin || high - low >= spreadMinMs) return null;
   return finding`${Name(node)} ${node.resetCause} ${when(node.reset)}, and started an election ${when(turn, electing(turn))}. It has waited ${between(low, high)} after all ${waits.length} such events. A follower must also pick a new random timeout each time.`;
 }

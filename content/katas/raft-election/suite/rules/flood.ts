@@ -27,7 +27,8 @@ export function floodOf(turn: Turn, peer: NodeBook, last: number, happened: read
   const beats = lastBeats(turn, peer, happened);
   const count = tooMany(beats.map(({ at }) => turn.at - at));
   if (count === null) return null;
-  const [previous, first] = [beats[1] as Turn, beats[count - 1] as Turn];
+  const previous = beats[1] as Turn;
+  const first = beats[count - 1] as Turn;
   const flight = turn.sent.findLast(({ to, message }) => to === peer.index && message.type === 'AppendEntries');
   const allowed = `Heartbeats must come every ${regularMinMs}–${beatMaxMs} ms, with at most one extra every ${extraMinMs} ms.`;
   if (first === turn)

@@ -44,7 +44,8 @@ export const singleLeaderPerTerm: Rule = {
       return finding`${Name(both)} voted twice in term ${claimed}, for ${whom(votes[0])} ${when(votes[0])} and for ${whom(votes[1])} ${when(votes[1])}. As a result, ${name(other)} became leader ${when(first)}, and so did ${name(turn.node)} ${claim}.`;
     }
     const tally = (votes: number) => (votes < books.majority ? `, with ${votes} of ${books.nodes.length} votes` : '');
-    const [earlier, later] = [tally(first.votes), tally(books.votesHeld(turn))];
+    const earlier = tally(first.votes);
+    const later = tally(books.votesHeld(turn));
     if (earlier !== '' && earlier === later)
       return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and so did ${name(turn.node)} ${claim}. Each had only ${first.votes} of ${books.nodes.length} votes.`;
     if (earlier !== '')

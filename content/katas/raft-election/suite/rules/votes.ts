@@ -33,7 +33,8 @@ export const oneVotePerTerm: Rule = {
       if (candidate === -1) continue;
       const first = books.vote(message.term, node.index);
       if (first === undefined || first.candidate === candidate) continue;
-      const [once, again] = [whom(first.candidate, books.happened[first.event]), whom(candidate, turn)];
+      const once = whom(first.candidate, books.happened[first.event]);
+      const again = whom(candidate, turn);
       const between = node.crash !== null && node.crash.event > first.event ? node.crash : null;
       const restart = between && lastOf(node, books.happened, ({ kind }) => isStart(kind));
       if (between && restart?.vote !== first.candidate)

@@ -28,7 +28,9 @@ export function seededCluster(random: Random): RaftSchedule {
   const calmAt = random.pick([300, 600, 900]);
   const network = swarmNetwork(random);
   const faults = [...seededCrashes(random, size, calmAt), ...seededCuts(random, size, calmAt)];
-  const [ids, disks, seed] = [seededIds(random, size), seededDisks(random, size), random.uint32()];
+  const ids = seededIds(random, size);
+  const disks = seededDisks(random, size);
+  const seed = random.uint32();
   const isWatched = random.chance(watchedShare);
   return {
     world: {
@@ -56,7 +58,9 @@ export function seededNode(random: Random): RaftSchedule {
   const endAt = random.pick([500, 900, 1_500]);
   const manners = seededManners(random, size);
   const moves = seededMoves(random, size, endAt, manners);
-  const [ids, disks, seed] = [seededIds(random, size), seededDisks(random, size), random.uint32()];
+  const ids = seededIds(random, size);
+  const disks = seededDisks(random, size);
+  const seed = random.uint32();
   return {
     world: {
       ids,

@@ -24,7 +24,8 @@ test.runIf(installed)(
       return { session, told };
     }
     const { session: other } = await open(server.address, 60_000);
-    const [lasting, brief] = [await open(relay.address, 60_000), await open(relay.address, 3_000)];
+    const lasting = await open(relay.address, 60_000);
+    const brief = await open(relay.address, 3_000);
     await other.create('/watched', '', 'EPHEMERAL');
     await lasting.session.exists('/watched', ({ type }) => lasting.told.push(type));
     await brief.session.create('/brief', '', 'EPHEMERAL');

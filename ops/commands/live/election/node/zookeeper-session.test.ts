@@ -82,7 +82,8 @@ test('a ping’s answer that a long pause delayed does not reconnect the session
 
 test('answers and events keep their order', async () => {
   const { told, session, call } = await connected();
-  const [first, second] = [call(), call()];
+  const first = call();
+  const second = call();
   first('NO_NODE');
   session.notify(() => told.push('event'));
   second(undefined, 'second');

@@ -63,7 +63,9 @@ export function openSession(link: Link, timeoutMs: number, turns: Turns, listene
 
   /** No older failure may follow CONNECTED, or a solution that then waits for CONNECTED would wait for ever. */
   function gain(): void {
-    [state, hasConnected, owesConnected] = ['CONNECTED', true, true];
+    state = 'CONNECTED';
+    hasConnected = true;
+    owesConnected = true;
     for (const refuse of refused) refuse();
   }
 

@@ -15,7 +15,10 @@ export const report = (message: Report | SolutionReport): void => void process.s
 
 export function openLink(): Link {
   const waiting = new Map<number, (reply: Reply) => void>();
-  let [questions, replies, storeCalls, skippedMs] = [0, 0, 0, 0];
+  let questions = 0;
+  let replies = 0;
+  let storeCalls = 0;
+  let skippedMs = 0;
 
   /** An immediate runs after all the promises that a reply or an answer has set off. */
   const sayIfIdle = (): void => void setImmediate(() => storeCalls === 0 && report({ kind: 'idle', replies }));

@@ -81,7 +81,10 @@ describe.each(stores)('$installed.name at $installed.path', ({ installed, random
       const real = await openStore(server);
       onTestFinished(async () => void (await real.close()));
       await real.empty();
-      const [simulated, random, seen, startedAt] = [simulate(), randomOf(seed), new Set<string>(), Date.now()];
+      const simulated = simulate();
+      const random = randomOf(seed);
+      const seen = new Set<string>();
+      const startedAt = Date.now();
 
       for (let made = 0; made < 3_000; made++) {
         const [name, ...args] = randomCall(random);

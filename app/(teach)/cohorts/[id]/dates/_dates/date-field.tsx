@@ -19,7 +19,8 @@ interface DateFieldProps {
 
 export function DateField({ kata, role, values, invalid, describedBy, onChange }: DateFieldProps) {
   const id = useId();
-  const [day, time] = [`${role}-day:${kata.slug}`, `${role}-time:${kata.slug}`];
+  const day = `${role}-day:${kata.slug}`;
+  const time = `${role}-time:${kata.slug}`;
   const name = role === 'due' && values[`exam:${kata.slug}`] === 'on' ? 'Closes' : roleNames[role];
   const given = values[day]!;
   const common = { 'aria-invalid': invalid || undefined, 'aria-describedby': describedBy };

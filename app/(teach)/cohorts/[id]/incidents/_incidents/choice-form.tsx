@@ -43,7 +43,8 @@ interface ChoiceFormProps {
 export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, archived }: ChoiceFormProps) {
   const { shown, personalTicked, dirty, saved, pending, refusal, preview, tick, tickPersonal, save, decline } =
     useTicks(cohort, rows, personal.ticked);
-  const [own, published] = [shown.filter(({ edit }) => edit), shown.filter(({ edit }) => !edit)];
+  const own = shown.filter(({ edit }) => edit);
+  const published = shown.filter(({ edit }) => !edit);
   const allPublished = published.every(({ ticked }) => ticked);
   const onTick = (slug: string, ticked: boolean) => tick([slug], ticked);
   const loss = lossWords(rows, shown, analysesFromElsewhere);

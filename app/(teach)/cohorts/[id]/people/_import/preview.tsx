@@ -118,7 +118,12 @@ export function Preview({
         onChange={onChange}
       />
       {!asks && (
-        <MissingPeople {...{ dropped, missing, whole }} onChoose={(chosen) => onChange({ ...sheet, whole: chosen })} />
+        <MissingPeople
+          dropped={dropped}
+          missing={missing}
+          whole={whole}
+          onChoose={(chosen) => onChange({ ...sheet, whole: chosen })}
+        />
       )}
       {mails && newcomers > 0 && (
         <label className="mt-6 flex items-start gap-2 max-wide:py-2">

@@ -112,7 +112,8 @@ export function reviewSheet({ reading, edits, skipped, whole, namesakes }: Sheet
     fate.kind === 'problem' || edits[row.row] ? 'mend' : row.aside ? 'aside' : 'ready';
   const { mend = [], aside = [], ready = [] } = Object.groupBy(lines, groupOf);
 
-  const [find, stay] = [byAddress(people), new Set(known)];
+  const find = byAddress(people);
+  const stay = new Set(known);
   const reasons = new Map(
     all.flatMap((row) => (isSkipped(row) && row.aside?.kind === 'dropped' ? [[find(row), row.aside.reason]] : [])),
   );
@@ -123,7 +124,14 @@ export function reviewSheet({ reading, edits, skipped, whole, namesakes }: Sheet
   // A list that names few existing people is taken as an addition.
   const stayed = known.filter((person) => person?.invitation).length;
   return {
-    ...{ mend, aside, ready: ready.toSorted((one, other) => rank(one) - rank(other)) },
-    ...{ bad: kept.length - sound.length, rows, moved, dropped, missing, whole: whole ?? stayed >= missing.length },
+    mend,
+    aside,
+    ready: ready.toSorted((one, other) => rank(one) - rank(other)),
+    bad: kept.length - sound.length,
+    rows,
+    moved,
+    dropped,
+    missing,
+    whole: whole ?? stayed >= missing.length,
   };
 }

@@ -38,7 +38,8 @@ export function ChangeLink({ change, person, unmatched, onClose, onDone }: Chang
       {...ask(change, person, unmatched)}
       no="Cancel"
       fields={{ invitation: person.invitation! }}
-      {...{ onClose, onDone }}
+      onClose={onClose}
+      onDone={onDone}
     />
   );
 }

@@ -30,7 +30,7 @@ interface ExplanationsProps {
 
 export function Explanations({ page, ...about }: ExplanationsProps) {
   const acceptance = useAcceptance(page);
-  if (page !== null) return <ExplanationsDesk key={page.next} {...{ ...about, page, acceptance }} />;
+  if (page !== null) return <ExplanationsDesk key={page.next} {...about} page={page} acceptance={acceptance} />;
   const { title, total, oneByOne, rest } = about;
   return (
     <main id="main" tabIndex={-1} className="page w-full overflow-auto outline-none">

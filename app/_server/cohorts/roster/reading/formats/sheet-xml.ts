@@ -87,7 +87,8 @@ export function prepareSheet(xml: string, relations: string, formats: readonly s
     elements(relations, 'Relationship').map((one) => [attribute(one, 'Id'), attribute(one, 'Target')]),
   );
   const links = elements(xml, 'hyperlink').flatMap((one) => {
-    const [position, target] = [positionOf(attribute(one, 'ref')), targets.get(attribute(one, 'id'))];
+    const position = positionOf(attribute(one, 'ref'));
+    const target = targets.get(attribute(one, 'id'));
     return position && target ? { ...position, target } : [];
   });
   const merges = elements(xml, 'mergeCell').flatMap((one) => {
@@ -96,10 +97,14 @@ export function prepareSheet(xml: string, relations: string, formats: readonly s
   });
   const formatted: FormattedCell[] = [];
   const rows = new Map<number, string>();
-  let [row, column, height, width] = [0, 0, 0, 0];
+  let row = 0;
+  let column = 0;
+  let height = 0;
+  let width = 0;
   for (const [tag, rowAttributes = '', attributes = '', inner = ''] of xml.matchAll(rowOrCell)) {
     if (/^<(\w+:)?row/.test(tag)) {
-      [row, column] = [Number(attribute(rowAttributes, 'r') ?? row + 1), 0];
+      row = Number(attribute(rowAttributes, 'r') ?? row + 1);
+      column = 0;
       continue;
     }
     ({ row, column } = positionOf(attribute(attributes, 'r')) ?? { row, column: column + 1 });
@@ -113,7 +118,8 @@ export function prepareSheet(xml: string, relations: string, formats: readonly s
     if (format) formatted.push({ row, column, format, isText: type !== 'n' });
     const styled = format !== undefined ? ` s="${style}"` : '';
     rows.set(row, `${rows.get(row) ?? ''}<c r="${lettersOf(column)}${row}" t="${type}"${styled}>${inner}</c>`);
-    [height, width] = [Math.max(height, row), Math.max(width, column)];
+    height = Math.max(height, row);
+    width = Math.max(width, column);
   }
   const data = [...rows].map(([number, cells]) => `<row r="${number}">${cells}</row>`).join('');
   return {

@@ -92,7 +92,8 @@ function byShape(rows: Rows, column: number, first: number): number {
  * the upper one, and so has "Parent" above a second "Email".
  */
 export function titlesAt(rows: Rows, numbers: readonly number[], top: number): string[] {
-  const [upper = [], lower = []] = [rows[top - 1], rows[top]];
+  const upper = rows[top - 1] ?? [];
+  const lower = rows[top] ?? [];
   // "Name, E-mail" names no columns if the lines below use a different separator.
   if (lower.filter(Boolean).length < 2) return [];
   if (numbers[top - 1] !== numbers[top]! - 1 || upper.filter(Boolean).length < 2 || upper.some(holdsAddress))

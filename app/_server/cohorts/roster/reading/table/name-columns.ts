@@ -38,8 +38,11 @@ function byHeadings({ rows, headings }: Table, email: number | null): number[] |
       .filter(isSound)
       .toSorted((one, other) => weight(other) - weight(one) || named(other).length - named(one).length)[0];
   };
-  const [given, family, preferred] = [find('given'), find('family'), find('preferred')];
-  const [half, whole] = [find('name'), find('name', 'full')];
+  const given = find('given');
+  const family = find('family');
+  const preferred = find('preferred');
+  const half = find('name');
+  const whole = find('name', 'full');
   const contains = (outer: number, inner: number) =>
     mostly(
       rows.filter((row) => row[inner]),

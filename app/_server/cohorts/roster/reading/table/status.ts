@@ -16,7 +16,8 @@ export function asideByStatus(rows: readonly string[][], titles: readonly string
       ? []
       : [...new Set(filledIn(rows, at))].filter((cell) => cell.length <= 80 && !holdsAddress(cell));
     const values = new Set(cells.map(plain));
-    const [status, role] = [statusJudge(titles[at] ?? '', headings[at], values), roleJudge(headings[at], values)];
+    const status = statusJudge(titles[at] ?? '', headings[at], values);
+    const role = roleJudge(headings[at], values);
     return new Map(cells.map((cell) => [cell, status(cell) ?? (at === section ? null : role(cell))]));
   });
   return (row: readonly string[]): Aside | null => row.map((cell, at) => found[at]?.get(cell)).find(Boolean) ?? null;

@@ -15,5 +15,9 @@ export function linesOf(read: Read): string[] {
 }
 
 /** The addresses of the invented people, and the people as they should be read. */
-export const [n, t, d] = ['nokafor@campus.example', 'truiz@campus.example', 'dwhitlock@campus.example'];
-export const [nneka, tomas, dale] = [`Nneka Okafor <${n}>`, `Tomás Ruiz <${t}>`, `Dale Whitlock <${d}>`];
+export const n = 'nokafor@campus.example';
+export const t = 'truiz@campus.example';
+export const d = 'dwhitlock@campus.example';
+export const nneka = `Nneka Okafor <${n}>`;
+export const tomas = `Tomás Ruiz <${t}>`;
+export const dale = `Dale Whitlock <${d}>`;

@@ -57,7 +57,7 @@ export function AtWorkNow({ attempts, name, grants, saves, serverMs }: AtWorkNow
     <section aria-label="Working now" className="grid gap-2 print:hidden">
       {attempts.map(({ attempt, title, mode, number, startedMs, deadlineMs, savedMs, granted }) => (
         <div key={attempt} className="at-work-now" data-attempt={attempt}>
-          {deadlineMs !== null && <TimeBar {...{ startedMs, deadlineMs, nowMs }} />}
+          {deadlineMs !== null && <TimeBar startedMs={startedMs} deadlineMs={deadlineMs} nowMs={nowMs} />}
           <p className="grow">
             <b>Working on {title}</b>{' '}
             <span className="text-ink-2">
@@ -82,7 +82,7 @@ export function AtWorkNow({ attempts, name, grants, saves, serverMs }: AtWorkNow
             <span className="text-13 text-ink-3">untimed</span>
           ) : (
             <>
-              <TimeLeft {...{ startedMs, deadlineMs, nowMs }} />
+              <TimeLeft startedMs={startedMs} deadlineMs={deadlineMs} nowMs={nowMs} />
               {grants && <GrantMinutes attempt={attempt} name={name} />}
             </>
           )}

@@ -6,8 +6,20 @@ const startedAt = new Date('2026-03-01T10:00:00Z');
 const after = (minutes: number): Date => new Date(startedAt.getTime() + minutes * 60_000);
 
 const attempt = (over: Partial<SheetAttempt> = {}): SheetAttempt => ({
-  ...{ id: 'a', kata: 'raft-election', incident: null, mode: 'timed', number: 3, startedAt, deadlineAt: after(70) },
-  ...{ endedAt: after(50), end: 'handed-in', submissions: [], writings: [], granted: [], hints: [], savedAt: null },
+  id: 'a',
+  kata: 'raft-election',
+  incident: null,
+  mode: 'timed',
+  number: 3,
+  startedAt,
+  deadlineAt: after(70),
+  endedAt: after(50),
+  end: 'handed-in',
+  submissions: [],
+  writings: [],
+  granted: [],
+  hints: [],
+  savedAt: null,
   ...over,
 });
 const submission = (minutes: number, outcome: SheetSubmission['outcome'], rules: string[] = []): SheetSubmission => ({

@@ -26,7 +26,12 @@ export function TroubleFigure({ message, counterexample, name, rule, children }:
         <figure className="min-w-0">
           <SpaceTime
             title={name}
-            {...{ trace, causes, violatedAt, rule, arrivesLater, active }}
+            trace={trace}
+            causes={causes}
+            violatedAt={violatedAt}
+            rule={rule}
+            arrivesLater={arrivesLater}
+            active={active}
             onActive={setActive}
             list={false}
           />

@@ -18,7 +18,10 @@ export function Example({ kata, title, violation }: { kata: string; title: strin
       <InlineExecution
         name={`Counterexample for “${title.replaceAll('`', '')}”`}
         rule={violation.invariant}
-        {...{ counterexample, trimming, active, setActive }}
+        counterexample={counterexample}
+        trimming={trimming}
+        active={active}
+        setActive={setActive}
       />
     </>
   );

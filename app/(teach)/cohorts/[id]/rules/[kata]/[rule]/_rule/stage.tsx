@@ -44,7 +44,10 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
 
   const go = (to: number) => () => (blank ? setBlank(false) : setStep(Math.max(0, Math.min(frames.length - 1, to))));
   const size = (to: number) => () => setZoom(Math.max(0, Math.min(zooms.length - 1, to)));
-  const [next, previous, larger, smaller] = [go(step + 1), go(step - 1), size(zoom + 1), size(zoom - 1)];
+  const next = go(step + 1);
+  const previous = go(step - 1);
+  const larger = size(zoom + 1);
+  const smaller = size(zoom - 1);
   const darken = () => setBlank(!blank);
   // Presenters' remote controls send PageUp, PageDown and a full stop.
   const remote = { PageDown: next, PageUp: previous, '.': darken };
@@ -66,7 +69,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
           </h1>
           <div aria-live="polite">
             {frame && told && violation ? (
-              <StageWords {...{ frame, told }} message={violation.message} />
+              <StageWords frame={frame} told={told} message={violation.message} />
             ) : (
               <p className="stage-prose">
                 <WithCode>{rule.explanation}</WithCode>
@@ -74,7 +77,7 @@ export function Stage({ rule, kata, violation, back }: StageProps) {
             )}
           </div>
         </div>
-        {frame && told && <StagePicture {...{ frame, told }} zoom={zooms[zoom]!} />}
+        {frame && told && <StagePicture frame={frame} told={told} zoom={zooms[zoom]!} />}
       </div>
       <footer className="stage-foot">
         {frame && (
