@@ -44,6 +44,7 @@ export default {
   rules: {
     ...errors(
       'dojo/no-packing',
+      'dojo/shared-time-units',
       'no-array-constructor',
       'no-unused-expressions',
       'typescript/ban-ts-comment',
@@ -118,6 +119,7 @@ export default {
       excludeFiles: ['**/*.test.ts', '**/testing/**', 'content/katas/*/suite/static/**'],
       rules: replayable,
     },
+    { files: ['contract/time-units.ts'], rules: { 'dojo/shared-time-units': 'off' } },
     {
       // Must be readable by a Node of any age.
       files: ['**/*.cjs'],

@@ -1,3 +1,4 @@
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -7,8 +8,6 @@ import { passedVerdict } from './harness/data/stored-work.ts';
 import { expect, test } from './harness/test.ts';
 
 const kata = 'logical-clocks';
-const minuteMs = 60_000;
-const dayMs = 24 * 60 * minuteMs;
 const failed = {
   ...internalErrorVerdict({ id: '', kata }),
   kind: 'crashed',

@@ -3,6 +3,7 @@
  * neither answers nor hangs up, and pg waits for ever by default.
  */
 import type pg from 'pg';
+import { hourMs, minuteMs } from '#contract/time-units.ts';
 import { ConfiguredClient } from './configured-client.ts';
 import { withIdleTimeout } from './idle-timeout.ts';
 
@@ -23,9 +24,9 @@ const answerMs = {
   /** A person is waiting. */
   site: 20_000,
   /** Longer than the 30 s that pg-boss allows its own maintenance. */
-  worker: 60_000,
+  worker: minuteMs,
   /** Seeding or removing a whole term is slow, and the operator can press Ctrl-C. */
-  command: 3_600_000,
+  command: hourMs,
 };
 
 export type Program = keyof typeof answerMs;

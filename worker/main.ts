@@ -18,6 +18,7 @@ import { jobChannel, jobKinds, type Job } from '#contract/job/queue.ts';
 import { inspectionWaits } from '#contract/language/inspecting.ts';
 import { describeError } from '#contract/log/log-text.ts';
 import { createLog } from '#contract/log/log.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { readSeedKey } from '#domain/seed-key.ts';
 import { hasToolchain } from '#grader/engines.ts';
 import { createJudge } from '#grader/judge.ts';
@@ -59,7 +60,7 @@ const beatMs = 3000;
 const takeOverMs = 2000;
 const rejudgeMs = 15_000;
 /** How often the worker looks for jobs that the queue failed to deliver. */
-const netMs = 60_000;
+const netMs = minuteMs;
 const sweepMs = 600_000;
 
 const settings = environment.parse(process.env);

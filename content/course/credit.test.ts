@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { dayMs } from '#contract/time-units.ts';
 import type { WorkItem } from '../standing/work.ts';
 import {
   accepted,
@@ -21,7 +22,6 @@ const etcd = 'election-on-etcd';
 const payments = 'idempotent-payments';
 const outage = 'outage-postmortem';
 const untouched: StoredCourse = { languages: [], incidents: [], datesOnly: false, assignments: [] };
-const dayMs = 86_400_000;
 
 function creditFor(kata: string, work: WorkItem[], more: Partial<StoredCourse> = {}) {
   const assignments = [{ ...usualTerms, kata, isSet: true, points: 20 }];

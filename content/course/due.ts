@@ -1,5 +1,6 @@
 /** When a kata is due for one learner, and whether they were late. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { findKata } from '../catalogue.ts';
 import type { Course } from './course.ts';
 import type { Enrolment, ExamWindow, Granted } from './enrolment.ts';
@@ -24,8 +25,6 @@ export interface Due {
 
 /** `overdue`: the work for points is still missing. `late`: it was submitted, but some of it after the due time. */
 export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
-
-const minuteMs = 60_000;
 
 /** An exam is due when the learner's own window closes. */
 export function dueOf(kata: string, course: DatedCourse, learner: Enrolment): Due {

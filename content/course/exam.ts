@@ -1,5 +1,6 @@
 /** Where one learner stands with one cohort's exam. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Course, Exam } from './course.ts';
 import type { Enrolment, ExamWindow, Sitting } from './enrolment.ts';
 
@@ -20,8 +21,6 @@ export interface OwnExam extends Exam {
   closesMs: number;
   state: ExamState;
 }
-
-const minuteMs = 60_000;
 
 /** Null unless the course sets the kata as an exam. */
 export function examOf(

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import type { ReviewState, WorkItem } from '../standing/work.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 import {
@@ -59,7 +60,6 @@ test('a kata is in review only if a review could earn its points', () => {
 
 const redis = 'payments-on-redis';
 const pass = submission(attempt(redis, 'timed'));
-const minuteMs = 60_000;
 const adjustment = (more: Partial<Adjustment>): Adjustment => ({
   id: '',
   kata: redis,

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { introduction } from './introduction.ts';
 import { dailyStories, newPerDay, newToday, nextReturn, nextStories, type SpottingAnswer } from './next-stories.ts';
 
-const minuteMs = 60_000;
-const dayMs = 1440 * minuteMs;
 const start = Date.UTC(2026, 10, 23, 9);
 const [first, second, third] = introduction as [string, string, string];
 

@@ -1,4 +1,5 @@
 /** Chooses the drill's next stories by replaying the answers so far. It stores no cards and uses no randomness. */
+import { dayMs } from '#contract/time-units.ts';
 import { repetition, type Repetition } from '../standing/repetition.ts';
 import { introduction } from './introduction.ts';
 import { stories } from './stories/stories.ts';
@@ -21,7 +22,6 @@ export type NextStory =
  * learner who saw them all at once would have to repeat them all at once.
  */
 export const newPerDay = 8;
-const dayMs = 24 * 3_600_000;
 
 /**
  * How many new stories are left at `now`, and when there will be more. `moreAt` is undefined until the daily limit is

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import { findKata } from '../catalogue.ts';
 import { allOpen, attempt, into, submission } from '../testing/work-items.ts';
 import { repetitionOf, repetitionStep } from './kata-repetition.ts';
 import type { AttemptItem, SubmissionItem } from './work.ts';
 
 const clocks = findKata('logical-clocks')!;
-const minuteMs = 60_000;
 
 function daysUntilDue(result: Partial<SubmissionItem>, more: Partial<AttemptItem> = {}): number | null {
   const again = repetitionOf([submission(attempt(clocks.slug, 'timed', more), result)], clocks, new Date(0));

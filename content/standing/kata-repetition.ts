@@ -1,5 +1,6 @@
 /** When to repeat each kata, from the learner's attempts of it. Pure. */
 import { counted } from '#contract/text/counted.ts';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { analysesOf, attemptsOf, isGivenUp, isWhole } from './evidence.ts';
 import { isSolved } from './family-steps.ts';
@@ -9,8 +10,6 @@ import type { AnalysisEvidence, AttemptEvidence, NextBestStep } from './standing
 import type { WorkItem } from './work.ts';
 
 type AttemptOrAnalysis = AttemptEvidence | AnalysisEvidence;
-
-const dayMs = 86_400_000;
 
 /** Leads to the solved kata that is due first. Null if none of `katas` is solved. */
 export function repetitionStep(work: readonly WorkItem[], katas: readonly Kata[], now: Date): NextBestStep | null {
@@ -54,7 +53,7 @@ function resultOf(one: AttemptOrAnalysis, kata: Kata): RepetitionResult[] {
   if (!isJudged(one) || (!passed && (attempt.end === null || attempt.end === 'abandoned'))) return [];
   const item = one.kind === 'attempt' ? one.submission : one.writing;
   const deadlineAt = attempt.standardDeadlineAt ?? attempt.deadlineAt;
-  const limitMs = deadlineAt ? deadlineAt.getTime() - attempt.startedAt.getTime() : kata.limitMinutes * 60_000;
+  const limitMs = deadlineAt ? deadlineAt.getTime() - attempt.startedAt.getTime() : kata.limitMinutes * minuteMs;
   const overtime = one.counting.kind === 'does-not-count' && one.counting.why === 'overtime';
   const at = passed ? item.at : (attempt.endedAt ?? item.at);
   const rating = ratingOf({ passed, usedMs: usedMsOf(one), limitMs, overtime, mode: attempt.mode });

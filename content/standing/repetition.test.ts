@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import {
   ratingOf,
   repetition,
@@ -7,8 +8,6 @@ import {
   type RepetitionResult,
 } from './repetition.ts';
 
-const dayMs = 86_400_000;
-const minuteMs = 60_000;
 const monday = Date.UTC(2026, 10, 23, 9);
 
 /** Builds results from pairs of days after Monday and ratings. */

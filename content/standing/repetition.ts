@@ -5,6 +5,7 @@
  */
 import { createEmptyCard, fsrs, Rating, type FSRS, type Grade } from 'ts-fsrs';
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { dayMs } from '#contract/time-units.ts';
 
 export type RepetitionRating = 'again' | 'hard' | 'good' | 'easy';
 
@@ -32,7 +33,6 @@ export type Repetition =
       reviews: number;
     };
 
-const dayMs = 86_400_000;
 /** Half a year: a technique left unused for longer is worth an hour, even if the model disagrees. */
 const intervalDaysMax = 180;
 

@@ -1,4 +1,5 @@
 /** An exam of 30 minutes for 40 points, whose window is open from minute 0 to minute 60. */
+import { minuteMs } from '#contract/time-units.ts';
 import { usualTerms, type SetKata } from '../course/course.ts';
 import type { DatedCourse } from '../course/due.ts';
 import type { ExamWindow, Sitting } from '../course/enrolment.ts';
@@ -6,7 +7,7 @@ import type { ExamWindow, Sitting } from '../course/enrolment.ts';
 export const kata = 'payments-on-redis';
 
 /** In ms since 1970. */
-export const minute = (count: number): number => Date.UTC(2026, 2, 1, 10) + count * 60_000;
+export const minute = (count: number): number => Date.UTC(2026, 2, 1, 10) + count * minuteMs;
 
 export const windowOf = (opens: number, closes: number, sitting = 1): ExamWindow => ({
   kata,

@@ -2,6 +2,7 @@
  * Reads a violation's sentence as a learner does, and checks each numbered mark: its event must have the time that the
  * words before it name, and involve the node that they are about. It knows the sentences' grammar, not the rules.
  */
+import { hourMs, minuteMs } from '#contract/time-units.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { citedParts, type Citing } from '#ui/execution/story/citations.ts';
@@ -37,7 +38,7 @@ function troubleWith(message: string, citing: Citing): string[] {
   return trouble;
 }
 
-const unitsMs: Record<string, number> = { ms: 1, s: 1_000, min: 60_000, h: 3_600_000 };
+const unitsMs: Record<string, number> = { ms: 1, s: 1_000, min: minuteMs, h: hourMs };
 
 /** Null if the words end in the event's time, or in no time at all, as in "when it ends". */
 function wrongTime(said: string, index: number, { at }: TraceEvent): string | null {

@@ -1,9 +1,9 @@
 /** Builds the inputs for tests of the standing: attempts, and the work submitted in them. */
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { catalogue } from '../catalogue.ts';
 import type { AttemptItem, ReviewState, Reviewer, SubmissionItem, WritingItem } from '../standing/work.ts';
 
-const minuteMs = 60_000;
 const monday = Date.UTC(2026, 10, 23, 9);
 let made = 0;
 const nextId = () => `item-${++made}`;

@@ -1,11 +1,9 @@
 /** Words the reason a learner is stuck: a mark beside their name, and a sentence that explains it. */
 import { counted } from '#contract/text/counted.ts';
+import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { findKata } from '../catalogue.ts';
 import { stagesHeld } from './progress.ts';
 import { stuckThresholds, type Stuck, type Try } from './stuck.ts';
-
-const minuteMs = 60_000;
-const dayMs = 24 * 60 * minuteMs;
 
 export interface StuckWords {
   /** A few words: "7 tries, same rule". */
@@ -93,6 +91,6 @@ export const stuckRules: readonly string[] = [
 function spanOf(ms: number): string {
   const days = Math.floor(ms / dayMs);
   if (days > 0) return counted(days, 'day');
-  const hours = Math.floor(ms / (60 * minuteMs));
+  const hours = Math.floor(ms / hourMs);
   return hours > 0 ? `${hours} h` : `${Math.floor(ms / minuteMs)} min`;
 }

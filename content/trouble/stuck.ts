@@ -2,12 +2,10 @@
  * Decides from a learner's work whether they need an instructor, and why. Pure. Every threshold is defined here, and
  * the pages show them.
  */
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import type { StageResult, Verdict } from '#contract/verdict/verdict.ts';
 import { findKata } from '../catalogue.ts';
 import type { Progress } from './progress.ts';
-
-const minuteMs = 60_000;
-const dayMs = 24 * 60 * minuteMs;
 
 export const stuckThresholds = {
   /** Judged submissions in a row that open with the same rule or end the same way, and get no stage further. */

@@ -1,4 +1,5 @@
 /** Formats a moment of a trace. */
+import { hourSeconds, minuteMs } from '#contract/time-units.ts';
 
 /** `durations` are milliseconds too, for traces that span minutes or hours. */
 export type TimeUnit = 'ticks' | 'milliseconds' | 'durations';
@@ -9,9 +10,9 @@ export const inMilliseconds = (ms: number): string => `${Math.round(ms * 10) / 1
 /** "168.4 ms", "10.1 s", "2 min 30 s", "24 h 1 min". */
 export function duration(at: number): string {
   if (at < 10_000) return inMilliseconds(at);
-  if (at < 60_000) return `${Math.round(at / 100) / 10} s`;
+  if (at < minuteMs) return `${Math.round(at / 100) / 10} s`;
   const seconds = Math.round(at / 1000);
-  const hours = Math.floor(seconds / 3600);
+  const hours = Math.floor(seconds / hourSeconds);
   const minutes = Math.floor(seconds / 60) % 60;
   const rest = seconds % 60;
   if (hours > 0) return `${hours} h${minutes > 0 ? ` ${minutes} min` : ''}`;

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { languageSchema } from '../language/languages.ts';
+import { dayMs } from '../time-units.ts';
 import { ends } from './attempt.ts';
 
 /**
@@ -32,7 +33,7 @@ const proseKey = (prose: Prose | null): string =>
   );
 
 /** A day, in which anyone could type a whole source. */
-export const unsavedMsMax = 24 * 60 * 60_000;
+export const unsavedMsMax = dayMs;
 
 /** How long the editor has held unsaved changes, in ms. Text typed during that time does not count as pasted. */
 export const unsavedMsSchema = z

@@ -1,6 +1,7 @@
 /** What passes between the site and the workers: jobs and deadlines through pg-boss, and news through NOTIFY. */
 import { z } from 'zod';
 import { announcementSchema } from '../teaching/announcements.ts';
+import { daySeconds, hourSeconds } from '../time-units.ts';
 
 /** A job judges a submission, which is kept, or runs the visible scenario. */
 export const jobKinds = ['submission', 'run'] as const;
@@ -53,8 +54,6 @@ export const deadlineQueue = 'deadlines';
 export const deadlineSchema = z.object({ attempt: z.uuid() });
 export type Deadline = z.infer<typeof deadlineSchema>;
 
-const hourSeconds = 3600;
-
 /**
  * How long a job may wait: 68 years, the most that pg-boss's column holds. By default pg-boss deletes a job after two
  * weeks, and its submission would wait for ever. A job in an optional language waits until a worker has that language.
@@ -78,7 +77,7 @@ export const queues = [
     retryDelay: 5,
     heartbeatSeconds: 30,
     expireInSeconds: 60,
-    deleteAfterSeconds: 24 * hourSeconds,
+    deleteAfterSeconds: daySeconds,
   },
   {
     name: jobQueue,

@@ -8,6 +8,7 @@
  */
 import { graceMs } from '../attempt/attempt.ts';
 import { optionalLanguages } from '../language/languages.ts';
+import { minuteMs } from '../time-units.ts';
 import { jobQueue } from './queue.ts';
 
 /** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */
@@ -19,10 +20,10 @@ export const budgetMs = 20_000;
  */
 export const dueAfterMs = {
   examRun: 0,
-  examSubmission: 2 * 60_000,
-  run: 7 * 60_000,
-  timedSubmission: 9 * 60_000,
-  submission: 11 * 60_000,
+  examSubmission: 2 * minuteMs,
+  run: 7 * minuteMs,
+  timedSubmission: 9 * minuteMs,
+  submission: 11 * minuteMs,
 } as const;
 
 /**

@@ -1,10 +1,11 @@
+import { dayMs, minuteMs } from '../time-units.ts';
+
 /**
  * Wall-clock dates such as `2027-02-12T23:59`, and their wording. The browser imports this file, so it must stay pure.
  * The month names are listed here because Node and browsers disagree about "Sept".
  */
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const dayMs = 86_400_000;
 
 /** A date further away than this is ambiguous without its year. */
 const yearlessDaysMax = 180;
@@ -48,10 +49,10 @@ export function ownWall(ms: number): string {
 
 /** On the clock's face, whatever a clock change does meanwhile. NaN if a date is incomplete. */
 export const minutesBetween = (from: string, to: string): number =>
-  (Date.parse(`${to}Z`) - Date.parse(`${from}Z`)) / 60_000;
+  (Date.parse(`${to}Z`) - Date.parse(`${from}Z`)) / minuteMs;
 
 /** Likewise on the clock's face. Empty if the date is incomplete. */
 export function minutesAfter(wall: string, minutes: number): string {
-  const ms = Date.parse(`${wall}Z`) + minutes * 60_000;
+  const ms = Date.parse(`${wall}Z`) + minutes * minuteMs;
   return Number.isNaN(ms) ? '' : new Date(ms).toISOString().slice(0, 16);
 }

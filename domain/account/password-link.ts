@@ -4,6 +4,7 @@
  */
 import { randomBytes } from 'node:crypto';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { dayMs, hourMs } from '#contract/time-units.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { keepChange } from '../change/keep-change.ts';
 import { now } from '../clock.ts';
@@ -12,8 +13,8 @@ import { mayBeEntrusted } from './entrust.ts';
 import { hashPassword } from './password.ts';
 import { endPasswordLinks, replacePassword } from './set-password.ts';
 
-const validMs = 24 * 3_600_000;
-const mailedValidMs = 3_600_000;
+const validMs = dayMs;
+const mailedValidMs = hourMs;
 
 /** Hexadecimal, because a chat app that detects the link may drop a trailing hyphen. */
 const newToken = (): string => randomBytes(16).toString('hex');

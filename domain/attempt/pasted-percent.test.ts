@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { formatSource } from '#content/source/format-source.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { mayHaveArrivedAtOnce, pastedPercentOf, type ArrivedText } from './pasted-percent.ts';
 
 const kata = 'content/katas/logical-clocks';
@@ -11,7 +12,6 @@ const [starter, solution, other] = (await Promise.all(
 )) as [string, string, string];
 
 const pauseMs = 1500;
-const minuteMs = 60_000;
 const at = (text: string, unsavedMs: number | null = pauseMs): ArrivedText => ({ text, unsavedMs });
 /** Simulates typing 40 characters every four seconds, with a save each time. */
 const typed = (text: string, onto = ''): ArrivedText[] =>

@@ -1,5 +1,6 @@
 /** Derives an attempt's state from its row and the time alone. */
 import { arrivedInTime, type End } from '#contract/attempt/attempt.ts';
+import { hourMs } from '#contract/time-units.ts';
 import type { AttemptEnd as StoredEnd } from '#prisma/generated/client.ts';
 import { endOf } from './mode.ts';
 
@@ -53,7 +54,7 @@ export function usedMs(attempt: { startedAt: Date; deadlineAt: Date | null }, at
  * Practice stays open until the next attempt begins, so it counts as active only if the learner worked on it this
  * recently.
  */
-const practiceMsMax = 2 * 3_600_000;
+const practiceMsMax = 2 * hourMs;
 
 /**
  * Whether the learner is working on an attempt that has not ended. `workedAt` is the last save, or null before the

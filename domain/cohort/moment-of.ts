@@ -2,6 +2,7 @@
  * Converts between wall-clock times and instants. Only this module imports the library that knows when clocks change.
  */
 import { Temporal } from 'temporal-polyfill';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 
 /** A date's purpose. It decides ambiguous times, so that a clock change never costs learners time. */
 export type DateRole = 'opens' | 'due';
@@ -41,9 +42,6 @@ export const wallAt = (ms: number, zone: string): string =>
       .toPlainDateTime()
       .toString({ smallestUnit: 'minute' }),
   );
-
-const minuteMs = 60_000;
-const dayMs = 86_400_000;
 
 /**
  * As `wallAt`, for thousands of instants: a date whose UTC fields hold the wall-clock time. It asks the library only
@@ -91,7 +89,7 @@ export interface ClockChange {
   direction: 'forward' | 'back';
 }
 
-const aYearMs = 366 * 86_400_000;
+const aYearMs = 366 * dayMs;
 
 /** The zone's next clock change, or null if there is none within a year. */
 export function nextClockChange(ms: number, zone: string): ClockChange | null {

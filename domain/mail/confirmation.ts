@@ -3,6 +3,7 @@
  * address could confirm it, ask for a password link, and take the account.
  */
 import { randomBytes } from 'node:crypto';
+import { dayMs } from '#contract/time-units.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
 import { linkRows } from '../cohort/link-rows.ts';
@@ -35,7 +36,7 @@ export async function selectConfirmation(
   if (mail === null) return 'unknown';
   if (mail.email !== owner.email) return 'moved';
   if (mail.account?.emailConfirmedAt) return 'confirmed';
-  return +now() - +(mail.triedAt ?? mail.createdAt) < confirmationDays * 86_400_000 ? 'open' : 'expired';
+  return +now() - +(mail.triedAt ?? mail.createdAt) < confirmationDays * dayMs ? 'open' : 'expired';
 }
 
 export async function confirmAddress(

@@ -3,6 +3,7 @@
  * creates any link. While mail is off nothing is queued, so turning it on sends nothing from the past.
  */
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { now } from '../clock.ts';
 
@@ -11,7 +12,7 @@ type Transaction = Pick<Prisma.TransactionClient, '$executeRaw'>;
 /** Anyone can ask for a link to an address, so each address gets only this many of a kind. */
 const linksPerHour = 3;
 /** Lets an instructor finish their comments, and a learner who has the page open read them. */
-const answerDelayMs = 2 * 60_000;
+const answerDelayMs = 2 * minuteMs;
 
 const isReal = Prisma.sql`account."removedAt" is null and not account.demo`;
 const isConfirmed = Prisma.sql`account."emailConfirmedAt" is not null`;

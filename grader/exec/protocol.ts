@@ -1,4 +1,5 @@
 /** The program protocol as JSON lines (docs/protocol.md): its version, its limits, and how a program can break it. */
+import { minuteMs } from '#contract/time-units.ts';
 
 export const protocolVersion = 1;
 
@@ -18,7 +19,7 @@ export interface Timeouts {
   startMs: number;
   eventMs: number;
 }
-export const defaultTimeouts: Timeouts = { startMs: 60_000, eventMs: 10_000 };
+export const defaultTimeouts: Timeouts = { startMs: minuteMs, eventMs: 10_000 };
 
 /** Why a program cannot be judged. `event` is the judge's line that it was handling, and `line` is one of its own. */
 export type Trouble = { event: string } & (

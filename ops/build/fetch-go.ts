@@ -1,5 +1,6 @@
 /** The two ways to fetch the pinned Go. Each resolves to its executable, or throws a reason of one line. */
 import { join } from 'node:path';
+import { minuteMs } from '#contract/time-units.ts';
 import { goRelease, goVersion } from '#grader/sandbox/go/toolchain/index.ts';
 import { installFromCondaForge } from '#prisma/embedded/builds/conda-forge.ts';
 import { runQuietly, type Environment } from '#prisma/embedded/builds/source.ts';
@@ -53,6 +54,6 @@ function withProgress<Result>(
   { log, signal }: Fetching,
   fetch: (signal: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
-  const timeout = AbortSignal.timeout(limitMinutes * 60_000);
+  const timeout = AbortSignal.timeout(limitMinutes * minuteMs);
   return withStep(name, log, () => fetch(signal ? AbortSignal.any([timeout, signal]) : timeout));
 }

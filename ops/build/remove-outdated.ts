@@ -5,10 +5,9 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { findToolchain, goKatasOf } from '#grader/sandbox/go/toolchain/index.ts';
 import { imageFilesOf } from '#grader/sandbox/python/image/images.ts';
-
-const dayMs = 86_400_000;
 
 /** Never throws: the code may be read-only, and a start goes on without a language that it cannot build. */
 export async function removeOutdated(): Promise<void> {

@@ -1,5 +1,6 @@
 /** The restart loop behind every supervised process: the site, its page processes, the workers and PostgreSQL. */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { minuteMs } from '#contract/time-units.ts';
 
 /** One life of a process. */
 export interface Running {
@@ -24,7 +25,7 @@ interface Kept {
 }
 
 /** After a life this long, the tries count from 0 again. */
-const longLifeMs = 60_000;
+const longLifeMs = minuteMs;
 const backoffMs = (tries: number): number => Math.min(250 * 2 ** tries, 30_000);
 
 export function keepRunning(first: Running, { log, onRestart, triesMax, pauseMs = backoffMs }: Restarts): Kept {

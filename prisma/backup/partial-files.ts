@@ -4,9 +4,8 @@ import { existsSync, readlinkSync } from 'node:fs';
 import { lstat, readdir, rm } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { dayMs } from '#contract/time-units.ts';
 import { isAlive } from '../process-identity.ts';
-
-const dayMs = 86_400_000;
 
 /** Tells apart the machines and containers that share a folder, because each numbers its own processes. */
 function machine(): string {

@@ -1,6 +1,7 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
 import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
 import type { Deadline } from '#contract/job/queue.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { queueDeadline, type Sender, queueJob, tell } from '#domain/queue.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -56,7 +57,7 @@ export async function expire({ attempt: id }: Deadline, { database, boss, now, l
 }
 
 /** How long after its deadline an attempt is left to its queued job. */
-const overdueMs = 60_000;
+const overdueMs = minuteMs;
 
 /**
  * Ends long-overdue attempts, so that none depends on a single queue row, which a restored backup may lack. Returns how

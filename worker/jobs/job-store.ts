@@ -7,6 +7,7 @@ import { jobQueue, pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews
 import { lackedWith, lineSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
+import { hourMs } from '#contract/time-units.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { tell } from '#domain/queue.ts';
@@ -44,7 +45,6 @@ export interface JobStore {
   sweep(): Promise<void>;
 }
 
-const hourMs = 3_600_000;
 const tables = { submission: Prisma.sql`"Submission"`, run: Prisma.sql`"Run"` };
 
 const telling = (news: PieceOfNews): Prisma.Sql =>

@@ -4,6 +4,7 @@ import type { Job } from '#contract/job/queue.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { wellFormedJson } from '#contract/text/sanitise.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { replayOrderSchema } from '#contract/verdict/replay.ts';
 import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
@@ -23,7 +24,7 @@ export interface JobRunner {
 }
 
 /** How long to hold on to an outcome while the database is down. After that the job is judged again. */
-const databaseAwayMs = 60_000;
+const databaseAwayMs = minuteMs;
 
 /**
  * Judges a job and records the outcome. Throws if the judge itself failed, which is not an outcome: the queue then

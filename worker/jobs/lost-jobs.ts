@@ -2,6 +2,7 @@
 import { fromPrisma, type PgBoss, type SendOptions } from 'pg-boss';
 import { commandLine } from '#contract/command/command-line.ts';
 import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
@@ -41,7 +42,7 @@ export interface Searching {
 }
 
 /** A row and its job are written together, so younger rows need no check. */
-const youngestMs = 60_000;
+const youngestMs = minuteMs;
 
 /**
  * Resends lost jobs, oldest first, and returns how many. Any number of workers may do this at once: a job has its row's

@@ -3,6 +3,7 @@
  * a mail and before the row says so, that mail goes twice, which is better than never.
  */
 import type { Log } from '#contract/log/log.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { type Mail, Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { compose } from './compose.ts';
@@ -18,7 +19,7 @@ export interface Delivering {
 }
 
 const leaseMs = 2 * tryMs;
-const keptMs = 7 * 86_400_000;
+const keptMs = 7 * dayMs;
 
 /** Nobody waits long for a password link, and the operator still sees the request. */
 const isStale = () => Prisma.sql`"createdAt" < ${now()}::timestamptz

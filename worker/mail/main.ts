@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
 import { readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { createLog } from '#contract/log/log.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { createCalmLog } from '../outage/calm-log.ts';
 import { deliverNext, sweepMail } from './deliver.ts';
@@ -13,7 +14,7 @@ import { lettersOf } from './letters.ts';
 import { createSend } from './smtp.ts';
 
 const lookMs = 1000;
-const sweepMs = 60_000;
+const sweepMs = minuteMs;
 /** How long a stopping worker waits for the mail in hand. If that is too short, its lease runs out. */
 const graceMs = 5000;
 

@@ -1,6 +1,7 @@
 /** Hands one letter to the mail server, and says what became of it. */
 import { createTransport } from 'nodemailer';
 import type { MailSettings } from '#contract/installation/mail-settings.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { withIdleTimeout } from '#prisma/idle-timeout.ts';
 import { type Failure, failureOf, type SmtpError } from './failure.ts';
 import type { Letter } from './letters.ts';
@@ -8,7 +9,7 @@ import type { Letter } from './letters.ts';
 export type Send = (address: string, letter: Letter) => Promise<{ kind: 'sent' } | Failure>;
 
 /** The longest that a try takes, even if the server keeps the connection busy. */
-export const tryMs = 60_000;
+export const tryMs = minuteMs;
 
 export function createSend({ host, port, tls, credentials, from, greeting }: MailSettings): Send {
   const transport = createTransport({

@@ -1,4 +1,5 @@
 import { oneLine } from '#contract/log/log-text.ts';
+import { minuteMs } from '#contract/time-units.ts';
 
 /**
  * A log that stays readable during an outage. Errors such as Prisma's span many lines, with the cause in the last, and
@@ -6,7 +7,7 @@ import { oneLine } from '#contract/log/log-text.ts';
  */
 export function createCalmLog(
   write: (line: string) => void,
-  { quietMs = 60_000, now = () => performance.now() } = {},
+  { quietMs = minuteMs, now = () => performance.now() } = {},
 ): (line: string) => void {
   const writtenAt = new Map<string, number>();
   return (text) => {

@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
+import { dayMs } from '#contract/time-units.ts';
 import { roleWords } from '#domain/account/role-words.ts';
 import { now } from '#domain/clock.ts';
 import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
@@ -71,7 +72,7 @@ export default async function SettingsPage() {
             sessions={(await ownSessions()).map(({ startedAt, seenAt, ...session }) => ({
               ...session,
               startedMs: startedAt?.getTime() ?? null,
-              idleDays: Math.floor((now().getTime() - seenAt.getTime()) / 86_400_000),
+              idleDays: Math.floor((now().getTime() - seenAt.getTime()) / dayMs),
             }))}
           />
           <SignOutEverywhere />

@@ -2,6 +2,7 @@
 /** Keeps a page up to date after an exam: it fetches an awaited result, and returns to an attempt that is reopened. */
 import { attemptNewsSchema } from '#contract/attempt/attempt-events.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
+import { hourMs } from '#contract/time-units.ts';
 import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { useEventStream } from '#ui/browser/use-event-stream.ts';
 import { TurnPage } from './turn-page.tsx';
@@ -9,7 +10,7 @@ import { TurnPage } from './turn-page.tsx';
 /** A whole hall waits at once, while the judge needs the machine. */
 const askAgainMs = 20_000;
 
-const reopenMsMax = reopenHoursMax * 3_600_000;
+const reopenMsMax = reopenHoursMax * hourMs;
 
 interface AfterExamProps {
   stakes: readonly Stake[];

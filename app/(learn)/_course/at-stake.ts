@@ -1,6 +1,7 @@
 /** What an attempt can do for a learner's points. It only reads their grade, and computes none. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Stake } from '#server/cohorts/assignment/stake.ts';
@@ -27,7 +28,7 @@ const isInPart = (kata: Pick<Kata, 'fromMemory'>, mode: Mode): boolean =>
 /** Whether a clock that starts in time ends after the due minute. */
 export function runsPastDue(stake: Stake, startMs: number, endMs: number): boolean {
   if (stake.due === null || stake.lateness !== 'not-late' || !needsClock(stake)) return false;
-  const lateMs = stake.due.atMs + 60_000;
+  const lateMs = stake.due.atMs + minuteMs;
   return startMs < lateMs && endMs > lateMs;
 }
 

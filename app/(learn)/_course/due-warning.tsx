@@ -1,5 +1,6 @@
 'use client';
 /** Warns that a clock started now would run past the due time. It keeps up while the learner reads. */
+import { minuteMs } from '#contract/time-units.ts';
 import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import { runsPastDue } from './at-stake.ts';
 import { inCohort } from './stake-words.ts';
@@ -15,7 +16,7 @@ interface DueWarningProps {
 
 export function DueWarning({ stakes, limitMinutes, serverMs }: DueWarningProps) {
   const nowMs = useRunningTime(serverMs ?? stakes[0]?.readMs);
-  const first = stakes.find((stake) => runsPastDue(stake, nowMs, nowMs + limitMinutes * 60_000));
+  const first = stakes.find((stake) => runsPastDue(stake, nowMs, nowMs + limitMinutes * minuteMs));
   if (first === undefined) return null;
   return (
     <span className="w-full text-13 wrap-anywhere text-ochre" data-if="timed from-memory">

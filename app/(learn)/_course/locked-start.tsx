@@ -2,6 +2,7 @@
 /** Replaces the start form while a kata is locked, and brings the form back when it opens. */
 import { Lock as Padlock } from 'lucide-react';
 import { useEffect } from 'react';
+import { dayMs } from '#contract/time-units.ts';
 import type { Lock } from '#server/cohorts/assignment/start-terms.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { icon } from '#ui/signs/icon.ts';
@@ -9,7 +10,7 @@ import { listedNames } from '#ui/text/listed-names.ts';
 import { useDateWords } from './use-date-words.ts';
 
 /** A much longer timer would overflow, and fire at once. */
-const waitMsMax = 86_400_000;
+const waitMsMax = dayMs;
 
 export function LockedStart({ lock: { until, leftMs } }: { lock: Lock }) {
   const { when, there } = useDateWords()(until);

@@ -1,5 +1,6 @@
 /** Test steps for a learner's attempt at kata 1: start, save and submit at times that the test chooses. */
 import { randomUUID } from 'node:crypto';
+import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { AttemptDetail } from '#server/work/attempt/detail.ts';
@@ -9,7 +10,7 @@ import { submitJob } from '#server/work/submission/submit.ts';
 import { database } from '../database.ts';
 
 export const kata = 'logical-clocks';
-export const limitMs = 20 * 60_000;
+export const limitMs = 20 * minuteMs;
 export const startedAt = new Date('2026-03-01T10:00:00Z');
 export const deadlineAt = new Date(startedAt.getTime() + limitMs);
 /** The time `ms` later than `date`. */

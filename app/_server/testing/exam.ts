@@ -1,4 +1,5 @@
 /** Stores exams and sittings, for database tests that are about something other than setting or starting one. */
+import { minuteMs } from '#contract/time-units.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import { database } from '../database.ts';
@@ -7,7 +8,7 @@ import { sessionFor } from './database.ts';
 export const examKata = 'payments-on-redis';
 
 /** Minutes from the window's opening. It closes at 60. */
-export const examMinute = (minute: number): Date => new Date(Date.parse('2026-03-01T10:00:00Z') + minute * 60_000);
+export const examMinute = (minute: number): Date => new Date(Date.parse('2026-03-01T10:00:00Z') + minute * minuteMs);
 
 /** Sets an exam of 30 minutes for 40 points, in a cohort whose zone is UTC. */
 export async function storeExam(

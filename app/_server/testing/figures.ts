@@ -1,9 +1,10 @@
 /** The figures of a healthy installation, for tests to spoil. */
+import { hourMs } from '#contract/time-units.ts';
 import type { Figures } from '#server/summaries/installation/figures.ts';
 
 const atMs = Date.parse('2026-03-01T10:00:00Z');
 /** An ISO timestamp, counted back from `atMs`. */
-export const hoursAgo = (hours: number): string => new Date(atMs - hours * 3_600_000).toISOString();
+export const hoursAgo = (hours: number): string => new Date(atMs - hours * hourMs).toISOString();
 
 export const well: Figures = {
   atMs,

@@ -1,5 +1,6 @@
 /** Stores a learner's past work for a page to show, without the queue or the judge. */
 import { failedWith, passedWith, ruleThat } from '#contract/testing/verdicts.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -11,7 +12,7 @@ export const failure = failedWith([ruleThat('broken', 'order')], ['order']);
 export const untimed = { mode: 'practice', limitSeconds: null, deadlineAt: null } as const;
 
 export const minuteOf = ({ startedAt }: Pick<Attempt, 'startedAt'>, minute: number): Date =>
-  new Date(startedAt.getTime() + minute * 60_000);
+  new Date(startedAt.getTime() + minute * minuteMs);
 
 /** A timed attempt that ended after 15 of its 20 minutes. Each starts an hour after the learner's previous one. */
 export async function pastAttempt(

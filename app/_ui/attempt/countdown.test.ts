@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import {
   announcement,
   betterClock,
@@ -13,38 +14,37 @@ import {
   untilNextSecond,
 } from './countdown.ts';
 
-const minute = 60_000;
 const deadline = Date.UTC(2026, 10, 23, 19, 0);
-const at = (leftMs: number) => countdownAt(deadline, 60 * minute, deadline - leftMs);
+const at = (leftMs: number) => countdownAt(deadline, 60 * minuteMs, deadline - leftMs);
 
 test('the server’s time advances by the monotonic clock, not by the system time', () => {
   const clock = clockFrom(deadline, 5_000, 5_040);
   expect(serverNow(clock, 5_020)).toBe(deadline);
-  expect(serverNow(clock, 65_020)).toBe(deadline + minute);
+  expect(serverNow(clock, 65_020)).toBe(deadline + minuteMs);
   expect(clock.uncertaintyMs).toBe(20);
 });
 
 test('the timer rounds the time left up to a second, and counts up in overtime', () => {
-  expect(timerText(at(38 * minute + 11_001))).toBe('38:12');
-  expect(timerText(at(60 * minute))).toBe('60:00');
+  expect(timerText(at(38 * minuteMs + 11_001))).toBe('38:12');
+  expect(timerText(at(60 * minuteMs))).toBe('60:00');
   expect(timerText(at(1))).toBe('0:01');
   expect(timerText(at(0))).toBe('+0:00');
-  expect(timerText(at(-3 * minute - 24_900))).toBe('+3:24');
+  expect(timerText(at(-3 * minuteMs - 24_900))).toBe('+3:24');
 });
 
 test('the time bar goes from full to empty, and never overflows if the clocks disagree', () => {
-  expect(at(60 * minute)).toMatchObject({ part: 1 });
-  expect(at(61 * minute)).toMatchObject({ part: 1 });
-  expect(at(15 * minute)).toMatchObject({ part: 0.25 });
+  expect(at(60 * minuteMs)).toMatchObject({ part: 1 });
+  expect(at(61 * minuteMs)).toMatchObject({ part: 1 });
+  expect(at(15 * minuteMs)).toMatchObject({ part: 0.25 });
 });
 
 test('granted minutes extend the total time', () => {
-  expect(countdownAt(deadline, 70 * minute, deadline - 35 * minute)).toMatchObject({ part: 0.5, low: false });
+  expect(countdownAt(deadline, 70 * minuteMs, deadline - 35 * minuteMs)).toMatchObject({ part: 0.5, low: false });
 });
 
 test('the timer warns during the last five minutes', () => {
-  expect(at(5 * minute + 1)).toMatchObject({ low: false });
-  expect(at(5 * minute)).toMatchObject({ low: true });
+  expect(at(5 * minuteMs + 1)).toMatchObject({ low: false });
+  expect(at(5 * minuteMs)).toMatchObject({ low: true });
 });
 
 test('the clock notices a sleep or a changed system time, but ignores a busy second', () => {
@@ -72,9 +72,17 @@ test('the clock prefers the server’s quicker answer, unless that answer may be
 });
 
 test('the time is announced once each at ten, five and one minute, and at the end', () => {
-  const looks = [11 * minute, 10 * minute, 9 * minute + 59_000, 5 * minute, 4 * minute, 59_000, 58_000, -1, -1000].map(
-    at,
-  );
+  const looks = [
+    11 * minuteMs,
+    10 * minuteMs,
+    9 * minuteMs + 59_000,
+    5 * minuteMs,
+    4 * minuteMs,
+    59_000,
+    58_000,
+    -1,
+    -1000,
+  ].map(at);
   const said = looks.slice(1).map((now, index) => announcement(looks[index]!, now, true));
   expect(said).toEqual([
     '10 minutes left.',
@@ -89,23 +97,23 @@ test('the time is announced once each at ten, five and one minute, and at the en
 });
 
 test('the timer makes only the last announcement missed in a sleep, and none on opening', () => {
-  expect(announcement(at(20 * minute), at(30_000), true)).toBe('1 minute left.');
-  expect(announcement(null, at(4 * minute), true)).toBeNull();
+  expect(announcement(at(20 * minuteMs), at(30_000), true)).toBe('1 minute left.');
+  expect(announcement(null, at(4 * minuteMs), true)).toBeNull();
   expect(announcement(at(30_000), at(-1), false)).toBe('Time is up.');
 });
 
 test('“5 minutes left” is withdrawn when time is granted, and when that minute has passed', () => {
-  const said = saidAfter('', at(5 * minute + 1), at(5 * minute), true);
-  expect(saidAfter(said, at(5 * minute), at(4 * minute + 1), true)).toBe('5 minutes left.');
-  expect(saidAfter(said, at(4 * minute + 1), at(9 * minute), true)).toBe('');
-  expect(saidAfter(said, at(4 * minute + 1), at(4 * minute), true)).toBe('');
-  expect(saidAfter('Time is up.', at(-1), at(-5 * minute), false)).toBe('Time is up.');
+  const said = saidAfter('', at(5 * minuteMs + 1), at(5 * minuteMs), true);
+  expect(saidAfter(said, at(5 * minuteMs), at(4 * minuteMs + 1), true)).toBe('5 minutes left.');
+  expect(saidAfter(said, at(4 * minuteMs + 1), at(9 * minuteMs), true)).toBe('');
+  expect(saidAfter(said, at(4 * minuteMs + 1), at(4 * minuteMs), true)).toBe('');
+  expect(saidAfter('Time is up.', at(-1), at(-5 * minuteMs), false)).toBe('Time is up.');
   expect(saidAfter('Time is up.', at(-1), at(30_000), false)).toBe('');
 });
 
 test('a screen reader hears times in words', () => {
-  expect(spokenText(38 * minute + 12_000)).toBe('38 minutes 12 seconds');
-  expect(spokenText(minute)).toBe('1 minute');
+  expect(spokenText(38 * minuteMs + 12_000)).toBe('38 minutes 12 seconds');
+  expect(spokenText(minuteMs)).toBe('1 minute');
   expect(spokenText(1_000)).toBe('1 second');
   expect(spokenText(0)).toBe('0 seconds');
 });

@@ -3,6 +3,7 @@
  * elapsed since the server last reported its own.
  */
 import { counted } from '#contract/text/counted.ts';
+import { minuteMs } from '#contract/time-units.ts';
 
 /** The server's time at one moment of this page's monotonic clock (`performance.now()`). All in milliseconds. */
 export interface ServerClock {
@@ -56,7 +57,7 @@ export const betterClock = (before: ServerClock | null, asked: ServerClock, drif
   before === null || drifted || asked.uncertaintyMs <= before.uncertaintyMs + 50 ? asked : before;
 
 /** The timer warns from this point on. */
-const lowMs = 5 * 60_000;
+const lowMs = 5 * minuteMs;
 
 export type Countdown =
   /** `part` is the fraction of the total time that remains, from 1 down to 0. */
@@ -92,7 +93,7 @@ export function spokenText(ms: number): string {
 }
 
 /** Screen readers announce the time at these three points and at the end, not every second. */
-const announcedMs = [10, 5, 1].map((minutes) => minutes * 60_000);
+const announcedMs = [10, 5, 1].map((minutes) => minutes * minuteMs);
 
 /**
  * The announcement due between two readings of the clock, or null. The first reading announces nothing. `drafted` says
@@ -107,7 +108,7 @@ export function announcement(before: Countdown | null, now: Countdown, drafted: 
 
 /** Rounded up, so that the last minute counts until it is over; 0 in overtime. */
 export const minutesLeft = (countdown: Countdown): number =>
-  countdown.kind === 'left' ? Math.ceil(countdown.leftMs / 60_000) : 0;
+  countdown.kind === 'left' ? Math.ceil(countdown.leftMs / minuteMs) : 0;
 
 /**
  * The live region's text after another reading of the clock. An announcement is withdrawn once its minute has passed or

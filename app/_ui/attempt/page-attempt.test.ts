@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { graceMs, type End } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { attemptName, grantedText, ordinalWord } from './mode-words.ts';
 import { afterNews, hasNewTimelyDraft, isFromMemory, phaseOf, timingOf, type PageAttempt } from './page-attempt.ts';
 
-const minute = 60_000;
 const attempt: PageAttempt = {
   id: 'one',
   mode: 'from-memory',
   number: 3,
   startedAt: 0,
-  deadlineAt: 20 * minute,
+  deadlineAt: 20 * minuteMs,
   limitSeconds: 1200,
   minutesGranted: [],
   state: { kind: 'open' },
@@ -45,11 +45,11 @@ test('an attempt from memory stops hiding things when its time is up', () => {
 test('granted minutes move the deadline and extend the total time', () => {
   const news = {
     state: { kind: 'open' },
-    deadlineAt: 30 * minute,
+    deadlineAt: 30 * minuteMs,
     minutesGranted: [{ minutes: 10, by: 'A. Okonkwo' }],
   } as const;
   const after = afterNews(attempt, { ...news, minutesGranted: [...news.minutesGranted], draft: null, current: 'one' });
-  expect(timingOf(after)).toEqual({ deadlineMs: 30 * minute, wholeMs: 30 * minute });
+  expect(timingOf(after)).toEqual({ deadlineMs: 30 * minuteMs, wholeMs: 30 * minuteMs });
   expect(grantedText(after.minutesGranted)).toBe('10 min added by A. Okonkwo');
   expect(timingOf({ ...attempt, deadlineAt: null })).toBeNull();
 });
@@ -87,7 +87,7 @@ test('an exam has no overtime', () => {
 
 test('an exam’s whole time follows its close and granted minutes, but leaves out the wait for a reopening', () => {
   const minutesGranted = [{ minutes: 5, by: 'Ada' }];
-  expect(timingOf({ ...exam, deadlineAt: 12 * minute })?.wholeMs).toBe(12 * minute);
-  expect(timingOf({ ...exam, deadlineAt: 17 * minute, minutesGranted })?.wholeMs).toBe(17 * minute);
-  expect(timingOf({ ...exam, deadlineAt: 90 * minute, minutesGranted })?.wholeMs).toBe(25 * minute);
+  expect(timingOf({ ...exam, deadlineAt: 12 * minuteMs })?.wholeMs).toBe(12 * minuteMs);
+  expect(timingOf({ ...exam, deadlineAt: 17 * minuteMs, minutesGranted })?.wholeMs).toBe(17 * minuteMs);
+  expect(timingOf({ ...exam, deadlineAt: 90 * minuteMs, minutesGranted })?.wholeMs).toBe(25 * minuteMs);
 });

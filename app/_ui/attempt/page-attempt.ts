@@ -4,6 +4,7 @@
  */
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import { graceMs, type Mode } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { ServerDraft } from '../draft/draft-sync.ts';
 
 export interface PageAttempt {
@@ -61,7 +62,7 @@ export function timingOf(attempt: PageAttempt): Timing | null {
   const { startedAt, deadlineAt, limitSeconds, minutesGranted, exam } = attempt;
   if (deadlineAt === null || limitSeconds === null) return null;
   const granted = minutesGranted.reduce((sum, { minutes }) => sum + minutes, 0);
-  const fullMs = limitSeconds * 1000 + granted * 60_000;
+  const fullMs = limitSeconds * 1000 + granted * minuteMs;
   return { deadlineMs: deadlineAt, wholeMs: exam ? Math.min(fullMs, deadlineAt - startedAt) : fullMs };
 }
 

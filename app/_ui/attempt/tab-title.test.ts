@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import type { SubmissionState } from '#contract/job/progress.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { countdownAt } from './countdown.ts';
 import { tabClock, tabVerdict } from './tab-title.tsx';
 
-const minute = 60_000;
-const at = (leftMs: number) => tabClock(countdownAt(0, 20 * minute, -leftMs));
+const at = (leftMs: number) => tabClock(countdownAt(0, 20 * minuteMs, -leftMs));
 
 test('a tab’s clock changes once a minute, and not at all in overtime', () => {
-  expect([at(12 * minute), at(11 * minute + 1)]).toEqual(['12 min left', '12 min left']);
-  expect([at(11 * minute), at(1)]).toEqual(['11 min left', '1 min left']);
-  expect([at(0), at(-5 * minute)]).toEqual(['Overtime', 'Overtime']);
+  expect([at(12 * minuteMs), at(11 * minuteMs + 1)]).toEqual(['12 min left', '12 min left']);
+  expect([at(11 * minuteMs), at(1)]).toEqual(['11 min left', '1 min left']);
+  expect([at(0), at(-5 * minuteMs)]).toEqual(['Overtime', 'Overtime']);
 });
 
 test('a tab names a verdict only once it is in, and only in the attempt that got it', () => {

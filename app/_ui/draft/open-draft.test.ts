@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { dayMs } from '#contract/time-units.ts';
 import type { ServerDraft } from './draft-sync.ts';
 import { keepCopy, onlyCopiesOf, readCopies, type LocalCopy } from './local-copy.ts';
 import { openDraft, type Opening } from './open-draft.ts';
@@ -178,12 +179,11 @@ test('the chosen language survives a reload before any typing, unless a link ask
 test('saved copies of other work stay for a day', () => {
   const storage = new FakeStorage();
   const other = { account: 'ada', attempt: 'two' };
-  const day = 24 * 3600_000;
   keepCopy(storage, other, copy({ tab: 'yesterday', unsaved: false, changedAt: 9_000 }));
   keepCopy(storage, other, copy({ tab: 'today', unsaved: false, changedAt: 9_001 }));
   const work = { language: 'typescript' as const, sources: {}, prose: null };
   const living = new Set<string>();
-  openDraft({ storage, owner, tab: 'new', living, server: null, work, now: 0, wallNow: day + 9_001 });
+  openDraft({ storage, owner, tab: 'new', living, server: null, work, now: 0, wallNow: dayMs + 9_001 });
   expect(readCopies(storage, other).map(({ tab }) => tab)).toEqual(['today']);
 });
 

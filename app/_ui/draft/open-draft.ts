@@ -3,6 +3,7 @@
  * are no longer needed.
  */
 import type { Language } from '#contract/language/languages.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { cleanAt, knownOf, type DraftSync, type ServerDraft } from './draft-sync.ts';
 import {
   dropCopy,
@@ -48,7 +49,7 @@ export interface Opening extends SavedWork {
  * How long this browser keeps copies that the server also has. They help if the learner returns to other work while the
  * server is slow.
  */
-const keptMs = 24 * 3600_000;
+const keptMs = dayMs;
 
 export function openDraft(opening: Opening): OpenedDraft {
   const { storage, owner, tab, living, server, work, stale = false, now, wallNow } = opening;

@@ -1,4 +1,5 @@
 /** Groups things by day in the reader's time zone. Pure. */
+import { dayMs, hourMs } from '#contract/time-units.ts';
 
 export interface Day<Thing> {
   /** "Today", "Yesterday" or "Thursday 19 November", with the year if it is not this one. */
@@ -41,8 +42,8 @@ function dayName(at: number, now: number, timeZone: string | undefined): string 
   const date = (ms: number) => format(ms, { dateStyle: 'short' });
   if (date(at) === date(now)) return 'Today';
   // A day may have 23 or 25 hours, but 24 hours before noon is always yesterday.
-  const noon = now - (Number(format(now, { hour: 'numeric', hourCycle: 'h23' })) - 12) * 3_600_000;
-  if (date(at) === date(noon - 86_400_000)) return 'Yesterday';
+  const noon = now - (Number(format(now, { hour: 'numeric', hourCycle: 'h23' })) - 12) * hourMs;
+  if (date(at) === date(noon - dayMs)) return 'Yesterday';
   const sameYear = format(at, { year: 'numeric' }) === format(now, { year: 'numeric' });
   const day = format(at, { day: 'numeric', month: 'long', ...(!sameYear && { year: 'numeric' }) });
   // Joined by hand, because with a year the locale would put a comma after the weekday.

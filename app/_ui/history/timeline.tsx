@@ -2,6 +2,7 @@
 /** An attempt from start to end along a vertical axis. The mouse or the C key marks versions to compare. */
 import { useEffect, useRef, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { Link } from '../controls/link.tsx';
 import { isWriting, shortcutOf } from '../keyboard/shortcut.ts';
 import { signOf, toneClass } from '../signs/status.tsx';
@@ -167,12 +168,12 @@ type Gap = { kind: 'open'; px: number } | { kind: 'cut'; ms: number };
 
 /** The length of a minute on the axis. Pauses longer than `cutMs` are cut. */
 const pxPerMinute = 14;
-const cutMs = 4 * 60_000;
+const cutMs = 4 * minuteMs;
 
 /** `times` are ascending ms from any origin. Returns one gap per event, and the first is zero. */
 export function gapsBetween(times: readonly number[]): Gap[] {
   return times.map((at, index): Gap => {
     const ms = at - (times[index - 1] ?? at);
-    return ms > cutMs ? { kind: 'cut', ms } : { kind: 'open', px: Math.round((ms / 60_000) * pxPerMinute) };
+    return ms > cutMs ? { kind: 'cut', ms } : { kind: 'open', px: Math.round((ms / minuteMs) * pxPerMinute) };
   });
 }

@@ -1,3 +1,5 @@
+import { dayMs } from '#contract/time-units.ts';
+
 /**
  * "today 19:02", "Thu 19:02" within the last six days, "19 Nov" this year, "19 Nov 2025" before. A time never stands
  * alone, because it would read as a duration. Time zone: the given one, or the machine's.
@@ -8,7 +10,7 @@ export function momentLabel(at: Date, now: Date, timeZone?: string): string {
   const dayOf = (date: Date) => format({ dateStyle: 'short' }, date);
   const time = format({ hour: '2-digit', minute: '2-digit' });
   if (dayOf(at) === dayOf(now)) return `today ${time}`;
-  const agoDays = (now.getTime() - at.getTime()) / 86_400_000;
+  const agoDays = (now.getTime() - at.getTime()) / dayMs;
   if (agoDays > 0 && agoDays < 6) return `${format({ weekday: 'short' })} ${time}`;
   const sameYear = format({ year: 'numeric' }) === format({ year: 'numeric' }, now);
   return format({ day: 'numeric', month: 'short', ...(sameYear ? {} : { year: 'numeric' }) });

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { dayMs, toleranceMs } from '#content/families/payments/world/schedule.ts';
+import { toleranceMs } from '#content/families/payments/world/schedule.ts';
 import { bareStore } from '#content/families/payments/world/testing/bare-store.ts';
 import { payerOn } from '#content/families/payments/world/testing/payer.ts';
 import { importSolution, readExample } from '#content/testing/prompt-example.ts';
+import { dayMs } from '#contract/time-units.ts';
 import type * as Api from './api.d.ts';
 import { dynamodb } from './world/dynamodb.ts';
 

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import type { BrowserContext } from '@playwright/test';
 import { hash } from '@node-rs/argon2';
 import { encode } from 'next-auth/jwt';
+import { daySeconds } from '#contract/time-units.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { InstallationUnderTest } from '../installation/installation.ts';
 
@@ -65,8 +66,6 @@ async function removeRows(database: PrismaClient, id: string): Promise<void> {
   await database.account.deleteMany({ where: { id } });
 }
 
-const days = 24 * 3600;
-
 /** The cookie that signing in gives, now or at an earlier time (app/_server/people/account/auth-options.ts). */
 export async function sessionCookie(
   site: Pick<InstallationUnderTest, 'authSecret'>,
@@ -74,7 +73,7 @@ export async function sessionCookie(
   daysAgo = 0,
 ): Promise<{ name: string; value: string }> {
   const token = { sub: account.id, version: 1 };
-  const value = await encode({ token, secret: site.authSecret, maxAge: (30 - daysAgo) * days });
+  const value = await encode({ token, secret: site.authSecret, maxAge: (30 - daysAgo) * daySeconds });
   return { name: 'quorum-dojo', value };
 }
 

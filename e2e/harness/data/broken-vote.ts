@@ -1,4 +1,5 @@
 /** Stored submissions that break a Raft rule, so that no judge has to find the violation each time. */
+import { hourSeconds, minuteMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
@@ -50,7 +51,7 @@ export async function breakVotes(
   { id: accountId }: Pick<TestAccount, 'id'>,
   times: number,
 ): Promise<void> {
-  const ago = (minutes: number): Date => new Date(Date.now() - minutes * 60_000);
+  const ago = (minutes: number): Date => new Date(Date.now() - minutes * minuteMs);
   const { id: attemptId } = await database.attempt.create({
     data: {
       accountId,
@@ -58,7 +59,7 @@ export async function breakVotes(
       number: 1,
       mode: 'timed',
       contentHash: '',
-      limitSeconds: 3600,
+      limitSeconds: hourSeconds,
       startedAt: ago(times * 5),
       deadlineAt: ago(times * 5 - 60),
     },

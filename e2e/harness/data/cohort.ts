@@ -1,5 +1,6 @@
 /** A cohort of one instructor and one learner, and texts that await review. */
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -40,7 +41,7 @@ export async function written(
       text: new TextEncoder().encode(text),
       words: analysis ? 414 : 16,
       complete: true,
-      createdAt: new Date(Date.now() - minutesAgo * 60_000),
+      createdAt: new Date(Date.now() - minutesAgo * minuteMs),
     },
   });
   return id;
@@ -54,7 +55,7 @@ export async function failedAnHourAgo(
   times: number,
 ): Promise<void> {
   const kata = 'logical-clocks';
-  const at = (minutesAgo: number) => new Date(Date.now() - minutesAgo * 60_000);
+  const at = (minutesAgo: number) => new Date(Date.now() - minutesAgo * minuteMs);
   const ended = {
     number: 1,
     mode: 'practice' as const,

@@ -1,5 +1,6 @@
 /** Stored work that meets the completion standard, so that tests need not earn it in the browser. */
 import { requiredKatas } from '#content/standing/required-katas.ts';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
@@ -29,8 +30,8 @@ export const sentences: Readonly<Record<string, string>> = {
 
 /** Writes a learner's work from three days ago. */
 function workOf(database: PrismaClient, { id: accountId }: TestAccount) {
-  const startedAt = new Date(Date.now() - 3 * 24 * 3_600_000);
-  const later = (minutes: number) => new Date(startedAt.getTime() + minutes * 60_000);
+  const startedAt = new Date(Date.now() - 3 * dayMs);
+  const later = (minutes: number) => new Date(startedAt.getTime() + minutes * minuteMs);
 
   const storeAttempt = async (kata: string, number: number, mode: 'timed' | 'from_memory', incident?: string) => {
     const clock = { startedAt, limitSeconds: 1800, deadlineAt: later(30), endedAt: later(16) };

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { APIRequestContext } from '@playwright/test';
 import Papa from 'papaparse';
+import { minuteMs } from '#contract/time-units.ts';
 
 export const kata = 'payments-on-redis';
 
@@ -13,7 +14,7 @@ export const solution = readFileSync(
 
 /** The wall-clock time this many minutes from now, such as `2027-02-12T10:30`. */
 export const inMinutes = (minutes: number): string =>
-  new Date(Date.now() + minutes * 60_000).toISOString().slice(0, 16);
+  new Date(Date.now() + minutes * minuteMs).toISOString().slice(0, 16);
 
 /** The exam's column in the gradebook's file, by email. */
 export async function exportedPoints(instructor: APIRequestContext, cohort: string): Promise<Record<string, string>> {

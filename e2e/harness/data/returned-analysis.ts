@@ -1,5 +1,6 @@
 /** A returned analysis, from which tests start a standalone draft. */
 import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/good-github-2018-10-21.ts';
+import { hourMs, hourSeconds } from '#contract/time-units.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { TestAccount } from './account.ts';
 
@@ -9,8 +10,8 @@ const citing = goodGithubAnalysis.answers.map((text, index) => `${text} [[${good
 export async function returnedAnalysis(database: PrismaClient, { id: accountId }: TestAccount): Promise<string> {
   const { incident } = goodGithubAnalysis;
   const kata = 'outage-postmortem';
-  const startedAt = new Date(Date.now() - 3_600_000);
-  const times = { startedAt, endedAt: startedAt, limitSeconds: 3600, deadlineAt: new Date(Date.now()) };
+  const startedAt = new Date(Date.now() - hourMs);
+  const times = { startedAt, endedAt: startedAt, limitSeconds: hourSeconds, deadlineAt: new Date(Date.now()) };
   const attempt = { accountId, kata, incident, mode: 'timed', number: 1, end: 'handed_in', contentHash: '' } as const;
   const { id: attemptId } = await database.attempt.create({ data: { ...attempt, ...times } });
   const text = new TextEncoder().encode(JSON.stringify({ ...goodGithubAnalysis, answers: citing }));

@@ -1,12 +1,13 @@
 /** Stored attempts and submissions, for tests whose subject is neither the start page nor the judge. */
 import { randomUUID } from 'node:crypto';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Attempt, PrismaClient, Submission } from '#prisma/generated/client.ts';
 
 /** The columns of a timed attempt that began a minute ago. No job waits for its deadline. */
 export function onTheClock(): Pick<Attempt, 'mode' | 'startedAt' | 'limitSeconds' | 'deadlineAt'> {
-  const startedAt = new Date(Date.now() - 60_000);
+  const startedAt = new Date(Date.now() - minuteMs);
   const limitSeconds = 1200;
   return { mode: 'timed', startedAt, limitSeconds, deadlineAt: new Date(startedAt.getTime() + limitSeconds * 1000) };
 }

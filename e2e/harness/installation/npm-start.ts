@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
+import { minuteMs } from '#contract/time-units.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import { type NpmCommand, runNpm } from './npm-command.ts';
 
@@ -22,7 +23,7 @@ export interface NpmStart {
 
 /** This asserts no speed: a stopping site waits for open requests, and a worker for its current jobs. */
 export const expectNothingLeft = (command: NpmCommand): Promise<void> =>
-  expect.poll(() => command.processes(), { timeout: 60_000 }).toEqual([]);
+  expect.poll(() => command.processes(), { timeout: minuteMs }).toEqual([]);
 
 /** Reads the `state` field of PostgreSQL's control file. 1 means "shut down", after a final checkpoint. */
 const endOfPostgres = (dataDir: string): number =>
@@ -50,7 +51,7 @@ export async function npmStart(): Promise<NpmStart> {
     dataDir,
     async expectCleanEnd(signal) {
       const sandboxed = expect.arrayContaining([expect.stringContaining('grader/sandbox/child/child.ts')]);
-      await expect.poll(() => command.processes(), { timeout: 60_000 }).toEqual(sandboxed);
+      await expect.poll(() => command.processes(), { timeout: minuteMs }).toEqual(sandboxed);
       command.signal(signal);
       await expectNothingLeft(command);
       expect(endOfPostgres(dataDir)).toBe(1);

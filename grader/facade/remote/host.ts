@@ -1,5 +1,6 @@
 /** Makes a life's clock, timers and random numbers from the members that environments have in common. */
 import type { Value } from '#contract/judge/program-protocol.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { Fault, type Host, unknownCall } from '../life.ts';
 import { type Sleeper, type Timer, timersOf } from '../sleep-timers.ts';
 
@@ -11,7 +12,6 @@ export interface Environment extends Partial<Sleeper> {
   clearTimer?(timer: unknown): void;
 }
 
-const dayMs = 86_400_000;
 const firstDayMs = 1_735_689_600_000;
 
 /** `startMs` is the environment's `now()`. `inMicrotask` runs a step whose failure cannot be thrown to the suite. */

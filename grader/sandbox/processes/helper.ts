@@ -4,6 +4,7 @@
  * starts normally. Anything else is our failure: the machine killed, stopped or starved the process, and the text
  * should be judged again.
  */
+import { minuteMs } from '#contract/time-units.ts';
 import type { Broken, Exhausted } from '../outcome.ts';
 import { readUsage } from './process-usage.ts';
 
@@ -39,7 +40,7 @@ export interface Helper<Text, Answer, Process> {
 }
 
 /** How long a start may use no CPU time, and how much it may use in all. */
-const startMsMax = 60_000;
+const startMsMax = minuteMs;
 
 /** On a busy machine a start can take minutes, so the wall clock alone does not tell that it is stuck. */
 function killIfStuck({ pid, kill }: HelperProcess<never, unknown>): NodeJS.Timeout {

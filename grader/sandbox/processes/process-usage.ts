@@ -7,6 +7,7 @@
  */
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
+import { daySeconds } from '#contract/time-units.ts';
 
 export interface Usage {
   /** Milliseconds of CPU time since the process started, over all its threads. */
@@ -55,7 +56,7 @@ function readPs(pid: number): Promise<Usage | undefined> {
 /** Converts `[[days-]hours:]minutes:seconds` to seconds. Some systems add a fraction. */
 export function parsePsTime(time: string): number {
   const [clock = '', days = '0'] = time.split('-').reverse();
-  return clock.split(':').reduce((sum, part) => sum * 60 + Number(part), 0) + Number(days) * 86_400;
+  return clock.split(':').reduce((sum, part) => sum * 60 + Number(part), 0) + Number(days) * daySeconds;
 }
 
 /**

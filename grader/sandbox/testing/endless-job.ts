@@ -1,6 +1,7 @@
 /** A standalone program: judges a payment that loops for ever after an await, and prints the sandbox process's id. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { hourMs } from '#contract/time-units.ts';
 import { bundleJudge } from '../bundle.ts';
 import { admit } from '../javascript/engine.ts';
 import { defaultLimits } from '../limits.ts';
@@ -27,5 +28,5 @@ await sandbox.exchange(
     limits: defaultLimits,
     job,
   },
-  { ...defaultLimits, cpuMs: 3_600_000 },
+  { ...defaultLimits, cpuMs: hourMs },
 );

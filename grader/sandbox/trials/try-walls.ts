@@ -5,6 +5,7 @@
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { minuteMs } from '#contract/time-units.ts';
 import { chooseStep } from '../confine/choose-step.ts';
 import { sandboxCode } from '../confine/code-paths.ts';
 import { startConfined } from '../confine/start-confined.ts';
@@ -21,7 +22,7 @@ export interface Findings extends Reached {
 }
 
 const trialFile = fileURLToPath(new URL('./trial-child.ts', import.meta.url));
-const trialMsMax = 60_000;
+const trialMsMax = minuteMs;
 
 /** Never rejects: a worker that cannot try its walls still judges. */
 export async function tryWalls(targets: Targets): Promise<Findings> {

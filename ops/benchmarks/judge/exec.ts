@@ -4,6 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { minuteMs } from '#contract/time-units.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { javaNode } from '#grader/exec/testing/java-node.ts';
@@ -44,5 +45,5 @@ async function processorMsOf(command: string, seed: number): Promise<number> {
   const { schedules } = verdictSchema.parse(JSON.parse(lines[0]!));
   if (schedules !== 1_000) throw new Error(`${command} got ${schedules} schedules with seed ${seed}.`);
   const times = [...lines.at(-1)!.matchAll(/(\d+)m([\d.]+)s/g)];
-  return times.reduce((sum, [, minutes, seconds]) => sum + Number(minutes) * 60_000 + Number(seconds) * 1_000, 0);
+  return times.reduce((sum, [, minutes, seconds]) => sum + Number(minutes) * minuteMs + Number(seconds) * 1_000, 0);
 }

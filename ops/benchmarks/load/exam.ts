@@ -1,6 +1,7 @@
 /** An exam's rows: its terms beforehand, and what its deadline submitted. */
 import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { hashPassword } from '#domain/account/password.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import type { Candidate } from './people/tour.ts';
@@ -16,7 +17,6 @@ export interface ExamFigures {
 
 const password = 'of a benchmark on this machine alone';
 const roomCode = 'HALL42';
-const minuteMs = 60_000;
 
 export const candidateOf = (cohort: Cohort, account: string): Candidate => ({
   email: `${account}@example.test`,

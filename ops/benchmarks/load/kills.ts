@@ -1,6 +1,7 @@
 /** Kills an installation's parts during a lesson. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { Role } from './cpu-time.ts';
 import { openMeter } from './meter.ts';
@@ -27,7 +28,7 @@ const rolesOf: Record<Victim, [Role, ...Role[]]> = {
   worker: ['worker'],
   site: ['front', 'pages'],
 };
-const timeoutMs = 60_000;
+const timeoutMs = minuteMs;
 
 /** In seconds from now: when everybody has arrived, and when the work ends. */
 interface Span {

@@ -1,6 +1,6 @@
 /** An attempt at analysing an incident. */
 import { findKata } from '#content/catalogue.ts';
-import { minuteMs } from './calendar.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';
 import { analyses } from './texts.ts';

@@ -4,9 +4,9 @@
  */
 import { findKata } from '#content/catalogue.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf } from '#domain/attempt/state.ts';
-import { minuteMs } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import type { Program } from './programs.ts';
 import { idAt } from './rows.ts';

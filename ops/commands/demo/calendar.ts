@@ -1,8 +1,7 @@
 /** When people work: in their cohort's two classes a week, and on some evenings. */
+import { minuteMs } from '#contract/time-units.ts';
 import type { Random } from '#grader/sim/random.ts';
 
-export const minuteMs = 60_000;
-export const dayMs = 24 * 60 * minuteMs;
 /** No attempt takes longer than this. */
 const attemptMsMax = 2.5 * 60 * minuteMs;
 

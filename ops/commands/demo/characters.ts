@@ -6,9 +6,9 @@ import { goodGithubAnalysis } from '#content/katas/outage-postmortem/samples/goo
 import { judgeSpotting } from '#content/spotting/judge-spotting.ts';
 import { dailyStories } from '#content/spotting/next-stories.ts';
 import { findStory } from '#content/spotting/stories/stories.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { analyse } from './analysis.ts';
-import { minuteMs } from './calendar.ts';
 import type { Exception } from './course.ts';
 import type { ExamStory } from './exam.ts';
 import type { Step } from './learner.ts';

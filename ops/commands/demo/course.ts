@@ -1,7 +1,8 @@
 /** The demo's course, and its instructor's exceptions to it. */
 import { ownWall } from '#contract/text/wall-time.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
-import { dayBefore, minuteMs } from './calendar.ts';
+import { dayBefore } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import { idAt, type Rows } from './rows.ts';
 

@@ -1,10 +1,10 @@
 /** How a kata goes: some tries that fail, then one that passes; sometimes the time runs out first. */
 import { findKata } from '#content/catalogue.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { Random } from '#grader/sim/random.ts';
 import { addCodeAttempt, type Try } from './attempt.ts';
-import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
 import { paymentArguments } from './texts.ts';

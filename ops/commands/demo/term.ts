@@ -3,9 +3,10 @@
  * attempts.
  */
 import type { Language } from '#contract/language/languages.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { randomOf, type Random } from '#grader/sim/random.ts';
 import { examApproach } from './approaches.ts';
-import { dayBefore, dayMs, startTimes, spread, type Timetable } from './calendar.ts';
+import { dayBefore, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';
 import { adjust, assignmentsOf } from './course.ts';
 import { examOf, sitExam } from './exam.ts';

@@ -1,7 +1,7 @@
 /** How demo learners get stuck, one way per reason in content/trouble/stuck.ts, and what others are working on now. */
+import { minuteMs } from '#contract/time-units.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
-import { minuteMs } from './calendar.ts';
 import type { Learner, Step } from './learner.ts';
 import type { Approach, Program } from './programs.ts';
 import { inOrder, limitMsOf, someMistakes, stagesHeldBy } from './solving.ts';

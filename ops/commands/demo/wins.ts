@@ -3,8 +3,8 @@ import { levelSets } from '#content/level-sets.ts';
 import type { Level, LevelSet } from '#content/levels/level.ts';
 import { playLevel } from '#content/levels/play.ts';
 import { offeredIn } from '#contract/game/steering.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
-import { minuteMs } from './calendar.ts';
 import type { Rows } from './rows.ts';
 
 export async function winsOf({ attempts, submissions }: Rows, now: Date): Promise<Rows['wins']> {

@@ -1,8 +1,8 @@
 /** Submitted texts and their fates: accepted, returned and resubmitted, or awaiting review. */
 import type { Prose } from '#contract/attempt/draft.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import { parseText, type WritingKind, encodeWriting } from '#domain/writing/texts.ts';
-import { dayMs } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import { idAt } from './rows.ts';
 import type { Texts } from './texts.ts';

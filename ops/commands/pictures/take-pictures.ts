@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { chromium, type Locator, type Page } from '@playwright/test';
 import sharp from 'sharp';
+import { minuteMs } from '#contract/time-units.ts';
 import { root } from '#ops/build/root.ts';
 import { type MeasuredSite, sessionCookie, withMeasuredSite } from '#ops/server/installation/measured-site.ts';
 import { instructorEmail } from '../demo/names.ts';
@@ -40,7 +41,7 @@ async function walk(site: MeasuredSite, { wanted, executablePath, approaches, lo
   for (const { as, stops } of tours) {
     if (!wanted.some((name) => name in stops)) continue;
     await using page = await browser.newPage({ ...look, baseURL: url, permissions });
-    page.setDefaultTimeout(60_000);
+    page.setDefaultTimeout(minuteMs);
     await page.context().addCookies([{ name: sessionCookie, value: await site.sessionOf(people[as].id), url }]);
     for (const [name, reach] of Object.entries(stops)) {
       const part = await reach(page);

@@ -2,6 +2,7 @@
  * Gives submissions the verdicts that today's suite found. Standing, grades, repetition and dashboards are all computed
  * from verdicts and submission times, so replacing the verdict is enough.
  */
+import { minuteMs } from '#contract/time-units.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { keepChange, keepChanges } from '#domain/change/keep-change.ts';
 import { tell } from '#domain/queue.ts';
@@ -13,7 +14,7 @@ import { readWaiting, type Waiting } from './waiting.ts';
 type Transaction = Prisma.TransactionClient;
 
 /** The command runs at low priority, so a busy machine may keep it waiting. */
-const timeouts = { maxWait: 30_000, timeout: 60_000 };
+const timeouts = { maxWait: 30_000, timeout: minuteMs };
 
 /**
  * Counts what it replaced. Each learner and kata has its own transaction, so locks are brief, and a grade changes at

@@ -5,6 +5,7 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import SubmissionPage from '#app/(learn)/submissions/[id]/page.tsx';
 import { changeWords } from '#app/(teach)/_changes/change-words.ts';
 import { findKata } from '#content/catalogue.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { type Verdict, verdictSchema } from '#contract/verdict/verdict.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
@@ -24,7 +25,6 @@ withServerDatabase();
 
 const kata = 'payments-on-redis';
 const { title, stages: stageIds = [] } = findKata(kata)!;
-const minuteMs = 60_000;
 
 const error = internalErrorVerdict({ id: '', kata });
 const verdictWith = (fields: object): Verdict => verdictSchema.parse({ ...error, ...fields });

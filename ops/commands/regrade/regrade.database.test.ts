@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { jobQueue } from '#contract/job/queue.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
@@ -39,7 +40,6 @@ const judge: Pick<Judge, 'grade'> = {
   },
 };
 
-const minuteMs = 60_000;
 const right = readFileSync(join(root, 'content/katas', kata, 'solutions/class-and-loops.ts'), 'utf8');
 const wrong = 'export class Process {}';
 

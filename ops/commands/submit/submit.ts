@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { receiptSchema, submissionSchema } from '#contract/api/submissions.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { printable } from '#contract/text/sanitise.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { exitCodeOf, exitCodes, UsageError } from '../grade/exit-code.ts';
 import { shown } from '../grade/paint.ts';
@@ -40,7 +41,7 @@ export async function submit(args: string[], terminal: Terminal): Promise<number
 
 /** Most verdicts take under a second. A long wait means a busy site, so the pauses grow. */
 async function awaitVerdict(site: Site, id: string): Promise<Verdict> {
-  const endMs = site.clock.nowMs() + waitMinutesMax * 60_000;
+  const endMs = site.clock.nowMs() + waitMinutesMax * minuteMs;
   let told = { ahead: 0, atMs: -Infinity };
   for (let pauseMs = 300; site.clock.nowMs() < endMs; pauseMs = Math.min(pauseMs * 1.3, 3000)) {
     await site.clock.pause(pauseMs);

@@ -6,6 +6,7 @@ import { mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { strayStatusFile } from '#contract/installation/backup-status.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { writeBackup } from '#prisma/backup/write.ts';
 import { withConnection } from '#prisma/connect.ts';
@@ -28,7 +29,7 @@ export interface Clock {
 
 const realClock: Clock = {
   now: () => new Date(),
-  wait: (minutes, signal) => sleep(minutes * 60_000, undefined, { signal, ref: false }).catch(() => {}),
+  wait: (minutes, signal) => sleep(minutes * minuteMs, undefined, { signal, ref: false }).catch(() => {}),
 };
 
 type Outcome = 'made' | 'not-due' | 'failed';

@@ -5,6 +5,7 @@
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { addToLedger, readLedger } from '#domain/erasure/ledger.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { withConnection } from '#prisma/connect.ts';
@@ -34,7 +35,7 @@ export async function keepErased(keeping: Keeping, later: Keeping['log']): Promi
     for (const problem of problems) if (!known.includes(problem)) later(problem);
     known = problems;
     timer.refresh();
-  }, 60_000).unref();
+  }, minuteMs).unref();
   return {
     [Symbol.dispose]() {
       stopping.abort();

@@ -3,6 +3,7 @@
  * leaves nothing behind.
  */
 import { encode } from 'next-auth/jwt';
+import { daySeconds } from '#contract/time-units.ts';
 import { withScratchPostgres } from '#prisma/embedded/server.ts';
 import { choosePort } from '#prisma/free-port.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -15,7 +16,7 @@ const authSecret = 'of a benchmark on this machine alone';
  * A new session's lifetime. The site would renew a shorter one on every request, and re-render the page after each
  * action.
  */
-const maxAge = 30 * 24 * 3600;
+const maxAge = 30 * daySeconds;
 
 export interface MeasuredSite {
   url: string;

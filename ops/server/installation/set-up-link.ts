@@ -1,4 +1,5 @@
 import { createHash, randomBytes } from 'node:crypto';
+import { minuteMs } from '#contract/time-units.ts';
 import { withConnection } from '#prisma/connect.ts';
 
 const minutesValid = 30;
@@ -17,7 +18,7 @@ export async function createSetUpLink(databaseUrl: string, publicUrl: string, no
     await client.query('delete from "SetUpLink" where "expiresAt" < $1', [now]);
     await client.query('insert into "SetUpLink" ("tokenHash", "expiresAt") values ($1, $2)', [
       createHash('sha256').update(token).digest(),
-      new Date(now.getTime() + minutesValid * 60_000),
+      new Date(now.getTime() + minutesValid * minuteMs),
     ]);
     return `${publicUrl}/set-up?token=${token}`;
   });

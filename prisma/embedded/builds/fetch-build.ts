@@ -1,6 +1,7 @@
 /** One fetch as the operator sees it: it says what it does, obeys Ctrl-C, ends in time, and remembers a failure. */
 import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import { probe, type Probe, type User } from './probe.ts';
 import type { Environment, Source } from './source.ts';
@@ -28,7 +29,6 @@ export interface Fetcher extends Watching {
 }
 
 const limitMinutes = 15;
-const dayMs = 86_400_000;
 const stops = ['SIGINT', 'SIGTERM', 'SIGHUP', 'disconnect'] as const;
 
 /** Throws only if the command is told to stop, or the fetcher's signal aborts. */
@@ -37,7 +37,7 @@ export async function fetchBuild(source: Source, fetcher: Fetcher): Promise<Prob
   const stopping = new AbortController();
   const stop = () => stopping.abort();
   for (const event of stops) process.on(event, stop);
-  const late = AbortSignal.timeout(limitMinutes * 60_000);
+  const late = AbortSignal.timeout(limitMinutes * minuteMs);
   const stopped = fetcher.signal ? AbortSignal.any([stopping.signal, fetcher.signal]) : stopping.signal;
   const signal = AbortSignal.any([stopped, late]);
   let step: Step | undefined;

@@ -1,6 +1,7 @@
 /** Tells whether a folder holds a PostgreSQL that can serve as the built-in one. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { minuteMs } from '#contract/time-units.ts';
 import { builtInMajor } from './version.ts';
 
 export interface User {
@@ -20,7 +21,7 @@ const askVersion = ['-C', 'server_version', '-D', '/', '-c', 'config_file=/dev/n
 /** Runs the programs in `bin` as `user`, or as ourselves. It takes about 20 ms and writes nothing. */
 export function probe(bin: string, user: User | undefined): Probe {
   const run = (program: string, args: string[]): { said: string; failure?: string } => {
-    const options = { cwd: '/', env: serverEnvironment(), timeout: 60_000, ...user };
+    const options = { cwd: '/', env: serverEnvironment(), timeout: minuteMs, ...user };
     const { status, signal, error, stdout, stderr } = spawnSync(join(bin, program), args, options);
     if (status === 0) return { said: String(stdout).trim() };
     const code = (error as NodeJS.ErrnoException | undefined)?.code;

@@ -5,12 +5,11 @@ import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { titleOf } from '#content/course/grade.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import type { Home } from './load-home.ts';
 import type { Examined } from './next/next-step.ts';
-
-const dayMs = 86_400_000;
 
 /** From a week before its window until a day after. Its kata's row names it at all times. */
 const isAtHand = ({ stake: { readMs }, exam }: Examined): boolean =>

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { hourMs } from '#contract/time-units.ts';
 import type { BoardRow } from '#server/summaries/board/board.ts';
 import { needsOf } from './needs.ts';
 
-const hourMs = 3_600_000;
 const nowMs = 1000 * hourMs;
 
 function learner(name: string, hoursAgo: number | null, { stuck = hoursAgo !== null, atWork = false } = {}): BoardRow {

@@ -1,5 +1,6 @@
 /** Sorts the learners who need an instructor by how soon. Each of them is in one group. Pure. */
 import { stuckThresholds } from '#content/trouble/stuck.ts';
+import { hourMs } from '#contract/time-units.ts';
 import type { Board, BoardRow } from '#server/summaries/board/board.ts';
 import type { OpenRequest } from '#server/work/conversation/open-requests.ts';
 import { hasNotStarted } from '../_board/board-view.ts';
@@ -28,7 +29,7 @@ export interface Needs {
 }
 
 /** A learner who was seen this recently is probably still in the room. */
-const nowMsMax = 60 * 60_000;
+const nowMsMax = hourMs;
 
 export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly OpenRequest[], nowMs: number): Needs {
   const names = new Map(board.rows.map(({ id, name }) => [id, name]));

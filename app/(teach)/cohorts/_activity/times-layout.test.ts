@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import type { KataTimes } from '#server/summaries/board/board.ts';
 import { layoutTimes, strip } from './times-layout.ts';
 
-const minuteMs = 60_000;
 const times = (minutes: readonly number[], limit = 60): KataTimes => ({
   kata: 'raft-election',
   limitMs: limit * minuteMs,

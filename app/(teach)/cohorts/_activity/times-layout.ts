@@ -2,6 +2,7 @@
  * Places the dots of "time to correct": one per learner, none overlapping. Pure. Units are px, and time runs left to
  * right.
  */
+import { minuteMs } from '#contract/time-units.ts';
 import type { KataTimes } from '#server/summaries/board/board.ts';
 
 export const strip = { width: 384, left: 96, right: 340, rowHeight: 44, top: 4, axisHeight: 22 } as const;
@@ -25,7 +26,6 @@ export interface StripLayout {
   height: number;
 }
 
-const minuteMs = 60_000;
 const tickMinutes = 15;
 /** Largest first. The smallest is still visible, and the strip grows to fit any number of dots. */
 const radii = [2.9, 2.2, 1.6, 1.1, 0.8];

@@ -3,6 +3,7 @@ import type { Lateness } from '#content/course/due.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { BoardCell, BoardColumn } from '#server/summaries/board/board.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 
@@ -106,8 +107,6 @@ const listed = (...parts: (string | false)[]): string => parts.filter(Boolean).j
 /** The title of the stage that the learner has reached. Null after a pass, and if it is not known. */
 export const stageTitle = ({ stage }: BoardCell, { stages }: Pick<BoardColumn, 'stages'>): string | null =>
   typeof stage === 'number' ? stages[stage]! : null;
-
-const minuteMs = 60_000;
 
 /** "now", "12 min", "3 h", "9 d". Empty for a learner who has not started. */
 export function agoText(seenMs: number | null, nowMs: number): string {

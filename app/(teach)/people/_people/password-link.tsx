@@ -4,6 +4,7 @@ import { Copy } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { startTransition, useActionState, useState } from 'react';
 import { idle, type FormState } from '#contract/site/form-state.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { makePasswordLinkByForm } from '#server/people/account/people-actions.ts';
 import { copyText } from '#ui/browser/copy-text.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -18,7 +19,7 @@ export function untilLabel(at: Date, now: Date, timeZone?: string): string {
     new Intl.DateTimeFormat('en-GB', { ...options, timeZone }).format(date);
   const dayOf = (date: Date) => Date.parse(`${new Intl.DateTimeFormat('en-CA', { timeZone }).format(date)}T00:00Z`);
   const time = format(at, { hour: '2-digit', minute: '2-digit' });
-  const days = (dayOf(at) - dayOf(now)) / 86_400_000;
+  const days = (dayOf(at) - dayOf(now)) / dayMs;
   if (days === 0) return `today at ${time}`;
   if (days === 1) return `tomorrow at ${time}`;
   return `${format(at, { day: 'numeric', month: 'short' })} at ${time}`;

@@ -1,5 +1,6 @@
 /** The queue as a review's desk shows it. Every address in it keeps the filter. */
 import { z } from 'zod';
+import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import {
@@ -17,9 +18,9 @@ import { selectQueueFacts } from './select-queue-facts.ts';
 
 /** Formats a waiting time in its largest whole unit. */
 const units = [
-  [24 * 60 * 60_000, 'd'],
-  [60 * 60_000, 'h'],
-  [60_000, 'min'],
+  [dayMs, 'd'],
+  [hourMs, 'h'],
+  [minuteMs, 'min'],
 ] as const;
 
 /** "3 d", "20 h", "5 min", "now" */

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { z } from 'zod';
 import type { DatedCourse } from '#content/course/due.ts';
 import type { Preview } from '#contract/teaching/point-changes.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
@@ -15,7 +16,7 @@ export const confirmationSchema = z.string().max(200).optional();
  * A class at work changes the list faster than anyone can read it. So a second preview also covers the next minute's
  * work, and its dialog says so.
  */
-const leewayMs = 60_000;
+const leewayMs = minuteMs;
 
 interface CourseChange {
   cohort: string;

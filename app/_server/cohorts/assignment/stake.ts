@@ -4,6 +4,7 @@ import type { Adjustment } from '#content/course/enrolment.ts';
 import { owesWork, type Grade } from '#content/course/grade.ts';
 import type { Shares } from '#content/course/shares.ts';
 import type { AttemptItem } from '#content/standing/work.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { earningWords } from './earning-languages.ts';
 import { examStakeOf, type ExamStake } from './exam-stake.ts';
 import type { DateAt } from './next-date.ts';
@@ -78,8 +79,6 @@ export function stakeOf(grade: Grade, course: OwnCourse, { inSeveral, attempts, 
     readMs: nowMs,
   };
 }
-
-const dayMs = 86_400_000;
 
 function clockOf({ points, outOf, adjusted, state, dueMs, excused }: Grade, nowMs: number): Stake['clock'] {
   if (points >= outOf || adjusted !== 'no' || state !== 'open') return 'needless';

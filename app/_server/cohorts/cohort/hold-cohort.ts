@@ -1,4 +1,5 @@
 /** A transaction that locks a cohort before any of its rows. The opposite order would deadlock with archiving. */
+import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 
@@ -14,7 +15,7 @@ const locks = {
 };
 
 /** The holder of a lock may read the grades of thousands, on a busy machine. */
-const patient = { timeout: 60_000 };
+const patient = { timeout: minuteMs };
 
 /** `isOpen` is false if the cohort is archived or does not exist. Checks no policy. */
 export const holdCohort = <Answer>(

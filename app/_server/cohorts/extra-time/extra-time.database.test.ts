@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -10,8 +11,6 @@ import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
 
 withServerDatabase();
-
-const minuteMs = 60_000;
 
 /** Creates a cohort with this learner, and a function that sets their extra time in it. */
 async function someCohort(learner: Actor) {

@@ -7,6 +7,7 @@ import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import type { Person } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
 import { invitationsMax, type RosterRow } from '#contract/roster/row.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
@@ -80,7 +81,7 @@ export const importRoster = (by: string, { cohortId, rows, gone, dropped = [], m
       const newcomers = made.map(({ email }) => email);
       return { kind: 'done', ...detail, mailed: await queueInvitations(transaction, cohortId, newcomers) };
     },
-    { timeout: 60_000 },
+    { timeout: minuteMs },
   );
 
 const tooMany = (invitations: number): string =>

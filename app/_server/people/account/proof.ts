@@ -4,6 +4,7 @@
  */
 import { cache } from 'react';
 import { mayUsePassword } from '#contract/installation/sign-on-settings.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { verifyPassword } from '#domain/account/password.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
@@ -13,7 +14,7 @@ import type { Outcome } from '#server/requests/request/form-action.ts';
 import { currentSession } from '#server/requests/session/session.ts';
 import { signOnSettings } from '#server/settings.ts';
 
-const proofLastsMs = 5 * 60_000;
+const proofLastsMs = 5 * minuteMs;
 
 export interface WaysIn {
   /** `off`: passwords are turned off for this account, whether or not it has one. */

@@ -1,6 +1,7 @@
 /** What Settings and Installation show about mail. Each query returns null, and reads nothing, while mail is off. */
 import { type Delivery, deliveryOf } from '#contract/installation/mail-delivery.ts';
 import { mailIsOn } from '#contract/installation/mail-settings.ts';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 
@@ -34,8 +35,8 @@ export interface MailFigures {
 
 export async function readMailFigures(): Promise<MailFigures | null> {
   if (!mailIsOn()) return null;
-  const dayAgo = new Date(+now() - 86_400_000);
-  const lately = new Date(+now() - 10 * 60_000);
+  const dayAgo = new Date(+now() - dayMs);
+  const lately = new Date(+now() - 10 * minuteMs);
   const [figures] = await database().$queryRaw<MailFigures[]>`
     select count(*) filter (where state = 'waiting')::int as waiting,
       count(*) filter (where state = 'sent')::int as sent,

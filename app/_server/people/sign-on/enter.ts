@@ -1,4 +1,5 @@
 /** How every successful sign-on ends. */
+import { hourMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { endSession } from '#server/requests/session/end-sessions.ts';
@@ -18,7 +19,7 @@ export async function enter(accountId: string, person: Person): Promise<void> {
     where: { id: accountId },
     data: { passwordAskedAt: null },
   });
-  await beginSession(accountId, sessionVersion, new Date(now().getTime() + signOnSettings()!.hours * 3_600_000));
+  await beginSession(accountId, sessionVersion, new Date(now().getTime() + signOnSettings()!.hours * hourMs));
   if (earlier !== null) await endSession(database(), earlier);
   await markSignedOut(false);
 }

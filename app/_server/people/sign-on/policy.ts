@@ -1,5 +1,6 @@
 /** Whom sign-on admits, and what counts as proof. */
 import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import type { WaysIn } from '../account/proof.ts';
 import type { Person } from './person.ts';
@@ -31,7 +32,7 @@ export const freshParameters = (issuer: string): Record<string, string> =>
   dialectOf(issuer) === 'google' ? { prompt: 'select_account' } : { prompt: 'login', max_age: '0' };
 
 /** Allows for a provider's clock, and for one that dates its tokens up to five minutes back. */
-const toleranceMs = 5.5 * 60_000;
+const toleranceMs = 5.5 * minuteMs;
 
 /** The browser can drop `freshParameters` from the request, so only `auth_time` shows that they were obeyed. */
 export const isFresh = (issuer: string, authTimeSeconds: number | undefined, askedAtMs: number): boolean =>

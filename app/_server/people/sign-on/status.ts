@@ -2,6 +2,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import * as oidc from 'openid-client';
 import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { signOnSettings } from '#server/settings.ts';
 import { withSecret } from './client-secret.ts';
@@ -10,7 +11,7 @@ import { failureOf, redirectUri } from './provider.ts';
 /** `answers`: the provider's reply to the check does not tell whether it accepts the secret. */
 export type SignOnStatus = { kind: 'off' | 'checking' | 'answers' | 'works' } | { kind: 'fails'; detail: string };
 
-const keptMs = 60_000;
+const keptMs = minuteMs;
 const timeoutMs = 1000;
 
 let checkedAtMs = -Infinity;

@@ -1,5 +1,6 @@
 /** Finds out who sent a token. They become the same `Actor` as in a browser, so the same policies apply. */
 import { isToken, type Scope } from '#contract/api/token.ts';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { hashToken } from '#domain/hash-token.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -17,7 +18,7 @@ export interface Bearer {
 type Row = Bearer['token'] & { id: string; usedAt: Date | null; works: boolean; inExam: boolean; actor: Actor };
 
 /** A program that polls should not rewrite its token's row each time. */
-const noteUseEveryMs = 60_000;
+const noteUseEveryMs = minuteMs;
 
 /** `authorization` is the request's header. Notes the token's use. */
 export async function bearerOf(authorization: string | null): Promise<Bearer | Refused | { kind: 'in-exam' }> {
@@ -44,7 +45,7 @@ const selectRows = (text: string): Promise<Row[]> => database().$queryRaw<Row[]>
   where token."tokenHash" = ${hashToken(text)} and "removedAt" is null`;
 
 /** A provider never tells us that somebody has left, so their tokens must lapse by themselves. */
-const lapseMs = 30 * 24 * 3_600_000;
+const lapseMs = 30 * dayMs;
 
 /**
  * An SQL condition on the row `"Account"`. Its owner has signed on within 30 days, or else is not linked to the

@@ -1,6 +1,7 @@
 /** An account's personal tokens. The database holds only a token's SHA-256, which is enough for 32 random bytes. */
 import { randomBytes } from 'node:crypto';
 import { type Scope, tokenPrefix, tokensMax } from '#contract/api/token.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { hashToken } from '#domain/hash-token.ts';
 import type { Account, PrismaClient } from '#prisma/generated/client.ts';
@@ -27,7 +28,7 @@ export function createToken(
 ): Promise<{ kind: 'created'; token: string } | Refused> {
   const token = tokenPrefix + randomBytes(32).toString('hex');
   const createdAt = now();
-  const expiresAt = new Date(createdAt.getTime() + days * 86_400_000);
+  const expiresAt = new Date(createdAt.getTime() + days * dayMs);
   return database.$transaction(async (transaction) => {
     const locked = await transaction.$queryRaw<unknown[]>`
       select id from "Account" where id = ${accountId}::uuid and "sessionVersion" = ${sessionVersion} for no key update`;

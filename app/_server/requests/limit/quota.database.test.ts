@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { hourMs, minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
@@ -15,8 +16,6 @@ import { dailyBytes, selectQuota } from './quota.ts';
 
 withServerDatabase();
 
-const minute = 60_000;
-const hour = 60 * minute;
 const solution = { kata, language: 'typescript', source: 'export class Process {}' };
 
 /** An account that has used up its daily quota since `startedAt`. */
@@ -35,8 +34,11 @@ describe('a used-up daily quota', () => {
   it('a learner over quota still saves once a minute, replacing the previous draft', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'timed');
-    expect(await save(actor, id, after(startedAt, hour / 12), 'one', 0)).toMatchObject({ kind: 'saved', revision: 1 });
-    expect(await save(actor, id, after(startedAt, hour / 12), 'two', 1)).toEqual({
+    expect(await save(actor, id, after(startedAt, hourMs / 12), 'one', 0)).toMatchObject({
+      kind: 'saved',
+      revision: 1,
+    });
+    expect(await save(actor, id, after(startedAt, hourMs / 12), 'two', 1)).toEqual({
       kind: 'refused',
       because: 'over-quota',
       message:
@@ -60,7 +62,7 @@ describe('a used-up daily quota', () => {
   it('a learner over quota cannot submit or run, but ending an attempt submits its draft', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'timed');
-    const at = after(startedAt, minute);
+    const at = after(startedAt, minuteMs);
     await save(actor, id, at, 'export class Process {}', 0);
     for (const kind of ['submission', 'run'] as const)
       expect(await withClock(at, () => submitJob(kind, actor, solution))).toEqual({
@@ -76,14 +78,14 @@ describe('a used-up daily quota', () => {
     const actor = await prolific();
     const other = await someActor();
     const write = (who: Actor, sentence: string, base: number) =>
-      withClock(after(startedAt, minute), () =>
+      withClock(after(startedAt, minuteMs), () =>
         saveDraft(who, { standalone: { kind: 'explanation', kata } }, { tab: randomUUID(), base, prose: { sentence } }),
       );
     expect(await write(actor, 'one', 0)).toMatchObject({ kind: 'saved' });
     expect(await write(actor, 'two', 1)).toMatchObject({ because: 'over-quota' });
     const sentence = 'Each process counts its own events, and messages carry the counts along.';
     const explain = () => receiveExplanation(actor, { kata, sentence, revision: 1 });
-    expect(await withClock(after(startedAt, minute), explain)).toMatchObject({
+    expect(await withClock(after(startedAt, minuteMs), explain)).toMatchObject({
       kind: 'refused',
       message: expect.stringContaining('Your work is kept here.'),
     });
@@ -94,8 +96,8 @@ describe('a used-up daily quota', () => {
   it('the quota renews a day later', async () => {
     const actor = await prolific();
     const { id } = await started(actor, 'practice');
-    const late = after(startedAt, 24 * hour - 1);
-    const next = after(startedAt, 24 * hour);
+    const late = after(startedAt, 24 * hourMs - 1);
+    const next = after(startedAt, 24 * hourMs);
     expect(await selectQuota(database(), actor.id, late)).toEqual({ kind: 'used-up', renewsInMs: 1 });
     for (let base = 0; base < 5; base += 1)
       expect(await save(actor, id, next, `${base}`, base)).toMatchObject({ kind: 'saved' });
@@ -109,7 +111,7 @@ it('the quota counts every save in full, and verdicts too', async () => {
   const size = 40_000;
   const actor = await prolific(dailyBytes - 3 * size);
   const { id } = await started(actor, 'practice');
-  const at = after(startedAt, minute);
+  const at = after(startedAt, minuteMs);
   const isUsedUp = async () => (await selectQuota(database(), actor.id, at)).kind === 'used-up';
   await save(actor, id, at, 'a'.repeat(size), 0);
   await save(actor, id, at, 'b'.repeat(size), 1);

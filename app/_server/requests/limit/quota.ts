@@ -1,4 +1,5 @@
 /** How much one account may write in a day, so that nobody fills the disk. */
+import { dayMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { inWords, tryAgainIn } from './in-words.ts';
 import { limits } from './limits.ts';
@@ -13,7 +14,6 @@ const mebibyte = 1024 * 1024;
  * the previous one.
  */
 export const dailyBytes = 256 * mebibyte;
-const dayMs = 24 * 3600 * 1000;
 
 export const quotaExceeded = `You’ve exceeded your account’s limit of ${dailyBytes / mebibyte} MiB of saved work per day.`;
 

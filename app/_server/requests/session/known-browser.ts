@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { z } from 'zod';
 import { cookies } from 'next/headers';
+import { daySeconds } from '#contract/time-units.ts';
 import { sessionCookie, sessionSecret } from './session-cookie.ts';
 
 export interface KnownBrowser {
@@ -19,7 +20,7 @@ export interface KnownBrowser {
  * next-auth treats any cookie whose name starts with the session cookie's as a chunk of it, and clears it at sign-out.
  */
 const browserCookieName = 'known-browser';
-const browserMaxAgeSeconds = 365 * 24 * 3600;
+const browserMaxAgeSeconds = 365 * daySeconds;
 
 /** A family or lab computer has several accounts. The cap keeps the cookie small. */
 const accountsMax = 10;

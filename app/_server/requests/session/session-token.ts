@@ -4,8 +4,7 @@
  */
 import { decode, encode } from 'next-auth/jwt';
 import { z } from 'zod';
-
-const daySeconds = 24 * 3600;
+import { daySeconds } from '#contract/time-units.ts';
 
 /** How long a session lasts without a visit. */
 export const sessionMaxAgeSeconds = 30 * daySeconds;

@@ -3,6 +3,7 @@ import { decode, encode } from 'next-auth/jwt';
 import { NextRequest } from 'next/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { GET } from '#app/api/auth/[...nextauth]/route.ts';
+import { dayMs, hourMs } from '#contract/time-units.ts';
 import { setPassword } from '#domain/account/set-password.ts';
 import { database } from '#server/database.ts';
 import { askRoute } from '#server/entrances/hot/testing/ask-route.ts';
@@ -37,8 +38,6 @@ vi.mock('next/headers', () => ({
 withServerDatabase();
 
 const secret = 'a secret of these tests';
-const hours = 3_600_000;
-const days = 24 * hours;
 const signedInAt = new Date('2026-03-01T10:00:00Z').getTime();
 const after = (ms: number): unknown => vi.setSystemTime(signedInAt + ms);
 
@@ -52,7 +51,7 @@ afterEach(() => void vi.useRealTimers());
 /** Creates a cookie as next-auth does at sign-in. */
 async function signIn(accountId: string): Promise<void> {
   const value = await encode({ token: { sub: accountId, version: 1 }, secret });
-  browser.cookie = { value, maxAge: 30 * 24 * 3600, endsAt: Date.now() + 30 * days };
+  browser.cookie = { value, maxAge: 30 * 24 * 3600, endsAt: Date.now() + 30 * dayMs };
 }
 
 /** Creates a user who signed in on day 0. */
@@ -82,10 +81,10 @@ async function signOut(): Promise<void> {
 describe('a learner', () => {
   it('a learner who starts an attempt 29 days after signing in can save, submit and finish on day 31', async () => {
     await signedIn();
-    after(29 * days);
+    after(29 * dayMs);
     const started = await startAttempt({ kata: 'logical-clocks', mode: 'practice' });
     if (started.kind === 'refused') throw new Error(started.message);
-    after(31 * days);
+    after(31 * dayMs);
     const { id } = started.attempt;
     expect((await save(id, 0)).status).toBe(200);
     const solution = { kata: 'logical-clocks', language: 'typescript', source: 'x', attempt: id } as const;
@@ -98,18 +97,18 @@ describe('a learner', () => {
     const started = await startAttempt({ kata: 'logical-clocks', mode: 'practice' });
     if (started.kind === 'refused') throw new Error(started.message);
     for (const base of [0, 1, 2, 3]) {
-      after((base + 1) * 20 * days);
+      after((base + 1) * 20 * dayMs);
       expect((await save(started.attempt.id, base)).status).toBe(200);
     }
   });
 
   it('a learner who is away for 30 days is signed out', async () => {
     await signedIn();
-    after(10 * days);
+    after(10 * dayMs);
     expect(await currentCaller()).not.toBeNull();
-    after(40 * days - 1000);
+    after(40 * dayMs - 1000);
     expect(await currentCaller()).not.toBeNull();
-    after(70 * days);
+    after(70 * dayMs);
     expect(await currentCaller()).toBeNull();
   });
 });
@@ -118,7 +117,7 @@ describe('a session', () => {
   it('a session is renewed once a day at most', async () => {
     await signedIn();
     for (let hour = 0; hour <= 72; hour += 1) {
-      after(hour * hours);
+      after(hour * hourMs);
       await currentCaller();
     }
     expect(browser.sets).toBe(2);
@@ -127,7 +126,7 @@ describe('a session', () => {
 
   it('a session is read but not renewed by a page, which cannot set cookies', async () => {
     const id = await signedIn();
-    after(10 * days);
+    after(10 * dayMs);
     browser.inPage = true;
     expect(await currentCaller()).toMatchObject({ id });
     expect(browser.sets).toBe(0);
@@ -136,7 +135,7 @@ describe('a session', () => {
   it('a signed-out session stays ended, even if a late response renews its cookie', async () => {
     await signedIn();
     const before = browser.cookie!;
-    after(2 * days);
+    after(2 * dayMs);
     await currentCaller();
     const renewed = browser.cookie!;
     browser.cookie = before;
@@ -157,7 +156,7 @@ describe('a session', () => {
       [31, true],
       [61, false],
     ] as const) {
-      after(day * days);
+      after(day * dayMs);
       await signedIn();
       await signOut();
       expect(await isKnown()).toBe(known);
@@ -172,13 +171,13 @@ describe('a session', () => {
       const request = new NextRequest('http://dojo.test/api/auth/session');
       return (await GET(request, { params: Promise.resolve({ nextauth: ['session'] }) })).json();
     };
-    after(10 * days);
-    const expires = new Date(signedInAt + 40 * days).toISOString();
+    after(10 * dayMs);
+    const expires = new Date(signedInAt + 40 * dayMs).toISOString();
     expect(await asked()).toEqual({ accountId, version: 1, expires });
     const { cookie } = browser;
     await signOut();
     browser.cookie = cookie;
-    after(12 * days);
+    after(12 * dayMs);
     expect(await asked()).toEqual({});
     expect(browser.sets).toBe(1);
   });
@@ -189,10 +188,10 @@ describe('a session', () => {
     ['the removal of the account', (id: string) => removeAndEndSessions(database(), id, null)],
   ])('a session ends with %s, renewed or not, and is not renewed any more', async (_what, end) => {
     const id = await signedIn();
-    after(2 * days);
+    after(2 * dayMs);
     expect(await currentCaller()).not.toBeNull();
     await end(id);
-    after(4 * days);
+    after(4 * dayMs);
     expect(await currentCaller()).toBeNull();
     expect(browser.sets).toBe(1);
   });

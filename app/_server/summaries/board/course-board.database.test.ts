@@ -1,12 +1,13 @@
 /** A cohort's page measures what its instructors have set, and agrees with the learner's page. */
 import { beforeAll, expect, it } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { bytes, minuteMs, now, violation } from '#server/work/standing/testing/random-history.ts';
+import { bytes, now, violation } from '#server/work/standing/testing/random-history.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
 import { selectOptionalRule } from './rule.ts';
 import { selectOptionalBoard } from './select-board.ts';

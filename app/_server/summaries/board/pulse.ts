@@ -1,4 +1,5 @@
 /** A short fingerprint of everything that a cohort's page and its exams' rooms show. They change only if it does. */
+import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
 import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
 import { database } from '#server/database.ts';
@@ -7,10 +8,10 @@ import { isUuid } from '#server/uuid.ts';
 import { examPulse } from '../room/pulse.ts';
 
 /** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
-const silenceMs = 60_000;
+const silenceMs = minuteMs;
 
 /** The pulse changes at that interval anyway, so it need not count submissions that are older than this. */
-const recentMs = 10 * 60_000;
+const recentMs = 10 * minuteMs;
 
 interface Counts {
   /** The cohort's members and their roles. */

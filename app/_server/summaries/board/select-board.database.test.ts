@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { forCohort } from '#content/standing/cohort-count.ts';
 import { standingOf } from '#content/standing/standard.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Submission } from '#prisma/generated/client.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
@@ -9,7 +10,6 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import {
-  minuteMs,
   now,
   rules,
   someAttempt,

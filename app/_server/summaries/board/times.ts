@@ -6,6 +6,7 @@ import { remembered } from '#content/course/remembered.ts';
 import { isWhole } from '#content/standing/evidence.ts';
 import type { Evidence, WhyNot } from '#content/standing/standing.ts';
 import { medianOf } from '#content/trouble/broken-rules.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { KataTimes } from './board.ts';
 
 export function timesOf(learners: readonly Measured[], course: Course): KataTimes[] {
@@ -13,7 +14,7 @@ export function timesOf(learners: readonly Measured[], course: Course): KataTime
     const timesMs = learners
       .flatMap(({ standings }) => fastestMs(standings[index]!.evidence) ?? [])
       .toSorted((one, other) => one - other);
-    return { kata, limitMs: findKata(kata)!.limitMinutes * 60_000, timesMs, medianMs: medianOf(timesMs) };
+    return { kata, limitMs: findKata(kata)!.limitMinutes * minuteMs, timesMs, medianMs: medianOf(timesMs) };
   });
 }
 

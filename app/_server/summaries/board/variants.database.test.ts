@@ -1,6 +1,7 @@
 /** Follows three learners' work on a variant to the board, the exports and their own dates. */
 import Papa from 'papaparse';
 import { beforeAll, expect, test } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -8,7 +9,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { minuteMs, now, violation } from '#server/work/standing/testing/random-history.ts';
+import { now, violation } from '#server/work/standing/testing/random-history.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import { selectOptionalBoard } from './select-board.ts';
 

@@ -1,5 +1,6 @@
 /** Derives the operator's warnings from the figures. Pure. The page supplies the wording. */
 import type { Language } from '#contract/language/languages.ts';
+import { hourSeconds } from '#contract/time-units.ts';
 import type { SignOnStatus } from '#server/people/sign-on/status.ts';
 import type { Disk } from './disk.ts';
 import type { Figures } from './figures.ts';
@@ -61,7 +62,7 @@ const stuckSeconds = 120;
 /** PostgreSQL's log grows by 16 MB at a time, and it stops when it cannot. */
 const fullBytes = 100e6;
 /** A day, and half a day for a backup that is late. */
-const backupOldSeconds = 36 * 3600;
+const backupOldSeconds = 36 * hourSeconds;
 
 /** Returns the worst warning first, and an empty list if all is well. */
 export function warningsOf(figures: Figures, signOn?: SignOnStatus): Warning[] {

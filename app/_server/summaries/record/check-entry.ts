@@ -1,6 +1,7 @@
 /** Checks whether the stored work still supports an entry of a completion record. Pure. */
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { zoneOffsetsMinutes } from '#domain/zone-offsets.ts';
 import type { RecordEntry, RecordWriting, TextHashes } from './snapshot.ts';
 
@@ -41,7 +42,7 @@ function checkSubmission(entry: Extract<RecordEntry, { kind: 'attempt' }>, work:
 }
 
 const isSameButForZone = (one: Date, other: Date): boolean =>
-  zoneOffsetsMinutes.includes((one.getTime() - other.getTime()) / 60_000);
+  zoneOffsetsMinutes.includes((one.getTime() - other.getTime()) / minuteMs);
 
 function checkWriting(writing: RecordWriting, work: readonly WorkItem[], hashes: TextHashes): EntryCheck {
   const found = work.find((item): item is WritingItem => item.kind !== 'submission' && item.id === writing.id);

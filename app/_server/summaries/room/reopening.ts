@@ -1,5 +1,6 @@
 /** Which sittings can be reopened, and what that does to their times. Pure. */
 import { isRecent, reopenHoursMax } from '#contract/teaching/reopening.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { attemptState, type AttemptTimes } from '#domain/attempt/state.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
@@ -39,6 +40,6 @@ export const reopenedTimes = (
 ): Omit<Sitting, 'accountId' | 'startedAt'> => ({
   endedAt: null,
   end: null,
-  deadlineAt: new Date(at.getTime() + minutes * 60_000),
+  deadlineAt: new Date(at.getTime() + minutes * minuteMs),
   standardDeadlineAt: new Date(Math.min(endedMsOf(sitting), sitting.standardDeadlineAt?.getTime() ?? Infinity)),
 });

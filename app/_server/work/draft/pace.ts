@@ -1,6 +1,7 @@
 /** Asks editors to save less often while many learners write at once. Their browsers keep every change meanwhile. */
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { slowestPaceMs } from '#contract/attempt/draft.ts';
+import { minuteMs } from '#contract/time-units.ts';
 
 /** What one site process aims for. These take about a tenth of a core, the database included. */
 const savesPerSecond = 40;
@@ -8,7 +9,7 @@ const savesPerSecond = 40;
 const quickestPaceMs = 3000;
 /** An account counts as writing for this long after a save. */
 const writingMs = 30_000;
-const lastMinuteMs = 60_000;
+const lastMinuteMs = minuteMs;
 
 /**
  * How long an editor should leave before its next automatic save; undefined if it need not wait. No wait reaches into

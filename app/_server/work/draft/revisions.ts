@@ -7,6 +7,7 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
 import { sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
@@ -130,7 +131,6 @@ const mergeMs = 30_000;
  * typing leaves two a minute; pasting, changing language or using several tabs leaves a few more.
  */
 export const keptPerMinute = 10;
-const minuteMs = 60_000;
 
 /**
  * Whether `newer` replaces `older`, the revision just before it. It does if the learner simply kept typing, or if the

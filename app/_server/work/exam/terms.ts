@@ -3,6 +3,7 @@ import type { Exam } from '#content/course/course.ts';
 import { examDeadlineMs } from '#content/course/exam.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { mayPractise, zonedWords } from '#server/cohorts/assignment/lock.ts';
@@ -47,7 +48,7 @@ export async function readTerms(transaction: Prisma.TransactionClient, starting:
   const { katas, languages } = await readCourse(transaction, cohort);
   const exam = katas.find((set) => set.kata === kata.slug)?.exam;
   if (exam === undefined) return noExam(kata);
-  return { kind: 'terms', exam, languages, sitting: null, deadlineMs: at.getTime() + exam.minutes * 60_000 };
+  return { kind: 'terms', exam, languages, sitting: null, deadlineMs: at.getTime() + exam.minutes * minuteMs };
 }
 
 function sittingTerms(membership: OwnMembership, kata: Kata, nowMs: number): Terms | Refused {

@@ -1,9 +1,10 @@
 /** The site keeps learners' rows between requests. No change to them may go unseen. */
 import { expect, it } from 'vitest';
+import { minuteMs } from '#contract/time-units.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listLearnerFacts } from './learner-facts.ts';
-import { bytes, minuteMs, now, violation } from './testing/random-history.ts';
+import { bytes, now, violation } from './testing/random-history.ts';
 
 withServerDatabase();
 

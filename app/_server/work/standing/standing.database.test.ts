@@ -4,6 +4,7 @@
  */
 import { expect, it } from 'vitest';
 import { graceMs, type Mode } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
@@ -18,7 +19,6 @@ import { selectStanding } from './work.ts';
 withServerDatabase();
 
 const kata = 'logical-clocks';
-const minuteMs = 60_000;
 const monday = Date.UTC(2026, 10, 23, 9);
 const passed = {
   ...internalErrorVerdict({ id: '', kata }),

@@ -3,6 +3,7 @@ import { findRule } from '#content/kata-files/read-rules.ts';
 import { standingOf } from '#content/standing/standard.ts';
 import { allOpen } from '#content/testing/work-items.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
@@ -17,7 +18,6 @@ withServerDatabase();
 /** The tests' verdicts store no titles, so they get today's. */
 const ruleHeadline = (await findRule('logical-clocks', 'stamps-never-change'))!.headline;
 
-const minuteMs = 60_000;
 const monday = new Date(Date.UTC(2026, 10, 23, 9));
 const later = (minutes: number, ms = 0) => new Date(monday.getTime() + minutes * minuteMs + ms);
 

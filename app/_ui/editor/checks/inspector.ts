@@ -9,6 +9,7 @@ import {
   type Postponement,
 } from '#contract/language/inspecting.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { minuteMs } from '#contract/time-units.ts';
 
 /** Why a source has no answer. Only `too-large` is final. */
 export type Hindrance = Postponement | 'offline' | 'signed-out' | 'too-large';
@@ -28,7 +29,7 @@ export interface Inspector {
 }
 
 /** Leaves a sixth of the rate limit for formatting. */
-export const gapMs = (1.2 * 60_000) / inspectionsPerMinute;
+export const gapMs = (1.2 * minuteMs) / inspectionsPerMinute;
 export const backOffMsMax = 30_000;
 
 /** `onFinding` hears only of the wanted text. Its finding is null while the answer is expected soon. */

@@ -1,4 +1,5 @@
 /** Names and downloads a file that the browser made. */
+import { minuteMs } from '#contract/time-units.ts';
 
 export function saveFile(name: string, content: Blob | string, type = 'text/plain'): void {
   // The charset stops editors from guessing another encoding.
@@ -8,7 +9,7 @@ export function saveFile(name: string, content: Blob | string, type = 'text/plai
   link.download = name;
   link.click();
   // Some browsers only begin to read after the click.
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  setTimeout(() => URL.revokeObjectURL(link.href), minuteMs);
 }
 
 const lengthMax = 100;

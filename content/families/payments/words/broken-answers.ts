@@ -2,6 +2,7 @@
 import { inLine, textIn } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
 import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { answerInWords, isError, resultOf } from './calls.ts';
 import { inMoney } from './money.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './scene.ts';
@@ -105,7 +106,7 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
     breach(
       'no answer',
       'no answer',
-      ...(other ? [`for ${Math.round((event.at - other.event.at) / 60_000)} minutes`] : []),
+      ...(other ? [`for ${Math.round((event.at - other.event.at) / minuteMs)} minutes`] : []),
     ),
   'first-body-not-locked-out': (moment) => yetAnswers(moment, 'this body has paid, yet', 'locked out'),
   'first-request-is-charged': despiteCharge,

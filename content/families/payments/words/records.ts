@@ -1,6 +1,7 @@
 /** Follows the records that a store holds, write by write. */
 import { inLine, numberIn } from '#content/words/reading.ts';
 import { duration } from '#content/words/time.ts';
+import { dayMs } from '#contract/time-units.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 
 export interface StoredRecord {
@@ -77,4 +78,4 @@ export const expiredAt = ({ expires }: StoredRecord): string =>
   expires! < 0 ? 'expired before the start' : `expired at ${duration(expires!)}`;
 
 /** A key lives for 24 hours, and may pay only once in that time. */
-export const keyLivesMs = 86_400_000;
+export const keyLivesMs = dayMs;

@@ -2,8 +2,8 @@
  * Follows a store in which handlers choose their own format. The judge cannot read such an entry, so it goes by when it
  * was written: a claim comes before the processor's answer, and the first write after that settles the claim.
  */
+import { dayMs } from '#contract/time-units.ts';
 import type { Call, FinalAnswer, Run } from './runs.ts';
-import { dayMs } from './schedule.ts';
 import type { Entry } from './store-service.ts';
 import type { Watch } from './store.ts';
 

@@ -1,10 +1,10 @@
 /** Rebuilds a schedule from a counterexample's data: the inverse of `asData`. */
+import { dayMs } from '#contract/time-units.ts';
 import { atMost, type Entry, type Range } from '#grader/kit/world/schedule-data.ts';
 import {
   type Arrival,
   bodies,
   callMsMax,
-  dayMs,
   epochMs,
   type OwnTrouble,
   type RequestPlan,

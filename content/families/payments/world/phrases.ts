@@ -1,15 +1,16 @@
 /** How findings and traces refer to requests, calls and times. */
+import { dayMs, hourSeconds, minuteMs } from '#contract/time-units.ts';
 import { Citation, type Finding } from '#grader/check/finding.ts';
 import { errorWithin } from '#grader/kit/world/error-text.ts';
 import type { Call, Run } from './runs.ts';
-import { bodies, dayMs, letter, type RequestPlan } from './schedule.ts';
+import { bodies, letter, type RequestPlan } from './schedule.ts';
 
 /** Formats a duration: "8 ms", "10.1 s", "2 min 5 s", "24 h 1 min". */
 export function clock(ms: number): string {
   if (ms < 10_000) return `${Math.round(ms)} ms`;
-  if (ms < 60_000) return `${Math.round(ms / 100) / 10} s`;
+  if (ms < minuteMs) return `${Math.round(ms / 100) / 10} s`;
   const seconds = Math.round(ms / 1000);
-  const hours = Math.floor(seconds / 3600);
+  const hours = Math.floor(seconds / hourSeconds);
   const minutes = Math.floor(seconds / 60) % 60;
   const rest = seconds % 60;
   if (hours > 0) return `${hours} h${minutes > 0 ? ` ${minutes} min` : ''}`;
@@ -20,7 +21,7 @@ export function clock(ms: number): string {
 export function exactClock(ms: number): string {
   if (ms < 10_000) return clock(ms);
   const whole = Math.round(ms);
-  const rest = whole % 60_000;
+  const rest = whole % minuteMs;
   const seconds = `${(rest / 1000).toFixed(3)} s`;
   return whole === rest ? seconds : `${clock(whole - rest)} ${seconds}`;
 }

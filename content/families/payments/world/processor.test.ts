@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { dayMs } from '#contract/time-units.ts';
 import { newProcessor, processor, type ProcessorState } from './processor.ts';
-import { dayMs } from './schedule.ts';
 
 const order = { amount: 1999, currency: 'EUR', cardToken: 'tok_4242', idempotencyKey: 'order-81' };
 const charged = (state: ProcessorState, now: number, differs = {}) =>

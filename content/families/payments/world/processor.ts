@@ -1,6 +1,6 @@
 /** The card processor, as a service. Its answers also say whether money really moved. */
+import { dayMs } from '#contract/time-units.ts';
 import type { Service } from '#grader/sim/service/service.ts';
-import { dayMs } from './schedule.ts';
 
 export interface ChargeRequest {
   amount: number;

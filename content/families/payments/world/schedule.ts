@@ -1,11 +1,10 @@
 /** A schedule of payments, as data: which requests arrive when, which handler moves next, and what goes wrong. */
+import { minuteMs } from '#contract/time-units.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 
 /** The usual start of virtual time. It differs from the time at which the realm's `Date` is frozen. */
 export const epochMs = 1_771_000_000_000;
-/** 24 hours: how long a key lives, in the store and at the processor. */
-export const dayMs = 86_400_000;
-/** How much longer a key may live in a real store, where handlers work out its time to live themselves. */
+/** A key lives for a day. It may live this much longer in a real store, where handlers work out its time to live. */
 export const toleranceMs = 600_000;
 /** A claim older than this counts as abandoned. */
 export const staleMs = 120_000;
@@ -14,7 +13,7 @@ export const callMsMax = 30_000;
 /** A request without a response after this long counts as unanswered. */
 export const answerMsMax = 600_000;
 /** For a row of the failure-mode table, a second request that takes longer than this has no response. */
-export const retryMsMax = 60_000;
+export const retryMsMax = minuteMs;
 
 /** When a request arrives, relative to the earlier ones. */
 export type Arrival =

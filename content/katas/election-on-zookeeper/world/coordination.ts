@@ -1,6 +1,7 @@
 /** ZooKeeper as an election sees it: a session is a hold, and a znode is a claim. */
 import type { Claim, Coordination } from '#content/families/election/world/coordination.ts';
 import { electionNames, type Schedule } from '#content/families/election/world/schedule.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { outsider } from '#grader/sim/service/service.ts';
 import { draw } from '#grader/sim/world/draw.ts';
 import type { Server, Znode, ZooKeeperTypes } from './calls.ts';
@@ -12,7 +13,7 @@ import { emptyServer, givenZnode, service } from './service.ts';
 export const electionPathOf = ({ renamed }: Schedule): string => `/${electionNames[renamed ? 'other' : 'usual']}`;
 
 /** Another election on the same server, whose path begins like ours. Its session outlasts every execution. */
-const neighbour = { path: `/${electionNames.usual}-2`, session: '0x1000000000000', ms: 86_400_000 };
+const neighbour = { path: `/${electionNames.usual}-2`, session: '0x1000000000000', ms: dayMs };
 
 /** Keep these draws apart from all others. */
 const startPlace = 3_000;

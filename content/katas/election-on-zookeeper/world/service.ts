@@ -2,6 +2,7 @@
  * One ZooKeeper server, as a pure service. service.test.ts holds it to what a real one answered. It leaves out what the
  * contract does: further servers, ACLs, `setData`, `multi`, and watches that last.
  */
+import { minuteMs } from '#contract/time-units.ts';
 import { type Origin, outsider, type ServiceOf } from '#grader/sim/service/service.ts';
 import type { Call, Server, Session, Znode, ZooKeeperTypes } from './calls.ts';
 import { create, type Done, parentOf, read, remove, rush, without } from './tree.ts';
@@ -9,7 +10,7 @@ import { type Change, setAgain, withoutWatches } from './watches.ts';
 
 /** The least and the most that the recorded server grants. */
 const timeoutMsMin = 400;
-const timeoutMsMax = 60_000;
+const timeoutMsMax = minuteMs;
 const lateMsMax = 1_000;
 
 const done = { value: undefined };

@@ -10,13 +10,13 @@ import {
 } from '#content/families/payments/suite/schedules/building-blocks.ts';
 import {
   at0,
-  dayMs,
   duringCharge,
   forgotten,
   later,
   request,
   type Schedule,
 } from '#content/families/payments/world/schedule.ts';
+import { dayMs } from '#contract/time-units.ts';
 
 export const exactExpiry: readonly Schedule[] = [
   schedule([request(at0), request(nearlyADay)]),

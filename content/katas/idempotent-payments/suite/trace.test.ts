@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { clock } from '#content/families/payments/world/phrases.ts';
 import { mutantOf } from '#content/testing/mutants.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { judge, run } from './testing/judge-in-process.ts';
 
 const plain = readFileSync(join(import.meta.dirname, '../solutions/plain.js'), 'utf8');
@@ -14,9 +15,8 @@ const ledgers = (lane: string) =>
   events.filter(({ node }) => lanes[node] === lane).flatMap(({ ledger }) => (ledger ? [ledger] : []));
 
 test('a trace shows each write’s effect on the record, its writer and its expiry', () => {
-  const day = 86_400_000;
   const [claimed, completed] = ledgers('Store').map((ledger) => ledger['record']);
-  const expires = events.find(({ ledger }) => ledger?.['record'])!.at + day;
+  const expires = events.find(({ ledger }) => ledger?.['record'])!.at + dayMs;
   const hash = expect.stringMatching(/^13577401[0-9a-f]{56}$/) as string;
   expect(claimed).toEqual({
     key: 'order-81',

@@ -1,8 +1,8 @@
 /** Follows the table's records, which the judge can read: who owns each, and which are final. */
 import { isFinal } from '#content/families/payments/world/responses.ts';
 import type { FinalAnswer, Run } from '#content/families/payments/world/runs.ts';
-import { dayMs } from '#content/families/payments/world/schedule.ts';
 import type { Watch } from '#content/families/payments/world/store.ts';
+import { dayMs } from '#contract/time-units.ts';
 import type { TableCall } from './arguments.ts';
 
 /** `runs` is the books' own list, which keeps growing. */

@@ -20,7 +20,6 @@ import {
 import { processorDown, timeAfterTime } from '#content/families/payments/suite/schedules/directed-recoveries.ts';
 import {
   after,
-  dayMs,
   duringCharge,
   later,
   request,
@@ -28,6 +27,7 @@ import {
   together,
   type Trouble,
 } from '#content/families/payments/world/schedule.ts';
+import { dayMs } from '#contract/time-units.ts';
 
 const sentTwice = (of: number, nth: number, ms = 100): Trouble => ({ kind: 'sent-twice', request: of, nth, ms });
 

@@ -1,7 +1,7 @@
 /** One DynamoDB table as a service: conditional writes, reads that may be stale, and items that outlive their expiry. */
 import { entryOf, expiring, replicaOf, type Replicated, written } from '#content/families/payments/world/entries.ts';
-import { dayMs } from '#content/families/payments/world/schedule.ts';
 import type { Entry, Outcome, StoreService } from '#content/families/payments/world/store-service.ts';
+import { dayMs } from '#contract/time-units.ts';
 import type { Item } from '../api.d.ts';
 import type { DynamoCall, Write } from './arguments.ts';
 import { holds } from './conditions.ts';

@@ -7,11 +7,11 @@
  * in the contract's order.
  */
 import type { Frame, Value } from '#contract/judge/program-protocol.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { defineFacade } from '#grader/facade/facade.ts';
 import { type Host, type Life, unknownCall } from '#grader/facade/life.ts';
 import type { Environment, Message, Persistent, Timer } from '../api.d.ts';
 
-const dayMs = 86_400_000;
 const firstDayMs = 1_735_689_600_000;
 
 export default defineFacade((launch) => {

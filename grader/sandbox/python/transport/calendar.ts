@@ -1,6 +1,5 @@
 /** The C library's calendar, for `datetime` and a log's times. It reads no clock, and the local zone is always UTC. */
-
-const dayMs = 86_400_000;
+import { dayMs } from '#contract/time-units.ts';
 
 /** `memory` is asked each time, because growing replaces the buffer. */
 export function calendarImports(memory: () => ArrayBufferLike): Record<string, (...parameters: never[]) => unknown> {

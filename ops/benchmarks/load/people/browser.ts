@@ -9,6 +9,7 @@ import { finished } from 'node:stream/promises';
 import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { minuteMs } from '#contract/time-units.ts';
 import { sessionCookie } from '#ops/server/installation/measured-site.ts';
 import { balancer } from './balancer.ts';
 import { returnedBy } from './dialect.ts';
@@ -47,7 +48,7 @@ export interface Browser {
 }
 
 /** Event streams send four heartbeats in that time. */
-const usualTimeoutMs = 60_000;
+const usualTimeoutMs = minuteMs;
 /** 409 answers a save that follows one whose answer was lost. */
 const expectedStatuses = [200, 201, 202, 304, 409];
 const decoders: Record<string, (bytes: Buffer) => Buffer> = {

@@ -1,11 +1,12 @@
 /** Has the server check Go as app/_ui/editor/checks/inspector.ts does: the newest text, until that has an answer. */
 import { type InspectionReply, inspectionsPerMinute, inspectionsRoute } from '#contract/language/inspecting.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Source } from '#ops/commands/demo/programs.ts';
 import { noteError, timed } from './ledger.ts';
 import type { Seat } from './seat.ts';
 import { pause } from './visit.ts';
 
-export const checkGapMs = (1.2 * 60_000) / inspectionsPerMinute;
+export const checkGapMs = (1.2 * minuteMs) / inspectionsPerMinute;
 const backOffMsMax = 30_000;
 
 /** Returns the function that takes each new text. Editors check the other languages by themselves. */

@@ -1,4 +1,5 @@
 /** The requests of a payments run, in order, and the answers that both prompts allow. */
+import { hourMs } from '#contract/time-units.ts';
 
 export const serverIds = ['s1', 's2'] as const;
 export type ServerId = (typeof serverIds)[number];
@@ -83,7 +84,7 @@ export const script: readonly Step[] = [
   {
     title: 'a new payment 25 hours later',
     ...payment('A', 700),
-    afterMs: 25 * 3_600_000,
+    afterMs: 25 * hourMs,
     to: ['s2'],
     statuses: paid,
     rule: 'keys-expire',

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, realpathSync, statSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
+import { minuteMs } from '#contract/time-units.ts';
 
 export interface Product {
   name: 'etcd' | 'ZooKeeper' | 'PostgreSQL' | 'Redis';
@@ -39,7 +40,7 @@ export interface Machine {
 
 export const thisMachine: Machine = {
   env: process.env,
-  versionOf: (program) => spawnSync(program, ['--version'], { encoding: 'utf8', timeout: 60_000 }).stdout ?? '',
+  versionOf: (program) => spawnSync(program, ['--version'], { encoding: 'utf8', timeout: minuteMs }).stdout ?? '',
   locate(file, use) {
     try {
       accessSync(file, use === 'run' ? constants.X_OK : constants.R_OK);

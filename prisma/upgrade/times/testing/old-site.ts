@@ -1,6 +1,7 @@
 /** A database that 0bcd02d5 has migrated, and work that is written to it as that release did. */
 import { randomUUID } from 'node:crypto';
 import { PrismaPg } from '@prisma/adapter-pg';
+import { minuteMs } from '#contract/time-units.ts';
 import { PrismaClient } from '#prisma/generated/client.ts';
 import { scratchDatabase } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
@@ -32,7 +33,7 @@ type Work = Record<'signedUp' | 'started' | 'saved' | 'submitted' | 'deadline' |
 
 /** Someone signs up at `moment`, makes a token for half a year, and works on an attempt that stays open. */
 export async function addWork(database: PrismaClient, moment: string): Promise<Work> {
-  const after = (minutes: number): Date => new Date(Date.parse(moment) + minutes * 60_000);
+  const after = (minutes: number): Date => new Date(Date.parse(moment) + minutes * minuteMs);
   const work = {
     signedUp: after(0),
     started: after(2),

@@ -2,10 +2,9 @@
 import { examDeadlineMs } from '#content/course/exam.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { counted } from '#contract/text/counted.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { memoryTask } from '#ui/attempt/mode-words.ts';
-
-const minuteMs = 60_000;
 
 /** The time for a start at `nowMs`. It rounds down, so that it never promises too much. */
 export function timeWords(

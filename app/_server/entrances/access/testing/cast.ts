@@ -1,5 +1,6 @@
 /** A cohort with one person for each way of belonging to it or not. They all have the same work. */
 import { randomUUID } from 'node:crypto';
+import { hourMs } from '#contract/time-units.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -59,7 +60,7 @@ export async function someCast(): Promise<Cast> {
 
 /** A running clock, a request for help, and an explanation that awaits review. */
 async function withWork(actor: Actor, cohort: string): Promise<Person> {
-  const running = { mode: 'timed', limitSeconds: 7200, deadlineAt: new Date(Date.now() + 3_600_000) } as const;
+  const running = { mode: 'timed', limitSeconds: 7200, deadlineAt: new Date(Date.now() + hourMs) } as const;
   const { id: attempt } = await someAttempt(database(), actor.id, running);
   const { submission } = await someRequest({ owner: actor.id, attempt, cohort });
   return { ...actor, attempt, submission, writing: await writtenBy(actor) };

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 import { mailEnvironment, readSmtpUrl } from '#contract/installation/mail-settings.ts';
 import { createLog } from '#contract/log/log.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { now, withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
@@ -41,7 +42,8 @@ export async function deliver(outcome?: Failure | Error) {
   return tried;
 }
 
-export const inMinutes = <T>(minutes: number, work: () => T): T => withClock(new Date(+now() + minutes * 60_000), work);
+export const inMinutes = <T>(minutes: number, work: () => T): T =>
+  withClock(new Date(+now() + minutes * minuteMs), work);
 
 export const confirmed = ({ id }: { id: string }) =>
   database().account.update({ where: { id }, data: { emailConfirmedAt: now() } });

@@ -1,4 +1,5 @@
 /** Someone who plays levels through their routes. */
+import { hourMs } from '#contract/time-units.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
@@ -19,7 +20,7 @@ export async function withPass(
 
 /** Opens an attempt with a clock. */
 export const startClock = ({ id }: Actor, kata: string, mode: 'timed' | 'from_memory') =>
-  someAttempt(database(), id, { kata, mode, limitSeconds: 7200, deadlineAt: new Date(Date.now() + 3_600_000) });
+  someAttempt(database(), id, { kata, mode, limitSeconds: 7200, deadlineAt: new Date(Date.now() + hourMs) });
 
 /** A string is sent as it is. */
 export const post = (body: unknown, site = 'same-origin'): Request =>

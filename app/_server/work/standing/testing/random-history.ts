@@ -1,9 +1,9 @@
 /** Seeded random work for a cohort's learners. */
+import { hourMs, minuteMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 
-export const minuteMs = 60_000;
 export const now = new Date('2026-03-10T12:00:00Z');
 const random = randomOf(7301);
 const assessors = randomOf(7302);
@@ -49,7 +49,7 @@ export async function someAttempt(accountId: string, kata: string, number: numbe
     startedAt,
     contentHash: '',
     incident: prose ? random.pick(incidents) : null,
-    deadlineAt: mode === 'practice' ? null : new Date(startedAt.getTime() + 60 * minuteMs),
+    deadlineAt: mode === 'practice' ? null : new Date(startedAt.getTime() + hourMs),
     endedAt: new Date(startedAt.getTime() + 70 * minuteMs),
     end: random.pick(['handed_in', 'expired', 'abandoned']),
   };

@@ -1,5 +1,6 @@
 /** A learner who has met the completion standard alone. */
 import { requiredKatas } from '#content/standing/required-katas.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { encodeWriting } from '#domain/writing/texts.ts';
@@ -8,7 +9,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 
 const start = new Date('2025-11-23T09:00:00Z');
-const later = (minutes: number) => new Date(start.getTime() + minutes * 60_000);
+const later = (minutes: number) => new Date(start.getTime() + minutes * minuteMs);
 const answers = Array<string>(6).fill('An answer.') as [string, string, string, string, string, string];
 
 /** Stores enough work to meet all five requirements, with every text self-assessed. Returns the texts' ids. */

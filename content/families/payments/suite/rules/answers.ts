@@ -1,5 +1,6 @@
 /** Rules for the response itself: every request gets one, and its status is true. */
 import { grouped } from '#contract/text/counted.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { finding, omission } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
@@ -51,7 +52,7 @@ export const everyRequestAnswered = defineRule<History>({
   check: ofAnyRun((run, history) => {
     if (run.end.kind !== 'unanswered') return null;
     const last = run.calls.at(-1);
-    const found = finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, last)}, ${answerMsMax / 60_000} minutes later; its handler ${waitText(run)}.`;
+    const found = finding`${Name(run)} arrived ${arrived(run)} and still had no response ${when(run.endedIn, run.endedAt, last)}, ${answerMsMax / minuteMs} minutes later; its handler ${waitText(run)}.`;
     const told = omission(because(found, lastCallOf(run, history)));
     return last && isEndlessSleep(last) ? { ...told, by: last } : told;
   }),

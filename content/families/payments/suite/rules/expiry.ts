@@ -1,15 +1,13 @@
 /** Rules for a key's life: it lasts 24 hours, and is then free. */
+import { dayMs, hourMs } from '#contract/time-units.ts';
 import { type Finding, finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
 import { arrived, because, done, ended, lifeText, name, Name, when } from '../../world/phrases.ts';
 import type { Run } from '../../world/runs.ts';
-import { dayMs } from '../../world/schedule.ts';
 import { answerOf, hasClaimed, isCharged, namedId, ofAnyRun, untroubled, wasDeclined } from './facts.ts';
 import { expiredEarly, livesMs, toRepeat } from './retention.ts';
 import { answered, movedMoney, repeated, wasCharged } from './situations.ts';
-
-export const hourMs = 3_600_000;
 
 export const keysLiveForADay = defineRule<History>({
   id: 'keys-live-24-hours',

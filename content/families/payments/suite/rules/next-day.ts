@@ -1,7 +1,7 @@
 /** A request may outlast its key, perhaps by waiting for a dead server. It is then right to make a new payment. */
+import { dayMs } from '#contract/time-units.ts';
 import type { History } from '../../world/history.ts';
 import type { Run } from '../../world/runs.ts';
-import { dayMs } from '../../world/schedule.ts';
 import { sameBody } from './facts.ts';
 import { type PaymentRule, unless } from './order.ts';
 import { movedMoney } from './situations.ts';

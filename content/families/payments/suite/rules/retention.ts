@@ -1,6 +1,6 @@
 /** What several rules ask about an earlier response: must a retry repeat it, and did its record live long enough? */
+import { dayMs } from '#contract/time-units.ts';
 import type { Call, Run } from '../../world/runs.ts';
-import { dayMs } from '../../world/schedule.ts';
 import { isBefore, isSettled, overlap, sameBody, untroubled } from './facts.ts';
 
 /** See `Call.livesMs`. A call that never settled has none. */

@@ -1,4 +1,5 @@
 /** The building blocks of the directed schedules. */
+import { hourMs } from '#contract/time-units.ts';
 import {
   after,
   type Arrival,
@@ -26,7 +27,7 @@ export const soon = after(10_000);
 /** Late enough to take over an abandoned claim. */
 export const stale = after(staleMs + 30_000);
 /** Within the key's 24 hours, and after midnight. */
-export const anotherDay = after(9 * 3_600_000);
+export const anotherDay = after(9 * hourMs);
 /** Within the key's 24 hours, but only just. */
 export const nearlyADay = after(86_100_000);
 

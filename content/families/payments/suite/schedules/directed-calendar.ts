@@ -1,5 +1,6 @@
 /** Hand-written schedules in which a long period ends before the retry, which changes a key that names the period. */
-import { dayMs, request, type Schedule, type Trouble } from '../../world/schedule.ts';
+import { dayMs } from '#contract/time-units.ts';
+import { request, type Schedule, type Trouble } from '../../world/schedule.ts';
 import { first, killedAtCharge, nearlyADay, schedule } from './building-blocks.ts';
 
 const midnights = [

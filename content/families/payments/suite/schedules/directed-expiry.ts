@@ -1,5 +1,6 @@
 /** Hand-written schedules for a key's 24 hours. They leave a real store its tolerance. */
-import { after, dayMs, duringCharge, later, request, type Schedule } from '../../world/schedule.ts';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
+import { after, duringCharge, later, request, type Schedule } from '../../world/schedule.ts';
 import {
   anotherDay,
   claimedAgain,
@@ -37,7 +38,7 @@ export const expiry: readonly Schedule[] = [
   // The second request finds the key taken, but it expires before that request's next call.
   schedule([first, request(later(dayMs - 10_000))], [killedAtCharge(false), slowStore(1, 1, 29_000)]),
   // After a release, the next claim has 24 hours of its own.
-  schedule([first, newPayment(anotherDay), newPayment(later(dayMs - 60_000))], neverCharges(0)),
+  schedule([first, newPayment(anotherDay), newPayment(later(dayMs - minuteMs))], neverCharges(0)),
   // The date has changed, and so has a downstream key that depends on it. The later retry suits any time zone.
   ...[anotherDay, nearlyADay].map((arrives) =>
     schedule([first, request(arrives)], [{ kind: 'charges-unheard', until: 1 }]),

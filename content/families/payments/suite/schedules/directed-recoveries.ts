@@ -2,6 +2,7 @@
  * Long schedules: one fault comes again and again, everything recovers, and payments must work as before. A handler's
  * variables end with its request, so a counter that never resets is in the store, for one key or for all.
  */
+import { minuteMs } from '#contract/time-units.ts';
 import {
   after,
   type Arrival,
@@ -34,7 +35,7 @@ const repeats = 11;
 const each = range(repeats);
 
 /** A circuit breaker that closes again has done so by then. For its sake, most faults are minutes apart too. */
-const recovered = after(15 * 60_000);
+const recovered = after(15 * minuteMs);
 
 /** The troubled payment, a new one, and all that a fallback mode might no longer tell apart. */
 const fullService: RequestPlan[] = [

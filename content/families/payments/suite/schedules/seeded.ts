@@ -2,6 +2,7 @@
  * Random schedules: two to four requests, any interleaving, and up to two troubles. The seed also decides how likely
  * each kind of trouble is.
  */
+import { hourMs } from '#contract/time-units.ts';
 import type { Random } from '#grader/sim/random.ts';
 import {
   after,
@@ -40,7 +41,7 @@ export function seededOn(store: Store, random: Random, own: OwnTroubles = () => 
 const otherKeys = ['order-82', 'order-82', 'order-8', 'ORDER-81', '', null];
 
 /** A retry comes at once, on either side of the age at which a claim is abandoned, or hours later. */
-const retryDelaysMs = [1, 1_000, 10_000, 10_000, staleMs - 30_000, staleMs + 30_000, 2 * 3_600_000];
+const retryDelaysMs = [1, 1_000, 10_000, 10_000, staleMs - 30_000, staleMs + 30_000, 2 * hourMs];
 
 /** Draws one schedule. The same state of `random` gives the same schedule. */
 export function seededSchedule(random: Random): Schedule {

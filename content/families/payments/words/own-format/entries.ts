@@ -1,6 +1,7 @@
 /** Reads entries from the ledger, and shows their values as the handler wrote them. */
 import { inLine, isObject, member, numberIn, textIn } from '#content/words/reading.ts';
 import { duration } from '#content/words/time.ts';
+import { dayMs } from '#contract/time-units.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { type Change, recordIn, type StoredRecord, type Write, writesOf } from '../records.ts';
 import type { RecordRow } from '../store-words.ts';
@@ -29,7 +30,7 @@ export const undoneIn = ({ ledger }: TraceEvent): string[] => [
   ...new Set(listOf(ledger?.undone).map((one) => inLine(one, 20))),
 ];
 
-const yearMs = 365 * 86_400_000;
+const yearMs = 365 * dayMs;
 
 /** Like `duration`, for a time to live, which a wrong unit makes enormous. */
 export const lifeInWords = (ms: number): string =>

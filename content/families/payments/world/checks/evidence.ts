@@ -1,5 +1,5 @@
 /** What the public checks read from the books. An event is a happening's index. */
-import { dayMs } from '../schedule.ts';
+import { dayMs } from '#contract/time-units.ts';
 import type { History } from '../history.ts';
 import type { End, Run } from '../runs.ts';
 

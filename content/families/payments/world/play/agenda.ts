@@ -1,9 +1,10 @@
 /**
  * Decides what happens next in an execution: a request arrives, a call is carried out, or a handler runs out of time.
  */
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import type { Process } from '#grader/sim/service/process.ts';
 import type { Call, Run } from '../runs.ts';
-import { answerMsMax, dayMs, toleranceMs } from '../schedule.ts';
+import { answerMsMax, toleranceMs } from '../schedule.ts';
 import type { Candidate } from '../turns.ts';
 import type { BackEnd } from './back-end.ts';
 import type { Deeds } from './deeds.ts';
@@ -72,11 +73,11 @@ export function nextArrival(
   if (plan.arrives.kind === 'overdue') return Math.max(books.claimedAt + dayMs, forgottenAt) + toleranceMs + 1_000;
   if (plan.arrives.kind === 'forgotten')
     return (
-      Math.max(previous.run.arrivedAt + dayMs, books.watch.forgottenAt(), forgottenAt) + (plan.arrives.ms ?? 60_000)
+      Math.max(previous.run.arrivedAt + dayMs, books.watch.forgottenAt(), forgottenAt) + (plan.arrives.ms ?? minuteMs)
     );
   const endedAt = Math.max(...invocations.map(({ run }) => run.endedAt));
   // Slow handlers must not push a retry past its key's expiry, where a second charge is right.
-  const lastMinute = invocations[0]!.run.arrivedAt + dayMs - 60_000;
+  const lastMinute = invocations[0]!.run.arrivedAt + dayMs - minuteMs;
   const isWithinTheDay = endedAt < lastMinute && plan.arrives.ms < dayMs;
   return Math.min(endedAt + plan.arrives.ms, isWithinTheDay ? lastMinute : Infinity);
 }

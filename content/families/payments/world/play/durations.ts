@@ -1,6 +1,7 @@
 /** How long a handler's calls take in virtual time. */
+import { dayMs } from '#contract/time-units.ts';
 import type { Call, Run } from '../runs.ts';
-import { answerMsMax, dayMs, retryMsMax, staleMs } from '../schedule.ts';
+import { answerMsMax, retryMsMax, staleMs } from '../schedule.ts';
 import { type Deeds, troubleWith } from './deeds.ts';
 
 /** The usual durations of a store call and of a charge. */

@@ -1,10 +1,11 @@
 /** The moves of the client, the servers, the store and the clock. */
+import { dayMs, hourMs } from '#contract/time-units.ts';
 import { placeOf } from '../book-entries.ts';
 import { amountOf, clock } from '../phrases.ts';
 import type { Pending } from '../play/agenda.ts';
 import { failOver } from '../play/deeds.ts';
 import type { Run } from '../runs.ts';
-import { dayMs, forgotten, letter, type RequestPlan, together, toleranceMs } from '../schedule.ts';
+import { forgotten, letter, type RequestPlan, together, toleranceMs } from '../schedule.ts';
 import { functionName } from './call-words.ts';
 import { type Helm, isSleep, type Move, pendingOf, stepWith, storeWouldAnswer } from './helm.ts';
 import { horizonOf, nextMoment } from './time.ts';
@@ -113,7 +114,7 @@ const minutes = { move: 'wait', label: 'Wait 3 minutes', key: 'W', ms: 180_000 }
 const waits = [
   { move: 'wait seconds', label: 'Wait 10 seconds', key: 'Shift+W', ms: 10_000 },
   minutes,
-  { move: 'wait day', label: 'Wait 25 hours', ms: dayMs + 3_600_000 },
+  { move: 'wait day', label: 'Wait 25 hours', ms: dayMs + hourMs },
 ];
 
 function time(helm: Helm): MoveGroup {

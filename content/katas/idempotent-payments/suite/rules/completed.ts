@@ -5,7 +5,7 @@ import type { History } from '#content/families/payments/world/history.ts';
 import { because, done, headed, made, name, Name, when } from '#content/families/payments/world/phrases.ts';
 import { isTransient, sameResponse } from '#content/families/payments/world/responses.ts';
 import type { Call, Run } from '#content/families/payments/world/runs.ts';
-import { dayMs } from '#content/families/payments/world/schedule.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { lookedAbandoned } from './takeovers.ts';

@@ -6,7 +6,7 @@ import { expiredEarly, livesMs, toRepeat } from '#content/families/payments/suit
 import type { History } from '#content/families/payments/world/history.ts';
 import { arrived, clock, done, made, Name, name, when } from '#content/families/payments/world/phrases.ts';
 import type { Run } from '#content/families/payments/world/runs.ts';
-import { dayMs } from '#content/families/payments/world/schedule.ts';
+import { dayMs, hourMs } from '#contract/time-units.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { createdAtOf } from './records.ts';
@@ -17,8 +17,7 @@ export const keysLiveForADay = defineRule<History>({
     const first = toRepeat(run);
     if (!first) return null;
     const insert = expiredEarly(first, run);
-    if (!insert)
-      return run.arrivedAt - first.arrivedAt > dayMs - shared.hourMs ? onlyJustInTime(first, run, history) : null;
+    if (!insert) return run.arrivedAt - first.arrivedAt > dayMs - hourMs ? onlyJustInTime(first, run, history) : null;
     return finding`${Name(first)} inserted its record ${done(insert)} with a ttlMs of ${livesMs(insert)!}, so the record was gone when its retry, ${name(run)}, arrived ${when(run.startedIn, run.arrivedAt, insert)}. Keys must live for 24 hours (${dayMs} ms).`;
   }),
 });

@@ -1,5 +1,6 @@
 /** Request B is refused the claim, charges all the same, and the customer pays twice. */
 import { messageWith } from '#content/words/testing/traces.ts';
+import { dayMs } from '#contract/time-units.ts';
 import type { Trace, TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
 const a = 0;
@@ -7,7 +8,7 @@ const b = 1;
 const store = 2;
 const processor = 3;
 const order = { key: 'order-81', amount: '1999 EUR' };
-const claim = { key: 'order-81', record: { status: 'in_progress', response: null }, options: { ttlMs: 86_400_000 } };
+const claim = { key: 'order-81', record: { status: 'in_progress', response: null }, options: { ttlMs: dayMs } };
 const done = { key: 'order-81', record: { status: 'completed', response: { status: 201, body: { id: 'ch_1' } } } };
 const charge = { amount: 1999, currency: 'EUR', cardToken: 'tok_4242' };
 

@@ -6,16 +6,16 @@ import { bareStore } from '#content/families/payments/world/testing/bare-store.t
 import { table } from '#content/katas/idempotent-payments/world/table.ts';
 import { redis } from '#content/katas/payments-on-redis/world/redis.ts';
 import { emptyRedis } from '#content/katas/payments-on-redis/world/service.ts';
+import { hourMs } from '#contract/time-units.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
 import { realServers } from '#ops/commands/live/testing/real-servers.ts';
 import { openStore } from './open-store.ts';
 
 type Call = [name: string, ...args: unknown[]];
 
-/** Times to live and skips are whole hours, so the test's own duration decides no expiry. */
-const hourMs = 3_600_000;
 const texts = ['a', 'A', 'é\0\r\n"'];
 
+// Times to live and skips are whole hours, so the test's own duration decides no expiry.
 function redisCall(random: Random): Call {
   const text = () => random.pick(['', ...texts]);
   const condition = random.pick([{}, { NX: true }, { XX: true }, { NX: false }, { IFEQ: text() }, { IFEQ: text() }]);

@@ -3,6 +3,7 @@
  * start.
  */
 import { z } from 'zod';
+import { daySeconds } from '#contract/time-units.ts';
 
 export const layoutCookie = 'workbench-panes';
 
@@ -36,7 +37,7 @@ export function readLayout(cookie: string | undefined): PaneLayout {
   }
 }
 
-const yearSeconds = 365 * 24 * 3600;
+const yearSeconds = 365 * daySeconds;
 
 /** What to assign to document.cookie. */
 export const layoutCookieText = (layout: PaneLayout): string =>

@@ -4,12 +4,12 @@ import { stepsReachedBy } from '#content/standing/family-steps.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import { allOpen, argument, attempt, submission } from '#content/testing/work-items.ts';
 import type { End } from '#contract/attempt/attempt.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { argumentSentence, endSentence, passedSentence, personalBestMs, reachedSentence } from './result.ts';
 
 const start = new Date('2026-11-23T18:00:00Z');
-const minute = 60_000;
-const at = (minutes: number) => new Date(start.getTime() + minutes * minute);
+const at = (minutes: number) => new Date(start.getTime() + minutes * minuteMs);
 const row = (id: string, changes: Partial<AttemptRow> = {}): AttemptRow => ({
   id,
   kata: 'logical-clocks',
@@ -26,11 +26,11 @@ const row = (id: string, changes: Partial<AttemptRow> = {}): AttemptRow => ({
   draftSubmitted: false,
   argument: null,
   outcome: 'passed',
-  passed: { submission: 's', at: at(12), usedMs: 12 * minute, inTime: true, part: null },
+  passed: { submission: 's', at: at(12), usedMs: 12 * minuteMs, inTime: true, part: null },
   ...changes,
 });
 const passedAfter = (minutes: number, inTime = true) => ({
-  passed: { submission: 's', at: at(minutes), usedMs: minutes * minute, inTime, part: null },
+  passed: { submission: 's', at: at(minutes), usedMs: minutes * minuteMs, inTime, part: null },
 });
 
 test('a pass in time says how long it took, and how that compares', () => {
@@ -44,7 +44,7 @@ test('a pass in time says how long it took, and how that compares', () => {
 
 test('a partial pass sets no best time and is not compared with one', () => {
   const part = row('b', { mode: 'from-memory', passed: { ...passedAfter(3).passed, part: 'process' } });
-  expect(personalBestMs([part, row('a')])).toBe(12 * minute);
+  expect(personalBestMs([part, row('a')])).toBe(12 * minuteMs);
   expect(passedSentence(part, [part, row('a')])).toBe('Passed in 3:00 of 20:00.');
 });
 
@@ -93,7 +93,7 @@ test('neither practice nor overtime makes a personal best', () => {
     row('b', passedAfter(21, false)),
     row('c', passedAfter(15)),
   ];
-  expect(personalBestMs(rows)).toBe(15 * minute);
+  expect(personalBestMs(rows)).toBe(15 * minuteMs);
   expect(personalBestMs([])).toBeNull();
 });
 

@@ -2,6 +2,7 @@
 import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import type { Stake } from '#server/cohorts/assignment/stake.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { Asked } from './asked.ts';
@@ -25,7 +26,7 @@ export const isUrgent = (stakes: readonly Stake[]): boolean => stakes.some(({ cl
 export const usualLanguage = (last: Language | null, best: readonly Language[]): Language =>
   best.find((one) => one === last) ?? best[0]!;
 
-const freshMs = 10 * 60_000;
+const freshMs = 10 * minuteMs;
 
 /**
  * A learner whose attempt has only just ended wants its verdict. One who comes back later wants the task, and so does

@@ -6,6 +6,7 @@ import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import type { ExamKey } from '#contract/teaching/exam-window.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { reopenExams } from '#server/summaries/room/actions.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 import { Choice } from './choice.tsx';
@@ -18,8 +19,6 @@ export interface DialogSetting {
   onDone: (answer: { kind: 'done'; message: string }) => void;
   onClose: () => void;
 }
-
-const minuteMs = 60_000;
 
 const reopening = (rows: readonly DoneRow[], { exam, onDone, onClose }: DialogSetting) => ({
   label: 'Minutes from now',

@@ -1,6 +1,7 @@
 /** Every attempt as a line on one scale of minutes, with a mark for each submission. */
 import type { CSSProperties } from 'react';
 import { isPasted } from '#content/attempt/arrival.ts';
+import { minuteMs } from '#contract/time-units.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { PastedSign } from '#ui/history/arrival.tsx';
 import { spanText } from '#ui/history/time-words.ts';
@@ -17,7 +18,7 @@ interface AttemptsTableProps {
 }
 
 export function AttemptsTable({ lines, scale }: AttemptsTableProps) {
-  const place = (minutes: number): string => `${((minutes * 60_000) / scale.endMs) * 100}%`;
+  const place = (minutes: number): string => `${((minutes * minuteMs) / scale.endMs) * 100}%`;
   return (
     <MarkKeys>
       <table

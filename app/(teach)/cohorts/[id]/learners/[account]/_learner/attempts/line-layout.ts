@@ -2,6 +2,7 @@
  * Places an attempt's line and marks on a scale of minutes that all of a learner's attempts share. Pure. Positions are
  * percentages of the scale.
  */
+import { minuteMs } from '#contract/time-units.ts';
 
 export interface LineAttempt {
   /** From the start to the end, or to now. */
@@ -26,7 +27,6 @@ export interface LineLayout {
   marks: readonly { id: string; at: number }[];
 }
 
-const minuteMs = 60_000;
 /** Room for a little overtime, and for the mark at the very end. */
 const roomAfterLimit = 1.08;
 /** The most that the scale shows of a practice attempt. */
