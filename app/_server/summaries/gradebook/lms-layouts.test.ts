@@ -1,4 +1,4 @@
-/** Restates what each importer asks of a file. docs/gradebook.md names the sources. */
+/** Restates what each importer asks of a file. lms-layouts.ts names the sources. */
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
