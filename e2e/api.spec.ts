@@ -66,7 +66,7 @@ test('the manual’s examples run, and every answer fits the OpenAPI file', asyn
     const set = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
     return terminal.run({ line: `export ${set.join(' ')}; ${line}`, exitCode });
   };
-  const examples = blocksOf('docs/api.md', 'bash').flatMap((block) => block.trim().split(/(?<!\\)\n/));
+  const examples = blocksOf('docs/reference/api.md', 'bash').flatMap((block) => block.trim().split(/(?<!\\)\n/));
   const next = () => examples.shift()!;
 
   variables.QUORUM_DOJO_TOKEN = await someToken(database, account, 'practise');

@@ -25,7 +25,7 @@ test('the OpenAPI file allows a new field in an answer, but no wrong field or st
 
 test('the manual lists every operation with its scope, and every error with its status', () => {
   const columns = (heading: string) =>
-    tableOf('docs/api.md', heading).map(([first, second]) => `${first} ${second}`.replaceAll('`', ''));
+    tableOf('docs/reference/api.md', heading).map(([first, second]) => `${first} ${second}`.replaceAll('`', ''));
   expect(columns('Operations')).toEqual(
     Object.values(operations).map(
       ({ method, path, scopes }) => `${method} ${apiRoot}${path} ${scopes.length > 1 ? 'either' : scopes[0]}`,

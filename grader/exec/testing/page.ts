@@ -1,9 +1,9 @@
-/** Reads the frames of docs/protocol.md and docs/own-frames.md. */
+/** Reads the frames of docs/reference/protocol.md and docs/reference/own-frames.md. */
 import { judgedKatas } from '#content/catalogue.ts';
 import { captures, codeIn, sectionOf, textOf } from '#ops/checks/manual/testing/pages.ts';
 
-export const page = 'docs/protocol.md';
-export const ownPage = 'docs/own-frames.md';
+export const page = 'docs/reference/protocol.md';
+export const ownPage = 'docs/reference/own-frames.md';
 
 /** Of the katas that have frames of their own. */
 export const headings: Readonly<Record<string, string>> = {

@@ -47,7 +47,8 @@ ${rows.join('\n')}
 
 Add --help to a command to see its options.
 Data stay in ${join(home, 'data')} unless you give --data or set DATA_DIR.
-The manual begins at ${resolve(__dirname, '../../../docs/operating.md')}, and protocol.md beside it explains --exec.`;
+The manual begins at ${resolve(__dirname, '../../../docs/operate/operating.md')}.
+For --exec, read ${resolve(__dirname, '../../../docs/reference/protocol.md')}.`;
 }
 
 /**
