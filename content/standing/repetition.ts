@@ -1,7 +1,8 @@
 /**
  * Schedules repetitions as a pure function of past results. It stores no cards, so a regraded verdict or a corrected
  * item changes the schedule without any bookkeeping. The memory model is FSRS 6 (open-spaced-repetition) with its
- * published weights, 90% retention and no random fuzz, so the same results always give the same day.
+ * published weights, 90% retention and no random fuzz, so the same results always give the same day. The judge must not
+ * import this, because ts-fsrs adds methods to `Date.prototype`.
  */
 import { createEmptyCard, fsrs, Rating, type FSRS, type Grade } from 'ts-fsrs';
 import type { Mode } from '#contract/attempt/attempt.ts';

@@ -1,4 +1,7 @@
-/** The `test` of all browser tests. It gives each Playwright worker an installation, and adds fixtures for it. */
+/**
+ * The `test` of all browser tests. It gives each Playwright worker an installation, and adds fixtures for it. Files run
+ * in alphabetical order, so give a long test's file an early name.
+ */
 import { readFileSync } from 'node:fs';
 import { type BrowserContext, expect, type Page, test as base } from '@playwright/test';
 import { byDepth, isFull } from '#contract/testing/depth.ts';

@@ -1,4 +1,7 @@
-/** The program protocol as JSON lines (docs/protocol.md): its version, its limits, and how a program can break it. */
+/**
+ * The program protocol as JSON lines (docs/protocol.md): its version, its limits, and how a program can break it. Raise
+ * the version if a change would break a program that works today.
+ */
 import { minuteMs } from '#contract/time-units.ts';
 
 export const protocolVersion = 1;

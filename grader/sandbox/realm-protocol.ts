@@ -11,7 +11,9 @@ export const waiting = '';
 export const goOn = '';
 /**
  * Replaces `goOn` if a microtask left a rejection unhandled, which only the host sees. The JSON of its `CrashSite`
- * follows. The realm answers with just this if the suite does not want to know, and the job then ends.
+ * follows. The realm answers with just this if the suite does not want to know, and the job then ends. isolated-vm
+ * holds such a promise weakly, so a garbage collection just before it looks can hide the rejection. Many schedules
+ * reach each call's failure, so that may change a counterexample, but hardly a verdict.
  */
 export const rejected = '!';
 

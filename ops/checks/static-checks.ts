@@ -1,4 +1,7 @@
-/** The checks that read the code without running it. */
+/**
+ * The checks that read the code without running it. Oxlint and Oxfmt take a sixth of the CPU time of ESLint and
+ * Prettier. Ruff and basedpyright come from npm, so the checks need no Python.
+ */
 import type { Run } from './test-runs.ts';
 import { type Step, toolStep } from './test-step.ts';
 

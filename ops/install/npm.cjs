@@ -1,4 +1,7 @@
-/** Runs the user's npm, with the user's and the project's settings, but installs into scratch folders. */
+/**
+ * Runs the user's npm, with the user's and the project's settings, but installs into scratch folders. A command adds
+ * only the packages that it needs, and in node_modules itself npm would remove the rest.
+ */
 'use strict';
 const { spawn } = require('node:child_process');
 const fs = require('node:fs');

@@ -1,6 +1,6 @@
 /**
  * Tracks the editors that are open in this browser. Each holds a lock under its name while it lives, and a crash
- * releases the lock.
+ * releases the lock. Plain HTTP has no locks, so a second tab there may be offered a live tab's unsaved text.
  */
 
 const root = 'quorum-dojo/editor/';

@@ -1,5 +1,9 @@
 'use client';
-/** "Go to": type a few letters of a kata or page, choose with the arrow keys, and press Enter. */
+/**
+ * "Go to": type a few letters of a kata or page, choose with the arrow keys, and press Enter. It does without cmdk,
+ * which with Radix adds 23 kB gzipped to every page, and in version 1.1.1 tells screen readers of no selection until an
+ * arrow key is pressed.
+ */
 import { Search } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { type KeyboardEvent, useId, useState } from 'react';

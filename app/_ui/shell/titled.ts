@@ -1,4 +1,7 @@
-/** A page's title. Narrow tabs cut off the end, so the most specific part comes first. */
+/**
+ * A page's title. Narrow tabs cut off the end, so the most specific part comes first. Check access before naming a
+ * subject, because Next computes the title even for a page that is not found.
+ */
 import { visibleText } from '#content/words/visible-text.ts';
 
 /** Joins the parts that exist. They may hold names that people chose. */

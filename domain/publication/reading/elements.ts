@@ -1,4 +1,7 @@
-/** What each HTML element means for a report's text. */
+/**
+ * What each HTML element means for a report's text. parse5 builds the tree, because it reads malformed HTML as a
+ * browser does.
+ */
 import type { DefaultTreeAdapterTypes } from 'parse5';
 
 type Element = DefaultTreeAdapterTypes.Element;

@@ -10,7 +10,10 @@ export interface Rule<Observed> {
   headline?: string;
   /** Why the rule matters. Learners who break it read this, and so do instructors. */
   explanation: string;
-  /** Breaking it is damage that a user would see, such as two leaders. A verdict then always has its counterexample. */
+  /**
+   * Breaking it is damage that a user would see, such as two leaders. A verdict then always has its counterexample.
+   * Give such a rule a directed schedule, and a cause in its scenario's `causeOf`.
+   */
   harm?: true;
   /** The frozen `Date` can hide a breach, so a program that reads it must also keep this rule while it jumps ahead. */
   onAnyDate?: true;
@@ -21,7 +24,10 @@ export interface Rule<Observed> {
    * verdict calls a rule held only once this was true. Default: every execution of its scenario does.
    */
   reached?(observed: Observed): boolean;
-  /** The first violation in this execution, or null. Must depend only on `observed`. */
+  /**
+   * The first violation in this execution, or null. Must depend only on `observed`. Its sentence says what the program
+   * did, and never states the judge's expectation as a fact. content/testing/marks.ts checks its citations.
+   */
   check(observed: Observed): Finding | null;
 }
 

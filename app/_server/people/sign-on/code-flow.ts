@@ -1,4 +1,7 @@
-/** OpenID Connect's code flow, with state, nonce and PKCE. Both halves throw what `failureOf` sorts. */
+/**
+ * OpenID Connect's code flow, with state, nonce and PKCE. Both halves throw what `failureOf` sorts. It uses
+ * openid-client directly, because next-auth 4 has an older copy, and links no accounts without an adapter.
+ */
 import * as oidc from 'openid-client';
 import { dialectOf, type SignOnSettings } from '#contract/installation/sign-on-settings.ts';
 import { withSecret } from './client-secret.ts';

@@ -1,4 +1,7 @@
-/** Gathers news for a moment, so that many pieces share one statement. */
+/**
+ * Gathers news for a moment, so that many pieces share one statement. A save does not notify by itself, because a
+ * transaction that notifies holds a server-wide lock until the disk answers.
+ */
 import type { PieceOfNews } from '#contract/job/queue.ts';
 
 /** Too short to notice in a second tab. */

@@ -1,6 +1,7 @@
 /**
  * News for an attempt's open page, by stream or on request: granted time, the end, and drafts saved by other tabs. The
- * stream adds what the learner's instructors announce, and their unread comments.
+ * stream adds what the learner's instructors announce, and their unread comments. An editor therefore needs no second
+ * connection.
  */
 import type { AttemptNews } from '#contract/attempt/attempt-events.ts';
 import type { PieceOfNews } from '#contract/job/queue.ts';

@@ -1,4 +1,7 @@
-/** One DynamoDB table as a service: conditional writes, reads that may be stale, and items that outlive their expiry. */
+/**
+ * One DynamoDB table as a service: conditional writes, reads that may be stale, and items that outlive their expiry.
+ * The bounds on both delays are this kata's, not Amazon's.
+ */
 import { entryOf, expiring, replicaOf, type Replicated, written } from '#content/families/payments/world/entries.ts';
 import type { Entry, Outcome, StoreService } from '#content/families/payments/world/store-service.ts';
 import { dayMs } from '#contract/time-units.ts';

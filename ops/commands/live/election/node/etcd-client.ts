@@ -1,6 +1,7 @@
 /**
  * The contract's `Etcd` over the etcd3 library. It uses only the library's plain calls: its leases and watches renew,
- * retry and reconnect by themselves, which is the learner's job.
+ * retry and reconnect by themselves, which is the learner's job. The alternative, node-etcd, speaks only etcd's old
+ * API.
  */
 import * as library from 'etcd3';
 import type {

@@ -1,7 +1,7 @@
 /**
  * A session's states, as the contract promises them. node-zookeeper-client notices a closed socket but never a silent
  * one, hides its pings, and holds calls back until it reconnects. So we ping the server ourselves, and keep our own
- * state.
+ * state. The alternative, the `zookeeper` package, compiles C in an install script.
  */
 import type { State } from '#content/katas/election-on-zookeeper/api.d.ts';
 import { clockMs, type Turns } from './turns.ts';
