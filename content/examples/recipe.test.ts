@@ -7,7 +7,7 @@ import { copyRepository, follow, hashFiles } from '../testing/recipe.ts';
 import { kata } from './grow-only-counter/kata.ts';
 import { rubrics } from './grow-only-counter/rubric-key.ts';
 
-const page = readFileSync(join(import.meta.dirname, '../../docs/adding-a-kata.md'), 'utf8');
+const page = readFileSync(join(import.meta.dirname, '../../docs/develop/adding-a-kata.md'), 'utf8');
 const section = (heading: string): string => page.split(/^## /m).find((text) => text.startsWith(heading))!;
 const filesIn = (...path: string[]) => readdirSync(join(...path), { recursive: true, encoding: 'utf8' }).sort();
 
