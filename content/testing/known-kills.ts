@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { linePerRecord } from '#contract/text/line-per-record.ts';
 import { findKill, type KillSearch } from './find-kill.ts';
 import { type Mutant, mutantsOf } from './mutants.ts';
 
@@ -18,7 +19,7 @@ export const readKnownKills = (slug: string): KnownKills =>
 export async function recordKills(slug: string, search: KillSearch): Promise<void> {
   const kills: KnownKills = {};
   for (const mutant of await mutantsOf(slug)) kills[mutant.file] = await findKill(mutant, search);
-  writeFileSync(fileOf(slug), `${JSON.stringify(kills, null, 2)}\n`);
+  writeFileSync(fileOf(slug), linePerRecord(kills));
 }
 
 /** Whether one of the judge's schedules kills the mutant in this process. */

@@ -1,8 +1,8 @@
 /** Makes the front door's example. The judge plays one pinned schedule, on a wrong Raft node and on its fix. */
 import { join } from 'node:path';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { execFileSync } from 'node:child_process';
 import type { Example } from '#content/front-door/example.ts';
+import { linePerRecord } from '#contract/text/line-per-record.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 import { type Grader, replayCorrect } from './replay-correct.ts';
 import { root } from './root.ts';
@@ -68,7 +68,6 @@ export async function judgeExample(judge: Grader): Promise<Example> {
 const file = 'content/front-door/example.json';
 
 export async function writeExample(judge: Grader, log: (line: string) => void): Promise<void> {
-  writeFileSync(join(root, file), JSON.stringify(await judgeExample(judge)));
-  execFileSync(process.execPath, ['node_modules/.bin/oxfmt', file], { cwd: root });
+  writeFileSync(join(root, file), linePerRecord(await judgeExample(judge)));
   log(`Wrote ${file}.`);
 }

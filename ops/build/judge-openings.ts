@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { judgedKatas } from '#content/catalogue.ts';
 import { type Opening, openingSchema } from '#content/opening/opening.ts';
 import { narrate, type Script } from '#content/opening/script.ts';
+import { linePerRecord } from '#contract/text/line-per-record.ts';
 import { withEvents } from '#grader/kit/world/with-events.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { type Grader, replayCorrect } from './replay-correct.ts';
@@ -35,19 +36,9 @@ export async function judgeOpening(judge: Grader, kata: string): Promise<Opening
   return openingSchema.parse({ paragraphs, concepts, caption, steps, trace: drawn });
 }
 
-/** JSON with one line per paragraph, step and event, so that a diff shows which of them changed. */
-function inLines(value: unknown, indent = ''): string {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const inner = `${indent}  `;
-  const block = (lines: string[]) => `\n${lines.map((line) => inner + line).join(',\n')}\n${indent}`;
-  if (Array.isArray(value)) return value.length === 0 ? '[]' : `[${block(value.map((item) => JSON.stringify(item)))}]`;
-  const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-  return `{${block(fields.map(([name, field]) => `"${name}": ${inLines(field, inner)}`))}}`;
-}
-
 export async function writeOpenings(judge: Grader, log: (line: string) => void): Promise<void> {
   for (const kata of scriptedKatas) {
-    writeFileSync(fileOf(kata, 'opening.json'), `${inLines(await judgeOpening(judge, kata))}\n`);
+    writeFileSync(fileOf(kata, 'opening.json'), linePerRecord(await judgeOpening(judge, kata)));
     log(`Wrote content/katas/${kata}/opening.json.`);
   }
 }

@@ -12,6 +12,7 @@ import { recordKills } from '#content/testing/known-kills.ts';
 import { type Mutant, mutantsOf } from '#content/testing/mutants.ts';
 import { engineOf, isFurtherLanguage } from '#content/testing/solutions.ts';
 import { languages } from '#contract/language/languages.ts';
+import { linePerRecord } from '#contract/text/line-per-record.ts';
 import { type Violation, violationsOf } from '#contract/verdict/verdict.ts';
 import type { Judge } from '#grader/judge.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
@@ -72,7 +73,7 @@ export async function searchShortest(
       }
       say(`${kata.slug} ${mutant.file}: ${JSON.stringify(lengths)}`);
     }
-    writeFileSync(fileOf(kata.slug), `${JSON.stringify(after, null, 2)}\n`);
+    writeFileSync(fileOf(kata.slug), linePerRecord(after));
   }
 }
 
