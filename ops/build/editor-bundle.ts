@@ -3,9 +3,10 @@
  * more CPU time on them than on the rest of the site. No file imports another, so a page can fetch each ahead, and
  * retry it, by itself.
  */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
+import { requireMonacoFile } from './monaco-file.ts';
 import { pyrightWorkerFile, readPyrightWorker } from './pyright-worker.ts';
 import { root } from './root.ts';
 import { runnerBuilds } from './runner-bundle.ts';
@@ -37,10 +38,13 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
     {
       // The replacement explains why.
       name: 'create-worker',
-      setup: (bundler) =>
+      setup(bundler) {
+        // A filter that matches nothing would silently keep the original.
+        requireMonacoFile('esm/vs/internal/common/workers.js');
         bundler.onResolve({ filter: /\/internal\/common\/workers\.js$/ }, () => ({
           path: source('monaco/create-worker.ts'),
-        })),
+        }));
+      },
     },
     {
       // Python's tokenizer imports all of Monaco for one constant, in a rule that python/syntax.ts replaces.
@@ -60,18 +64,12 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
 const scripts = ['bundle.ts', 'python/python.ts', 'go/go.ts'].map(source);
 const workers = ['monaco/editor', 'typescript/prettier', 'python/ruff'].map((name) => source(`${name}.worker.ts`));
 
-function typescriptWorker(): string {
-  const [file] = globSync('node_modules/monaco-editor/min/vs/assets/ts.worker-*.js', { cwd: root });
-  if (!file) throw new Error('This version of Monaco keeps its minified TypeScript worker elsewhere.');
-  return `./${file}`;
-}
-
 /** The packages' type checkers are ready to run, so they are copied instead of bundled. */
 const copyCheckers = (options: BuildOptions): BuildOptions => ({
   ...options,
   entryPoints: {
     'pyright.worker': pyrightWorkerFile,
-    'typescript.worker': typescriptWorker(),
+    'typescript.worker': requireMonacoFile('min/vs/assets/ts.worker-*.js'),
   },
   plugins: [
     {

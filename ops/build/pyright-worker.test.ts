@@ -12,3 +12,10 @@ test('Python’s checker loses the stubs of third-party packages, and no other f
   expect(pathsIn(script)).toEqual(wanted);
   expect(() => new Script(script)).not.toThrow();
 });
+
+test.each([
+  ['{"/typeshed/stdlib/a":"","/typeshed/stubs/b":""}', 'the reverse'],
+  ['{"/typeshed/stdlib/a":""}', 'that a folder is missing'],
+])('the editor’s build refuses a checker whose stubs are %s', (script, found) => {
+  expect(() => readPyrightWorker(Buffer.from(script))).toThrow(`but found ${found}.`);
+});

@@ -3,6 +3,7 @@
  * it, and fail if a new version has changed the script.
  */
 import type { Page } from '@playwright/test';
+import { mismatch } from '#contract/installation/insides.ts';
 
 interface World {
   rawEvaluateHandle: (this: World, source: string) => Promise<unknown>;
@@ -22,7 +23,7 @@ const edits = [
 
 function lighten(script: string): string {
   return edits.reduce((edited, { find, put }) => {
-    if (!find.test(edited)) throw new Error(`Playwright’s script lacks ${find}. Update ${import.meta.filename}.`);
+    if (!find.test(edited)) throw new Error(mismatch('Playwright', `${find} in its locator script`, 'no match'));
     return edited.replace(find, put);
   }, script);
 }

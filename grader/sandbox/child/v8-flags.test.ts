@@ -25,3 +25,11 @@ test('checking V8’s protectors does not expose its native functions to a progr
   expect(() => context.evalSync('%ArraySpeciesProtector()')).toThrow('Unexpected token');
   isolate.dispose();
 });
+
+test('the check names a protector that V8 lacks, and still hides the native functions', () => {
+  const isolate = new ivm.Isolate();
+  const context = isolate.createContextSync();
+  expect(() => protectorsHold(context, ['Renamed'])).toThrow(/V8: it expected .+, but found .+RenamedProtector/);
+  expect(() => context.evalSync('%ArraySpeciesProtector()')).toThrow('Unexpected token');
+  isolate.dispose();
+});

@@ -4,6 +4,7 @@
  */
 import { setFlagsFromString } from 'node:v8';
 import ivm from 'isolated-vm';
+import { mismatch } from '#contract/installation/insides.ts';
 
 /**
  * An isolate that collects garbage less often. Its nursery takes twice `nurseryMib` of the process's memory. Its first
@@ -29,11 +30,19 @@ const protectors = [
   'RegExpSpecies',
   'PromiseSpecies',
 ];
-const allIntact = protectors.map((name) => `%${name}Protector()`).join('&&');
 
-/** Asks the engine itself: a source can break a protector without naming anything suspicious. */
-export const protectorsHold = (context: ivm.Context): boolean =>
-  withFlags('--allow-natives-syntax', '--no-allow-natives-syntax', () => context.evalSync(allIntact) === true);
+/**
+ * Asks the engine itself: a source can break a protector without naming anything suspicious. Throws if V8 cannot
+ * answer; the pool then judges in a fresh isolate.
+ */
+export function protectorsHold(context: ivm.Context, names: readonly string[] = protectors): boolean {
+  const allIntact = names.map((name) => `%${name}Protector()`).join('&&');
+  try {
+    return withFlags('--allow-natives-syntax', '--no-allow-natives-syntax', () => context.evalSync(allIntact) === true);
+  } catch (cause) {
+    throw new Error(mismatch('V8', 'a native function for each protector', `“${String(cause)}”`), { cause });
+  }
+}
 
 function withFlags<T>(during: string, after: string, action: () => T): T {
   setFlagsFromString(during);

@@ -69,7 +69,7 @@ async function compileLibrary(module: GoModule): Promise<[string, string][]> {
     .go('wasm', 'list', '-export', '-deps', format, ...importable, './drivers/...')
     .catch((error: Error) => {
       const complaint = /^# (?:runtime|sync)\n(.+)/m.exec(error.message)?.[1];
-      throw complaint === undefined ? error : unfitRuntime(module.release, complaint);
+      throw complaint === undefined ? error : unfitRuntime(module.release, 'its hooks to compile', `“${complaint}”`);
     });
   return Array.from(listed.matchAll(/^(\S+) (.+)$/gm), ([, path, file]) => [path!, file!]);
 }

@@ -7,7 +7,9 @@ test.each(['go1.26', 'go1.26.3', 'go1.26rc1', 'go1.26.3 (Red Hat 1.26.3-1)'])('t
 
 test.each(['go1.25.9', 'go1.27.0', 'go1.260', 'go1.2'])('the judge refuses %s, and says why', (release) => {
   expect(() => requireVersion(release)).toThrow(
-    new UnfitGo(`This is ${release}, but the judge fits only the runtime of Go 1.26.`),
+    new UnfitGo(
+      `This code relies on the insides of Go: it expected version 1.26, but found ${release}. See docs/develop/dependencies.md.`,
+    ),
   );
 });
 
@@ -19,6 +21,6 @@ test('patching Go’s runtime keeps its line numbers', () => {
 
 test.each([0, 2])('the judge refuses a Go runtime in which the text to patch occurs %i times', (times) => {
   expect(() => hooked('go1.26.9', 'runtime/select.go', 'j := cheaprandn(1)\n'.repeat(times))).toThrow(
-    'The judge’s hooks do not fit the runtime of this go1.26.9: runtime/select.go does not have “j := cheaprandn(” exactly once.',
+    `go1.26.9: it expected “j := cheaprandn(” once in runtime/select.go, but found it ${times} times.`,
   );
 });

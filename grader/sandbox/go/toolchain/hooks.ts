@@ -1,4 +1,5 @@
 /** Where the files in ../runtime hook into Go's own runtime. Another Go release needs each of these checked by hand. */
+import { mismatch } from '#contract/installation/insides.ts';
 
 /** The release that the hooks were checked against, and the only one that we fetch. The Dockerfile repeats it. */
 export const goRelease = '1.26.3';
@@ -123,17 +124,22 @@ export const hooks: Readonly<Record<string, readonly Hook[]>> = {
 /** `release` is as Go prints it: `go1.26.3`. */
 export function requireVersion(release: string): void {
   if (!new RegExp(`^go${goVersion.replace('.', '\\.')}(?!\\d)`).test(release))
-    throw new UnfitGo(`This is ${release || 'a very old Go'}, but the judge fits only the runtime of Go ${goVersion}.`);
+    throw new UnfitGo(mismatch('Go', `version ${goVersion}`, release || 'a very old one'));
 }
 
-export const unfitRuntime = (release: string, detail: string): UnfitGo =>
-  new UnfitGo(`The judge’s hooks do not fit the runtime of this ${release}: ${detail}.`);
+export const unfitRuntime = (release: string, expected: string, found: string): UnfitGo =>
+  new UnfitGo(mismatch(release, expected, found));
 
 /** Returns one of the runtime's files with its hooks in. */
 export function hooked(release: string, file: string, text: string): string {
   return (hooks[file] ?? []).reduce((done, { find, replace }) => {
     const parts = done.split(find);
-    if (parts.length !== 2) throw unfitRuntime(release, `${file} does not have “${find.trim()}” exactly once`);
+    if (parts.length !== 2)
+      throw unfitRuntime(
+        release,
+        `“${find.trim().replaceAll('\n', ' ')}” once in ${file}`,
+        `it ${parts.length - 1} times`,
+      );
     return parts.join(replace);
   }, text);
 }

@@ -56,7 +56,7 @@ export async function layOutModule(
   const overlay: Record<string, string> = { ...ownSources('runtime') };
   for (const file of Object.keys(hooks)) {
     const text = await readFile(join(root, 'src', file), 'utf8').catch(() => undefined);
-    if (text === undefined) throw unfitRuntime(release, `${join(root, 'src', file)} is missing`);
+    if (text === undefined) throw unfitRuntime(release, join(root, 'src', file), 'no such file');
     overlay[file] = hooked(release, file, text);
   }
   // The `go` command ignores a folder whose name starts with an underscore.

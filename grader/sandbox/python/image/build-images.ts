@@ -8,6 +8,7 @@ import type { ImageHead } from '../transport/image.ts';
 import { type Exports, instantiate } from '../transport/instance.ts';
 import { bootSystem } from './boot-system.ts';
 import { type Order, pyodideFile, readKata, readRuntime } from './inputs.ts';
+import { freezeClass, trampolineIn } from './insides.ts';
 import { alignment, fillHoles, type Heap, regionsAround } from './regions.ts';
 import { slimModule } from './slim-module.ts';
 
@@ -19,16 +20,13 @@ interface BootExports extends Exports, Heap {
   PyByteArray_AsString(object: number): number;
   PyByteArray_Size(object: number): number;
   PyThreadState_Get(): number;
+  PyType_GetFlags(kind: number): number;
   PyUnstable_ThreadState_SetStackProtection(thread: number, start: number, bytes: number): number;
   __stack_low: WebAssembly.Global;
   __stack_high: WebAssembly.Global;
   _PyRuntime: WebAssembly.Global;
   _PyEM_EMSCRIPTEN_TRAMPOLINE_OFFSET: WebAssembly.Global;
 }
-
-/** Where `tp_flags` lies in a type object, and Py_TPFLAGS_IMMUTABLETYPE. */
-const flagsOffset = 84;
-const immutableFlag = 1 << 8;
 
 /**
  * The C stack that the judged interpreter may use. V8's own stack must outlast it, or the depth of a RecursionError
@@ -38,7 +36,7 @@ const stackBytes = 256 * 1_024;
 
 const order = JSON.parse(process.argv[2]!) as Order;
 const moduleBytes = readFileSync(pyodideFile('pyodide.asm.wasm'));
-const trampoline = readTrampoline();
+const trampoline = trampolineIn(readFileSync(pyodideFile('pyodide.asm.mjs'), 'utf8'));
 
 let printed = '';
 const memory = (): Buffer => Buffer.from(python.memory.buffer);
@@ -47,14 +45,6 @@ const python = instantiate(
   { bytesMax: 2 ** 28, outOfMemory: () => undefined },
   bootSystem(memory, readFileSync(pyodideFile('python_stdlib.zip')), (text) => (printed += text)),
 ) as BootExports;
-
-/** Pyodide keeps this module inside its JavaScript, as hexadecimal text. */
-function readTrampoline(): Uint8Array<ArrayBuffer> {
-  const glue = readFileSync(pyodideFile('pyodide.asm.mjs'), 'utf8');
-  const [, hex] = /function getWasmTrampolineModule\(\)\{[^"]+"([\da-f]+)"/.exec(glue) ?? [];
-  if (!hex) throw new Error('This version of Pyodide keeps its trampoline elsewhere.');
-  return Uint8Array.from(Buffer.from(hex, 'hex'));
-}
 
 /** Returns what the code printed. */
 function run(code: string): string {
@@ -79,8 +69,7 @@ function write(file: string, bytes: Uint8Array): void {
 type Sealed = Pick<ImageHead, 'addresses' | 'events'> & { inbox: number; classes: number[] };
 
 function imageOf({ addresses, events, ...found }: Sealed): Buffer {
-  for (const kind of found.classes)
-    memory().writeUInt32LE((memory().readUInt32LE(kind + flagsOffset) | immutableFlag) >>> 0, kind + flagsOffset);
+  for (const kind of found.classes) freezeClass(memory(), kind, python.PyType_GetFlags(kind));
   const stackStart = (python.__stack_high.value as number) - stackBytes;
   if (python.PyUnstable_ThreadState_SetStackProtection(python.PyThreadState_Get(), stackStart, stackBytes) !== 0)
     throw new Error('Python did not accept the limit for its stack.');

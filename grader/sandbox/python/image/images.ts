@@ -5,9 +5,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { access, chmod, constants, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { requireCheckedVersion } from '#contract/installation/insides.ts';
 import type { PythonKata } from '#contract/judge/judged-kata.ts';
 import { isIntact } from '../../checksum.ts';
-import { commonInputs, type Order, readKata } from './inputs.ts';
+import { commonInputs, type Order, pyodideVersion, readKata } from './inputs.ts';
 
 /** Inside the sandbox's own folder, which its processes may read. Git ignores it. */
 const folder = join(dirname(import.meta.dirname), 'generated');
@@ -46,6 +47,8 @@ export async function ensureImages(
     .map((kata) => ({ kata, ...imageFilesOf(kata) }))
     .filter(({ module, image }) => ![module, image].every((file) => existsSync(file) && isIntact(readFileSync(file))));
   if (missing.length === 0) return;
+  // The guard patches private parts of this CPython's library, so another version might run, but not safely.
+  requireCheckedVersion('pyodide', pyodideVersion());
   building?.();
   const order: Order = {
     module: missing[0]!.module,

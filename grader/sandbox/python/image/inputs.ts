@@ -16,6 +16,9 @@ const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 export const pyodideFile = (name: string): string =>
   join(dirname(createRequire(import.meta.url).resolve('pyodide/package.json')), name);
 
+export const pyodideVersion = (): string =>
+  (JSON.parse(read(pyodideFile('package.json'))) as { version: string }).version;
+
 /** `modules` holds each module's source by its name. */
 export function readRuntime(): { boot: string; modules: Record<string, string> } {
   const files = globSync('{runtime,remote,guard,library}/*.py', { cwd: engineFolder });
@@ -33,9 +36,9 @@ export const readKata = ({ module, stubFile, driverFile }: PythonKata): string[]
 
 /** What decides the bytes of every kata's image. */
 export const commonInputs = (): string[] => [
-  (JSON.parse(read(pyodideFile('package.json'))) as { version: string }).version,
+  pyodideVersion(),
   JSON.stringify(readRuntime()),
-  ...['boot-system.ts', 'build-images.ts', 'regions.ts', 'slim-module.ts'].map((file) =>
+  ...['boot-system.ts', 'build-images.ts', 'insides.ts', 'regions.ts', 'slim-module.ts'].map((file) =>
     read(engineFolder, 'image', file),
   ),
   ...['calendar.ts', 'instance.ts'].map((file) => read(engineFolder, 'transport', file)),

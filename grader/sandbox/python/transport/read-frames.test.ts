@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
+import { mismatch } from '#contract/installation/insides.ts';
 import { descriptionOf, type Value } from '#contract/judge/program-protocol.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { ensureImages, imageFilesOf } from '../image/images.ts';
@@ -32,6 +33,13 @@ class Node:
   }
   return heard;
 }
+
+test('CPython keeps each type’s parts where the judge reads them', () => {
+  const found = read('[-7, 0.5, "a", "€", (1,)]');
+  const expected = [-7, 0.5, 'a', '€', [1]];
+  const wanted = `${JSON.stringify(expected)} at the offsets in read-frames.ts`;
+  expect(found, mismatch('CPython', wanted, JSON.stringify(found))).toEqual(expected);
+});
 
 test('the judge reads numbers of every size', () => {
   expect(read('[0, -2, 2**30, -(2**31), 1_771_000_000_000, 2**53 - 1, 10**400, 0.5, float("nan")]')).toEqual([
