@@ -51,7 +51,7 @@ test.each(['site', 'worker'])(
 );
 
 test('the manual’s Docker restore mounts the whole folder of backups, with its list of erasures', () => {
-  const manual = read('docs/operating.md');
+  const manual = read('docs/operate/backups.md');
   // Without the last dot, a second copy would land inside the first, and leave the old list in place.
   const [copy] = captures(manual, /^docker compose cp site:\/data\/backups\/\. (\S+)$/gm);
   const [file] = captures(manual, /^docker compose run .* restore -- (\S+)$/gm);

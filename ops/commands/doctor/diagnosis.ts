@@ -30,7 +30,7 @@ function remedyFor(name: string, { platform, root, refusal }: Machine): string {
   if (needsLinux && refusal === undefined)
     return 'Make sure that this user can write to the temporary folder and listen on 127.0.0.1, and that nothing writable is mounted below /usr/lib.';
   if (needsLinux)
-    return `Allow ${root ? '' : 'user '}namespaces: a container’s seccomp profile, AppArmor or a systemd unit may forbid them. docs/sandbox.md, “When a wall does not hold”, says how.`;
+    return `Allow ${root ? '' : 'user '}namespaces: a container’s seccomp profile, AppArmor or a systemd unit may forbid them. docs/operate/security.md, “When a wall does not hold”, says how.`;
   if (name === 'Python runs')
     return 'Fix what its line reports, or delete grader/sandbox/python/generated, which the next start builds again. Until then, only Python is not judged.';
   if (name === 'Go runs')

@@ -75,7 +75,7 @@ it('a user is unknown at a new issuer until the manual’s SQL moves their ident
   vi.stubEnv('SIGN_ON_ISSUER', other.issuer);
   expect(await signOn(other.add(member))).toBe('/sign-on/account');
   expect(await optionalActor()).toBeNull();
-  const statement = blocksOf('docs/sign-on.md', 'sql')[0]!;
+  const statement = blocksOf('docs/operate/accounts.md', 'sql')[0]!;
   await database().$executeRawUnsafe(
     statement.replace(/'.+'/, '$$1').replace(/'.+'/, '$$2'),
     other.issuer,

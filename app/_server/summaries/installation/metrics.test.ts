@@ -29,7 +29,7 @@ test('the metrics leave out unknown values', async () => {
 });
 
 test('the manual lists every metric and every warning', async () => {
-  const manual = readFileSync(new URL('../../../../docs/monitoring.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../../docs/operate/monitoring.md', import.meta.url), 'utf8');
   const text = await metricsOf({ ...well, recent: { ...well.recent, waitSeconds: { median: 1, p95: 2 } } });
   const names = [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name]) => name!);
   expect([...names, ...worstFirst].filter((name) => !manual.includes(`\`${name}\``))).toEqual([]);
