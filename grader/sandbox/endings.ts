@@ -123,6 +123,7 @@ const consoleOf = (printed: string | undefined, positions: SourcePositions, { co
 
 /**
  * The engine throws this if memory outside its heap runs out. It is a limit, although it arrives as a catchable error.
+ * A program that throws the same error itself is also reported as out of memory.
  */
 const allocationFailed = 'RangeError: Array buffer allocation failed';
 

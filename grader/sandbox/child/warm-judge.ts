@@ -5,6 +5,10 @@
  * Submissions still share the heap, the stack and the judge's optimised code. A program notices these only by running
  * out of something, and here it cannot catch that. So the answer stands only if the submission passed or failed and
  * nothing was thrown on the way.
+ *
+ * A submission can still slow later ones down, by deoptimising the judge or breaking a protector that V8 does not
+ * report. And a program that is over four times faster with one module instance may pass here, although a fresh isolate
+ * would stop it for time.
  */
 import type ivm from 'isolated-vm';
 import type { ChildReply, WarmReply, WarmRequest } from '../child-protocol.ts';
@@ -81,6 +85,7 @@ async function judgeInOwnRealm(
   if (compiled.kind === 'uncompilable') return compiled;
   const realm = takeIn.applySync(undefined, [compiled.module.derefInto()], { result: { reference: true } });
   // On Linux the main thread has an eighth of a fresh isolate's stack, so a recursion that fits here also fits there.
+  // That may not hold if threads get under 1 MiB, as on macOS.
   const ask: Ask = async (command, submission) =>
     JSON.parse(
       entry.applySync(undefined, [JSON.stringify(command), submission?.derefInto()]) as unknown as string,

@@ -170,7 +170,10 @@ function splitOff(code: string, start = code.length): { body: string; exported: 
   };
 }
 
-/** Undefined if the printed module is nested too deeply for the lexer. */
+/**
+ * Undefined if the printed module is nested too deeply for the lexer. The lexer also misreads `/` after a class or
+ * function expression or a labelled block, and gives up if a quotation mark follows on that line.
+ */
 function readOutline(code: string): ReturnType<typeof readModule> | undefined {
   try {
     return readModule(code);

@@ -1,6 +1,9 @@
 /**
  * Lends instances that look newly started. A new one costs milliseconds and a verdict has thousands of lives, so each
  * is used again: its memory and its globals are restored from a snapshot, which holds none of the learner's work.
+ *
+ * A bug in Go's compiler could let a life leave a note: in read-only data, if a later life erases it before the check,
+ * or in grown memory, by understating how much it used.
  */
 import { Instance, type Shared } from './instance.ts';
 import { pageBytes, type Restore, Snapshot } from './snapshot.ts';

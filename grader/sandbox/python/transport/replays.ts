@@ -2,6 +2,10 @@
  * The second wall between nodes, behind the guard. It records the lives of a few executions, and later replays each
  * life alone, in memory that no other life has touched. A life that then makes other calls has learnt something
  * outside its events.
+ *
+ * It notices only sharing that changes a life's calls, but nothing else covers the guard's known gaps. A node can sense
+ * the heap through the keys of deepcopy's memo, evictions from re's cache or the hash of a NaN. And a module that is
+ * lent again can hide a few bits, such as those in the registry of a learner's own abstract class.
  */
 import type { Frame, Listener, Value } from '#contract/judge/program-protocol.ts';
 import type { Interpreter } from './interpreter.ts';
