@@ -1,4 +1,7 @@
-/** The Python engine: CPython as WebAssembly, inside the isolate. Only the interpreter can parse a source. */
+/**
+ * The Python engine: CPython as WebAssembly, inside the isolate. Only the interpreter can parse a source. npm installs
+ * Pyodide (Mozilla Public License 2.0) with CPython (Python Software Foundation License); the repository holds neither.
+ */
 import { createHash } from 'node:crypto';
 import type { JudgedKata } from '#contract/judge/judged-kata.ts';
 import { bundleExpression } from '../bundle.ts';

@@ -1,6 +1,7 @@
 /**
  * Two schedules give a handler the same execution if they differ only in troubles for calls that it never makes, or in
  * turns that put its calls in the same order. For a short handler, that is about two in five of the directed ones.
+ * Skipping them has a price: a call that a handler makes only by chance meets fewer faults.
  */
 import type { Repeats } from '#grader/kit/scenario/scenario.ts';
 import { placeOf } from '../world/book-entries.ts';

@@ -6,7 +6,10 @@ import { zookeeper } from './zookeeper.ts';
 
 export type Family = 'election' | 'payments';
 
-/** The katas that have a real server. */
+/**
+ * The katas that have a real server. Their tests are known to pass on Linux with etcd 3.4.16 and 3.4.23, ZooKeeper
+ * 3.8.0, PostgreSQL 18 and Redis 8.8.0.
+ */
 export const liveKatas: ReadonlyMap<string, { family: Family; product: Product }> = new Map([
   ['election-on-etcd', { family: 'election', product: etcd }],
   ['election-on-zookeeper', { family: 'election', product: zookeeper }],
