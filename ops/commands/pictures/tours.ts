@@ -9,7 +9,7 @@ const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 /** What the tutorial's reader has in the editor. It comes from the page itself, so the pictures show the same code. */
 export function tutorialCode(): { wrong: string; fixed: string } {
-  const methods = /^```ts\n([^]+?)^```/m.exec(read('docs/tutorial.md'))![1]!;
+  const methods = /^```ts\n([^]+?)^```/m.exec(read('docs/learn/tutorial.md'))![1]!;
   const wrong = read('content/katas/logical-clocks/starter.ts').replace(
     /^ {2}localEvent[^]+?(?=^\})/m,
     methods.replace(/^(?=.)/gm, '  '),
