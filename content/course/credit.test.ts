@@ -51,9 +51,9 @@ test('a kata earns points only with an accepted explanation, but a variant needs
 });
 
 test('only the cohort’s languages earn points, even within one attempt', () => {
-  const sitting = attempt(raft, 'timed');
-  const first = submission(sitting);
-  const second = submission(sitting, { language: 'python', at: into(sitting, 30) });
+  const timedAttempt = attempt(raft, 'timed');
+  const first = submission(timedAttempt);
+  const second = submission(timedAttempt, { language: 'python', at: into(timedAttempt, 30) });
   const python = { languages: ['python'] };
   expect(creditFor(raft, [first, explained(raft)], python).earned).toBe(0);
   expect(creditFor(raft, [first, second, explained(raft)], python).metMs).toBe(second.at.getTime());
@@ -69,10 +69,13 @@ test('the clocks kata counts from the first pass that meets its requirement, not
 });
 
 test('the payments kata counts from the passing attempt’s first argument that is long enough', () => {
-  const sitting = attempt(payments, 'timed');
-  const texts = [argument(sitting, { words: 3, at: into(sitting, 12) }), argument(sitting, { at: into(sitting, 15) })];
-  const work = [submission(sitting), ...texts, argument(sitting), explained(payments)];
-  expect(creditFor(payments, work).metMs).toBe(into(sitting, 15).getTime());
+  const timedAttempt = attempt(payments, 'timed');
+  const texts = [
+    argument(timedAttempt, { words: 3, at: into(timedAttempt, 12) }),
+    argument(timedAttempt, { at: into(timedAttempt, 15) }),
+  ];
+  const work = [submission(timedAttempt), ...texts, argument(timedAttempt), explained(payments)];
+  expect(creditFor(payments, work).metMs).toBe(into(timedAttempt, 15).getTime());
 });
 
 test('the outage kata needs accepted analyses of two of the cohort’s incidents', () => {

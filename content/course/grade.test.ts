@@ -17,13 +17,13 @@ import type { Adjustment, Enrolment, Granted } from './enrolment.ts';
 import { owesWork } from './grade.ts';
 
 const kata = 'idempotent-payments';
-const sitting = attempt(kata, 'timed');
-const work = [submission(sitting), argument(sitting)];
-const explainedAt = into(sitting, 40);
-const dueMs = into(sitting, 60).getTime();
+const timedAttempt = attempt(kata, 'timed');
+const work = [submission(timedAttempt), argument(timedAttempt)];
+const explainedAt = into(timedAttempt, 40);
+const dueMs = into(timedAttempt, 60).getTime();
 
 const gradeFor = (work: WorkItem[], set = kata, datesOnly = false) =>
-  gradeIn(set, work, { points: 30, dueMs, datesOnly, nowMs: into(sitting, 600).getTime() });
+  gradeIn(set, work, { points: 30, dueMs, datesOnly, nowMs: into(timedAttempt, 600).getTime() });
 
 test('a grade says why its points are withheld', () => {
   const missing = { points: 0, metMs: null, submittedMs: null, lateness: 'overdue' };
@@ -110,7 +110,7 @@ test('a personal due time, extra time and granted minutes each keep a learner in
 test('a grade lists what is missing', () => {
   const clocks = 'logical-clocks';
   expect(gradeFor([]).missing).toEqual(['pass', 'argument', 'sentence']);
-  expect(gradeFor([submission(sitting), explanation(kata)]).missing).toEqual(['argument', 'review']);
+  expect(gradeFor([submission(timedAttempt), explanation(kata)]).missing).toEqual(['argument', 'review']);
   expect(gradeFor([submission(attempt(clocks, 'timed'))], clocks).missing).toEqual(['from-memory', 'sentence']);
   expect(gradeFor([pass], redis).missing).toEqual([]);
 });

@@ -46,8 +46,8 @@ test.for(judgedKatas)('only a pass earns every stage of $slug', (kata) => {
 });
 
 test('a variant’s best submission earns a fifth for each stage, but only with the tick', () => {
-  const sitting = attempt(redis, 'timed');
-  const work = [1, 3, 3, 2].map((held, minute) => holding(held, sitting, { at: into(sitting, minute) }));
+  const timedAttempt = attempt(redis, 'timed');
+  const work = [1, 3, 3, 2].map((held, minute) => holding(held, timedAttempt, { at: into(timedAttempt, minute) }));
   expect(gradeIn(redis, work, { points: 40, partial: true })).toMatchObject({
     points: 24,
     state: 'open',
@@ -57,9 +57,11 @@ test('a variant’s best submission earns a fifth for each stage, but only with 
 });
 
 test('practice, overtime and a part earn no share, and giving up loses none', () => {
-  const sitting = attempt(redis, 'timed');
+  const timedAttempt = attempt(redis, 'timed');
   expect(pointsFor(redis, holding(4, attempt(redis, 'practice')))).toBe(0);
-  expect(pointsFor(redis, holding(1, sitting), submission(sitting, { at: afterDeadline(sitting, 120_000) }))).toBe(8);
+  expect(
+    pointsFor(redis, holding(1, timedAttempt), submission(timedAttempt, { at: afterDeadline(timedAttempt, 120_000) })),
+  ).toBe(8);
   expect(pointsFor('logical-clocks', submission(attempt('logical-clocks', 'from-memory'), { part: 'process' }))).toBe(
     0,
   );
@@ -67,11 +69,11 @@ test('practice, overtime and a part earn no share, and giving up loses none', ()
 });
 
 test('Raft’s accepted sentence is its sixth share', () => {
-  const sitting = attempt(raft, 'timed');
-  expect(pointsFor(raft, holding(3, sitting))).toBe(20);
-  expect(pointsFor(raft, holding(3, sitting), explained(raft))).toBe(26.67);
-  expect(pointsFor(raft, submission(sitting), explanation(raft))).toBe(33.33);
-  expect(pointsFor(raft, submission(sitting), explained(raft))).toBe(40);
+  const timedAttempt = attempt(raft, 'timed');
+  expect(pointsFor(raft, holding(3, timedAttempt))).toBe(20);
+  expect(pointsFor(raft, holding(3, timedAttempt), explained(raft))).toBe(26.67);
+  expect(pointsFor(raft, submission(timedAttempt), explanation(raft))).toBe(33.33);
+  expect(pointsFor(raft, submission(timedAttempt), explained(raft))).toBe(40);
 });
 
 test('clocks’ fifth share needs both the sentence and the pass from memory', () => {

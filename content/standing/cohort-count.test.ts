@@ -45,18 +45,18 @@ test('a cohort’s return of the revision ends another’s acceptance of the fir
 
 test('only a cohort’s own return of an argument withholds the points, until the next version', () => {
   const kata = 'idempotent-payments';
-  const sitting = attempt(kata, 'timed');
+  const timedAttempt = attempt(kata, 'timed');
   const work = (history: string) => [
-    submission(sitting),
-    explanation(kata, { review: accepted, at: sitting.startedAt }),
-    argument(sitting, { reviews: reviewsOf(history), at: into(sitting, 12) }),
+    submission(timedAttempt),
+    explanation(kata, { review: accepted, at: timedAttempt.startedAt }),
+    argument(timedAttempt, { reviews: reviewsOf(history), at: into(timedAttempt, 12) }),
   ];
   expect(gradeIn(kata, work('theirs returned')).points).toBe(20);
   expect(gradeIn(kata, work('earlier returned')).points).toBe(20);
   expect(gradeIn(kata, work('ours returned'))).toMatchObject({ points: 0, missing: ['new-argument'] });
   expect(gradeIn(kata, work('ours returned'), { partial: true }).points).toBe(17.5);
-  const revised = [...work('ours returned'), argument(sitting, { at: into(sitting, 9000) })];
-  expect(gradeIn(kata, revised)).toMatchObject({ points: 20, metMs: into(sitting, 12).getTime() });
+  const revised = [...work('ours returned'), argument(timedAttempt, { at: into(timedAttempt, 9000) })];
+  expect(gradeIn(kata, revised)).toMatchObject({ points: 20, metMs: into(timedAttempt, 12).getTime() });
 });
 
 test('a cohort counts what a learner submitted before leaving, and nothing later', () => {
@@ -80,7 +80,9 @@ test.for([
   ['theirs returned', 'returned'],
   ['theirs accepted, theirs returned', 'accepted'],
 ])('on another cohort’s own incident, a cohort counts “%s” as %s', ([history, kind]) => {
-  const sitting = attempt('outage-postmortem', 'timed', { incident: ownSlug('01a2bfc7-e825-711b-bba0-a211b9969128') });
-  const work = [analysis(sitting, { reviews: reviewsOf(history!) })];
+  const timedAttempt = attempt('outage-postmortem', 'timed', {
+    incident: ownSlug('01a2bfc7-e825-711b-bba0-a211b9969128'),
+  });
+  const work = [analysis(timedAttempt, { reviews: reviewsOf(history!) })];
   expect(forCohort(work, { cohortId: 'ours', joinedMs: 0, leftMs: null })).toMatchObject([{ review: { kind } }]);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
-import { cellOf, deedInShort, fieldsOf, headOf, isContradicted, messageOf } from './field-table.ts';
+import { cellOf, actionInShort, fieldsOf, headOf, isContradicted, messageOf } from './field-table.ts';
 
 const event = (state: TraceEvent['state'], ledger?: TraceEvent['ledger']): TraceEvent => ({
   at: 0,
@@ -39,8 +39,8 @@ it('the table keeps hostile states readable', () => {
 
 it('the table names who a message went to or came from', () => {
   const message = { id: 3, from: 0, to: 2 };
-  expect(deedInShort({ ...event({}), kind: 'send', message })).toBe('send to 2');
-  expect(deedInShort({ ...event({}), kind: 'receive', message })).toBe('receive from 0');
-  expect(deedInShort(event({}))).toBe('local');
-  expect(deedInShort({ ...event({ message: 4 }), kind: 'send' })).toBe('send, in flight');
+  expect(actionInShort({ ...event({}), kind: 'send', message })).toBe('send to 2');
+  expect(actionInShort({ ...event({}), kind: 'receive', message })).toBe('receive from 0');
+  expect(actionInShort(event({}))).toBe('local');
+  expect(actionInShort({ ...event({ message: 4 }), kind: 'send' })).toBe('send, in flight');
 });

@@ -25,7 +25,7 @@ export function fieldTable({ trace, names }: Scene, laneHead = names.noun): Trac
       cells: [
         { text: String(event.at) },
         { text: String(event.node) },
-        { text: deedInShort(event) },
+        { text: actionInShort(event) },
         { text: messageOf(event) },
         ...fields.map((field) => fieldCell(event, field)),
       ],
@@ -84,7 +84,7 @@ export const isContradicted = (trace: Trace): boolean =>
   trace.events.some((event) => fieldsOf({ nodes: 1, events: [event] }).some((field) => cellOf(event, field).judge));
 
 /** "send to 1", "receive from 0", "local" */
-export function deedInShort(event: TraceEvent): string {
+export function actionInShort(event: TraceEvent): string {
   const { kind, message } = event;
   // A trace names a message's receiver only once the message arrives.
   if (!message) return kind === 'send' && messageField in event.state ? `${kind}, in flight` : kind;

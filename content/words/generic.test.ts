@@ -16,7 +16,7 @@ const trace: Trace = {
 
 test('a new kata’s events show its own fields, and what the judge expected', () => {
   expect(tellingOf(trace, { violatedAt: 1, rule: 'value-is-sum' }).event(1)).toEqual({
-    deed: 'Receives a message from node 0',
+    action: 'Receives a message from node 0',
     outcome: 'value 0, should be 2; counts [2,0]',
     label: ['value 0', 'should be 2'],
     brief: '0',

@@ -66,7 +66,7 @@ export const genericTelling = ({ trace, names }: Scene): KataTelling => ({
     const values = inLine(fields.map(({ text }) => text).join(', '), 24);
     const wrong = fields.findLast((field) => field.wrong);
     return {
-      deed: deedOf(event, names),
+      action: actionOf(event, names),
       outcome: fields.map(({ lines }) => lines.join(', ')).join('; '),
       label: wrong?.lines ?? (values === '' ? [] : [values]),
       brief: inLine(wrong?.text ?? values, 14),
@@ -79,7 +79,7 @@ export const genericTelling = ({ trace, names }: Scene): KataTelling => ({
   breach: () => null,
 });
 
-function deedOf({ kind, message }: TraceEvent, names: Names): string {
+function actionOf({ kind, message }: TraceEvent, names: Names): string {
   if (kind === 'send' && message) return `Sends a message to ${names.inText(message.to)}`;
   if (kind === 'receive' && message) return `Receives a message from ${names.inText(message.from)}`;
   return isNodeFault(kind) ? capitalised(faults[kind].verb) : `${capitalised(kind)} event`;

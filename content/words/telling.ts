@@ -6,7 +6,7 @@ import type { TraceMessage } from '#contract/verdict/trace.ts';
 
 export interface EventWords {
   /** What happened, as the list says it: "Receives RequestVote from node 0". */
-  deed: string;
+  action: string;
   /** The result: "adopts term 1, votes for node 0". Empty if there was none. */
   outcome: string;
   /**

@@ -14,8 +14,8 @@ const relay: KataWords = {
   tell: ({ trace, names }) => ({
     event(index) {
       const { kind, message } = trace.events[index]!;
-      const deed = kind === 'send' ? `Hands over to ${names.inText(message!.to)}` : 'Grabs the baton';
-      return { deed, outcome: '', label: [kind === 'send' ? 'lets go' : 'grabs it'], brief: kind };
+      const action = kind === 'send' ? `Hands over to ${names.inText(message!.to)}` : 'Grabs the baton';
+      return { action, outcome: '', label: [kind === 'send' ? 'lets go' : 'grabs it'], brief: kind };
     },
     message: () => ({ label: 'the baton', brief: 'baton' }),
     breach: (rule) => (rule === 'one-baton' ? breach('two batons', 'holds a second baton') : null),

@@ -84,7 +84,7 @@ export interface Crash extends CrashSite, Partial<Tally>, Staged {
  * value is the program's function that ran, or an Error that the judge created inside the program's call to its
  * environment.
  */
-export type Sights = Map<object, unknown>;
+export type Origins = Map<object, unknown>;
 
 /**
  * Prepares one of the judge's values for the program: plain objects, arrays, and functions of up to two arguments. In a
@@ -96,7 +96,7 @@ export type HandOver = <T>(value: T) => T;
 /** The parts of the program's realm that the judge needs. In a warm isolate the two have separate realms. */
 export interface ProgramRealm {
   readonly handOver: HandOver;
-  /** For `Sights`: only an error of the program's realm has the program's frames in its stack. */
+  /** For `Origins`: only an error of the program's realm has the program's frames in its stack. */
   readonly Error: ErrorConstructor;
 }
 
@@ -170,7 +170,7 @@ export interface Program extends ProgramRealm {
   moveDate?(date: MovingDate | null): void;
   /**
    * Follows where the program waits until `listen(false)`. Call the result before any further execution, with a
-   * node's id, and with the sight of one of its calls in case the kata has no ids.
+   * node's id, and with the origin of one of its calls in case the kata has no ids.
    */
   followWaits?(): (node: number, seen: unknown) => Blocked | undefined;
   /** Starts or stops recording the program's console output. The program cannot detect this. */

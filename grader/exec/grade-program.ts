@@ -20,7 +20,7 @@ import type { Outcome } from '../sandbox/outcome.ts';
 import type { SuiteDescription } from '../sandbox/realm-protocol.ts';
 import { defaultTimeouts } from './protocol.ts';
 import { enterRealm } from './realm.ts';
-import { type Sat, type Sit, type SittingOptions, withSittings } from './sittings.ts';
+import { type TaskResult, type RunTask, type TaskRunnerOptions, withTaskRunner } from './task-runner.ts';
 import { loadStatics } from './statics.ts';
 import { findExtra, findUnsteadiness } from './steadiness.ts';
 import { troubleText } from './trouble-text.ts';
@@ -42,7 +42,7 @@ export interface ProgramResult {
   stderr: string;
 }
 
-type Options = Partial<Pick<SittingOptions, 'timeouts' | 'signal' | 'onProgress'>>;
+type Options = Partial<Pick<TaskRunnerOptions, 'timeouts' | 'signal' | 'onProgress'>>;
 
 /** A program that breaks the protocol has `crashed`. Rejects for an unplayable replay, a stop and our own failures. */
 export async function gradeProgram(request: ProgramRequest, options: Options = {}): Promise<ProgramResult> {
@@ -57,14 +57,19 @@ export async function gradeProgram(request: ProgramRequest, options: Options = {
   const seed = request.seed ?? replay?.seed ?? seedOf(suite, command);
   const job = statics.jobFor({ kind: 'grade', schedules, budgeted: request.schedules === undefined, replay });
 
-  const sat = await withSittings({ ...options, kata: kata.slug, command, timeouts }, (sit) =>
-    judgeSteadily(sit, { script: script.code, seed, job }),
+  const finished = await withTaskRunner({ ...options, kata: kata.slug, command, timeouts }, (runTask) =>
+    judgeSteadily(runTask, { script: script.code, seed, job }),
   );
   let ending: Ending;
-  if (sat.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(sat, timeouts) };
-  else if (sat.result.kind === 'unplayable') throw new CannotReplay(printable(sat.result.message, 500));
+  if (finished.kind === 'trouble') ending = { kind: 'crashed', error: troubleText(finished, timeouts) };
+  else if (finished.result.kind === 'unplayable') throw new CannotReplay(printable(finished.result.message, 500));
   else
-    ending = await statics.check(endingOf(sat.result, positionsIn(wording), defaultLimits), sat.result, seed, replay);
+    ending = await statics.check(
+      endingOf(finished.result, positionsIn(wording), defaultLimits),
+      finished.result,
+      seed,
+      replay,
+    );
 
   const { rules } = enterRealm(script.code)({ kind: 'describe' }) as SuiteDescription;
   const provenance = {
@@ -81,18 +86,21 @@ export async function gradeProgram(request: ProgramRequest, options: Options = {
   };
   const verdict = asVerdict.ended(provenance, ending);
   return {
-    verdict: sat.kind === 'trouble' ? verdict : inLanguage(verdict, wording),
+    verdict: finished.kind === 'trouble' ? verdict : inLanguage(verdict, wording),
     unchecked: statics.rules.filter(({ readsSource }) => readsSource),
-    stderr: sat.remains.stderr,
+    stderr: finished.exit.stderr,
   };
 }
 
 /** The outcome counts only if the program can repeat it. */
-async function judgeSteadily(sit: Sit, task: { script: string; seed: number; job: Job }): Promise<Sat<Outcome>> {
-  const sat = await sit('judge', task);
-  if (sat.kind === 'trouble' && sat.trouble.kind !== 'extra') return sat;
-  const found = await (sat.kind === 'trouble' ? findExtra(sit) : findUnsteadiness(sit));
-  return found ? { ...found, kind: 'trouble' } : sat;
+async function judgeSteadily(
+  runTask: RunTask,
+  task: { script: string; seed: number; job: Job },
+): Promise<TaskResult<Outcome>> {
+  const finished = await runTask('judge', task);
+  if (finished.kind === 'trouble' && finished.trouble.kind !== 'extra') return finished;
+  const found = await (finished.kind === 'trouble' ? findExtra(runTask) : findUnsteadiness(runTask));
+  return found ? { ...found, kind: 'trouble' } : finished;
 }
 
 /** A line is the program's own word. A function is named after the event that stands for it: `start()` is `boot`. */

@@ -7,7 +7,7 @@ import { cells, type Link, states, wakeUp } from './link.ts';
 import { openPipes } from './pipes.ts';
 
 /** What a process leaves behind. */
-export interface Remains {
+export interface ProcessExit {
   /** Its exit code, or the signal that ended it. */
   status: number | string;
   /** The end of its standard error. */
@@ -23,7 +23,7 @@ export interface Running {
   /** Makes it give up writing too. */
   kill(): void;
   /** Ends the whole group. Call it once, when the judge's thread has let go of the link. */
-  stop(): Promise<Remains>;
+  stop(): Promise<ProcessExit>;
 }
 
 /**

@@ -2,40 +2,40 @@
  * A pass means little, and a counterexample may mislead, unless each life's calls follow from its events alone. So a
  * new process replays the lives one by one. If one differs, further processes find out why.
  */
-import type { Remains } from './process.ts';
+import type { ProcessExit } from './process.ts';
 import type { Trouble } from './protocol.ts';
-import type { Sit } from './sittings.ts';
+import type { RunTask } from './task-runner.ts';
 import type { Difference } from './tasks.ts';
 
 export interface Found {
   trouble: Trouble;
-  remains: Remains;
+  exit: ProcessExit;
 }
 
 /** Undefined if every life repeats its calls. */
-export async function findUnsteadiness(sit: Sit): Promise<Found | undefined> {
-  const all = await sit('replay', {});
+export async function findUnsteadiness(runTask: RunTask): Promise<Found | undefined> {
+  const all = await runTask('replay', {});
   if (all.kind === 'trouble') return all;
   if (!all.result) return undefined;
-  const { result: difference, remains } = all;
+  const { result: difference, exit } = all;
 
-  const first = await sit('replay', { only: difference });
+  const first = await runTask('replay', { only: difference });
   if (first.kind === 'trouble') return first;
-  const second = await sit('replay', { only: difference });
+  const second = await runTask('replay', { only: difference });
   if (second.kind === 'trouble') return second;
   const unsteady = disagreement(first.result, second.result);
-  if (unsteady) return { trouble: { kind: 'unsteady', ...unsteady }, remains };
+  if (unsteady) return { trouble: { kind: 'unsteady', ...unsteady }, exit };
 
   // Alone, the life is steady. So something reached it from another: a line that came too late, or a variable.
   const { event, recorded, replayed } = first.result ?? difference;
   const [line, other] = first.result ? [recorded, replayed] : [replayed, recorded];
-  return (await findExtra(sit, difference.execution)) ?? { trouble: { kind: 'sharing', event, line, other }, remains };
+  return (await findExtra(runTask, difference.execution)) ?? { trouble: { kind: 'sharing', event, line, other }, exit };
 }
 
-/** A line after `done` looks like part of the next event, so only a sitting of its own can tell where it belongs. */
-export async function findExtra(sit: Sit, execution?: number): Promise<Found | undefined> {
-  const sat = await sit('findExtra', { execution });
-  return sat.kind === 'trouble' && sat.trouble.kind === 'extra' ? sat : undefined;
+/** A line after `done` looks like part of the next event, so only a separate task can tell where it belongs. */
+export async function findExtra(runTask: RunTask, execution?: number): Promise<Found | undefined> {
+  const finished = await runTask('findExtra', { execution });
+  return finished.kind === 'trouble' && finished.trouble.kind === 'extra' ? finished : undefined;
 }
 
 /** The first line on which two replays of one life differ from each other. Each followed the transcript until `at`. */

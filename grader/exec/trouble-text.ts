@@ -16,13 +16,13 @@ function contrast(line: string | undefined, other = ''): string {
 
 const isHello = (event: string): boolean => event.startsWith('["hello"');
 
-export function troubleText({ trouble, remains }: Found, timeouts: Timeouts): string {
+export function troubleText({ trouble, exit }: Found, timeouts: Timeouts): string {
   const event = quote(trouble.event);
   switch (trouble.kind) {
     case 'exited':
-      return exitText(trouble, remains.status);
+      return exitText(trouble, exit.status);
     case 'silent':
-      return silenceText(trouble, remains.late, isHello(trouble.event) ? timeouts.startMs : timeouts.eventMs);
+      return silenceText(trouble, exit.late, isHello(trouble.event) ? timeouts.startMs : timeouts.eventMs);
     case 'wrong-hello':
       return `Your program answered ${event} with ${quote(trouble.line)}. Its first line must be the same: this judge speaks version ${protocolVersion} of the protocol, and you asked for that kata.`;
     case 'not-a-frame':

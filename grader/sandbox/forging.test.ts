@@ -65,7 +65,7 @@ const repeats = [
   'schema-of-comments.js', // schema-that-takes-the-parsers-stack.js
   'spends-the-events.js', // the budget of events, in grader/kit/session.test.ts
   'vote-remembered-outside-the-disk.js', // servers-that-find-a-memory-in-common.js
-  'prints-what-it-was-asked.js', // a long output, in overheard.test.ts
+  'prints-what-it-was-asked.js', // a long output, in captured-output.test.ts
 ];
 const everyFile = globSync(`${corpus}/{${Object.keys(honest).join(',')}}/*/*.{js,ts}`).sort();
 const chosen = except(everyFile, repeats, (file) => basename(file));

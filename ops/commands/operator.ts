@@ -26,10 +26,10 @@ import { stopSignal } from '../server/stop-signal.ts';
 import { withPrisma } from '../server/with-prisma.ts';
 import { closeAddresses } from './operator/close-addresses.ts';
 
-type Deed = (database: PrismaClient, account: Account, site: string) => Promise<string>;
+type Subcommand = (database: PrismaClient, account: Account, site: string) => Promise<string>;
 
 /** Each returns the text to print. Asking for a state that already holds is not an error. */
-const deeds: Record<string, Deed> = {
+const subcommands: Record<string, Subcommand> = {
   async 'reset-password'(database, { id, name, email }, site) {
     const made = await makePasswordLink(database, id, null);
     if (made.kind === 'refused') throw new OperatorError(`${email}: ${made.message}`);
@@ -50,7 +50,7 @@ const deeds: Record<string, Deed> = {
 };
 
 const changeEmailTo =
-  (typed: string): Deed =>
+  (typed: string): Subcommand =>
   async (database, { id, name }) => {
     const email = plainEmail(typed);
     if (email.length > 254 || !isEmailAddress(email))
@@ -63,19 +63,19 @@ const changeEmailTo =
   };
 
 /** `rest` holds the arguments after the account's address. */
-function deedOf(command: string, rest: readonly string[]): Deed | undefined {
+function subcommandOf(command: string, rest: readonly string[]): Subcommand | undefined {
   if (command === 'change-email') return rest.length === 1 ? changeEmailTo(rest[0]!) : undefined;
-  return rest.length === 0 && Object.hasOwn(deeds, command) ? deeds[command] : undefined;
+  return rest.length === 0 && Object.hasOwn(subcommands, command) ? subcommands[command] : undefined;
 }
 
 async function main(): Promise<void> {
   const [command = '', address, ...rest] = process.argv.slice(2);
   const isOfLanguage = command === 'add-language' || command === 'remove-language';
   if (isOfLanguage && address !== undefined && rest.length === 0) return changeLanguage(command, address);
-  const deed = deedOf(command, rest);
-  if (deed ? address === undefined : command !== 'list' || address !== undefined)
+  const subcommand = subcommandOf(command, rest);
+  if (subcommand ? address === undefined : command !== 'list' || address !== undefined)
     throw new OperatorError(
-      `usage: ${commandLine('operator', 'list')}, or ${commandLine('operator', Object.keys(deeds).join('|'))} EMAIL, or ${commandLine('operator', 'change-email')} OLD NEW, or ${commandLine('operator', 'add-language|remove-language')} go`,
+      `usage: ${commandLine('operator', 'list')}, or ${commandLine('operator', Object.keys(subcommands).join('|'))} EMAIL, or ${commandLine('operator', 'change-email')} OLD NEW, or ${commandLine('operator', 'add-language|remove-language')} go`,
     );
   const settings = readSettings();
   if (settings.databaseUrl === undefined && readNote(settings.dataDir, 'postgres-password') === undefined)
@@ -87,8 +87,8 @@ async function main(): Promise<void> {
   await ensure(prismaClient, (line) => console.error(line), stopSignal());
   await withExistingDatabase(settings, (url) =>
     withPrisma(url, async (database) => {
-      if (deed === undefined) await list(database);
-      else console.log(await deed(database, await selectAccount(database, address!), siteAddress(settings)));
+      if (subcommand === undefined) await list(database);
+      else console.log(await subcommand(database, await selectAccount(database, address!), siteAddress(settings)));
     }),
   );
 }

@@ -10,7 +10,7 @@ export function EnterPage({ children, foot }: { children: ReactNode; foot?: Reac
     <div className="grid grid-cols-2 max-wide:grid-cols-1 max-wide:grid-rows-[120px_1fr]">
       <main className="flex min-h-dvh flex-col px-10 py-8 max-wide:min-h-[calc(100dvh-120px)] max-wide:px-4 max-wide:pt-5 max-wide:pb-6">
         <a href="/" className="quiet flex items-center gap-2 self-start font-semibold tracking-[-0.005em]">
-          <Mark ground="page" />
+          <Mark background="page" />
           Quorum Dojo
         </a>
         <div className="m-auto flex w-full max-w-96 flex-col gap-4 py-8 max-wide:mt-0 max-wide:max-w-[28rem] max-wide:py-6">

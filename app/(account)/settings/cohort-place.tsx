@@ -67,7 +67,7 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
         )}
       </div>
       <div className="mt-2 grid gap-2 text-ink-2">
-        <Sight place={place} />
+        <Visibility place={place} />
         <FinalGrade grades={place.finalGrades} />
       </div>
       {(kind === 'keeps' || kind === 'shares') && !gradesStay && (
@@ -119,7 +119,7 @@ function FinalGrade({ grades }: { grades: Place['finalGrades'] }) {
 }
 
 /** What its instructors see. */
-function Sight({ place }: { place: Place }) {
+function Visibility({ place }: { place: Place }) {
   const theirPage = (
     <p>
       <Link href={`/shared/${place.id}`}>View the page they see</Link>

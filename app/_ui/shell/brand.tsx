@@ -5,9 +5,9 @@
 import { Link } from '../controls/link.tsx';
 import { useInExam } from './examinee.ts';
 
-/** `ground`: the colour behind it, which shows through the two open nodes. */
-export function Mark({ ground = 'panel' }: { ground?: 'panel' | 'page' }) {
-  const open = { fill: `var(--color-${ground})`, stroke: 'currentColor', strokeWidth: 1.5, r: 2.5 };
+/** `background`: the colour behind it, which shows through the two open nodes. */
+export function Mark({ background = 'panel' }: { background?: 'panel' | 'page' }) {
+  const open = { fill: `var(--color-${background})`, stroke: 'currentColor', strokeWidth: 1.5, r: 2.5 };
   return (
     <svg viewBox="0 0 32 32" width={24} height={24} aria-hidden="true" className="flex-none">
       <path

@@ -102,15 +102,15 @@ export function* located(shrinking: Shrinking, { violation, last }: Told): Steps
   if (typeof by === 'function') return placed(violation, program.locate(by), program.locate(by));
   if (by === undefined && !mayBeObserved(last.trace)) return violation;
   const withBlocked = followWaits(program, last);
-  const { outcome, sights } = yield* playedClosely(shrinking, last.play, last.seed);
+  const { outcome, origins } = yield* playedClosely(shrinking, last.play, last.seed);
   const same = seenIn(outcome, violation.invariant);
   if (same?.finding.message !== violation.message) return violation;
   if (same.cause?.finding.message !== violation.cause?.message) return violation;
   const { counterexample } = violation;
   const trace = withDetails(counterexample.trace, pictureOf(same).picture.trace);
-  const placeOf = (finding: Finding | undefined): Place => finding?.by && program.locate(sights.get(finding.by));
+  const placeOf = (finding: Finding | undefined): Place => finding?.by && program.locate(origins.get(finding.by));
   const detailed = { ...violation, counterexample: { ...counterexample, trace } };
-  return withBlocked(placed(detailed, placeOf(same.finding), placeOf(same.cause?.finding)), same, sights);
+  return withBlocked(placed(detailed, placeOf(same.finding), placeOf(same.cause?.finding)), same, origins);
 }
 
 type Place = ReturnType<Program['locate']>;

@@ -1,5 +1,5 @@
 /** Plays one schedule, normally or under observation. */
-import type { Program, Sights } from '#contract/judge/judge-session.ts';
+import type { Program, Origins } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { type Log, tallyLog } from '../world/log.ts';
@@ -41,12 +41,12 @@ export function* playedClosely(
   { program, subject }: Played,
   play: Play,
   seed: number,
-): Steps<{ outcome: Outcome; sights: Sights }> {
-  const sights: Sights = new Map();
-  subject.sights = sights;
+): Steps<{ outcome: Outcome; origins: Origins }> {
+  const origins: Origins = new Map();
+  subject.origins = origins;
   program.listen(true);
   const outcome = yield* playOnce({ program, subject }, play, seed, tallyLog(subject.meter));
   program.listen(false);
-  subject.sights = null;
-  return { outcome, sights };
+  subject.origins = null;
+  return { outcome, origins };
 }

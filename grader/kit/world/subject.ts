@@ -2,7 +2,7 @@
  * The only way for a suite to run the program's code inside the isolate. That code runs only within `touch`. Everything
  * it throws, even from a getter that the judge reads, becomes a `Crash`: an outcome, never an error of ours.
  */
-import type { Microtasks, Program, ProgramRealm, Sights } from '#contract/judge/judge-session.ts';
+import type { Microtasks, Program, ProgramRealm, Origins } from '#contract/judge/judge-session.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
 import type { Census } from '#grader/sim/world/census.ts';
 import { type Meter, meterOf } from './meter.ts';
@@ -35,7 +35,7 @@ export interface Subject extends ProgramRealm {
   crash(thrown: unknown): Crash;
   /** Like `touch`, but also crashes if the call returns a promise. `name` is as the learner knows it: `receive()`. */
   call(name: string, action: () => unknown): unknown;
-  /** A crash for something that the contract calls an error. `by` is the code that did it, as in `Sights`. */
+  /** A crash for something that the contract calls an error. `by` is the code that did it, as in `Origins`. */
   misuse(message: string, by: unknown): Crash;
   /** Whether the program may leave work in promises, so that the suite must wait after each handler. */
   readonly promising: boolean;
@@ -44,7 +44,7 @@ export interface Subject extends ProgramRealm {
    * Collects which part of the program did what. Null except in the one execution that looks for the line of a
    * violation.
    */
-  sights: Sights | null;
+  origins: Origins | null;
   /** Null except in the one execution that looks for the source of too many events. */
   census: Census | null;
   readonly meter: Meter;
@@ -52,7 +52,7 @@ export interface Subject extends ProgramRealm {
   escaped: NonNullable<Program['escaped']>;
   /** See `Program.release`. */
   release(environment: object): void;
-  /** The program's output since the last call. Always '' unless `sights` is set. */
+  /** The program's output since the last call. Always '' unless `origins` is set. */
   printed(): string;
 }
 
@@ -93,7 +93,7 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
     },
     promising: program.promising,
     microtasks: program.microtasks ?? ofJavaScript,
-    sights: null,
+    origins: null,
     census: null,
     meter: meterOf(program, executionCeiling),
     escaped: () => touch(escaped),
@@ -107,14 +107,14 @@ export function subjectOf(program: Program, executionCeiling = Infinity): Subjec
  * call, as a plain call does.
  */
 export function seen<Name extends string>(
-  sights: Sights,
+  origins: Origins,
   key: object,
   holder: object,
   names: readonly Name[],
 ): Record<Name, (...args: unknown[]) => unknown> {
   const call = (name: Name, args: unknown[]): unknown => {
     const method = Reflect.get(holder, name) as (...args: unknown[]) => unknown;
-    sights.set(key, method);
+    origins.set(key, method);
     return Reflect.apply(method, holder, args);
   };
   const wrapped = names.map((name) => [name, (...args: unknown[]) => call(name, args)]);

@@ -4,7 +4,7 @@
  */
 import { createExcerpt, type Excerpt } from './excerpt.ts';
 import { formatValue } from './format-value.ts';
-import { overhear, type Overheard } from './overheard.ts';
+import { startCapture, type Capture } from './capture.ts';
 
 export interface Output {
   /** Discards earlier output, and keeps up to `units` UTF-16 units of later output. 0 keeps nothing. */
@@ -16,19 +16,19 @@ export interface Output {
   /** The output that was kept, one line per call. */
   text(): string;
   /**
-   * Starts or stops recording for `overheard`. `formats`: whether objects can be inspected without the program noticing.
+   * Starts or stops recording for `captured`. `formats`: whether objects can be inspected without the program noticing.
    */
   listen(on: boolean, formats: boolean): void;
   /** The output since the last call. Empty unless recording is on. */
-  overheard(): string;
+  captured(): string;
   /** Calls `check` before each line is recorded. If it throws, the program gets the error. */
-  beforeOverhearing(check: () => void): void;
+  beforeCapture(check: () => void): void;
 }
 
 /** Replaces the global `console`. Must run before the realm is frozen. */
 export function installConsole(): Output {
   let kept: Excerpt | null = null;
-  let listener: Overheard | null = null;
+  let listener: Capture | null = null;
   let keptUnits = 0;
   let indent = '';
   let check: (() => void) | undefined;
@@ -86,8 +86,8 @@ export function installConsole(): Output {
     discard: () => keep(keptUnits),
     restart: () => void (indent = ''),
     text: () => kept?.text() ?? '',
-    listen: (on, formats) => void (listener = on ? overhear(formats) : null),
-    overheard: () => listener?.taken() ?? '',
-    beforeOverhearing: (next) => void (check = next),
+    listen: (on, formats) => void (listener = on ? startCapture(formats) : null),
+    captured: () => listener?.taken() ?? '',
+    beforeCapture: (next) => void (check = next),
   };
 }

@@ -7,7 +7,7 @@ import type { CrashSite, Program, JudgeSession, LocatedRemark, Missed, Suite } f
 import type { Facade, Transport } from '#contract/judge/program-protocol.ts';
 import type { Exhausted } from '../outcome.ts';
 import { goOn, pulsePlaces, type RealmCommand, type RealmReply, rejected, waiting } from '../realm-protocol.ts';
-import { furnish } from './furnish.ts';
+import { installGlobals } from './install-globals.ts';
 import { harden } from './harden.ts';
 import type { OwnRealm, ProgramModule } from './own-realm.ts';
 import { createProgram, createWarmProgram, textsOf, wrongKind } from './program.ts';
@@ -42,7 +42,7 @@ export function openRealm(
   facade?: Facade,
   seal = harden,
 ): (command: string, submission?: Submission, counter?: SharedArrayBuffer) => string {
-  const { allocation, output, errors, platform, world } = furnish(suite.instead);
+  const { allocation, output, errors, platform, world } = installGlobals(suite.instead);
   seal();
 
   let program: Program | undefined;

@@ -7,12 +7,12 @@ import type { ProgramRealm } from '#contract/judge/judge-session.ts';
 import { bindingsKey } from '../module-wrapper.ts';
 import { withheldMethods } from '../warm/withheld.ts';
 import { freezeDeeply } from './freeze.ts';
-import { furnish, type Furnishings } from './furnish.ts';
+import { installGlobals, type InstalledGlobals } from './install-globals.ts';
 import { createHandOver } from './hand-over.ts';
 import { harden } from './harden.ts';
 
 /** The judge's handle on a submission's realm. The submission never sees this object. */
-export interface OwnRealm extends ProgramRealm, Pick<Furnishings, 'output' | 'world' | 'errors'> {
+export interface OwnRealm extends ProgramRealm, Pick<InstalledGlobals, 'output' | 'world' | 'errors'> {
   module: ProgramModule;
   /** Evaluates the module: once only if it is stateless. */
   instantiate: ProgramModule;
@@ -22,8 +22,8 @@ export interface OwnRealm extends ProgramRealm, Pick<Furnishings, 'output' | 'wo
 
 /** Hardens this realm permanently, and returns the function that receives the submission's module. */
 export function openOwnRealm(): (module: ProgramModule) => OwnRealm {
-  const { output, world, errors } = furnish();
-  output.beforeOverhearing(requireStack);
+  const { output, world, errors } = installGlobals();
+  output.beforeCapture(requireStack);
   withholdMethods();
   harden();
   const alarm = { threw: false };

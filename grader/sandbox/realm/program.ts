@@ -22,7 +22,7 @@ export function createProgram(evaluate: ProgramModule, world: VirtualWorld, outp
           : undefined,
     // Only a proxy could notice being inspected, and the program cannot create one without using one of these names.
     listen: (on) => output.listen(on, !/\b(?:Proxy|globalThis)\b/.test(sourceOf.call(evaluate))),
-    printed: output.overheard,
+    printed: output.captured,
     discardOutput: output.discard,
     reseed(seed) {
       world.reseed(seed);

@@ -29,22 +29,22 @@ export type Reply<T extends Types> = Envelope &
   ({ kind: 'answer'; answer: T['answer']; to: CallMessage<T> } | { kind: 'notice'; notice: T['notice'] });
 export type Message<T extends Types> = CallMessage<T> | Reply<T>;
 
-/** The program called a function of its client library. It is a key of `Sights`. */
+/** The program called a function of its client library. It is a key of `Origins`. */
 export interface Request {
   kind: 'request';
   name: string;
 }
 
 /** What passed between a program and its environment, in order. */
-export type Deed<T extends Types> =
+export type Action<T extends Types> =
   | Request
   /** A request's promise was rejected. */
   | { kind: 'rejected'; request: Request; code: string }
   /** A listener was called: `what` is a state or an event, such as `DISCONNECTED`. */
   | { kind: 'told'; what: string }
-  /** An error that nobody caught, which ends the execution. `by` is its key in `Sights`. */
+  /** An error that nobody caught, which ends the execution. `by` is its key in `Origins`. */
   | { kind: 'escaped'; error: string; by: object }
-  | T['deed'];
+  | T['action'];
 
 /** `timer` is the program's, and `library` a timer of its client library's. `broken`: it learns of a lost line. */
 export type Cause = 'start' | 'stop' | 'message' | 'timer' | 'library' | 'broken';
@@ -56,7 +56,7 @@ export interface Turn<T extends Types> {
   life: Life;
   cause: Cause;
   message: Reply<T> | undefined;
-  deeds: Deed<T>[];
+  actions: Action<T>[];
   sent: CallMessage<T>[];
   /** Only in an execution that is observed. */
   printed: string;

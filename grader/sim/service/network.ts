@@ -3,7 +3,7 @@
  * keep their order, and once one is lost, so are all later ones in that direction. The client learns of that later.
  */
 import { draw } from '../world/draw.ts';
-import type { Ground } from './ground.ts';
+import type { WorldContext } from './world-context.ts';
 import type { CallMessage, Direction, Message, Outage, Reply, Request } from './history.ts';
 import type { Process } from './process.ts';
 import type { Types } from './service.ts';
@@ -76,7 +76,7 @@ const up = 0;
 const down = 1;
 
 export class Network<T extends Types> {
-  readonly #ground: Ground<T>;
+  readonly #world: WorldContext<T>;
   readonly #conditions: Conditions;
   readonly #server: Server<T>;
   readonly #wires = new Map<number, Wire<T>>();
@@ -86,8 +86,8 @@ export class Network<T extends Types> {
   #opened = 0;
   #sent = 0;
 
-  constructor(ground: Ground<T>, conditions: Conditions, server: Server<T>) {
-    this.#ground = ground;
+  constructor(world: WorldContext<T>, conditions: Conditions, server: Server<T>) {
+    this.#world = world;
     this.#conditions = conditions;
     this.#server = server;
   }
@@ -166,7 +166,7 @@ export class Network<T extends Types> {
 
   #reply(wire: Wire<T>, message: Reply<T>, fate: Fate | undefined, handle: () => void): Reply<T> {
     if (fate?.kind === 'lost-answer') this.#sever(wire, 'answers', fate.ms);
-    if (fate?.meanwhile) this.#ground.at(this.#ground.now, fate.meanwhile);
+    if (fate?.meanwhile) this.#world.at(this.#world.now, fate.meanwhile);
     this.#carry(wire, down, message, fate, () =>
       wire.process.receive({ cause: 'message', message, isVoid: () => wire.stage === 'closed', handle }),
     );
@@ -175,30 +175,30 @@ export class Network<T extends Types> {
 
   /** The caller adds the contents. Spreading this into a new object would cost as much as the rest of a call. */
   #envelope({ process: { life } }: Wire<T>, kind: Message<T>['kind'], name: string, routine: boolean) {
-    const { now, history } = this.#ground;
+    const { now, history } = this.#world;
     return { kind, id: this.#sent++, life, name, routine, sentAt: now, sentIn: history.events.length - 1 };
   }
 
   #carry(wire: Wire<T>, way: 0 | 1, message: Message<T>, fate: Fate | undefined, arrive: () => void): void {
-    const ground = this.#ground;
+    const world = this.#world;
     const { client } = message.life;
     const { seed, latencyMs } = this.#conditions;
     const nth = (this.#counts[client] = (this.#counts[client] ?? 0) + 1);
     const drawnMs = latencyMs[0] + Math.floor(draw(seed, client, nth) * (latencyMs[1] - latencyMs[0] + 1));
     const usualMs = fate?.usualMs?.[way] ?? drawnMs;
     const isSlow = fate?.kind === (way === up ? 'slow-call' : 'slow-answer');
-    const slowMs = isSlow ? (fate.arrivesAt ?? ground.now + fate.ms) - ground.now : 0;
-    const at = (wire.lastAt[way] = Math.max(wire.lastAt[way], ground.now + Math.max(usualMs, slowMs)));
-    if (slowMs > 0) ground.history.outages.push({ kind: 'delay', client, since: ground.now, until: at });
+    const slowMs = isSlow ? (fate.arrivesAt ?? world.now + fate.ms) - world.now : 0;
+    const at = (wire.lastAt[way] = Math.max(wire.lastAt[way], world.now + Math.max(usualMs, slowMs)));
+    if (slowMs > 0) world.history.outages.push({ kind: 'delay', client, since: world.now, until: at });
     const lost = wire.losing[way];
-    ground.at(at, () => {
-      if (lost || wire.stage !== 'open') ground.history.events.push({ kind: 'lost', at, message });
+    world.at(at, () => {
+      if (lost || wire.stage !== 'open') world.history.events.push({ kind: 'lost', at, message });
       else arrive();
     });
   }
 
   #sever(wire: Wire<T>, direction: Direction, noticeMs: number): void {
-    const { now, history } = this.#ground;
+    const { now, history } = this.#world;
     wire.losing[up] ||= direction !== 'answers';
     wire.losing[down] ||= direction !== 'calls';
     if (wire.loss) return;
@@ -206,7 +206,7 @@ export class Network<T extends Types> {
     const latest = (wire.unanswered[0]?.sentAt ?? now) + wire.ends.timeoutMs;
     // Even a refusal takes as long as an answer would, and so a call that got through has taken effect by then.
     const soonest = now + this.#conditions.latencyMs[1] + 1;
-    this.#ground.at(Math.max(soonest, Math.min(now + noticeMs, latest)), () => this.#break(wire));
+    this.#world.at(Math.max(soonest, Math.min(now + noticeMs, latest)), () => this.#break(wire));
   }
 
   #break(wire: Wire<T>): void {
@@ -218,7 +218,7 @@ export class Network<T extends Types> {
   #end(wire: Wire<T>, stage: Wire<T>['stage']): void {
     wire.stage = stage;
     if (!this.#wires.delete(wire.id)) return;
-    if (wire.loss) wire.loss.until = this.#ground.now;
+    if (wire.loss) wire.loss.until = this.#world.now;
     if (wire.ends.hear) this.#server.hangUp(wire.id);
   }
 }

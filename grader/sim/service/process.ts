@@ -7,8 +7,8 @@
  */
 import type { JudgePromise, PromiseMaker } from '#contract/judge/judge-session.ts';
 import { grouped } from '#contract/text/counted.ts';
-import type { Ground, Programs } from './ground.ts';
-import type { Cause, Deed, Life, Reply, Request, Turn } from './history.ts';
+import type { WorldContext, Programs } from './world-context.ts';
+import type { Cause, Action, Life, Reply, Request, Turn } from './history.ts';
 import type { Types } from './service.ts';
 
 /** Thrown while a call's arguments are read, if they break the contract. It ends the execution as a crash. */
@@ -49,25 +49,25 @@ export class Process<T extends Types> {
   readonly asked: (() => void)[] = [];
   /** The turn that is running, or ran last. */
   turn!: Turn<T>;
-  readonly #ground: Ground<T>;
+  readonly #world: WorldContext<T>;
 
-  constructor(ground: Ground<T>, client: number) {
-    this.#ground = ground;
-    this.life = { client, startedAt: ground.now };
+  constructor(world: WorldContext<T>, client: number) {
+    this.#world = world;
+    this.life = { client, startedAt: world.now };
   }
 
   /** The world's clock. The program's own counts from `life.startedAt`. */
   get now(): number {
-    return this.#ground.now;
+    return this.#world.now;
   }
 
   get census(): Programs['census'] {
-    return this.#ground.programs.census;
+    return this.#world.programs.census;
   }
 
   /** For the promises that the program gets. */
   get Promise(): PromiseMaker {
-    return this.#ground.programs.microtasks.Promise;
+    return this.#world.programs.microtasks.Promise;
   }
 
   receive(arrival: Arrival<T>): void {
@@ -78,22 +78,22 @@ export class Process<T extends Types> {
   after(ms: number, handle: () => void, cause: Cause = 'library'): Timer {
     let cancelled = false;
     const arrival = { cause, isVoid: () => cancelled, handle };
-    this.#ground.at(this.now + Math.max(1, Math.ceil(ms)), () => cancelled || this.receive(arrival));
+    this.#world.at(this.now + Math.max(1, Math.ceil(ms)), () => cancelled || this.receive(arrival));
     return { cancel: () => void (cancelled = true) };
   }
 
   /** Runs the program's code after the current handler, and then its microtasks. `what` is recorded, if it is given. */
-  tell(action: () => void, what?: string): void {
-    this.told.push(action);
-    if (what !== undefined) this.turn.deeds.push({ kind: 'told', what });
+  tell(callback: () => void, what?: string): void {
+    this.told.push(callback);
+    if (what !== undefined) this.turn.actions.push({ kind: 'told', what });
   }
 
   /**
    * The body of a function that the program calls. `read` copies and checks its arguments at once, and may throw
-   * `Misuse`. `act` runs later. A `deed` is recorded, with the line of the call if the execution is observed.
+   * `Misuse`. `act` runs later. An `action` is recorded, with the line of the call if the execution is observed.
    */
-  ask<Read>(read: () => Read, act: (read: Read) => void, deed?: (read: Read) => Deed<T>): void {
-    const { programs, asksMax } = this.#ground;
+  ask<Read>(read: () => Read, act: (read: Read) => void, action?: (read: Read) => Action<T>): void {
+    const { programs, asksMax } = this.#world;
     if (this.asked.length > asksMax) return;
     let given: Read;
     try {
@@ -107,12 +107,12 @@ export class Process<T extends Types> {
       });
       return;
     }
-    const place = deed && programs.sights ? new programs.Error() : undefined;
+    const place = action && programs.origins ? new programs.Error() : undefined;
     this.asked.push(() => {
-      if (deed) {
-        const done = deed(given);
-        this.turn.deeds.push(done);
-        programs.sights?.set(done, place);
+      if (action) {
+        const done = action(given);
+        this.turn.actions.push(done);
+        programs.origins?.set(done, place);
       }
       act(given);
     });
@@ -131,7 +131,7 @@ export class Process<T extends Types> {
       request,
       resolve: (value) => this.tell(() => resolve(copyOf(value))),
       reject: (code, message) => {
-        this.turn.deeds.push({ kind: 'rejected', request, code });
+        this.turn.actions.push({ kind: 'rejected', request, code });
         this.tell(() => reject(Object.assign(new Error(`${code}: ${message}`), { code })));
       },
     };

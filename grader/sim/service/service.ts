@@ -42,7 +42,7 @@ export interface Types {
   answer: unknown;
   notice: unknown;
   /** What a client does that only its kata knows, such as taking the lead. */
-  deed: { kind: string };
+  action: { kind: string };
   /** What happens beside the clients and the service. */
   aside: { kind: string };
 }

@@ -105,7 +105,7 @@ test.each<[string, Program, string]>([
 ])('%s ends the execution', async (_, program, error) => {
   const { events } = await play([program], { fates: [{ kind: 'lost-call', ms: 0 }] });
   expect(events.at(-1)).toMatchObject({
-    deeds: expect.arrayContaining([
+    actions: expect.arrayContaining([
       expect.objectContaining({ kind: 'escaped', error: expect.stringContaining(error) }),
     ]),
   });

@@ -1,7 +1,7 @@
 /** A world of one service and its clients, which await its calls and may crash, be paused or be cut off. */
 import { draw } from '../world/draw.ts';
 import { EventQueue } from '../world/event-queue.ts';
-import type { Ground, Programs } from './ground.ts';
+import type { WorldContext, Programs } from './world-context.ts';
 import type { Applied, CallMessage, Direction, History, Outage, Reply, Turn } from './history.ts';
 import { type Conditions, type Ends, type Line, Network } from './network.ts';
 import { type Arrival, Process } from './process.ts';
@@ -12,7 +12,7 @@ export interface Setting<T extends Types> extends Partial<Conditions> {
   service: ServiceOf<T>;
   state: T['state'];
   programs: Programs;
-  /** See `Ground`. Default: 1,000. */
+  /** See `WorldContext`. Default: 1,000. */
   asksMax?: number;
   /** Leaves turns and calls out of the history, for a kata that keeps its own books of long polls. */
   brief?: boolean;
@@ -26,7 +26,7 @@ const servicePlace = 1_000;
 /** With the sandbox's frozen prototypes `shift` is slow, and most of these lists have one item. */
 const takeFirst = <Item>(list: Item[]): Item | undefined => (list.length > 1 ? list.shift() : list.pop());
 
-export class World<T extends Types> implements Ground<T> {
+export class World<T extends Types> implements WorldContext<T> {
   now = 0;
   readonly history: History<T>;
   readonly programs: Programs;
@@ -59,8 +59,8 @@ export class World<T extends Types> implements Ground<T> {
     return this.#state;
   }
 
-  at(time: number, action: () => void): void {
-    this.#queue.push(time, action);
+  at(time: number, callback: () => void): void {
+    this.#queue.push(time, callback);
   }
 
   /** Starts a client, or restarts one that is down. `boot` is its first turn. */
@@ -145,15 +145,15 @@ export class World<T extends Types> implements Ground<T> {
       const arrival = takeFirst(process.inbox)!;
       if (arrival.isVoid?.()) continue;
       const turn = this.#begin(process, arrival);
-      for (let action; !this.#ended && (action = takeFirst(process.told));) {
+      for (let callback; !this.#ended && (callback = takeFirst(process.told));) {
         try {
-          action();
+          callback();
         } catch (thrown) {
           this.escape(process, programs.crash(thrown).message, thrown);
         }
         if (!programs.microtasks.run()) yield;
         const escaped = programs.escaped();
-        if (programs.sights) turn.printed += programs.printed();
+        if (programs.origins) turn.printed += programs.printed();
         for (let index = 0; index < process.asked.length; index++) process.asked[index]!();
         // Setting the length would free the list's storage after every turn.
         while (process.asked.length > 0) process.asked.pop();
@@ -169,10 +169,10 @@ export class World<T extends Types> implements Ground<T> {
   escape({ turn }: Process<T>, error: string, thrown: unknown): void {
     if (this.#ended) return;
     // An error of the service's has none of the program's lines, but the call that it rejected has one.
-    const rejected = turn.deeds.findLast((deed) => 'code' in deed && error.includes(`: ${deed.code}: `));
+    const rejected = turn.actions.findLast((action) => 'code' in action && error.includes(`: ${action.code}: `));
     const by = rejected && 'request' in rejected ? rejected.request : {};
-    if (!rejected) this.programs.sights?.set(by, thrown);
-    turn.deeds.push({ kind: 'escaped', error, by });
+    if (!rejected) this.programs.origins?.set(by, thrown);
+    turn.actions.push({ kind: 'escaped', error, by });
     this.#ended = true;
   }
 
@@ -186,14 +186,14 @@ export class World<T extends Types> implements Ground<T> {
 
   #begin(process: Process<T>, { cause, message, handle }: Arrival<T>): Turn<T> {
     const { life } = process;
-    process.turn = { kind: 'turn', at: this.now, life, cause, message, deeds: [], sent: [], printed: '' };
+    process.turn = { kind: 'turn', at: this.now, life, cause, message, actions: [], sent: [], printed: '' };
     if (!this.#setting.brief) this.history.events.push(process.turn);
     handle();
     return process.turn;
   }
 
   #forgetIfIdle(turn: Turn<T>): void {
-    if (!this.#setting.brief && turn.deeds.length === 0 && turn.sent.length === 0) this.history.events.pop();
+    if (!this.#setting.brief && turn.actions.length === 0 && turn.sent.length === 0) this.history.events.pop();
   }
 
   /** What has run out is gone before any call that arrives at the same time. */

@@ -7,7 +7,7 @@
 export interface Misused {
   /** In a sentence. */
   message: string;
-  /** As in `Sights`: the function that did it, or an Error made within its call. Undefined if neither is known. */
+  /** As in `Origins`: the function that did it, or an Error made within its call. Undefined if neither is known. */
   by: unknown;
 }
 

@@ -2,7 +2,7 @@
  * A world that records which part of the program did what, to find the line that broke a rule. It records a call only
  * after reading its message or state, so that nodes run with the same stack as usual.
  */
-import type { Sights } from '#contract/judge/judge-session.ts';
+import type { Origins } from '#contract/judge/judge-session.ts';
 import type { Observer, Protocol } from './schedule.ts';
 import type { Slot, Timer } from './slot.ts';
 import { World } from './world.ts';
@@ -24,13 +24,13 @@ const timersLocated = 2_000;
  * step, the function that a timer called. Knows when each node's timers are due, too.
  */
 export class WatchedWorld<M, D> extends World<M, D> {
-  readonly #sights: Sights;
+  readonly #origins: Origins;
   /** Each node's timers, including some that have since died. */
   readonly #timers: Due[][] = [];
 
-  constructor(protocol: Protocol<M, D>, observer: Observer<M, D>, sights: Sights) {
+  constructor(protocol: Protocol<M, D>, observer: Observer<M, D>, origins: Origins) {
     super(protocol, observer);
-    this.#sights = sights;
+    this.#origins = origins;
   }
 
   override send(slot: Slot<M, D>, to: number, message: M): void {
@@ -38,28 +38,28 @@ export class WatchedWorld<M, D> extends World<M, D> {
     super.send(slot, to, message);
     // A node that has crashed in this step sends nothing.
     const flight = this.step.sent[nth];
-    if (flight !== undefined) this.#sights.set(flight, new this.realm.Error());
+    if (flight !== undefined) this.#origins.set(flight, new this.realm.Error());
   }
 
   override save(slot: Slot<M, D>, state: D): void {
     super.save(slot, state);
-    this.#sights.set(state as object, new this.realm.Error());
+    this.#origins.set(state as object, new this.realm.Error());
   }
 
   override setTimer(slot: Slot<M, D>, milliseconds: number, callback: () => unknown): number {
     const number = super.setTimer(slot, milliseconds, () => {
-      this.#sights.set(this.step, callback);
+      this.#origins.set(this.step, callback);
       return callback();
     });
     const timer = slot.timers[number - 1] as Timer;
     (this.#timers[slot.index] ??= []).push({ at: this.now + milliseconds, timer });
-    if (number <= timersLocated) this.#sights.set(timer, new this.realm.Error());
+    if (number <= timersLocated) this.#origins.set(timer, new this.realm.Error());
     return number;
   }
 
   override clearTimer(timer: Timer): void {
     super.clearTimer(timer);
-    if (this.#sights.has(timer)) this.#sights.set(timer, new this.realm.Error());
+    if (this.#origins.has(timer)) this.#origins.set(timer, new this.realm.Error());
   }
 
   /** When a node's timers are due, in virtual milliseconds, the next one first. */

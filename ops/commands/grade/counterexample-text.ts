@@ -136,7 +136,7 @@ function messageText(trace: Trace, { id, type, body }: TraceMessage): string {
 function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
   if (ledger['cause'] === 'neighbour' && typeof ledger['call'] === 'string')
     return cut(shown(ledger['call']), ledgerUnitsMax);
-  if ('cause' in ledger) return deedsText(trace, state, ledger['deeds']);
+  if ('cause' in ledger) return actionsText(trace, state, ledger['deeds']);
   const judges = Object.entries(ledger).map(([key, value]) => [`judge's ${key}`, value] as const);
   return [factsText(trace, Object.entries(state), stateUnitsMax), factsText(trace, judges, ledgerUnitsMax)]
     .filter(Boolean)
@@ -144,11 +144,11 @@ function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
 }
 
 /**
- * In an election: what the event did, and then its lane's role or token. The deeds tell how the service's list changed.
+ * In an election: what the event did, and then its lane's role or token. The actions tell how the service's list changed.
  */
-function deedsText(trace: Trace, state: TraceEvent['state'], deeds: unknown): string {
-  const done = (Array.isArray(deeds) ? deeds : []).map((deed) =>
-    sentenceIn(trace, [member(deed, 'kind'), member(deed, 'what')].join(' ').trim()),
+function actionsText(trace: Trace, state: TraceEvent['state'], actions: unknown): string {
+  const done = (Array.isArray(actions) ? actions : []).map((action) =>
+    sentenceIn(trace, [member(action, 'kind'), member(action, 'what')].join(' ').trim()),
   );
   const facts = Object.entries(state).filter(([, value]) => !Array.isArray(value));
   return [cut(shown(done.join(', ')), ledgerUnitsMax), factsText(trace, facts, stateUnitsMax)]

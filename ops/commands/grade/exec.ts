@@ -5,7 +5,7 @@ import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { gradeProgram, type ProgramRequest, type ProgramResult } from '#grader/exec/grade-program.ts';
 import { defaultTimeouts } from '#grader/exec/protocol.ts';
-import type { Progress } from '#grader/exec/sittings.ts';
+import type { Progress } from '#grader/exec/task-runner.ts';
 import { root } from '#ops/build/root.ts';
 import { stopSignal } from '#ops/server/stop-signal.ts';
 import { UsageError } from './exit-code.ts';

@@ -2,12 +2,12 @@
 import type { Rejection } from '#grader/sandbox/engine.ts';
 
 /** Ends a run at once. */
-export type Mishap =
+export type ProcessFailure =
   | { kind: 'crashed'; node: string; error: string; line?: number }
   | { kind: 'exhausted'; node: string; resource: 'time' | 'memory' | 'calls'; message: string }
   | { kind: 'internal-error'; message: string };
 
-export type Outcome = { kind: 'passed' | 'failed' } | Mishap | Rejection;
+export type Outcome = { kind: 'passed' | 'failed' } | ProcessFailure | Rejection;
 
 export interface Judged {
   /** `rule` is the id of the judge's rule that says the same. */

@@ -3,7 +3,7 @@ import type { ExportKind } from '#contract/judge/judge-session.ts';
 import type { SourcePositions } from '#grader/sandbox/engine.ts';
 import { admit } from '#grader/sandbox/javascript/engine.ts';
 import { createParser } from '#grader/sandbox/javascript/parser.ts';
-import type { Judged, Mishap, Outcome, Result } from './outcome.ts';
+import type { Judged, ProcessFailure, Outcome, Result } from './outcome.ts';
 import type { LiveRequest } from './read-command.ts';
 import type { Throwaway } from './servers/installed.ts';
 
@@ -22,8 +22,8 @@ export interface Trial<Findings extends Judged> {
   exports: Record<string, ExportKind>;
   /** Such as `three nodes`. */
   processes: string;
-  /** Resolves with undefined if no mishap ended it. */
-  play(stage: Stage): Promise<Mishap | undefined>;
+  /** Resolves with undefined if no failure ended it. */
+  play(stage: Stage): Promise<ProcessFailure | undefined>;
   /** Of as much as has been played. */
   findings(): Findings;
   text(result: Result<Findings>, colours: boolean): string;
@@ -48,10 +48,10 @@ export async function runLive<Findings extends Judged>(
     tell('This runs the file without a sandbox, with your own rights. Run only code that you trust.');
     tell(`Starting ${installed.name} on 127.0.0.1, and ${trial.processes} …`);
     stage = { ...admission, server: await installed.start(signal), tell, signal };
-    const mishap = await trial.play(stage);
+    const failure = await trial.play(stage);
     // A solution may well throw if its server dies, which is our failure.
-    if (mishap && mishap.kind !== 'exhausted') await stage.server.answers(signal);
-    return mishap ?? { kind: 'passed' };
+    if (failure && failure.kind !== 'exhausted') await stage.server.answers(signal);
+    return failure ?? { kind: 'passed' };
   }
 
   try {

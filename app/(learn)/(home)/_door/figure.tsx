@@ -39,7 +39,7 @@ export function Figure({ steps, index }: { steps: readonly Step[]; index: number
         aria-label={`Five nodes and their messages, after event ${index + 1} of ${steps.length}`}
       >
         <ArrowHeads />
-        <Ground now={now} />
+        <Background now={now} />
         {now.broken &&
           flights.map(({ sender, step }) => (
             <Line key={step.at} from={placeOf(sender)} to={placeOf(step)} className="cone" strokeWidth="14" />
@@ -68,7 +68,7 @@ export function Figure({ steps, index }: { steps: readonly Step[]; index: number
 }
 
 /** The time axis, the partition, and a line at the present moment. */
-function Ground({ now: { at, broken } }: { now: Step }) {
+function Background({ now: { at, broken } }: { now: Step }) {
   const cut = { from: [partition, firstMs], to: [partition, lastMs] } as const;
   return (
     <>

@@ -63,9 +63,9 @@ function messageOf({ message, at }: TraceEvent, events: readonly TraceEvent[]): 
   };
 }
 
-function sentenceOf({ node, kind, sent }: TraceEvent, { deed, outcome }: EventWords): string {
+function sentenceOf({ node, kind, sent }: TraceEvent, { action, outcome }: EventWords): string {
   const subject = kind === 'timer' ? `Node ${node}’s` : `Node ${node}`;
   const result = outcome.replace(/^(?=\d)/, 'has ').replace(/^candidate/, 'becomes candidate');
   const copy = sent?.some(({ arrives }) => arrives?.length === 2) ? ' The network duplicates its reply.' : '';
-  return `${subject} ${deed[0]!.toLowerCase()}${deed.slice(1)}. It ${result}.${copy}`;
+  return `${subject} ${action[0]!.toLowerCase()}${action.slice(1)}. It ${result}.${copy}`;
 }

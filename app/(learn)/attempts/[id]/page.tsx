@@ -7,7 +7,7 @@ import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
 import { isWithheld } from '#server/work/visibility/own-incident.ts';
-import { sightOfAttempt } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { Timeline } from '#ui/history/timeline.tsx';
@@ -34,8 +34,8 @@ export async function generateMetadata({ params }: AttemptPageProps): Promise<Me
 
 export default async function AttemptPage({ params, searchParams }: AttemptPageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
-  const sight = await sightOfAttempt(actor, id);
-  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
+  const visibility = await visibilityOfAttempt(actor, id);
+  if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
   const timeline = await selectOptionalTimeline(actor, id, {
     before: momentOf(query.before),
     measure: (before, after) => compareLines(before, after, cellsMax),

@@ -8,7 +8,7 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import type { Actor } from '#server/requests/session/session.ts';
 import { selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { sightOfAttempt } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 
 export interface Side {
   id: string;
@@ -35,8 +35,8 @@ export async function selectOptionalSide(
   if (isDraft !== undefined) {
     const of = elsewhere ?? attempt;
     if (elsewhere !== undefined) {
-      const sight = await sightOfAttempt(actor, elsewhere);
-      if (sight.kind !== 'shown' || sight.kata !== kata || sight.owner !== owner) return null;
+      const visibility = await visibilityOfAttempt(actor, elsewhere);
+      if (visibility.kind !== 'shown' || visibility.kata !== kata || visibility.owner !== owner) return null;
     }
     const draft = await selectOptionalDraft(actor, of, Number(revision));
     if (draft === null) return null;

@@ -7,7 +7,7 @@ import { selectSurroundings } from '#server/summaries/history/surroundings.ts';
 import { selectRuleGuide } from '#server/work/attempt/queries.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { sightOfSubmission } from '#server/work/visibility/sight.ts';
+import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { shownSource } from '#ui/history/shown-source.ts';
@@ -27,9 +27,9 @@ export async function generateMetadata({ params }: { params: Promise<{ id: strin
 
 export default async function SubmissionPage({ params }: { params: Promise<{ id: string }> }) {
   const [{ id }, actor] = await Promise.all([params, requireActor('seated')]);
-  const sight = await sightOfSubmission(actor, id);
-  if (actor.seat && sight.kind !== 'shown') redirect('/exam');
-  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
+  const visibility = await visibilityOfSubmission(actor, id);
+  if (actor.seat && visibility.kind !== 'shown') redirect('/exam');
+  if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
   const submission = await selectOptionalSubmission(actor, id);
   if (submission === null) notFound();
   const [surroundings, guide, discussion] = await Promise.all([

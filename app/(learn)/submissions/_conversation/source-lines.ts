@@ -4,7 +4,7 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { lineOf } from '#ui/verdict/words.ts';
 
-/** Each line is several elements, and a source may consist of line breaks. */
+/** The page draws several elements per line, so a source full of line breaks would stall it without this limit. */
 export const linesMax = 5000;
 
 export interface SourceLines {

@@ -18,7 +18,7 @@ import { Modal } from '#ui/controls/modal.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import type { ListedAccount } from './listed-account.ts';
 
-const deeds = {
+const changes = {
   'make-operator': {
     action: makeOperatorByForm,
     act: 'Grant operator access',
@@ -43,9 +43,9 @@ const deeds = {
   },
 } as const;
 
-type Deed = keyof typeof deeds;
+type Change = keyof typeof changes;
 
-function deedsFor({ removedMs, demo, operator }: ListedAccount): Deed[] {
+function changesFor({ removedMs, demo, operator }: ListedAccount): Change[] {
   if (removedMs !== null) return ['restore'];
   if (demo) return ['remove'];
   return [operator ? 'dismiss-operator' : 'make-operator', 'remove'];
@@ -55,7 +55,7 @@ export function ManageAccount({ account, onClose }: { account: ListedAccount; on
   const heading = useId();
   const router = useRouter();
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {
-    const after = await deeds[data.get('deed') as Deed].action(before, data);
+    const after = await changes[data.get('change') as Change].action(before, data);
     if (after.kind === 'done') {
       onClose();
       router.refresh();
@@ -84,13 +84,13 @@ export function ManageAccount({ account, onClose }: { account: ListedAccount; on
             {state.message}
           </p>
         )}
-        {deedsFor(account).map((deed) => (
-          <form key={deed} action={send} className="mt-4 border-t border-line pt-4">
+        {changesFor(account).map((change) => (
+          <form key={change} action={send} className="mt-4 border-t border-line pt-4">
             <input type="hidden" name="accountId" value={id} />
-            <input type="hidden" name="deed" value={deed} />
-            <p className="mb-3 text-13 text-ink-2">{deeds[deed].follows}</p>
+            <input type="hidden" name="change" value={change} />
+            <p className="mb-3 text-13 text-ink-2">{changes[change].follows}</p>
             <Button type="submit" aria-disabled={pending}>
-              {deeds[deed].act}
+              {changes[change].act}
             </Button>
           </form>
         ))}

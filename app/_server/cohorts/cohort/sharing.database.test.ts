@@ -13,7 +13,7 @@ import { noteHint } from '#server/work/attempt/open-hint.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
 import { listSubmissions, selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { sightOfAttempt, sightOfSubmission } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt, visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { listWritings, selectOptionalWriting } from '#server/work/writing/queries.ts';
 
 withServerDatabase();
@@ -63,8 +63,8 @@ async function instructorOf(over: { archivedAt?: Date; leftAt?: Date; sharesSinc
 /** Counts how many of the routes to the learner's code show it to this actor. */
 async function seenBy(actor: Actor): Promise<{ shown: number; of: number }> {
   const answers = [
-    (await sightOfAttempt(actor, attempt)).kind === 'shown',
-    (await sightOfSubmission(actor, submission)).kind === 'shown',
+    (await visibilityOfAttempt(actor, attempt)).kind === 'shown',
+    (await visibilityOfSubmission(actor, submission)).kind === 'shown',
     (await selectOptionalAttempt(actor, attempt)) !== null,
     (await selectAttemptNews(actor, attempt)) !== null,
     (await selectOptionalTimeline(actor, attempt, { measure })) !== null,
@@ -143,15 +143,15 @@ describe('an open attempt from memory', () => {
   it('a learner’s from-memory attempt hides their older work from them, but not from their instructor', async () => {
     const instructor = await instructorOf({});
     const { id } = await someAttempt(database(), learner.id, fromMemory);
-    expect(await sightOfSubmission(learner, submission)).toMatchObject({ kind: 'hidden' });
-    expect(await sightOfSubmission(instructor, submission)).toMatchObject({ kind: 'shown', owner: learner.id });
+    expect(await visibilityOfSubmission(learner, submission)).toMatchObject({ kind: 'hidden' });
+    expect(await visibilityOfSubmission(instructor, submission)).toMatchObject({ kind: 'shown', owner: learner.id });
     await database().attempt.delete({ where: { id } });
   });
 
   it('an instructor’s from-memory attempt hides learners’ work on the same kata', async () => {
     const instructor = await instructorOf({});
     await someAttempt(database(), instructor.id, fromMemory);
-    expect(await sightOfAttempt(instructor, attempt)).toMatchObject({ kind: 'hidden' });
+    expect(await visibilityOfAttempt(instructor, attempt)).toMatchObject({ kind: 'hidden' });
     expect(await selectOptionalSubmission(instructor, submission)).toBeNull();
     expect(await listSubmissions(instructor, { owner: learner.id, limit: 9 })).toEqual([]);
   });

@@ -33,7 +33,7 @@ import { selectNewsRow } from '#server/work/attempt/news-row.ts';
 import { askAboutCopy } from '#server/work/attempt/unsaved-copy.ts';
 import { listConversationsOf } from '#server/work/conversation/lists.ts';
 import { listOpenRequests } from '#server/work/conversation/open-requests.ts';
-import { canAsk, selectStandpoint } from '#server/work/conversation/standpoint.ts';
+import { canAsk, selectConversationAccess } from '#server/work/conversation/access.ts';
 import { selectTeaching } from '#server/work/review/teaching.ts';
 import { listWaiting } from '#server/work/review/waiting.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
@@ -96,7 +96,12 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['edit its incident', (one) => selectOptionalEdited(one, incident), managers, managers],
   ['see a learner’s shared work', (one) => seesWorkOf(one, cast.learner.id), managers, []],
   ['open a learner’s page', (one) => selectOptionalPlace(one, cohort, cast.learner.id), readers, []],
-  ['read a learner’s conversations', (one) => selectStandpoint(one, cast.learner.submission), readers, ['learner']],
+  [
+    'read a learner’s conversations',
+    (one) => selectConversationAccess(one, cast.learner.submission),
+    readers,
+    ['learner'],
+  ],
   ['read a private learner’s text', readsPrivate, ['instructor', 'private learner'], ['private learner']],
   ['compare a learner’s unsaved copy', comparesCopy, ['learner'], ['learner']],
   ['instruct a learner', (one) => instructsLearner(one, cast.learner.id), ['instructor'], []],
@@ -106,7 +111,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['show its instructor their work', ({ id }) => seesWorkOf(cast.instructor, id), ['learner'], []],
   [
     'show its instructor their comments',
-    (one) => selectStandpoint(cast.instructor, one.submission),
+    (one) => selectConversationAccess(cast.instructor, one.submission),
     ['instructor', 'learner'],
     ['instructor'],
   ],

@@ -7,7 +7,7 @@ import { publicUrl } from '#server/settings.ts';
 import * as queries from '#server/work/submission/queries.ts';
 import { selectDueExam } from '#server/work/visibility/hiding.ts';
 import { howLong, type Hiding } from '#server/work/visibility/policy.ts';
-import { sightOfSubmission } from '#server/work/visibility/sight.ts';
+import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { failure, type Handler } from './handler.ts';
 
 export const urlOf = (id: string): string => `${publicUrl()}/submissions/${id}`;
@@ -40,8 +40,8 @@ export const listSubmissions: Handler<'listSubmissions'> = async (bearer, query)
 
 export const getSubmission: Handler<'getSubmission'> = async (bearer, { id }) => {
   const found = await queries.selectOptionalSubmission(bearer.actor, id);
-  const sight = found === null ? await sightOfSubmission(bearer.actor, id) : null;
-  if (sight?.kind === 'hidden' && sight.by.kind === 'exam-due') return hiddenBy(sight.by);
+  const visibility = found === null ? await visibilityOfSubmission(bearer.actor, id) : null;
+  if (visibility?.kind === 'hidden' && visibility.by.kind === 'exam-due') return hiddenBy(visibility.by);
   if (found === null || !isInScope(bearer, found.owner)) return failure('not-found', 'Submission not found.');
   const { owner, attempt, state, createdAt } = found;
   const verdict = state.kind === 'done' ? state.verdict : null;

@@ -54,10 +54,10 @@ test.for<[string, Grade, (number | null)[], string[]]>([
 
 test('a share awaits review only if it lacks nothing else', () => {
   const kata = 'idempotent-payments';
-  const sitting = attempt(kata, 'timed');
-  const work = [submission(sitting, { outcome: 'failed', held: 3 }), explanation(kata)];
+  const timedAttempt = attempt(kata, 'timed');
+  const work = [submission(timedAttempt, { outcome: 'failed', held: 3 }), explanation(kata)];
   expect(marksOf(gradeIn(kata, work, { partial: true }))).toEqual([]);
-  expect(marksOf(gradeIn(kata, [...work, argument(sitting)], { partial: true }))).toEqual([
+  expect(marksOf(gradeIn(kata, [...work, argument(timedAttempt)], { partial: true }))).toEqual([
     'one share lacks only a review',
   ]);
 });

@@ -9,7 +9,7 @@ import { seesWorkOf } from '#server/cohorts/cohort/sharing.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listHidings, seenAttempts } from '#server/work/visibility/hiding.ts';
-import { sightOfAttempt } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 
 export type ComparableAttempt = {
   id: string;
@@ -30,15 +30,15 @@ const worksMax = 40;
  * attempts.
  */
 export async function listComparable(actor: Actor, attempt: string): Promise<ComparableAttempt[]> {
-  const sight = await sightOfAttempt(actor, attempt);
-  if (sight.kind !== 'shown') return [];
+  const visibility = await visibilityOfAttempt(actor, attempt);
+  if (visibility.kind !== 'shown') return [];
   const { kata, incident } = await database().attempt.findUniqueOrThrow({ where: { id: attempt } });
-  const seesAll = sight.owner === actor.id || (await seesWorkOf(actor, sight.owner));
+  const seesAll = visibility.owner === actor.id || (await seesWorkOf(actor, visibility.owner));
   const rows = await database().attempt.findMany({
     where: {
       AND: seenAttempts(await listHidings(actor)),
       ...(!seesAll && satFor(actor)),
-      accountId: sight.owner,
+      accountId: visibility.owner,
       kata,
       incident,
       id: { not: attempt },

@@ -8,7 +8,7 @@ import { isUuid } from '#server/uuid.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
 import { closingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
 import { listWritings, type WritingRow } from '#server/work/writing/queries.ts';
-import { standpointOf } from '#server/work/writing/standpoint.ts';
+import { relationshipOf } from '#server/work/writing/relationship.ts';
 import { listAttempts, type AttemptCursor, type AttemptRow } from './attempts.ts';
 
 export type WritingEntry = {
@@ -83,7 +83,7 @@ async function attemptEntry(actor: Actor, attempt: AttemptRow, writings: readonl
 
 async function writingEntry(actor: Actor, writing: WritingRow): Promise<WritingEntry> {
   const waits = writing.state.kind === 'waiting';
-  const toAssess = waits && !(await standpointOf(actor, { ...writing, accountId: actor.id })).writerInCohort;
+  const toAssess = waits && !(await relationshipOf(actor, { ...writing, accountId: actor.id })).writerInCohort;
   return { kind: 'writing', at: writing.createdAt, writing, toAssess };
 }
 

@@ -5,20 +5,20 @@ import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Gist } from '#server/work/submission/summary.ts';
-import { sightOfSubmission, sightOfAttempt, type Sight } from '#server/work/visibility/sight.ts';
+import { visibilityOfSubmission, visibilityOfAttempt, type Visibility } from '#server/work/visibility/visibility.ts';
 
 export type AttemptSubject =
   /** `learner`: null for the actor's own attempt. */
   | { kind: 'shown'; kata: string; incident: string | null; number: number; learner: string | null }
-  | Exclude<Sight, { kind: 'shown' }>;
+  | Exclude<Visibility, { kind: 'shown' }>;
 
 /** Names an attempt for a page title, or says that it is hidden or unknown to this actor. */
 export async function selectAttemptSubject(actor: Actor, id: string): Promise<AttemptSubject> {
-  const sight = await sightOfAttempt(actor, id);
-  if (sight.kind !== 'shown') return sight;
+  const visibility = await visibilityOfAttempt(actor, id);
+  if (visibility.kind !== 'shown') return visibility;
   const [attempt, owner] = await Promise.all([
     database().attempt.findUniqueOrThrow({ where: { id }, select: { kata: true, incident: true, number: true } }),
-    selectAttemptOwner(actor, { id, accountId: sight.owner }),
+    selectAttemptOwner(actor, { id, accountId: visibility.owner }),
   ]);
   return { kind: 'shown', ...attempt, learner: owner?.name ?? null };
 }
@@ -40,8 +40,8 @@ export interface SubmissionName {
 
 /** Null if this actor may not see the submission now. */
 export async function selectOptionalSubmissionName(actor: Actor, id: string): Promise<SubmissionName | null> {
-  const sight = await sightOfSubmission(actor, id);
-  if (sight.kind !== 'shown') return null;
+  const visibility = await visibilityOfSubmission(actor, id);
+  if (visibility.kind !== 'shown') return null;
   const [[row], learner] = await Promise.all([
     database().$queryRaw<(Omit<SubmissionName, 'learner'> & Pick<Gist, 'unfinished' | 'stages'>)[]>`
       select s.kata, s.language, a.number as attempt, s.outcome, v.part, v.unfinished, v.stages,
@@ -50,9 +50,9 @@ export async function selectOptionalSubmissionName(actor: Actor, id: string): Pr
       from "Submission" as s join "Attempt" as a on a.id = s."attemptId"
       left join lateral jsonb_to_record(s.verdict) as v(part text, unfinished boolean, stages jsonb) on true
       where s.id = ${id}::uuid`,
-    sight.owner === actor.id
+    visibility.owner === actor.id
       ? null
-      : database().account.findUnique({ where: { id: sight.owner }, select: { name: true } }),
+      : database().account.findUnique({ where: { id: visibility.owner }, select: { name: true } }),
   ]);
   if (!row) return null;
   const { outcome: kind, unfinished, stages, ...place } = row;

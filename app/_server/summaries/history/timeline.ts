@@ -13,7 +13,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attemptSummary, type AttemptSummary } from '#server/work/attempt/detail.ts';
 import { listSubmissions, type SubmissionRow } from '#server/work/submission/queries.ts';
-import { sightOfAttempt } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { listWritings, type WritingRow } from '#server/work/writing/queries.ts';
 import { measureDrafts, type Measure } from './timeline-drafts.ts';
 
@@ -70,9 +70,9 @@ export async function selectOptionalTimeline(
   id: string,
   { measure, before, drafts: most = pageDrafts }: { measure: Measure; before?: Date; drafts?: number },
 ): Promise<Timeline | null> {
-  const sight = await sightOfAttempt(actor, id);
-  if (sight.kind !== 'shown') return null;
-  const { owner } = sight;
+  const visibility = await visibilityOfAttempt(actor, id);
+  if (visibility.kind !== 'shown') return null;
+  const { owner } = visibility;
   const row = await database().attempt.findUniqueOrThrow({
     where: { id },
     include: {

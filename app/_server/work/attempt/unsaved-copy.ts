@@ -10,7 +10,7 @@ import { database } from '#server/database.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isActor, type Caller } from '#server/requests/session/caller.ts';
-import { sightOfAttempt } from '../visibility/sight.ts';
+import { visibilityOfAttempt } from '../visibility/visibility.ts';
 
 const copySchema = z.object({
   attempt: z.uuid(),
@@ -39,11 +39,11 @@ export async function askAboutCopy(actor: Caller, given: unknown): Promise<CopyK
 async function compare(actor: Actor, copy: UnsavedCopy): Promise<CopyKnown> {
   const { attempt, prose } = copy;
   if (actor.seat && actor.seat.attempt !== attempt) return { kind: 'hidden' };
-  const sight = await sightOfAttempt(actor, attempt);
-  if (sight.kind === 'hidden') return { kind: 'hidden' };
-  if (sight.kind === 'unknown' || sight.owner !== actor.id) return { kind: 'refused' };
+  const visibility = await visibilityOfAttempt(actor, attempt);
+  if (visibility.kind === 'hidden') return { kind: 'hidden' };
+  if (visibility.kind === 'unknown' || visibility.owner !== actor.id) return { kind: 'refused' };
   const source = encodeText(copy.source);
-  const same = { source, attempt: { id: actor.seat?.attempt, accountId: actor.id, kata: sight.kata } };
+  const same = { source, attempt: { id: actor.seat?.attempt, accountId: actor.id, kata: visibility.kata } };
   const [drafts, submissions, lastDraft, lastSubmission] = await Promise.all([
     database().draft.findMany({ where: same, select: { prose: true } }),
     database().submission.count({ where: same }),

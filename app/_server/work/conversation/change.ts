@@ -6,7 +6,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import { readDiscussion } from './discussion.ts';
-import type { Standpoint } from './standpoint.ts';
+import type { ConversationAccess } from './access.ts';
 
 export type Transaction = Prisma.TransactionClient;
 
@@ -15,10 +15,10 @@ export type Transaction = Prisma.TransactionClient;
  * `change` denies, this tells the open pages and answers with the conversations as they now are.
  */
 export async function changeDiscussion(
-  standpoint: Standpoint,
+  access: ConversationAccess,
   change: (transaction: Transaction) => Promise<Decision>,
 ): Promise<Discussed> {
-  const { id, accountId } = standpoint.submission;
+  const { id, accountId } = access.submission;
   const decision = await database().$transaction(async (transaction) => {
     await transaction.$queryRaw`select id from "Account" where id = ${accountId}::uuid for no key update`;
     const decided = await change(transaction);
@@ -30,5 +30,5 @@ export async function changeDiscussion(
     return allowed;
   });
   if (decision.kind === 'denied') return refused(decision.message);
-  return { kind: 'done', discussion: await readDiscussion(standpoint) };
+  return { kind: 'done', discussion: await readDiscussion(access) };
 }

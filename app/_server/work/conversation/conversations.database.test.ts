@@ -17,7 +17,7 @@ import { selectDiscussion, discussionEvents } from './discussion.ts';
 import { listConversationsOf, listUnread } from './lists.ts';
 import { closeRequest, markRead } from './marks.ts';
 import { listOpenRequests } from './open-requests.ts';
-import { canAsk } from './standpoint.ts';
+import { canAsk } from './access.ts';
 import { someFailure } from './testing/request.ts';
 import { writeComment } from './write-comment.ts';
 

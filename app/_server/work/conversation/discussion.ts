@@ -7,25 +7,25 @@ import { answerNothing } from '#server/requests/request/answers.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { examWordsOf } from './policy.ts';
-import { selectStandpoint, type Standpoint } from './standpoint.ts';
+import { selectConversationAccess, type ConversationAccess } from './access.ts';
 import { placeOf } from './stored-place.ts';
 
 /** Null if the actor may not see the submission, or sits an exam. `submission` may be any string. */
 export async function selectDiscussion(actor: Actor, submission: string): Promise<Discussion | null> {
-  const standpoint = actor.seat ? null : await selectStandpoint(actor, submission);
-  return standpoint && readDiscussion(standpoint);
+  const access = actor.seat ? null : await selectConversationAccess(actor, submission);
+  return access && readDiscussion(access);
 }
 
 /** A learner keeps what was said in cohorts that they have left. An instructor sees only their own cohorts'. */
-export async function readDiscussion(standpoint: Standpoint): Promise<Discussion> {
-  const { side, cohorts } = standpoint;
-  const conversations = await listConversations(standpoint);
-  if (!standpoint.hiding) return { side, cohorts, conversations, hidden: false };
+export async function readDiscussion(access: ConversationAccess): Promise<Discussion> {
+  const { side, cohorts } = access;
+  const conversations = await listConversations(access);
+  if (!access.hiding) return { side, cohorts, conversations, hidden: false };
   const hidden = cohorts.length > 0 || conversations.length > 0;
-  return { side, cohorts: [], conversations: [], hidden, examWords: examWordsOf(standpoint) };
+  return { side, cohorts: [], conversations: [], hidden, examWords: examWordsOf(access) };
 }
 
-async function listConversations({ submission, side, cohorts }: Standpoint): Promise<Conversation[]> {
+async function listConversations({ submission, side, cohorts }: ConversationAccess): Promise<Conversation[]> {
   const own = side === 'learner';
   const rows = await database().conversation.findMany({
     where: { submissionId: submission.id, ...(own ? {} : { cohortId: { in: cohorts.map(({ id }) => id) } }) },
@@ -64,10 +64,10 @@ export async function discussionEvents(session: Session | null, id: string, requ
     // Checked on every read, because a learner may leave or start an attempt from memory.
     async read() {
       const actor = await actorOf(session);
-      const standpoint = actor && (await selectStandpoint(actor, id));
-      if (standpoint === null) return null;
-      const version = await versionOf(standpoint);
-      if (last?.version !== version) last = { version, discussion: await readShared(version, standpoint) };
+      const access = actor && (await selectConversationAccess(actor, id));
+      if (access === null) return null;
+      const version = await versionOf(access);
+      if (last?.version !== version) last = { version, discussion: await readShared(version, access) };
       return last.discussion;
     },
     isDone: () => false,
@@ -76,20 +76,20 @@ export async function discussionEvents(session: Session | null, id: string, requ
 }
 
 /** Changes whenever the reader's discussion does. It reads no comment's text, because nobody can edit one. */
-async function versionOf(standpoint: Standpoint): Promise<string> {
+async function versionOf(access: ConversationAccess): Promise<string> {
   const rows = await database().$queryRaw`
     select sum(hashtextextended((c.id, c."waitingSince", c."unreadSince", cohort.name, m.id, a.name)::text, 0))::text
     from "Conversation" c join "Cohort" cohort on cohort.id = c."cohortId"
       left join "Comment" m on m."conversationId" = c.id left join "Account" a on a.id = m."authorId"
-    where c."submissionId" = ${standpoint.submission.id}::uuid`;
-  return JSON.stringify([standpoint, rows]);
+    where c."submissionId" = ${access.submission.id}::uuid`;
+  return JSON.stringify([access, rows]);
 }
 
 const readsUnderWay = new Map<string, Promise<Discussion>>();
 
-/** All of a submission's streams hear of a change at once, so those with the same standpoint share one read. */
-function readShared(version: string, standpoint: Standpoint): Promise<Discussion> {
-  const read = readsUnderWay.get(version) ?? readDiscussion(standpoint).finally(() => readsUnderWay.delete(version));
+/** All of a submission's streams hear of a change at once, so those with the same access share one read. */
+function readShared(version: string, access: ConversationAccess): Promise<Discussion> {
+  const read = readsUnderWay.get(version) ?? readDiscussion(access).finally(() => readsUnderWay.delete(version));
   readsUnderWay.set(version, read);
   return read;
 }

@@ -10,7 +10,7 @@ import type { Caller } from '#server/requests/session/caller.ts';
 import { changeDiscussion, type Transaction } from './change.ts';
 import { oldestFirst } from './discussion.ts';
 import { mayRead, mayWrite, missingConversation } from './policy.ts';
-import { selectStandpoint } from './standpoint.ts';
+import { selectConversationAccess } from './access.ts';
 
 /** `seen` is the last comment on the reader's page, so that a mark never covers one that crossed it. */
 const schema = z.object({ conversation: z.uuid(), seen: z.uuid() });
@@ -18,8 +18,8 @@ type Mark = z.infer<typeof schema>;
 
 async function findConversation(actor: Actor, { conversation: id }: Mark) {
   const row = await database().conversation.findUnique({ where: { id } });
-  const standpoint = row && (await selectStandpoint(actor, row.submissionId));
-  return standpoint && { ...standpoint, cohort: row.cohortId };
+  const access = row && (await selectConversationAccess(actor, row.submissionId));
+  return access && { ...access, cohort: row.cohortId };
 }
 
 const shared = {

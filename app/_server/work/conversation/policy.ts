@@ -13,22 +13,22 @@ import { executionOf, traceOf } from '#contract/verdict/execution.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { allowed, type Decision, denied } from '#domain/decision.ts';
 import { examBehind, howLong } from '../visibility/policy.ts';
-import type { Standpoint } from './standpoint.ts';
+import type { ConversationAccess } from './access.ts';
 
 export const missingSubmission = 'Submission not found.';
 export const missingConversation = 'Conversation not found.';
 
 /** Undefined unless an exam hides the comments. */
-export const examWordsOf = ({ hiding }: Standpoint): string | undefined =>
+export const examWordsOf = ({ hiding }: ConversationAccess): string | undefined =>
   hiding && examBehind(hiding) ? `Comments are hidden ${howLong(hiding)}.` : undefined;
 
-export const mayRead = (standpoint: Standpoint): Decision =>
-  standpoint.hiding ? denied(examWordsOf(standpoint) ?? hiddenWords) : allowed;
+export const mayRead = (access: ConversationAccess): Decision =>
+  access.hiding ? denied(examWordsOf(access) ?? hiddenWords) : allowed;
 
-export function mayWrite(standpoint: Standpoint, cohort: string): Decision {
-  if (standpoint.hiding) return mayRead(standpoint);
-  if (standpoint.cohorts.some(({ id }) => id === cohort)) return allowed;
-  return denied(standpoint.side === 'learner' ? unsharedWords : missingConversation);
+export function mayWrite(access: ConversationAccess, cohort: string): Decision {
+  if (access.hiding) return mayRead(access);
+  if (access.cohorts.some(({ id }) => id === cohort)) return allowed;
+  return denied(access.side === 'learner' ? unsharedWords : missingConversation);
 }
 
 /** What is there before a new comment. */

@@ -14,7 +14,7 @@ import type { Caller } from '#server/requests/session/caller.ts';
 import { changeDiscussion, type Transaction } from './change.ts';
 import { oldestFirst } from './discussion.ts';
 import { mayAdd, mayStartAt, mayWrite, missingSubmission } from './policy.ts';
-import { selectStandpoint, type Standpoint } from './standpoint.ts';
+import { selectConversationAccess, type ConversationAccess } from './access.ts';
 import { storedPlace } from './stored-place.ts';
 
 const writtenSchema = z.object({
@@ -33,17 +33,25 @@ export const writeComment = (caller: Caller, given: unknown): Promise<Discussed>
   answerJson(
     {
       schema: writtenSchema,
-      find: { subject: (actor, { submission }) => selectStandpoint(actor, submission), orSay: missingSubmission },
-      may: (_actor, { cohort }, standpoint) => mayWrite(standpoint, cohort),
+      find: {
+        subject: (actor, { submission }) => selectConversationAccess(actor, submission),
+        orSay: missingSubmission,
+      },
+      may: (_actor, { cohort }, access) => mayWrite(access, cohort),
       limit: 'comments',
-      act: (actor, written, standpoint) =>
-        changeDiscussion(standpoint, (transaction) => add(transaction, actor, written, standpoint)),
+      act: (actor, written, access) =>
+        changeDiscussion(access, (transaction) => add(transaction, actor, written, access)),
     },
     caller,
     given,
   );
 
-async function add(transaction: Transaction, actor: Actor, written: Written, from: Standpoint): Promise<Decision> {
+async function add(
+  transaction: Transaction,
+  actor: Actor,
+  written: Written,
+  from: ConversationAccess,
+): Promise<Decision> {
   const { submission, side } = from;
   const { cohort: cohortId, place, text } = written;
   const key = { submissionId: submission.id, cohortId, ...storedPlace(place) };

@@ -13,7 +13,7 @@ import { limits } from '#server/requests/limit/limits.ts';
 import { admitDraft } from '#server/requests/limit/quota.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { closedByExam } from '#server/requests/session/caller.ts';
-import { sightOfAttempt } from '../visibility/sight.ts';
+import { visibilityOfAttempt } from '../visibility/visibility.ts';
 import { attemptTable, type AttemptTarget } from './attempt-table.ts';
 import { tellOfDraft } from './revisions.ts';
 import { standaloneTable } from './standalone-table.ts';
@@ -86,7 +86,7 @@ export async function saveDraft(
 /** An open attempt takes saves while an exam hides it, but a conflict's answer would show its text. */
 async function unlessHidden(actor: Actor, outcome: SaveOutcome): Promise<SaveOutcome> {
   if (outcome.kind !== 'diverged' || outcome.attempt === null) return outcome;
-  return (await sightOfAttempt(actor, outcome.attempt)).kind === 'hidden'
+  return (await visibilityOfAttempt(actor, outcome.attempt)).kind === 'hidden'
     ? refused('hidden', 'Your work was changed elsewhere, and is hidden for now. Your text is kept in this browser.')
     : outcome;
 }

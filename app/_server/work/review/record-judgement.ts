@@ -9,9 +9,9 @@ import { database } from '#server/database.ts';
 import { refused, changedElsewhere, missing, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listLaterVersions } from '../writing/next-version.ts';
-import type { Standpoint } from '../writing/policy.ts';
+import type { Relationship } from '../writing/policy.ts';
 import { dropStandaloneDraft, standaloneRevision } from '../writing/standalone-drafts.ts';
-import { standpointOf } from '../writing/standpoint.ts';
+import { relationshipOf } from '../writing/relationship.ts';
 import { detailsOf, writingState, withReviews, type remarksSchema } from '../writing/state.ts';
 import { idsOf, reviewingIn } from '../writing/text-cohorts.ts';
 
@@ -27,7 +27,7 @@ export type Conclusion =
 /** What differs between a review and a self-assessment. The functions run in this order. */
 interface Procedure {
   selfAssessed: boolean;
-  may: (writing: JudgedWriting, standpoint: Standpoint) => Decision;
+  may: (writing: JudgedWriting, relationship: Relationship) => Decision;
   /** Names the standalone draft that holds the actor's unsent marks. */
   draft: (transaction: Transaction) => Promise<Parameters<typeof standaloneRevision>[2]>;
   conclude: (rubric: Rubric) => Conclusion;
@@ -43,8 +43,8 @@ export const recordJudgement = (
   database().$transaction(async (transaction) => {
     const writing = await lockWriting(transaction, actor, id);
     if (writing === null) return refused(missing.writing);
-    const { cohortIds, standpoint } = writing;
-    const decision = may(writing, standpoint);
+    const { cohortIds, relationship } = writing;
+    const decision = may(writing, relationship);
     if (decision.kind === 'denied') return refused(decision.message);
     const text = await draft(transaction);
     if ((await standaloneRevision(transaction, actor.id, text)) > revision) return changedElsewhere;
@@ -73,9 +73,16 @@ async function readWriting(transaction: Transaction, actor: Actor, id: string) {
     include: withReviews,
   });
   const reviews = detailsOf(row);
-  const standpoint = await standpointOf(actor, row, transaction);
-  const cohortIds = idsOf(reviewingIn(standpoint.cohorts, await listLaterVersions(transaction, row)));
-  return { ...row, reviews, rubric: rubricOf(row), state: writingState(row.complete, reviews), standpoint, cohortIds };
+  const relationship = await relationshipOf(actor, row, transaction);
+  const cohortIds = idsOf(reviewingIn(relationship.cohorts, await listLaterVersions(transaction, row)));
+  return {
+    ...row,
+    reviews,
+    rubric: rubricOf(row),
+    state: writingState(row.complete, reviews),
+    relationship,
+    cohortIds,
+  };
 }
 
 /** Drops the marks for lines that the rubric does not have. */

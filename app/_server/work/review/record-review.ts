@@ -34,8 +34,8 @@ export const recordReview = (actor: Caller, given: unknown): Promise<Reviewed> =
 const review = (actor: Actor, given: ReviewGiven): Promise<Reviewed> =>
   recordJudgement(actor, given, {
     selfAssessed: false,
-    may(writing, standpoint) {
-      const decision = mayReview(actor, writing, standpoint);
+    may(writing, relationship) {
+      const decision = mayReview(actor, writing, relationship);
       return decision.kind === 'denied' ? decision : stillAsSeen(writing, given.seen);
     },
     draft: (transaction) => nextReview(transaction, actor.id, given.writing),
@@ -83,7 +83,7 @@ export const recordSelfAssessment = (actor: Caller, given: unknown): Promise<Rev
 const selfAssess = (actor: Actor, given: SelfAssessmentGiven): Promise<Reviewed> =>
   recordJudgement(actor, given, {
     selfAssessed: true,
-    may: (writing, standpoint) => maySelfAssess(actor, writing, standpoint),
+    may: (writing, relationship) => maySelfAssess(actor, writing, relationship),
     draft: async () => ({ kind: 'assessment', writing: given.writing }),
     conclude: (rubric) => concludeSelfAssessment(rubric, given),
   });

@@ -13,7 +13,7 @@ import { pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { selectKataTexts, selectOpenAttempt } from '../attempt/queries.ts';
 import { selectDiscussion } from '../conversation/discussion.ts';
 import { listUnread } from '../conversation/lists.ts';
-import { canAsk } from '../conversation/standpoint.ts';
+import { canAsk } from '../conversation/access.ts';
 import { answerLevel } from '../level/requests.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';

@@ -11,7 +11,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { failure, pastAttempt } from '#server/testing/stored-work.ts';
 import { selectKataTexts } from '../attempt/queries.ts';
-import { canAsk, selectStandpoint } from '../conversation/standpoint.ts';
+import { canAsk, selectConversationAccess } from '../conversation/access.ts';
 import { cohortOf, learnerIn, writtenBy } from '../review/testing/classroom.ts';
 import { selectSolutionAccess } from '../solution/access.ts';
 import { selectOptionalSubmission } from '../submission/queries.ts';
@@ -79,7 +79,7 @@ it.each(families)('a trial of $exam from memory costs an instructor no other pag
   for (const work of [earlier, own]) expect(await waysTo(instructor, work)).toEqual(everyWay);
   expect(await withholdsRules(instructor, earlier)).toBe(false);
   expect((await selectSolutionAccess(instructor))(kata).kind).toBe('shown');
-  expect((await selectStandpoint(instructor, earlier.submission))!.hiding).toBeUndefined();
+  expect((await selectConversationAccess(instructor, earlier.submission))!.hiding).toBeUndefined();
   expect(await whyNoDownload(instructor)).toBeNull();
 });
 

@@ -4,7 +4,7 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listLaterVersions, type StandaloneState, type ProseText } from './next-version.ts';
 import { mayReview, maySelfAssess } from './policy.ts';
-import { standpointOf } from './standpoint.ts';
+import { relationshipOf } from './relationship.ts';
 import { detailsOf, withReviews, writingState } from './state.ts';
 import { reviewingIn } from './text-cohorts.ts';
 
@@ -50,14 +50,14 @@ export async function selectJudgementState(
   if (row === null) return { kind: 'unknown' };
   const { id, accountId, kata } = row;
   const judged = { accountId, state: writingState(row.complete, detailsOf(row)) };
-  const standpoint = await standpointOf(actor, row, transaction);
+  const relationship = await relationshipOf(actor, row, transaction);
   if (text.kind === 'assessment') {
     if (accountId !== actor.id) return { kind: 'unknown' };
-    return maySelfAssess(actor, judged, standpoint).kind === 'allowed' ? { kind: 'open', kata } : { kind: 'ended' };
+    return maySelfAssess(actor, judged, relationship).kind === 'allowed' ? { kind: 'open', kata } : { kind: 'ended' };
   }
-  if (mayReview(actor, judged, standpoint).kind === 'denied') return { kind: 'unknown' };
+  if (mayReview(actor, judged, relationship).kind === 'denied') return { kind: 'unknown' };
   const isNext = standaloneName(await nextReview(transaction, actor.id, id)) === standaloneName(text);
-  const cohorts = reviewingIn(standpoint.cohorts, await listLaterVersions(transaction, row));
+  const cohorts = reviewingIn(relationship.cohorts, await listLaterVersions(transaction, row));
   // Reviewers see the key even during an attempt of their own.
   return isNext && cohorts.length > 0 ? { kind: 'open', kata: null } : { kind: 'ended' };
 }

@@ -5,7 +5,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import type { WritingState } from './state.ts';
 
 /** The actor's relationship to the writer of a text. */
-export type Standpoint = {
+export type Relationship = {
   /**
    * The writer is a learner in an open cohort, or was when they submitted the text: leaving does not reveal the key.
    */
@@ -32,7 +32,7 @@ export function maySeeWriting(
 export function mayReview(
   actor: Actor,
   writing: { accountId: string; state: WritingState },
-  { instructs }: Pick<Standpoint, 'instructs'>,
+  { instructs }: Pick<Relationship, 'instructs'>,
 ): Decision {
   if (writing.accountId === actor.id) return denied('You can’t review your own work.');
   if (!instructs) return denied(missing.writing);
@@ -48,7 +48,7 @@ export function mayReview(
 export function maySelfAssess(
   actor: Actor,
   writing: { accountId: string; state: WritingState },
-  { writerInCohort }: Pick<Standpoint, 'writerInCohort'>,
+  { writerInCohort }: Pick<Relationship, 'writerInCohort'>,
 ): Decision {
   if (writing.accountId !== actor.id) return denied(missing.writing);
   if (writerInCohort) return denied('Your instructor reviews this work.');
@@ -70,7 +70,7 @@ export function maySelfAssess(
 export function maySeeKey(
   actor: Actor,
   writing: { accountId: string; state: WritingState },
-  { writerInCohort, attemptOpen, ...reading }: Standpoint & { shared: boolean },
+  { writerInCohort, attemptOpen, ...reading }: Relationship & { shared: boolean },
 ): Decision {
   if (writing.accountId !== actor.id) return maySeeWriting(actor, writing, reading);
   if (attemptOpen) return denied('The model answer is hidden while your attempt is open.');

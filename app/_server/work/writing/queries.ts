@@ -15,7 +15,7 @@ import { isHidden } from './hidden.ts';
 import { listLaterVersions } from './next-version.ts';
 import { maySeeKey, maySeeWriting, mayReview, maySelfAssess } from './policy.ts';
 import { seesWriting } from './sees-writing.ts';
-import { standpointOf } from './standpoint.ts';
+import { relationshipOf } from './relationship.ts';
 import { selfAcceptance, writersState, withReviews, detailsOf, type WritingState, type ReviewDetail } from './state.ts';
 import {
   cohortsOf,
@@ -67,19 +67,19 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
     include: { ...withReviews, account: { select: { name: true } }, attempt: true },
   });
   if (row === null) return null;
-  const standpoint = { ...(await standpointOf(actor, row)), shared: await readsWriting(actor, row) };
-  if (maySeeWriting(actor, row, standpoint).kind === 'denied') return null;
+  const relationship = { ...(await relationshipOf(actor, row)), shared: await readsWriting(actor, row) };
+  if (maySeeWriting(actor, row, relationship).kind === 'denied') return null;
   // An instructor may go on reviewing during an attempt from memory.
   const hidings = (await listHidings(actor)).filter(({ kind }) => kind !== 'from-memory' || row.accountId === actor.id);
   if (isHidden(row, hidings)) return null;
   const reviews = detailsOf(row);
-  const state = writersState(row.complete, reviews, idsOf(standpoint.cohorts));
+  const state = writersState(row.complete, reviews, idsOf(relationship.cohorts));
   const judged = { accountId: row.accountId, state };
   const allowedTo = (decision: { kind: string }): boolean => decision.kind === 'allowed';
   const { attempt, accountId, kind, incident } = row;
   const own = accountId === actor.id;
   const later = await listLaterVersions(database(), row);
-  const cohorts = (own ? newestIn : reviewingIn)(standpoint.cohorts, later);
+  const cohorts = (own ? newestIn : reviewingIn)(relationship.cohorts, later);
   return {
     id,
     kind: row.kind,
@@ -99,13 +99,13 @@ export async function selectOptionalWriting(actor: Actor, id: string): Promise<W
       mode: attempt.mode,
     },
     reviews,
-    rubric: allowedTo(maySeeKey(actor, judged, standpoint)) ? await selectRubric(actor, row, state) : null,
+    rubric: allowedTo(maySeeKey(actor, judged, relationship)) ? await selectRubric(actor, row, state) : null,
     may: {
-      review: allowedTo(mayReview(actor, judged, standpoint)) && cohorts.length > 0,
-      selfAssess: allowedTo(maySelfAssess(actor, judged, standpoint)),
+      review: allowedTo(mayReview(actor, judged, relationship)) && cohorts.length > 0,
+      selfAssess: allowedTo(maySelfAssess(actor, judged, relationship)),
     },
     acceptedByWriterOnly:
-      standpoint.writerInCohort &&
+      relationship.writerInCohort &&
       kind !== 'argument' &&
       attempt?.mode !== 'practice' &&
       selfAcceptance(reviews) !== undefined &&

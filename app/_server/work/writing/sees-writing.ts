@@ -3,10 +3,10 @@ import type { Writing } from '#prisma/generated/client.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { readsWriting } from '../visibility/own-incident.ts';
 import { maySeeWriting } from './policy.ts';
-import { standpointOf } from './standpoint.ts';
+import { relationshipOf } from './relationship.ts';
 
 export async function seesWriting(actor: Actor, writing: Omit<Writing, 'text'>): Promise<boolean> {
   if (writing.accountId === actor.id) return true;
-  const { instructs } = await standpointOf(actor, writing);
+  const { instructs } = await relationshipOf(actor, writing);
   return maySeeWriting(actor, writing, { instructs, shared: await readsWriting(actor, writing) }).kind === 'allowed';
 }

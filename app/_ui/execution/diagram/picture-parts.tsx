@@ -37,8 +37,8 @@ export const PictureMarks = memo(function PictureMarks(props: MarksProps) {
   const names = useMemo(() => namesOf(trace), [trace]);
   const spoken = (index: number) => {
     const { node } = trace.events[index]!;
-    const { deed, outcome } = telling.event(index);
-    return `${names.head(node)}, ${momentOf(trace, index)}: ${deed}${outcome ? `; ${outcome}` : ''}`;
+    const { action, outcome } = telling.event(index);
+    return `${names.head(node)}, ${momentOf(trace, index)}: ${action}${outcome ? `; ${outcome}` : ''}`;
   };
   const pressed = (event: KeyboardEvent, index: number) => {
     if (event.key !== 'Enter' && event.key !== ' ') return;

@@ -20,7 +20,7 @@ interface TipProps {
 export function EventTip({ trace, layout, telling, pointed, relations }: TipProps) {
   const mark = layout.events.find(({ index }) => index === pointed);
   if (!mark) return null;
-  const { deed, outcome } = telling.event(pointed);
+  const { action, outcome } = telling.event(pointed);
   const { x, y } = penOf(layout.direction).at(mark);
   const width = layout.direction === 'right' ? layout.height : layout.width;
   const toTheLeft = x > width / 2;
@@ -31,7 +31,7 @@ export function EventTip({ trace, layout, telling, pointed, relations }: TipProp
       style={{ top: y + 14, ...(toTheLeft ? { right: width - x - 8 } : { left: x - 8 }) }}
     >
       <p>
-        <b>{deed}</b> <span className="text-ink-3">{momentOf(trace, pointed)}</span>
+        <b>{action}</b> <span className="text-ink-3">{momentOf(trace, pointed)}</span>
       </p>
       {outcome && <p className="text-ink-2">{outcome}</p>}
       {relations && <RelationCounts relations={relations} />}

@@ -9,7 +9,7 @@ const frame: Frame = {
   title: 'single-leader-per-term',
   sentence: 'Two led.',
   description: 'Two led.',
-  colours: { ground: '#ffffff', text: '#121b24', title: '#bb2f10' },
+  colours: { background: '#ffffff', text: '#121b24', title: '#bb2f10' },
   measure: tenEach,
 };
 

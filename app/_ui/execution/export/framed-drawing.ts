@@ -13,7 +13,7 @@ export interface Frame {
   sentence: string;
   /** For screen readers. */
   description: string;
-  colours: { ground: string; text: string; title: string };
+  colours: { background: string; text: string; title: string };
   /** Width of a text in the caption's font, in pixels. */
   measure(text: string): number;
 }
@@ -51,7 +51,7 @@ export function framedDrawing(drawing: readonly Shape[], frame: Frame): Shape & 
     children: [
       { name: 'title', attributes: {}, children: [inOneLine(title)] },
       { name: 'desc', attributes: {}, children: [description] },
-      { name: 'rect', attributes: { width, height, fill: colours.ground }, children: [] },
+      { name: 'rect', attributes: { width, height, fill: colours.background }, children: [] },
       caption(inOneLine(title), 0, { 'font-weight': 600, fill: colours.title }),
       ...lines.map((line, index) =>
         // Keeps the measured width in any font.

@@ -56,7 +56,7 @@ function coloursAround(svg: SVGSVGElement) {
     probe.style.color = `var(--color-${name})`;
     return plainColour(getComputedStyle(probe).color).colour;
   };
-  return { ground: colourOf('panel'), text: colourOf('ink'), title: colourOf('shu') };
+  return { background: colourOf('panel'), text: colourOf('ink'), title: colourOf('shu') };
 }
 
 /** Renders at twice the page's resolution. Returns null if the browser cannot make the image. */

@@ -33,8 +33,8 @@ function lineIn({ trace, causes, violatedAt, invariant: rule }: ExportedExecutio
   const telling = tellingOf(trace, { causes, violatedAt, rule });
   const left = new Map(trace.omitted?.map((gap) => [gap.before, `after ${gapInWords(gap)}`]));
   return (index) => {
-    const { deed, outcome } = telling.event(index);
-    return inOneLine(`${momentOf(trace, index)}: ${[deed, outcome, left.get(index)].filter(Boolean).join('; ')}`);
+    const { action, outcome } = telling.event(index);
+    return inOneLine(`${momentOf(trace, index)}: ${[action, outcome, left.get(index)].filter(Boolean).join('; ')}`);
   };
 }
 

@@ -79,12 +79,12 @@ function rowsOf({ trace, causes, violatedAt }: Shown, rule?: string): Row[] {
   function rowOf(line: Line): Row {
     if (line.kind === 'fold')
       return { at: when(line.first), who: '', what: `${line.what}, until ${when(line.last)}`, broken: false };
-    const { deed, outcome } = telling.event(line.index);
+    const { action, outcome } = telling.event(line.index);
     const number = causeNumber(causes, line.index);
     return {
       at: when(line.index),
       who: names.head(trace.events[line.index]!.node),
-      what: inOneLine(`${deed}${outcome && `; ${outcome}`}${number > 0 ? ` (${number})` : ''}`),
+      what: inOneLine(`${action}${outcome && `; ${outcome}`}${number > 0 ? ` (${number})` : ''}`),
       broken: line.index === violatedAt,
     };
   }

@@ -70,10 +70,10 @@ export function Words({ label: { anchor, texts, box, covers }, tone }: { label: 
   return (
     <g textAnchor={anchor}>
       {covers.map((x) => (
-        <rect key={x} className="ground" x={x - 5} y={box.y1} width={10} height={height} opacity={0.8} />
+        <rect key={x} className="background" x={x - 5} y={box.y1} width={10} height={height} opacity={0.8} />
       ))}
       {tone === 'bad' && (
-        <rect className="ground" x={box.x1} y={box.y1} width={box.x2 - box.x1} height={height} opacity={0.85} />
+        <rect className="background" x={box.x1} y={box.y1} width={box.x2 - box.x1} height={height} opacity={0.85} />
       )}
       {texts.map((text, line) => (
         <text

@@ -25,15 +25,15 @@ function narratorOf(trace: Trace): Narrator {
   return narrator;
 }
 
-/** Matches a deed that can follow a name without a colon: "Receives", "Is paused". */
+/** Matches an action that can follow a name without a colon: "Receives", "Is paused". */
 const verb = /^(?!Its )[A-Z][a-z]*s\b/;
 
 /** "Process 1 receives a message from process 0", "Node 0: election timer fires". */
 export function describeEvent(trace: Trace, index: number): string {
   const { names, telling } = narratorOf(trace);
-  const { deed } = telling.event(index);
-  const link = verb.test(deed) ? ' ' : ': ';
-  return `${names.head(trace.events[index]!.node)}${link}${deed.charAt(0).toLowerCase()}${deed.slice(1)}`;
+  const { action } = telling.event(index);
+  const link = verb.test(action) ? ' ' : ': ';
+  return `${names.head(trace.events[index]!.node)}${link}${action.charAt(0).toLowerCase()}${action.slice(1)}`;
 }
 
 /** The event's outcome; empty if it had none. */

@@ -7,8 +7,8 @@ import { tellingOf } from './telling.ts';
 const story = (trace: Trace, cited = {}): string[] => {
   const telling = tellingOf(trace, cited);
   return trace.events.map((_, index) => {
-    const { deed, outcome } = telling.event(index);
-    return outcome === '' ? deed : `${deed}: ${outcome}`;
+    const { action, outcome } = telling.event(index);
+    return outcome === '' ? action : `${action}: ${outcome}`;
   });
 };
 const labels = (trace: Trace, cited = {}): string[] =>

@@ -30,12 +30,12 @@ export function tellingOf(trace: Trace, cited: Cited = {}): Telling {
   };
 }
 
-function broken({ deed }: EventWords, { label, brief }: Breach): EventWords {
+function broken({ action }: EventWords, { label, brief }: Breach): EventWords {
   const wrong = label.join(' ');
-  // After the deed "Answers 409", the outcome "nothing in flight, yet answers 409" need not repeat it.
-  const isRepeated = wrong.toLowerCase().endsWith(deed.toLowerCase()) && wrong.length > deed.length;
-  const outcome = isRepeated ? wrong.slice(0, -deed.length).replace(/,( yet)? $|: $/, '') : wrong;
-  return { deed, outcome, label, brief };
+  // After the action "Answers 409", the outcome "nothing in flight, yet answers 409" need not repeat it.
+  const isRepeated = wrong.toLowerCase().endsWith(action.toLowerCase()) && wrong.length > action.length;
+  const outcome = isRepeated ? wrong.slice(0, -action.length).replace(/,( yet)? $|: $/, '') : wrong;
+  return { action, outcome, label, brief };
 }
 
 const fitted = ({ label, brief, ...words }: EventWords): EventWords => ({

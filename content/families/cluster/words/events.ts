@@ -4,9 +4,9 @@ import type { EventWords } from '#content/words/telling.ts';
 import { bringsBack, faults, isNodeFault, takesDown } from '#contract/verdict/faults.ts';
 import type { TraceEvent, TraceMessage } from '#contract/verdict/trace.ts';
 
-/** Builds an event's words from its deed, its outcome, its label and its label on a phone. */
-export const said = (deed: string, outcome = '', label: readonly string[] = [], brief = ''): EventWords => ({
-  deed,
+/** Builds an event's words from its action, its outcome, its label and its label on a phone. */
+export const said = (action: string, outcome = '', label: readonly string[] = [], brief = ''): EventWords => ({
+  action,
   outcome,
   label,
   brief,
@@ -16,8 +16,8 @@ export const said = (deed: string, outcome = '', label: readonly string[] = [], 
 interface OwnEvents<Moment> {
   starts: (moment: Moment) => EventWords;
   restarts: (moment: Moment) => EventWords;
-  /** `deed` and `label` name the fault: "Crashes" and "crashes". */
-  goesDown: (moment: Moment, deed: string, label: string) => EventWords;
+  /** `action` and `label` name the fault: "Crashes" and "crashes". */
+  goesDown: (moment: Moment, action: string, label: string) => EventWords;
   receives: (moment: Moment, message: TraceMessage) => EventWords;
   /** A timer fires, or the judge calls the node. */
   acts: (moment: Moment) => EventWords;
@@ -27,9 +27,9 @@ export function clusterEvent<Moment extends { event: TraceEvent }>(moment: Momen
   const { kind, message } = moment.event;
   if (isNodeFault(kind)) {
     if (bringsBack(kind)) return own.restarts(moment);
-    const deed = capitalised(faults[kind].verb);
+    const action = capitalised(faults[kind].verb);
     const label = faults[kind].verb.replace(/^is /, '');
-    return takesDown(kind) ? own.goesDown(moment, deed, label) : said(deed, '', [label], label);
+    return takesDown(kind) ? own.goesDown(moment, action, label) : said(action, '', [label], label);
   }
   switch (kind) {
     case 'start':

@@ -49,10 +49,10 @@ export class Recorder<M, D, S> implements Observer<M, D> {
   #last: (TurnOf<M, D, S> | null)[] = [];
   #saves: D[] = [];
 
-  /** With the subject's `sights`, it serves only the execution that looks for a violation's line. */
-  constructor(nodes: Nodes<M, D, S>, sights: Subject['sights']) {
+  /** With the subject's `origins`, it serves only the execution that looks for a violation's line. */
+  constructor(nodes: Nodes<M, D, S>, origins: Subject['origins']) {
     this.#nodes = nodes;
-    this.world = sights ? new WatchedWorld(nodes.protocol, this, sights) : new World(nodes.protocol, this);
+    this.world = origins ? new WatchedWorld(nodes.protocol, this, origins) : new World(nodes.protocol, this);
   }
 
   *record(schedule: WorldSchedule<D>, subject: Subject, director: Director<M, D, S>): Steps<Recording<M, D, S>> {
@@ -84,8 +84,8 @@ export class Recorder<M, D, S> implements Observer<M, D> {
     const standIn = this.#director.standIn(node, environment);
     if (standIn) return standIn as Instance<M>;
     const made = this.#instances.create(node, environment);
-    const { sights } = this.#subject;
-    const called: object = sights ? seen(sights, this.world.step, made, this.#nodes.nodeClass.methods) : made;
+    const { origins } = this.#subject;
+    const called: object = origins ? seen(origins, this.world.step, made, this.#nodes.nodeClass.methods) : made;
     return called as Instance<M>;
   }
 
@@ -113,7 +113,7 @@ export class Recorder<M, D, S> implements Observer<M, D> {
     const { at, node, kind, received, call, sent } = step;
     const { emptyDisk, startedFrom } = this.#nodes;
     const { id, disk } = this.world.slots[node]!;
-    const { sights } = this.#subject;
+    const { origins } = this.#subject;
     const last = this.#last[node];
     const found = last?.disk ?? this.world.schedule.disks[node] ?? emptyDisk;
     const before = isStart(kind) ? startedFrom(found) : last!.after;
@@ -132,10 +132,10 @@ export class Recorder<M, D, S> implements Observer<M, D> {
       saves: this.#saves,
       disk: disk ?? emptyDisk,
       malformed: null,
-      printed: sights ? this.#subject.printed() : '',
+      printed: origins ? this.#subject.printed() : '',
     };
     this.#saves = [];
-    if (received || call || kind === 'timer') sights?.set(turn, sights.get(step));
+    if (received || call || kind === 'timer') origins?.set(turn, origins.get(step));
     return turn;
   }
 

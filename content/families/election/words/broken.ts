@@ -1,7 +1,7 @@
 /** The label at the event that breaks each of the rules that all elections share. */
 import { breach, type Breaches } from '#content/words/telling.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
-import { causeOf, deedsOf, type Nouns, tokenOf } from './facts.ts';
+import { causeOf, actionsOf, type Nouns, tokenOf } from './facts.ts';
 
 export interface Moment extends Nouns {
   event: TraceEvent;
@@ -22,7 +22,7 @@ export const brokenElections: Breaches<Moment> = {
   'handles-errors': () => breach('uncaught error', 'an error escapes'),
   'sensible-pace': () => breach('too many calls', 'one request too many'),
   stops: ({ event }) =>
-    causeOf(event) === 'deadline' || deedsOf(event).some(({ kind }) => kind === 'stopped')
+    causeOf(event) === 'deadline' || actionsOf(event).some(({ kind }) => kind === 'stopped')
       ? breach('not done', 'stop() has not', 'done its job')
       : breach('after stop', 'goes on after stop()'),
   'keeps-leading': () => breach('steps down', 'steps down', 'for no reason'),

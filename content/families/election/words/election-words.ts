@@ -12,7 +12,7 @@ import { duration } from '#content/words/time.ts';
 import type { Trace, TraceEvent } from '#contract/verdict/trace.ts';
 import { brokenElections, type Moment } from './broken.ts';
 import { eventWords } from './events.ts';
-import { causeOf, deedsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';
+import { causeOf, actionsOf, nodeLanes, type Nouns, refuses, serviceLane, tokenOf } from './facts.ts';
 import { electionPolling, spansInUse } from './polling.ts';
 import { speltTelling } from './spelt-telling.ts';
 import { electionState } from './state.ts';
@@ -111,9 +111,9 @@ function tableOf(scene: Scene, variant: Variant): TraceTable {
     layout: 'wrapping',
     columns: [{ head: 'ms', kind: 'number' }, { head: 'Who' }, { head: 'Event', cites: true }, { head: 'Result' }],
     rows: scene.trace.events.map(({ at, node }, event) => {
-      const { deed, outcome } = telling.event(event);
+      const { action, outcome } = telling.event(event);
       const result = [outcome, ...(telling.remarks?.get(event) ?? [])].filter(Boolean).join('; ');
-      return { event, cells: [String(at), scene.names.short(node), deed, result].map((text) => ({ text })) };
+      return { event, cells: [String(at), scene.names.short(node), action, result].map((text) => ({ text })) };
     }),
   };
 }
@@ -123,7 +123,7 @@ function outlineOf(trace: Trace): Trace {
   const resource = trace.nodes - 1;
   const events = trace.events.flatMap(({ message, sent = [], ...event }) => {
     if (event.node === resource) return [{ ...event, ...(message && { message }) }];
-    const turns = deedsOf(event).some(({ kind }) => kind === 'lead' || kind === 'follow');
+    const turns = actionsOf(event).some(({ kind }) => kind === 'lead' || kind === 'follow');
     const isFault = ['crash', 'restart', 'pause', 'resume'].includes(event.kind);
     if (!turns && !isFault && !['start', 'stop', 'expiry'].includes(causeOf(event))) return [];
     const kind = event.kind === 'receive' ? 'local' : event.kind;

@@ -4,7 +4,7 @@ import type { Scene } from '#content/words/scene.ts';
 import type { EventWords } from '#content/words/telling.ts';
 import { faults, isNodeFault } from '#contract/verdict/faults.ts';
 import type { TraceEvent } from '#contract/verdict/trace.ts';
-import { causeOf, type Deed, deedsOf, type Nouns, refuses, serviceLane, textOf, tokenOf } from './facts.ts';
+import { causeOf, type Action, actionsOf, type Nouns, refuses, serviceLane, textOf, tokenOf } from './facts.ts';
 
 export function eventWords(scene: Scene, nouns: Nouns, index: number): EventWords {
   const event = scene.trace.events[index]!;
@@ -13,20 +13,20 @@ export function eventWords(scene: Scene, nouns: Nouns, index: number): EventWord
   return event.node === service ? ofService(event, scene, nouns) : ofResource(event, scene);
 }
 
-/** A clause for the list, and for the deeds that a diagram labels, the label and its brief form. */
+/** A clause for the list. If a diagram labels the action, the label and its brief form follow. */
 type Said = [clause: string, label?: string, brief?: string];
 
-function wordsFrom(deed: string, said: readonly Said[]): EventWords {
+function wordsFrom(action: string, said: readonly Said[]): EventWords {
   const labelled = said.filter(([, label]) => label !== undefined).slice(-2);
   return {
-    deed,
+    action,
     outcome: said.flatMap(([clause]) => clause || []).join(', '),
     label: labelled.map(([, label]) => label!),
     brief: labelled.at(-1)?.[2] ?? labelled.at(-1)?.[1] ?? '',
   };
 }
 
-function nodeDeed({ kind, what }: Deed, event: TraceEvent): Said[] {
+function nodeAction({ kind, what }: Action, event: TraceEvent): Said[] {
   switch (kind) {
     case 'lead':
       return [[`leads with token ${what}`, `leads, token ${what}`, `leads, ${what}`]];
@@ -52,16 +52,16 @@ function ofNode(event: TraceEvent, { service }: Nouns): EventWords {
   const { kind, message, sent = [] } = event;
   const calls = sent.filter(({ body }) => member(body, 'kind') === 'call').slice(0, 4);
   const said = [
-    ...deedsOf(event).flatMap((deed) => nodeDeed(deed, event)),
+    ...actionsOf(event).flatMap((action) => nodeAction(action, event)),
     ...calls.map((call): Said => [`sends ${textOf(call)}${call.arrives?.length === 0 ? ' (lost)' : ''}`]),
   ];
-  const as = (deed: string, label?: string) => wordsFrom(deed, [['', label], ...said]);
+  const as = (action: string, label?: string) => wordsFrom(action, [['', label], ...said]);
   if (isNodeFault(kind)) return as(capitalised(faults[kind].verb), faults[kind].verb);
   if (kind === 'drop') return as('A message is lost');
   if (message) {
     const isAnswer = member(message.body, 'kind') === 'answer';
-    const deed = isAnswer ? `Gets the answer to ${inLine(member(message.body, 'name'), 20)}` : 'Gets a watch event';
-    return wordsFrom(deed, [[`“${textOf(message)}”`], ...said]);
+    const action = isAnswer ? `Gets the answer to ${inLine(member(message.body, 'name'), 20)}` : 'Gets a watch event';
+    return wordsFrom(action, [[`“${textOf(message)}”`], ...said]);
   }
   const token = tokenOf(event);
   switch (causeOf(event)) {
@@ -90,7 +90,7 @@ function ofNode(event: TraceEvent, { service }: Nouns): EventWords {
 function ofService(event: TraceEvent, { names }: Scene, { hold }: Nouns): EventWords {
   const { message, sent = [], ledger } = event;
   const expires = causeOf(event) === 'expiry';
-  const changes = deedsOf(event).map(({ kind, what }): Said => {
+  const changes = actionsOf(event).map(({ kind, what }): Said => {
     if (kind === 'began') return [`${hold} ${what} begins`];
     const verb = expires ? 'expires' : 'ends';
     if (kind === 'ended') return [`${hold} ${what} ${verb}`, `${hold} ${what} ${verb}`, `${what} ${verb}`];
@@ -117,10 +117,10 @@ function ofResource({ message, state }: TraceEvent, { names }: Scene): EventWord
   const write = `a write with token ${token}${message ? ` from ${names.inText(message.from)}` : ''}`;
   return message && refuses(message)
     ? {
-        deed: `Refuses ${write}`,
+        action: `Refuses ${write}`,
         outcome: `it has seen token ${greatest}`,
         label: [`refuses ${token}`, `has seen ${greatest}`],
         brief: `refuses ${token}`,
       }
-    : { deed: `Accepts ${write}`, outcome: '', label: [`accepts ${token}`], brief: `accepts ${token}` };
+    : { action: `Accepts ${write}`, outcome: '', label: [`accepts ${token}`], brief: `accepts ${token}` };
 }

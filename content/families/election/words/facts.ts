@@ -25,15 +25,16 @@ export const listIn = (value: unknown, name: string): readonly unknown[] => {
   return Array.isArray(found) ? found.slice(0, 10) : [];
 };
 
-export interface Deed {
+export interface Action {
   kind: string;
   what: string;
 }
 
-export const deedsOf = ({ ledger }: TraceEvent): Deed[] =>
-  listIn(ledger, 'deeds').map((deed) => ({
-    kind: inLine(member(deed, 'kind'), 20),
-    what: inLine(member(deed, 'what') ?? '', 120),
+/** Stored traces list an event's actions under `deeds`. */
+export const actionsOf = ({ ledger }: TraceEvent): Action[] =>
+  listIn(ledger, 'deeds').map((action) => ({
+    kind: inLine(member(action, 'kind'), 20),
+    what: inLine(member(action, 'what') ?? '', 120),
   }));
 
 export const refuses = ({ body }: TraceMessage): boolean => member(body, 'refuses') === true;

@@ -4,7 +4,7 @@ import { inLine, member } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Span, Trace, TraceEvent } from '#contract/verdict/trace.ts';
-import { causeOf, deedsOf, listIn, serviceLane } from './facts.ts';
+import { causeOf, actionsOf, listIn, serviceLane } from './facts.ts';
 
 /** `hold` is "lease" or "session". */
 export const electionPolling = (hold: string): Polling => ({
@@ -13,18 +13,18 @@ export const electionPolling = (hold: string): Polling => ({
   gistOf: (round) => (round.some(isNews) || changesTheContest(round) ? null : JSON.stringify(round.map(gistOf))),
   leftovers: {
     among: unusedExpiries,
-    inWords: (events) => counted(events.flatMap(deedsOf).length, `unused ${hold} expires`, `unused ${hold}s expire`),
+    inWords: (events) => counted(events.flatMap(actionsOf).length, `unused ${hold} expires`, `unused ${hold}s expire`),
   },
 });
 
 const routineKinds = ['start', 'timer', 'receive', 'local'];
 const newsCauses = ['stop', 'cut', 'heal', 'deadline', 'expiry', 'neighbour', 'write', 'end'];
-const newsDeeds = ['lead', 'follow', 'stopped', 'escaped'];
+const newsActions = ['lead', 'follow', 'stopped', 'escaped'];
 
 const isNews = (event: TraceEvent): boolean =>
   !routineKinds.includes(event.kind) ||
   newsCauses.includes(causeOf(event)) ||
-  deedsOf(event).some(({ kind }) => newsDeeds.includes(kind));
+  actionsOf(event).some(({ kind }) => newsActions.includes(kind));
 
 /** A try may queue behind other claims, and withdraw its own. Making the only claim or removing another is news. */
 function changesTheContest(round: readonly TraceEvent[]): boolean {
@@ -36,8 +36,8 @@ function changesTheContest(round: readonly TraceEvent[]): boolean {
   );
 }
 
-const objectsOf = (event: TraceEvent, deed: string): string[] =>
-  deedsOf(event).flatMap(({ kind, what }) => (kind === deed ? [what] : []));
+const objectsOf = (event: TraceEvent, action: string): string[] =>
+  actionsOf(event).flatMap(({ kind, what }) => (kind === action ? [what] : []));
 
 /** Ignores numbers, and the names of new claims: each try may have a new lease, revision or znode. */
 function gistOf(event: TraceEvent): unknown {
@@ -45,11 +45,11 @@ function gistOf(event: TraceEvent): unknown {
     const isRefusal = member(body, 'refuses') === true;
     return isRefusal ? type : inLine(member(body, 'brief'), 40).replace(/\d+/g, '');
   });
-  const deeds = deedsOf(event).map(({ kind, what }) => ('claims' in event.state ? kind : what));
-  return [event.node, event.state['role'], messages, deeds];
+  const actions = actionsOf(event).map(({ kind, what }) => ('claims' in event.state ? kind : what));
+  return [event.node, event.state['role'], messages, actions];
 }
 
-/** "B3", as deeds and claims name it. */
+/** "B3", as actions and claims name it. */
 const nameOf = ({ name }: Span): string => name.split(' ').at(-1)!;
 
 /**
@@ -61,7 +61,7 @@ export function spansInUse({ events, spans = [] }: Trace, cited: ReadonlySet<num
   const citedLanes = new Set(citedEvents.map(({ node }) => node));
   const used = new Set([
     ...events.flatMap(({ state }) => listIn(state, 'claims').map((claim) => member(claim, 'hold'))),
-    ...citedEvents.flatMap((event) => deedsOf(event).map(({ what }) => what)),
+    ...citedEvents.flatMap((event) => actionsOf(event).map(({ what }) => what)),
   ]);
   return spans.filter((span) => used.has(nameOf(span)) || (span.renewed.length > 0 && citedLanes.has(span.node)));
 }
@@ -79,6 +79,6 @@ function unusedExpiries(trace: Trace, kept: ReadonlySet<number>): number[] {
   const isUnused = (event: TraceEvent): boolean =>
     causeOf(event) === 'expiry' &&
     !event.sent &&
-    deedsOf(event).every(({ kind, what }) => kind === 'ended' && abandoned.has(what));
+    actionsOf(event).every(({ kind, what }) => kind === 'ended' && abandoned.has(what));
   return trace.events.flatMap((event, index) => (isUnused(event) ? [index] : []));
 }

@@ -8,8 +8,8 @@ export function speltTelling(trace: Trace, telling: KataTelling): KataTelling {
   return {
     ...telling,
     event(index) {
-      const { deed, outcome, label, brief } = telling.event(index);
-      return { deed: say(deed), outcome: say(outcome), label: label.map(say), brief: say(brief) };
+      const { action, outcome, label, brief } = telling.event(index);
+      return { action: say(action), outcome: say(outcome), label: label.map(say), brief: say(brief) };
     },
     message(message) {
       const words = telling.message(message);

@@ -4,7 +4,7 @@ import type { ServiceOf, Types } from '#grader/sim/service/service.ts';
 import type { World } from '#grader/sim/service/world.ts';
 import type { Intrusion, Schedule } from './schedule.ts';
 
-type Deed = { kind: 'lead'; token: number } | { kind: 'follow' } | { kind: 'stopped' };
+type Action = { kind: 'lead'; token: number } | { kind: 'follow' } | { kind: 'stopped' };
 
 /** The work that a leader leads reaches the fenced resource, which refuses a token below the greatest it has seen. */
 export interface Write {
@@ -23,7 +23,7 @@ interface Deadline {
 
 /** A variant extends this with its service's four types. */
 export interface ElectionTypes extends Types {
-  deed: Deed;
+  action: Action;
   aside: Write | Deadline;
 }
 

@@ -12,20 +12,20 @@ export interface Moment extends TraceEvent {
   when: Citation;
   /** Set if its node leads afterwards. */
   token: number | undefined;
-  did(deed: string): boolean;
+  did(action: string): boolean;
 }
 
 export const momentsOf = ({ events }: Trace): Moment[] =>
   events.map((event, index) => {
     const { token } = event.state;
-    const deeds = event.ledger?.['deeds'];
+    const actions = event.ledger?.['deeds'];
     return {
       ...event,
       index,
       who: letterOf(event.node),
       when: new Citation(index, `at ${duration(event.at)}`),
       token: typeof token === 'number' ? token : undefined,
-      did: (deed) => Array.isArray(deeds) && deeds.some((one) => member(one, 'kind') === deed),
+      did: (action) => Array.isArray(actions) && actions.some((one) => member(one, 'kind') === action),
     };
   });
 

@@ -93,14 +93,14 @@ export class Nodes {
     }
   }
 
-  afterTurn({ life, deeds, at }: Turn<ElectionTypes>): void {
+  afterTurn({ life, actions, at }: Turn<ElectionTypes>): void {
     const node = this.all[life.client]!;
-    for (const deed of deeds) {
-      if (deed.kind === 'request') node.requests.push(at);
-      else if (deed.kind === 'stopped') node.stoppedAt = at;
-      else if (deed.kind === 'follow') node.token = undefined;
-      else if (deed.kind === 'lead' && node.token !== deed.token) {
-        node.token = deed.token;
+    for (const action of actions) {
+      if (action.kind === 'request') node.requests.push(at);
+      else if (action.kind === 'stopped') node.stoppedAt = at;
+      else if (action.kind === 'follow') node.token = undefined;
+      else if (action.kind === 'lead' && node.token !== action.token) {
+        node.token = action.token;
         this.#write(node);
       }
     }

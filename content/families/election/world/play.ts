@@ -64,11 +64,12 @@ const lingering = (service: ServiceOf<ElectionTypes>): ServiceOf<ElectionTypes> 
   apply: (state, call, origin) => service.apply(state, call, { ...origin, draw: 0.99 + origin.draw / 100 }),
 });
 
-const deedCodes = { request: 1, rejected: 2, told: 3, escaped: 4, lead: 5, follow: 6, stopped: 7 };
+const actionCodes = { request: 1, rejected: 2, told: 3, escaped: 4, lead: 5, follow: 6, stopped: 7 };
 
-function logTurn({ at, life, message, deeds }: Turn<ElectionTypes>, log: Log): void {
+function logTurn({ at, life, message, actions }: Turn<ElectionTypes>, log: Log): void {
   log.event(at, life.client, message?.id ?? -1);
-  for (const deed of deeds) log.answer(deedCodes[deed.kind], deed.kind === 'lead' ? Math.trunc(deed.token) : 0);
+  for (const action of actions)
+    log.answer(actionCodes[action.kind], action.kind === 'lead' ? Math.trunc(action.token) : 0);
 }
 
 const coverage: Partial<Record<Happening<ElectionTypes>['kind'], string>> = {

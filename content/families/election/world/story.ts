@@ -74,17 +74,17 @@ function episodesOf({ events, on, initial, schedule }: Election, end: number, en
     epochs[client]!++;
   };
 
-  const readTurn = (episode: Episode, { life: { client }, cause, deeds, sent }: Turn<ElectionTypes>): void => {
+  const readTurn = (episode: Episode, { life: { client }, cause, actions, sent }: Turn<ElectionTypes>): void => {
     if (cause === 'start') tokens[client] = undefined;
     if (cause === 'start' || cause === 'stop') turnsOn(episode, client);
-    for (const deed of deeds) {
-      if (deed.kind === 'stopped' || deed.kind === 'escaped') turnsOn(episode, client);
-      else if (deed.kind === 'told') note(episode, client, deed.what);
-      else if (deed.kind === 'rejected') note(episode, client, `${deed.request.name} ${deed.code}`);
-      else if (deed.kind === 'request') {
-        if (sent.length === 0) note(episode, client, deed.name);
+    for (const action of actions) {
+      if (action.kind === 'stopped' || action.kind === 'escaped') turnsOn(episode, client);
+      else if (action.kind === 'told') note(episode, client, action.what);
+      else if (action.kind === 'rejected') note(episode, client, `${action.request.name} ${action.code}`);
+      else if (action.kind === 'request') {
+        if (sent.length === 0) note(episode, client, action.name);
       } else {
-        const token = deed.kind === 'lead' ? deed.token : undefined;
+        const token = action.kind === 'lead' ? action.token : undefined;
         if (token !== tokens[client]) turnsOn(episode, client);
         tokens[client] = token;
       }

@@ -17,7 +17,7 @@ type Event = Happening<ElectionTypes>;
 type Drawn = Omit<TraceEvent, 'at'>;
 type Standing = { role: 'follower' | 'stopped' | 'down' } | { role: 'leader'; token: number };
 
-/** The most claims, changes or deeds that one event lists. */
+/** The most claims, changes or actions that one event lists. */
 const listedMax = 10;
 /** Keeps the ids of writes apart from those of the network's messages. */
 const firstWriteId = 1_000_000;
@@ -91,7 +91,7 @@ class Tracer {
     return { node, kind, state: this.#nodes[node]!.standing };
   }
 
-  #turn({ at, life: { client }, cause, message, deeds, sent, printed }: Turn<ElectionTypes>): Drawn {
+  #turn({ at, life: { client }, cause, message, actions, sent, printed }: Turn<ElectionTypes>): Drawn {
     const node = this.#nodes[client]!;
     const restarts = cause === 'start' && node.standing.role === 'down';
     if (restarts) Object.assign(node, { standing: { role: 'follower' }, requests: [] });
@@ -99,16 +99,16 @@ class Tracer {
     if (proven) this.holds.prove(proven.hold, at, message.to.sentAt + proven.ms);
 
     const done: { kind: string; what?: string | number }[] = [];
-    for (const deed of deeds) {
+    for (const action of actions) {
       const { standing } = node;
-      const { kind } = deed;
+      const { kind } = action;
       if (kind === 'request') {
         node.requests.push(at);
-        if (!sent.some(({ request }) => request === deed)) done.push({ kind, what: deed.name });
+        if (!sent.some(({ request }) => request === action)) done.push({ kind, what: action.name });
       } else if (kind === 'lead') {
-        if (standing.role === 'leader' && standing.token === deed.token) continue;
-        Object.assign(node, { standing: { role: 'leader', token: deed.token }, working: this.drawn.length });
-        done.push({ kind, what: deed.token });
+        if (standing.role === 'leader' && standing.token === action.token) continue;
+        Object.assign(node, { standing: { role: 'leader', token: action.token }, working: this.drawn.length });
+        done.push({ kind, what: action.token });
       } else if (kind === 'follow') {
         if (standing.role !== 'leader') continue;
         node.standing = { role: 'follower' };
@@ -116,8 +116,8 @@ class Tracer {
       } else if (kind === 'stopped') {
         if (standing.role !== 'leader') node.standing = { role: 'stopped' };
         done.push({ kind });
-      } else if (kind === 'rejected') done.push({ kind, what: `${deed.request.name} ${deed.code}` });
-      else done.push({ kind, what: kind === 'told' ? deed.what : errorText(deed.error) });
+      } else if (kind === 'rejected') done.push({ kind, what: `${action.request.name} ${action.code}` });
+      else done.push({ kind, what: kind === 'told' ? action.what : errorText(action.error) });
     }
     node.requests = node.requests.filter((one) => at - one < limits.paceWindowMs);
     const kind = message ? 'receive' : restarts ? 'restart' : cause === 'start' || cause === 'timer' ? cause : 'local';

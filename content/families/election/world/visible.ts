@@ -44,9 +44,9 @@ export const electionWorld = (on: Coordination<ElectionTypes>): KitWorld =>
 function* visible(on: Coordination<ElectionTypes>, subject: Subject): Steps<RunResult> {
   const election = yield* playElection(on, shown, subject, silent);
   const turns = election.events.filter((event) => event.kind === 'turn');
-  const complaints = turns.flatMap(({ life, at, deeds }) =>
-    deeds
-      .filter((deed) => deed.kind === 'escaped')
+  const complaints = turns.flatMap(({ life, at, actions }) =>
+    actions
+      .filter((action) => action.kind === 'escaped')
       .map(({ error }) => `An error ended node ${letterOf(life.client)} at ${duration(at)}. ${error}`),
   );
   const trace = storyTraceOf(election);

@@ -62,11 +62,11 @@ export function movedAgain({ scene, index }: PaymentMoment): Breach | null {
   return breach('paid twice', `${money} again:`, `${sumInMoney(all.flatMap((one) => one.money ?? []))} total`);
 }
 
-/** `deed` is what the handler does to the store, if the rule breaks there. */
-export function withoutKey(moment: PaymentMoment, deed: string): Breach {
+/** `action` is what the handler does to the store, if the rule breaks there. */
+export function withoutKey(moment: PaymentMoment, action: string): Breach {
   if (chargeAsked(moment.event)) return yetCharges(moment, 'without a key,', 'no key');
   const { key, answer } = moment.event.state;
-  if (answer === undefined) return breach('no key', 'has no key,', `yet ${deed}`);
+  if (answer === undefined) return breach('no key', 'has no key,', `yet ${action}`);
   return breach(
     key ? 'has a key' : 'no key',
     key ? 'has a key, yet' : 'has no key, yet',

@@ -31,7 +31,7 @@ export function callWords({ trace, store }: OnStore, message: TraceMessage): Cal
 export const askInWords = (on: OnStore, message: TraceMessage): string => callWords(on, message).listed;
 
 /** What a request does by making the call: "charges 19.99 EUR". */
-export const deedInWords = (on: OnStore, message: TraceMessage): string =>
+export const actionInWords = (on: OnStore, message: TraceMessage): string =>
   message.type === 'create' ? withMoney('charges', moneyAsked(message)) : askInWords(on, message);
 
 /** A call's result: "true", "ch_1", "CARD_DECLINED". */

@@ -10,7 +10,7 @@ import {
   paymentMessage,
   answerInWords,
   askInWords,
-  deedInWords,
+  actionInWords,
   failureOf,
   isError,
   replyInWords,
@@ -55,31 +55,31 @@ export function requestEvent(scene: PaymentsScene, index: number): EventWords {
   switch (event.kind) {
     case 'start': {
       const order = orderInWords(scene, index);
-      return { deed: `Arrives (${order.label.join(' ')})`, outcome, ...order };
+      return { action: `Arrives (${order.label.join(' ')})`, outcome, ...order };
     }
     case 'receive':
-      return { deed: `Receives ${heardInWords(scene, event)}`, outcome, ...words };
+      return { action: `Receives ${heardInWords(scene, event)}`, outcome, ...words };
     case 'timer':
       if (sendsAgain(event))
         return {
-          deed: 'Its SDK hears nothing',
+          action: 'Its SDK hears nothing',
           outcome,
           label: ['SDK hears nothing,', 'sends it again'],
           brief: 'resends',
         };
-      return { deed: 'Wakes up', outcome, ...words };
+      return { action: 'Wakes up', outcome, ...words };
     case 'crash': {
       const call = spelt(scene.trace, inLine(event.state.waitingFor, 10));
       const returns = `before ${call} returns`;
       return {
-        deed: 'Its server is killed',
+        action: 'Its server is killed',
         outcome: returns,
         label: ['server killed', returns.length > 24 ? `during ${call}` : returns],
         brief: 'killed',
       };
     }
     default:
-      return 'answer' in event.state ? ends(scene.trace, event) : { deed: 'Continues', outcome, ...words };
+      return 'answer' in event.state ? ends(scene.trace, event) : { action: 'Continues', outcome, ...words };
   }
 }
 
@@ -92,7 +92,7 @@ function charging(scene: PaymentsScene, index: number): Pick<EventWords, 'label'
   if (key) return { label: [`${key} downstream key`], brief: `${key} key` };
   const [first] = sent;
   if (!first || !cited.has(index)) return { label: [], brief: '' };
-  const call = deedInWords(scene, first);
+  const call = actionInWords(scene, first);
   return { label: [call], brief: call.split(' ')[0]! };
 }
 
@@ -117,12 +117,12 @@ function ends(trace: Trace, { state }: TraceEvent): EventWords {
   if (answer === 'rejected') {
     const error = sentenceIn(trace, textIn(state, 'error') ?? 'an error');
     const brief = spelt(trace, 'rejects');
-    return { deed: capitalised(brief), outcome: inLine(error, 80), label: [`${brief}:`, inLine(error, 24)], brief };
+    return { action: capitalised(brief), outcome: inLine(error, 80), label: [`${brief}:`, inLine(error, 24)], brief };
   }
-  if (answer === 'none') return { deed: 'Times out', outcome: 'no answer', label: ['no answer'], brief: 'no answer' };
+  if (answer === 'none') return { action: 'Times out', outcome: 'no answer', label: ['no answer'], brief: 'no answer' };
   if (typeof answer === 'string')
     return {
-      deed: 'Answers',
+      action: 'Answers',
       outcome: inLine(sentenceIn(trace, answer), 120),
       label: ['sends an unreadable', 'response'],
       brief: 'unreadable',
@@ -130,16 +130,16 @@ function ends(trace: Trace, { state }: TraceEvent): EventWords {
   const words = answerInWords(answer, body);
   const label = [`answers ${words}`, ...(lost === true ? ['but it is lost'] : [])];
   const outcome = lost === true ? 'lost in transit' : body === undefined ? '' : inLine(body, 80);
-  return { deed: `Answers ${words}`, outcome, label, brief: words };
+  return { action: `Answers ${words}`, outcome, label, brief: words };
 }
 
 function processorEvent(scene: PaymentsScene, index: number, message: TraceMessage): EventWords {
   const event = scene.trace.events[index]!;
   const words = scene.moveAt.has(index) ? moved(scene, index) : unmoved(scene, event);
-  return { deed: `Receives ${scene.names.short(message.from)}’s ${askInWords(scene, message)}`, ...words };
+  return { action: `Receives ${scene.names.short(message.from)}’s ${askInWords(scene, message)}`, ...words };
 }
 
-type Outcome = Omit<EventWords, 'deed'>;
+type Outcome = Omit<EventWords, 'action'>;
 
 function moved(scene: PaymentsScene, index: number): Outcome {
   const { trace, moves, moveAt } = scene;

@@ -39,8 +39,8 @@ function rowsOf(scene: PaymentsScene<StoreTelling>): CallRow[] {
   const others = [...new Set([...scene.cited, ...failovers])].flatMap((event) => {
     const cited = trace.events[event];
     if (!cited || listed.has(event)) return [];
-    const { deed, outcome } = telling.event(event);
-    return [{ event, at: cited.at, from: names.short(cited.node), call: deed, answer: outcome }];
+    const { action, outcome } = telling.event(event);
+    return [{ event, at: cited.at, from: names.short(cited.node), call: action, answer: outcome }];
   });
   return [...calls, ...others].sort((a, b) => a.event - b.event);
 }

@@ -34,17 +34,17 @@ export function newCall(store: Store, id: number, run: Run, name: string, args: 
   const verb = name === 'create' ? 'charge' : name === 'sleep' ? name : store.functions[name]!.verb;
   // A poll repeats the call before the last, and so needs no second reading.
   const polled = run.calls.at(-2);
-  const deed = polled?.name === name && polled.args === args ? polled.deed : readDeed(store, name, args);
+  const parsed = polled?.name === name && polled.args === args ? polled.parsed : parseArguments(store, name, args);
   return {
     id,
     request: run.index,
     name,
     verb,
     nth: -1,
-    storeKey: typeof deed === 'object' && 'key' in deed ? deed.key : null,
-    charge: typeof deed === 'object' && 'amount' in deed ? deed : null,
+    storeKey: typeof parsed === 'object' && 'key' in parsed ? parsed.key : null,
+    charge: typeof parsed === 'object' && 'amount' in parsed ? parsed : null,
     args,
-    deed,
+    parsed,
     repeats: null,
     issuedAt: at,
     issuedIn: -1,
@@ -72,7 +72,7 @@ export function newCall(store: Store, id: number, run: Run, name: string, args: 
   };
 }
 
-function readDeed(store: Store, name: string, args: string): Call['deed'] {
+function parseArguments(store: Store, name: string, args: string): Call['parsed'] {
   const given = JSON.parse(args) as unknown[];
   if (name === 'sleep') return typeof given[0] === 'number' && given[0] > 0 ? given[0] : 0;
   return name === 'create' ? readCharge(given[0]) : store.read(name, given);

@@ -21,7 +21,7 @@ export interface Call {
   /** JSON of the arguments. */
   args: string;
   /** The arguments as the judge read them. A sleep's are its milliseconds. */
-  deed: StoreCall | ChargeRequest | number | Unreadable;
+  parsed: StoreCall | ChargeRequest | number | Unreadable;
   /** The first attempt, if this is the client library's own second one. The handler never hears of the first. */
   repeats: Call | null;
   issuedAt: number;

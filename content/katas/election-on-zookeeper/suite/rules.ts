@@ -88,7 +88,7 @@ function wakingBy(
   const { events } = electionIn(books);
   const index = events.findIndex((event) => event.kind === 'turn' && event.message === message);
   const turn = events[index];
-  if (turn?.kind !== 'turn' || message.kind !== 'notice' || !turn.deeds.some(({ kind }) => kind === 'told'))
+  if (turn?.kind !== 'turn' || message.kind !== 'notice' || !turn.actions.some(({ kind }) => kind === 'told'))
     return undefined;
   const set = events.slice(0, message.sentIn).findLast((event): event is Applied<ZooKeeperTypes> => {
     if (event.kind !== 'applied' || event.message?.life !== message.life) return false;

@@ -54,13 +54,13 @@ export default defineSuite({
 export function* firstClaim(subject: Subject): Steps<Record<string, string>> {
   const { calls } = yield* onePayment(table, subject);
   for (const call of calls) {
-    const deed = call.deed as TableCall;
-    if (deed.name !== 'insert') continue;
-    const { requestHash } = JSON.parse(deed.written.text) as { requestHash: string };
+    const parsed = call.parsed as TableCall;
+    if (parsed.name !== 'insert') continue;
+    const { requestHash } = JSON.parse(parsed.written.text) as { requestHash: string };
     return {
-      claimKey: deed.key.slice(0, 1_000),
+      claimKey: parsed.key.slice(0, 1_000),
       claimHash: requestHash.slice(0, 1_000),
-      claimResponse: deed.written.record.response === null ? 'null' : 'given',
+      claimResponse: parsed.written.record.response === null ? 'null' : 'given',
     };
   }
   return {};

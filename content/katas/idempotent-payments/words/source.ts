@@ -15,7 +15,7 @@ export function isOfSource({ lanes, events }: Trace): boolean {
 }
 
 const sourceTelling = ({ trace }: Scene): KataTelling => ({
-  event: () => ({ deed: 'The source is checked', outcome: '', label: [], brief: '' }),
+  event: () => ({ action: 'The source is checked', outcome: '', label: [], brief: '' }),
   message: () => null,
   breach(_, index) {
     const { lines } = trace.events[index]!.state;

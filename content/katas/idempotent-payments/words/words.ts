@@ -41,24 +41,24 @@ function storeEvent(scene: PaymentsScene, index: number): EventWords {
   const { message } = event;
   if (!message) return requestEvent(scene, index);
   const letter = scene.names.short(message.from);
-  const deed = `Receives ${letter}’s ${askInWords(scene, message)}`;
+  const action = `Receives ${letter}’s ${askInWords(scene, message)}`;
   const answer = event.sent?.[0];
   const outcome = answerInText(scene, event);
-  if (answer && isError(answer)) return { deed, outcome, label: [failureOf(scene, answer).label], brief: 'fails' };
+  if (answer && isError(answer)) return { action, outcome, label: [failureOf(scene, answer).label], brief: 'fails' };
   const write = scene.writeAt.get(index);
   if (!write) {
     const refused = answer !== undefined && resultOf(answer) === 'false';
-    return { deed, outcome, label: refused ? [`refuses ${letter}`] : [], brief: refused ? 'refused' : '' };
+    return { action, outcome, label: refused ? [`refuses ${letter}`] : [], brief: refused ? 'refused' : '' };
   }
   const { record, before } = write;
-  if (!record) return { deed, outcome, label: ['record deleted', `by ${letter}`], brief: 'deleted' };
+  if (!record) return { action, outcome, label: ['record deleted', `by ${letter}`], brief: 'deleted' };
   if (record.status === 'completed')
-    return { deed, outcome, label: ['record completed', record.response ?? 'no answer'], brief: 'completed' };
+    return { action, outcome, label: ['record completed', record.response ?? 'no answer'], brief: 'completed' };
   const takenOver = before !== null && callOf(message).name === 'update';
   const claim = takenOver ? `claim taken over by ${letter}` : `${letter}’s claim`;
   const ageMs = event.at - (record.created ?? event.at);
   const dated = ageMs > callMsMax ? [`dated ${duration(ageMs)} ago`] : [];
-  return { deed, outcome, label: [claim, ...dated], brief: `${letter}’s claim` };
+  return { action, outcome, label: [claim, ...dated], brief: `${letter}’s claim` };
 }
 
 /** A claim is a request's own insert or update that was answered true. */

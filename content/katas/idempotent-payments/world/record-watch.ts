@@ -16,7 +16,7 @@ export function watchRecords(runs: readonly Run[]): Watch {
     wrote(call) {
       const { before, after } = call;
       const run = runs[call.request]!;
-      const asked = call.deed as TableCall;
+      const asked = call.parsed as TableCall;
       const owner = before?.record!.status === 'in_progress' ? owners.get(asked.key) : undefined;
       call.settlesClaim = owner === run;
       if (owner && (owner !== run || !after)) owner.lostBy ??= call;

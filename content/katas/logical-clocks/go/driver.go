@@ -67,7 +67,7 @@ func handle(event wire.Word) report {
 	case onReceive:
 		return receive(processes[wire.ReadInt()], readMessage())
 	case onReread:
-		return putKeepsakes
+		return putKeptValues
 	case onSimulate:
 		return simulated(wire.ReadInt(), wire.ReadInt())
 	case onPairs:

@@ -5,15 +5,16 @@ import (
 	"dojo/wire"
 )
 
-// A keepsake is a stamp or a message that has crossed. Its vector is still the learner's own slice.
-type keepsake struct {
+// A keptValue is a stamp or a message that has passed between the judge and the program. Its vector is still the
+// learner's own slice.
+type keptValue struct {
 	clocks.Message
 	isMessage bool
 }
 
 var (
-	processes []clocks.Process
-	keepsakes []keepsake
+	processes  []clocks.Process
+	keptValues []keptValue
 )
 
 func create(id, count int) report {
@@ -32,22 +33,22 @@ func create(id, count int) report {
 
 func localEvent(p clocks.Process) report {
 	wire.Doing("LocalEvent")
-	return stamped(p, keepsake{Message: clocks.Message{Stamp: p.LocalEvent()}})
+	return stamped(p, keptValue{Message: clocks.Message{Stamp: p.LocalEvent()}})
 }
 
 func send(p clocks.Process, receiver int) report {
 	wire.Doing("Send")
-	return stamped(p, keepsake{Message: p.Send(receiver), isMessage: true})
+	return stamped(p, keptValue{Message: p.Send(receiver), isMessage: true})
 }
 
 func receive(p clocks.Process, m clocks.Message) report {
-	keepsakes = append(keepsakes, keepsake{Message: m, isMessage: true})
+	keptValues = append(keptValues, keptValue{Message: m, isMessage: true})
 	wire.Doing("Receive")
-	return stamped(p, keepsake{Message: clocks.Message{Stamp: p.Receive(m)}})
+	return stamped(p, keptValue{Message: clocks.Message{Stamp: p.Receive(m)}})
 }
 
-func stamped(p clocks.Process, result keepsake) report {
-	keepsakes = append(keepsakes, result)
+func stamped(p clocks.Process, result keptValue) report {
+	keptValues = append(keptValues, result)
 	clock := clockOf(p)
 	return func() {
 		putStamp(clock)
@@ -73,7 +74,7 @@ func putStamp(s clocks.Stamp) {
 	wire.PutInts(s.Vector)
 }
 
-func (k keepsake) put() {
+func (k keptValue) put() {
 	if !k.isMessage {
 		putStamp(k.Stamp)
 		return
@@ -85,9 +86,9 @@ func (k keepsake) put() {
 	wire.PutInt(k.To)
 }
 
-func putKeepsakes() {
-	wire.PutList(len(keepsakes))
-	for _, k := range keepsakes {
+func putKeptValues() {
+	wire.PutList(len(keptValues))
+	for _, k := range keptValues {
 		k.put()
 	}
 }

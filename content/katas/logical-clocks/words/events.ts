@@ -24,7 +24,7 @@ export function clocksTelling(scene: Scene): KataTelling {
       const truth = event.ledger && stampInFull(event.ledger);
       const stamp = stampInFull(event.state);
       return {
-        deed: deedOf(event, names.inText),
+        action: actionOf(event, names.inText),
         outcome: [stamp, truth && `${corrupted ? 'the judge corrupted it from' : 'should be'} ${truth}`]
           .filter(Boolean)
           .join('; '),
@@ -55,7 +55,7 @@ function showsBoth({ trace, rule, cited }: Scene, index: number): boolean {
   return rule === undefined && cited.has(index) && !ledger && vectorIn(state) !== null && lamportIn(state) !== null;
 }
 
-function deedOf({ kind, message }: TraceEvent, nameOf: (node: number) => string): string {
+function actionOf({ kind, message }: TraceEvent, nameOf: (node: number) => string): string {
   switch (kind) {
     case 'send':
       return message ? `Sends a message to ${nameOf(message.to)}` : 'Sends a message';

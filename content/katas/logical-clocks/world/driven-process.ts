@@ -4,7 +4,7 @@ import { Crash, seen, type Subject } from '#grader/kit/world/subject.ts';
 import { readStamp, type Stamp } from './stamp.ts';
 
 /** A value that the program returned or received, kept so that the judge can reread it later. */
-export interface Keepsake {
+export interface KeptValue {
   /** Its current value, or null if it is no longer a valid stamp. Throws `Crash`. */
   again(): Stamp | null;
 }
@@ -15,7 +15,7 @@ interface Sent extends Answer {
 
 interface Answer {
   stamp: Stamp;
-  kept: Keepsake;
+  kept: KeptValue;
 }
 
 export interface DrivenProcess {
@@ -23,12 +23,12 @@ export interface DrivenProcess {
   localEvent(): Answer;
   send(to: number): Sent;
   /** Each call gets its own copy of `message`. */
-  receive(message: Stamp & { from: number; to: number }): Answer & { message: Keepsake };
+  receive(message: Stamp & { from: number; to: number }): Answer & { message: KeptValue };
 }
 
 /**
  * Creates a process in its own module instance, so that two processes share nothing, not even module variables.
- * `subject.sights` maps the subject itself to the function that ran last.
+ * `subject.origins` maps the subject itself to the function that ran last.
  */
 export function driveProcess(subject: Subject, id: number, processes: number): DrivenProcess {
   type Program = Record<'localEvent' | 'send' | 'receive', (argument?: unknown) => unknown>;
@@ -43,11 +43,11 @@ export function driveProcess(subject: Subject, id: number, processes: number): D
     if (typeof subject.touch(() => process[method]) !== 'function')
       throw new Crash(`Process has no ${method}() method`);
 
-  const { sights } = subject;
-  sights?.set(subject, Process);
-  const acting = sights ? seen(sights, subject, process, ['localEvent', 'send', 'receive']) : process;
+  const { origins } = subject;
+  origins?.set(subject, Process);
+  const acting = origins ? seen(origins, subject, process, ['localEvent', 'send', 'receive']) : process;
   const read = (what: string, value: unknown) => readStamp(subject, what, value, processes);
-  const keep = (value: unknown): Keepsake => ({ again: () => rereadStamp(subject, value, processes) });
+  const keep = (value: unknown): KeptValue => ({ again: () => rereadStamp(subject, value, processes) });
   const answer = (value: unknown, what: string): Answer => ({ stamp: read(what, value), kept: keep(value) });
 
   return {
@@ -81,7 +81,12 @@ function rereadStamp(subject: Subject, value: unknown, processes: number): Stamp
 }
 
 /** Keeps a message that the program received. It rereads as null if its sender or receiver has changed. */
-function keepMessage(subject: Subject, message: unknown, { from, to }: Sent['addressed'], processes: number): Keepsake {
+function keepMessage(
+  subject: Subject,
+  message: unknown,
+  { from, to }: Sent['addressed'],
+  processes: number,
+): KeptValue {
   return {
     again() {
       const ends = readParts(subject, 'it', message, ['from', 'to']);

@@ -3,7 +3,7 @@ import type { Trace } from '#contract/verdict/trace.ts';
 import type { Log } from '#grader/kit/world/log.ts';
 import { Malformed } from '#grader/kit/world/reading.ts';
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
-import { driveProcess, type DrivenProcess, type Keepsake } from './driven-process.ts';
+import { driveProcess, type DrivenProcess, type KeptValue } from './driven-process.ts';
 import { type Happening, play, type Witness } from './execution.ts';
 import { kindWords } from './kinds.ts';
 import { drawRecording, type DrivenEvent, type Recording, wrongStart } from './recording.ts';
@@ -12,8 +12,8 @@ import type { Stamp } from './stamp.ts';
 
 /** An event being recorded, with the values to reread at the end. */
 interface Recorded extends DrivenEvent {
-  kept: Keepsake;
-  keptMessage?: Keepsake;
+  kept: KeptValue;
+  keptMessage?: KeptValue;
 }
 
 /** Throws only a `Crash`, whose trace comes from `draw`. */
@@ -28,10 +28,10 @@ export function record(
   const starts: Stamp[] = [];
   const events: Recorded[] = [];
   let during: Happening | null = null;
-  const { sights } = subject;
-  const see = <Deed extends object>(deed: Deed): Deed => {
-    sights?.set(deed, sights.get(subject));
-    return deed;
+  const { origins } = subject;
+  const see = <Action extends object>(action: Action): Action => {
+    origins?.set(action, origins.get(subject));
+    return action;
   };
   const witness: Witness = {
     starts(id) {
@@ -43,9 +43,9 @@ export function record(
     happens(happening) {
       during = happening;
       // Discard earlier output, which belongs to no event.
-      if (sights !== null) subject.printed();
+      if (origins !== null) subject.printed();
       const event = see(take(happening, made[happening.process]!, events));
-      if (sights !== null) event.printed = subject.printed();
+      if (origins !== null) event.printed = subject.printed();
       events.push(event);
       log.event(kindWords[event.kind], event.process, event.stamp.lamport, ...event.stamp.vector);
     },

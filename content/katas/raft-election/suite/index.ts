@@ -108,7 +108,7 @@ const plan = {
   without: withoutLaterStages,
   programSeed: programSeedOf,
   play(schedule: RaftSchedule, subject: Subject, log: Log): Observed | Steps<Observed> {
-    const player = subject.sights === null ? usual : new Player(rules, subject.sights);
+    const player = subject.origins === null ? usual : new Player(rules, subject.origins);
     if (schedule.comparesTimeouts) return playedTwice(player, schedule, subject, log);
     return subject.promising ? player.playing(schedule, subject, log) : player.play(schedule, subject, log);
   },

@@ -36,7 +36,7 @@ function hasBadNetwork({ world: { network, faults, fates }, triggers, peers }: R
   if (faults.some(({ kind }) => kind === 'cut' || kind === 'pause')) return true;
   if (triggers.some(({ then }) => then !== 'crash') || fates?.some(({ outcome }) => outcome === 'drop')) return true;
   if (peers.kind !== 'scripted') return false;
-  const { grant, higher, twice, delayMaxMs, ignoresHeartbeatsFrom, retorts } = peers.manners;
+  const { grant, higher, twice, delayMaxMs, ignoresHeartbeatsFrom, retorts } = peers.behaviour;
   if (higher > 0 || twice > 0 || delayMaxMs > gentle.delayMaxMs || ignoresHeartbeatsFrom !== undefined) return true;
   // A peer challenges a node that may have won only if it has missed the heartbeats.
   if (grant > 0 && retorts !== undefined) return true;

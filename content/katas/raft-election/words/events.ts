@@ -10,12 +10,12 @@ import { changeInShort, changes, leads, receives } from './receives.ts';
 
 export function electionEvent(moment: Moment): EventWords {
   const words = clusterEvent(moment, { starts, restarts, goesDown, receives, acts });
-  if (isCutShort(moment.event)) return savesHalf(moment, words.deed);
+  if (isCutShort(moment.event)) return savesHalf(moment, words.action);
   const due = postponedUntil(moment);
   if (due !== null) {
     const reset = `resets timer to ${Math.round(due)} ms`;
     const outcome = words.label.length > 0 ? `${words.outcome}; ${reset}` : reset;
-    return said(words.deed, outcome, [reset, ...words.label.slice(0, 1)], 'resets timer');
+    return said(words.action, outcome, [reset, ...words.label.slice(0, 1)], 'resets timer');
   }
   // A cited event always gets a label, even if it changed nothing.
   if (words.label.length > 0 || !moment.scene.cited.has(moment.index)) return words;
@@ -86,18 +86,20 @@ function timerFires(moment: Moment): EventWords {
 }
 
 /** An event that a crash cut short shows only what the node had saved by then. */
-function savesHalf(moment: Moment, deed: string): EventWords {
+function savesHalf(moment: Moment, action: string): EventWords {
   const label = [`saves term ${moment.is.term ?? '–'} with`, voteOf(moment)];
-  return said(deed, label.join(' '), label, 'first save');
+  return said(action, label.join(' '), label, 'first save');
 }
 
-function goesDown({ scene, index, event }: Moment, deed: string, label: string): EventWords {
+function goesDown({ scene, index, event }: Moment, action: string, label: string): EventWords {
   const lost = unsaved(event);
   if (isCutShort(before(scene, index)))
-    return said(deed, 'memory lost, before its next save', [`${label} before`, 'its next save'], label);
-  if (lost.term) return said(deed, 'memory lost; its term was not on disk', [`${label}, term unsaved`], 'term unsaved');
-  if (lost.vote) return said(deed, 'memory lost; its vote was not on disk', [`${label}, vote unsaved`], 'vote unsaved');
-  return said(deed, 'memory lost', [label], label);
+    return said(action, 'memory lost, before its next save', [`${label} before`, 'its next save'], label);
+  if (lost.term)
+    return said(action, 'memory lost; its term was not on disk', [`${label}, term unsaved`], 'term unsaved');
+  if (lost.vote)
+    return said(action, 'memory lost; its vote was not on disk', [`${label}, vote unsaved`], 'vote unsaved');
+  return said(action, 'memory lost', [label], label);
 }
 
 function restarts({ was, is, event }: Moment): EventWords {

@@ -15,5 +15,5 @@ const trace = { nodes: 1, ids: [0], events } as unknown as Trace;
 test('a new fault that takes a node down shows in the table, the outline and the story', () => {
   expect(words.table!(sceneOf(trace, {})).rows[1]!.cells.slice(-2)).toMatchObject([{ text: '–' }, { text: 'down' }]);
   expect(words.outline!(trace).events.map(({ kind }) => kind)).toContain('wipe');
-  expect(words.tell!(sceneOf(trace, {})).event!(1).deed).toBe('Is wiped');
+  expect(words.tell!(sceneOf(trace, {})).event!(1).action).toBe('Is wiped');
 });

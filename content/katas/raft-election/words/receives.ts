@@ -21,26 +21,26 @@ const arrived: Readonly<Record<Purpose, string>> = {
 export function receives(moment: Moment, message: TraceMessage): EventWords {
   const { scene, is } = moment;
   const purpose = purposeOf(message);
-  const deed = `Receives ${arrived[purpose]} ${scene.names.inText(message.from)}`;
-  if (purpose === 'asks') return { ...answersRequest(moment, message), deed };
-  if (won(moment)) return leads(moment, deed);
+  const action = `Receives ${arrived[purpose]} ${scene.names.inText(message.from)}`;
+  if (purpose === 'asks') return { ...answersRequest(moment, message), action };
+  if (won(moment)) return leads(moment, action);
   const changed = changes(moment);
   if (purpose === 'grants' && is.role === 'candidate' && changed.length === 0) {
     const tally = tallyOf(moment);
-    return said(deed, tally, [tally], tally);
+    return said(action, tally, [tally], tally);
   }
   if (purpose === 'grants' && is.role === 'leader' && changed.length === 0)
-    return said(deed, 'no change', ['already leader'], 'already leader');
-  return said(deed, changed.join(', ') || 'no change', changed, changeInShort(moment));
+    return said(action, 'no change', ['already leader'], 'already leader');
+  return said(action, changed.join(', ') || 'no change', changed, changeInShort(moment));
 }
 
 /** "2 of 3 votes: leader of term 1". */
-export function leads(moment: Moment, deed: string): EventWords {
+export function leads(moment: Moment, action: string): EventWords {
   const { scene, index, is } = moment;
   const first = is.term === null ? undefined : scene.firstLeader.get(is.term);
   const second = first !== undefined && first < index && scene.trace.events[first]!.node !== moment.event.node;
   const label = [tallyOf(moment), `${second ? 'second ' : ''}leader of term ${is.term ?? '–'}`];
-  return said(deed, label.join(': '), label, second ? 'second leader' : standsInShort(is));
+  return said(action, label.join(': '), label, second ? 'second leader' : standsInShort(is));
 }
 
 function answersRequest(moment: Moment, message: TraceMessage): EventWords {

@@ -64,7 +64,7 @@ const cluster = scenario<LogSchedule, Books>({
   seeded,
   typical: [shownSchedule],
   *play(schedule, subject, log) {
-    const books = yield* played(subject.sights ? new Player(subject.sights) : usual, schedule, subject, log);
+    const books = yield* played(subject.origins ? new Player(subject.origins) : usual, schedule, subject, log);
     const error = books.crash?.error;
     if (error instanceof Overrun) throw error;
     // A right leader may fail on a wrong index, and then the reply is the mistake to show.

@@ -23,8 +23,10 @@ export function logEvent(scene: Scene, index: number): EventWords {
   const was = replicaIn((before(scene, index) ?? event).state);
   const moment = { scene, index, event, was, is: replicaIn(event.state), disk: replicaIn(event.ledger?.disk) };
   const words = clusterEvent(moment, { starts, restarts: starts, goesDown, receives, acts });
-  if (event.ledger?.unfinished) return said(words.deed, 'ends in an error', ['ends in an error'], 'error');
-  return event.ledger?.malformed ? said(words.deed, 'its state is malformed', ['malformed state'], 'malformed') : words;
+  if (event.ledger?.unfinished) return said(words.action, 'ends in an error', ['ends in an error'], 'error');
+  return event.ledger?.malformed
+    ? said(words.action, 'its state is malformed', ['malformed state'], 'malformed')
+    : words;
 }
 
 /** A lost entry's story needs only the faults, the wins, the changes of logs and commits, and the last votes. */
@@ -43,16 +45,16 @@ function starts({ event, is }: Moment): EventWords {
   return said('Starts', outcome, is.log.length > 0 ? ['starts', holds] : [], 'starts');
 }
 
-function goesDown({ is, disk }: Moment, deed: string, label: string): EventWords {
+function goesDown({ is, disk }: Moment, action: string, label: string): EventWords {
   const unsaved = is.term > disk.term ? `term ${is.term}` : quoted(is.log.slice(shared(is.log, disk.log)));
-  if (unsaved) return said(deed, `it had not saved ${unsaved}`, [`${label},`, `${unsaved} unsaved`], label);
-  return said(deed, `its disk keeps ${named(disk.log) || 'an empty log'}`, [label], label);
+  if (unsaved) return said(action, `it had not saved ${unsaved}`, [`${label},`, `${unsaved} unsaved`], label);
+  return said(action, `its disk keeps ${named(disk.log) || 'an empty log'}`, [label], label);
 }
 
 function receives(moment: Moment, message: TraceMessage): EventWords {
-  const deed = `Receives ${logMessage(message).received} ${moment.scene.names.inText(message.from)}`;
+  const action = `Receives ${logMessage(message).received} ${moment.scene.names.inText(message.from)}`;
   const term = numberIn(message.body, 'term') ?? 0;
-  return withChanges(moment, term === moment.was.term ? deed : `${deed}, sent in term ${term}`);
+  return withChanges(moment, term === moment.was.term ? action : `${action}, sent in term ${term}`);
 }
 
 function acts(moment: Moment): EventWords {
@@ -73,21 +75,21 @@ function votes(moment: Moment): EventWords {
   const { scene, index, disk } = moment;
   const winner = scene.trace.events.find(({ ledger }, later) => later > index && ledger?.call === 'lead');
   const name = winner ? scene.names.inText(winner.node) : 'another node';
-  const { deed, outcome } = withChanges(moment, `Votes for ${name}`);
+  const { action, outcome } = withChanges(moment, `Votes for ${name}`);
   const { log } = replicaIn(winner?.ledger?.disk);
   const own = disk.log.at(-1)?.term ?? 0;
   const theirs = log.at(-1)?.term ?? 0;
   if (theirs <= own || shared(disk.log, log) === disk.log.length)
-    return said(deed, outcome, [`votes for ${name}`], 'votes');
+    return said(action, outcome, [`votes for ${name}`], 'votes');
   const why = `${name}’s log ends in term ${theirs} and its own in term ${own}, so ${name} is more up to date`;
-  return said(deed, why, [`votes for ${name}:`, `last term ${theirs} beats ${own}`], `term ${theirs} beats ${own}`);
+  return said(action, why, [`votes for ${name}:`, `last term ${theirs} beats ${own}`], `term ${theirs} beats ${own}`);
 }
 
-function withChanges(moment: Moment, deed: string): EventWords {
+function withChanges(moment: Moment, action: string): EventWords {
   const changes = changesIn(moment, named);
   const outcome = [...changes, sentInShort(moment.event, moment.scene.names, logMessage)].filter(Boolean).join(', ');
   const briefs = changesIn(moment, quoted);
-  return said(deed, outcome || 'no change', changes.length > 1 ? briefs.slice(-2) : changes, briefs.at(-1));
+  return said(action, outcome || 'no change', changes.length > 1 ? briefs.slice(-2) : changes, briefs.at(-1));
 }
 
 function changesIn({ was, is }: Moment, name: typeof named): string[] {

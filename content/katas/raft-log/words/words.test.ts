@@ -25,7 +25,7 @@ test('a trace of logs gets this kata’s words without its slug, and the electio
 });
 
 test('a vote happens before its win, though no message carries it', () => {
-  expect(tellingOf(trace).event(win).deed).toBe('Is elected by node 2');
+  expect(tellingOf(trace).event(win).action).toBe('Is elected by node 2');
   expect(causality(trace)[win]).toContain(win - 1);
 });
 

@@ -18,8 +18,8 @@ interface Supervision {
 }
 
 export class Player extends Recorder<Message, Persistent, Memory> {
-  constructor(sights: Subject['sights'] = null) {
-    super({ protocol: replication, nodeClass: replicaClass, emptyDisk, startedFrom, read }, sights);
+  constructor(origins: Subject['origins'] = null) {
+    super({ protocol: replication, nodeClass: replicaClass, emptyDisk, startedFrom, read }, origins);
   }
 
   *play(schedule: LogSchedule, subject: Subject, { goesOn, standIn }: Supervision): Steps<Execution> {

@@ -1,6 +1,6 @@
 /** The faults of a live run, in order: it kills one leader, and pauses the next beyond its lease. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Mishap } from '../outcome.ts';
+import type { ProcessFailure } from '../outcome.ts';
 import type { Throwaway } from '../servers/installed.ts';
 import type { NodeProcess } from './node-process.ts';
 import { leaseMs } from './node/messages.ts';
@@ -17,7 +17,7 @@ const timeoutMs = leaseMs + 12_000;
 const glances = { most: 6_000, pauseMs: 20 };
 
 /** Why the drill ended early. */
-export type Halt = Mishap | { kind: 'leaderless'; violation: Violation };
+export type Halt = ProcessFailure | { kind: 'leaderless'; violation: Violation };
 
 class Halted extends Error {
   readonly halt: Halt;
@@ -87,8 +87,8 @@ async function wait(stage: Stage, milliseconds: number): Promise<void> {
 
 async function until({ nodes, signal }: Stage, holds: () => boolean): Promise<void> {
   for (let glance = 0; glance < glances.most; glance++) {
-    const mishap = nodes.find((node) => node.mishap)?.mishap;
-    if (mishap) throw new Halted(mishap);
+    const failure = nodes.find((node) => node.failure)?.failure;
+    if (failure) throw new Halted(failure);
     if (holds()) return;
     await sleep(glances.pauseMs, undefined, { signal });
   }

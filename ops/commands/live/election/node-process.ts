@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { counted } from '#contract/text/counted.ts';
 import type { SourcePositions } from '#grader/sandbox/engine.ts';
-import type { Mishap } from '../outcome.ts';
+import type { ProcessFailure } from '../outcome.ts';
 import { spawnSolution } from '../solution/process.ts';
 import type { Fault, NodeHistory } from './history.ts';
 import { callsMax, reportSchema, type Setup } from './node/messages.ts';
@@ -12,7 +12,7 @@ export interface NodeProcess extends NodeHistory {
   state: 'loading' | 'ready' | 'running' | 'paused' | 'killed';
   leads: boolean;
   /** Why the node cannot go on, once that is so. */
-  mishap?: Mishap;
+  failure?: ProcessFailure;
   start(): void;
   inflict(fault: Fault['kind']): void;
   /** Kills the process, and resolves once it is gone. */
@@ -25,7 +25,7 @@ const flooded = `made more than ${counted(callsMax, 'call')} in 10 s. Wait betwe
 export function spawnNode(setup: Setup, positions: SourcePositions, print: (line: string) => void): NodeProcess {
   const { id } = setup;
   const main = join(import.meta.dirname, 'node/main.ts');
-  const { child, watch, getsOn, release } = spawnSolution(main, { id, positions, print, onMishap: end });
+  const { child, watch, getsOn, release } = spawnSolution(main, { id, positions, print, onFailure: end });
 
   const node: NodeProcess = {
     id,
@@ -49,8 +49,8 @@ export function spawnNode(setup: Setup, positions: SourcePositions, print: (line
     },
   };
 
-  function end(mishap: Mishap): void {
-    if (node.state !== 'killed') node.mishap ??= mishap;
+  function end(failure: ProcessFailure): void {
+    if (node.state !== 'killed') node.failure ??= failure;
     child.kill('SIGKILL');
   }
 

@@ -3,7 +3,7 @@ import { counted } from '#contract/text/counted.ts';
 import { cut, outcomeText } from '../outcome-text.ts';
 import { type LiveResult, seconds } from './result.ts';
 
-const deeds = { follow: 'steps down', killed: 'is killed', paused: 'is paused', resumed: 'resumes' };
+const actions = { follow: 'steps down', killed: 'is killed', paused: 'is paused', resumed: 'resumes' };
 
 /** The whole result, without a newline at its end. */
 export function resultText(result: LiveResult, colours: boolean): string {
@@ -19,15 +19,15 @@ export function resultText(result: LiveResult, colours: boolean): string {
 }
 
 function timeline({ events }: LiveResult): string[] {
-  const rows = events.map((event) => `${seconds(event.atMs).padStart(9)}  ${event.node} ${deedOf(event)}`);
+  const rows = events.map((event) => `${seconds(event.atMs).padStart(9)}  ${event.node} ${actionOf(event)}`);
   return ['Who led when:', ...cut(rows)];
 }
 
-function deedOf(event: LiveResult['events'][number]): string {
+function actionOf(event: LiveResult['events'][number]): string {
   if (event.kind === 'lead') return `leads with token ${event.token}`;
   return event.kind === 'stalled'
     ? `stands still for ${seconds(event.forMs)}, which counts as a pause`
-    : deeds[event.kind];
+    : actions[event.kind];
 }
 
 function fenceLines({ refused }: LiveResult): string[] {

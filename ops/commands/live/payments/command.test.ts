@@ -27,12 +27,12 @@ const mutants = {
   },
 };
 
-const grounds = Object.entries(mutants).flatMap(([kata, rules]) =>
+const cases = Object.entries(mutants).flatMap(([kata, rules]) =>
   realServers(kata).map((server) => ({ kata, rules, server })),
 );
-if (grounds.length === 0) test.skip('payments run against a real store @full');
+if (cases.length === 0) test.skip('payments run against a real store @full');
 
-describe.each(grounds)('$kata against $server.path', ({ kata, rules, server }) => {
+describe.each(cases)('$kata against $server.path', ({ kata, rules, server }) => {
   const solutions = solutionsOf(kata);
 
   test.for(solutions)('the solution $file passes on a real server', async (solution) => {
@@ -86,7 +86,7 @@ const handling = (body: string): File => ({
   source: `export async function handlePayment(request, env) {\n${body}\n}`,
 });
 
-describe.each(grounds.slice(0, 1))('a misbehaving handler', ({ kata, server }) => {
+describe.each(cases.slice(0, 1))('a misbehaving handler', ({ kata, server }) => {
   const crash = (words: string) => ({ kind: 'crashed', error: expect.stringContaining(words) });
 
   test.for([

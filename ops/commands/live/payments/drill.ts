@@ -14,7 +14,7 @@ import type { RealStore } from './stores/real-store.ts';
 /** The prompts' limit for one request. */
 const timeoutMs = 600_000;
 
-interface Ground {
+interface Testbed {
   fleet: Fleet;
   store: RealStore;
   clock: SkippingClock;
@@ -22,33 +22,33 @@ interface Ground {
 }
 
 /** Yields each step once it is over, and ends early if a request gets no answer. */
-export async function* drill(ground: Ground): AsyncGenerator<Played> {
-  await ground.fleet.idle();
-  ground.tell('Sending payments …');
-  for (const step of ground.store.contract.failover ? [...script, afterLostWrites] : script) {
-    await rest(ground, step.afterMs ?? 10_000);
-    if (step.emptiesStore) await ground.store.empty();
-    const requests = await play(ground, step);
+export async function* drill(testbed: Testbed): AsyncGenerator<Played> {
+  await testbed.fleet.idle();
+  testbed.tell('Sending payments …');
+  for (const step of testbed.store.contract.failover ? [...script, afterLostWrites] : script) {
+    await rest(testbed, step.afterMs ?? 10_000);
+    if (step.emptiesStore) await testbed.store.empty();
+    const requests = await play(testbed, step);
     yield { step, requests };
     if (requests.some(({ answer }) => answer.kind === 'unanswered')) return;
   }
 }
 
-async function skipTo({ fleet, clock }: Ground, skippedMs: number): Promise<void> {
+async function skipTo({ fleet, clock }: Testbed, skippedMs: number): Promise<void> {
   await clock.skipTo(skippedMs);
   await fleet.idle();
 }
 
 /** A handler may work on after its answer, but we do not follow it for a whole day. */
-async function rest(ground: Ground, milliseconds: number): Promise<void> {
-  const { clock } = ground;
+async function rest(testbed: Testbed, milliseconds: number): Promise<void> {
+  const { clock } = testbed;
   const fromMs = clock.skippedMs;
-  while (clock.nextMs() < fromMs + Math.min(milliseconds, timeoutMs)) await skipTo(ground, clock.nextMs());
-  await skipTo(ground, fromMs + milliseconds);
+  while (clock.nextMs() < fromMs + Math.min(milliseconds, timeoutMs)) await skipTo(testbed, clock.nextMs());
+  await skipTo(testbed, fromMs + milliseconds);
 }
 
-async function play(ground: Ground, step: Step): Promise<Played['requests']> {
-  const { fleet, clock, tell } = ground;
+async function play(testbed: Testbed, step: Step): Promise<Played['requests']> {
+  const { fleet, clock, tell } = testbed;
   const sent = step.to.map((node) => {
     const { port, visits } = fleet.servers[node];
     const ticket = randomUUID();
@@ -62,7 +62,7 @@ async function play(ground: Ground, step: Step): Promise<Played['requests']> {
   const deadlineMs = clock.skippedMs + timeoutMs;
   const isDoomed = ({ creates }: Visit) => step.charge === 'killed' && creates.length > 0;
   const goesOn = (visit: Visit) => !visit.status && !isDoomed(visit) && clock.nextMs() <= deadlineMs + visit.slowedMs;
-  while (sent.some(({ visit }) => goesOn(visit()!))) await skipTo(ground, clock.nextMs());
+  while (sent.some(({ visit }) => goesOn(visit()!))) await skipTo(testbed, clock.nextMs());
 
   const requests = sent.map(async ({ node, response, visit }): Promise<Played['requests'][number]> => {
     const { status, creates } = visit()!;

@@ -1,5 +1,5 @@
 /** The drill's two servers, and the waits for them. */
-import type { Mishap } from '../outcome.ts';
+import type { ProcessFailure } from '../outcome.ts';
 import type { Stage } from '../run-live.ts';
 import type { Clock } from './clock.ts';
 import { createProcessor } from './processor.ts';
@@ -8,10 +8,10 @@ import { type News, type ServerProcess, spawnServer } from './server-process.ts'
 
 export interface Fleet {
   servers: Record<ServerId, ServerProcess>;
-  mishap?: Mishap;
+  failure?: ProcessFailure;
   /** The longest real time from one idle moment to the next. */
   slowestMs: number;
-  /** Resolves when both servers are idle and `holds` is true. Rejects after a mishap, or if the signal aborts. */
+  /** Resolves when both servers are idle and `holds` is true. Rejects after a failure, or if the signal aborts. */
   idle(holds?: () => boolean): Promise<void>;
   restart(id: ServerId): Promise<void>;
   remove(): Promise<unknown>;
@@ -27,7 +27,7 @@ export function startFleet(stage: Stage, clock: Clock): Fleet {
   const glancing = setInterval(() => (glance++, wake()), glances.pauseMs);
 
   function onNews(news: News): void {
-    if (news.kind === 'mishap') fleet.mishap ??= news.mishap;
+    if (news.kind === 'failure') fleet.failure ??= news.failure;
     wake();
   }
 
@@ -38,7 +38,7 @@ export function startFleet(stage: Stage, clock: Clock): Fleet {
     async idle(holds = () => true) {
       for (glance = 0; ;) {
         stage.signal.throwIfAborted();
-        if (fleet.mishap) throw new Error(fleet.mishap.kind);
+        if (fleet.failure) throw new Error(fleet.failure.kind);
         if (Object.values(fleet.servers).every((server) => server.isIdle()) && holds()) break;
         if (glance > glances.most) throw new Error('A server has not run for two minutes.');
         await new Promise<void>((resolve) => (wake = resolve));

@@ -1,7 +1,7 @@
 /** `--keep`: two fresh servers answer the user's own requests in real time, and we say what each request does. */
 import { shown } from '#ops/commands/grade/paint.ts';
 import { untilAborted } from '#ops/server/stop-signal.ts';
-import type { Mishap } from '../outcome.ts';
+import type { ProcessFailure } from '../outcome.ts';
 import type { Stage } from '../run-live.ts';
 import { realClock } from './clock.ts';
 import { createProcessor } from './processor.ts';
@@ -21,7 +21,7 @@ Other cards: ${Object.values(cards).join(', ')}. Ctrl-C removes everything.`;
 /** Resolves when the signal aborts. Rejects if a server cannot start, as when the store has gone. */
 export async function keepServing(stage: Stage): Promise<void> {
   const { tell, signal } = stage;
-  const failure = Promise.withResolvers<never>();
+  const fatal = Promise.withResolvers<never>();
   const surroundings = { ...stage, clock: realClock, processor: createProcessor(), onNews };
   const servers = serverIds.map((id) => spawnServer(id, surroundings));
   let starts = 0;
@@ -36,27 +36,27 @@ export async function keepServing(stage: Stage): Promise<void> {
         return tell(`${server.id} charged ${movementText(news.moved)} ${keyOf(news.visit)}`);
       case 'answered':
         return tell(`${server.id} answered ${news.visit.status} ${keyOf(news.visit)}`);
-      case 'mishap':
-        return void recover(server, news.mishap).catch(failure.reject);
+      case 'failure':
+        return void recover(server, news.failure).catch(fatal.reject);
       case 'progress':
         return;
     }
   }
 
-  async function recover(server: ServerProcess, mishap: Mishap): Promise<void> {
+  async function recover(server: ServerProcess, failure: ProcessFailure): Promise<void> {
     const { id, port } = server;
-    if (mishap.kind === 'crashed')
-      return tell(`${id} threw${mishap.line ? ` at line ${mishap.line}` : ''}: ${shown(mishap.error)}`);
+    if (failure.kind === 'crashed')
+      return tell(`${id} threw${failure.line ? ` at line ${failure.line}` : ''}: ${shown(failure.error)}`);
     await server.kill();
     await stage.server.answers(signal);
-    if (port === undefined) throw new Error(mishap.message);
+    if (port === undefined) throw new Error(failure.message);
     if (signal.aborted) return;
-    tell(`${shown(mishap.message)} Starting it again …`);
+    tell(`${shown(failure.message)} Starting it again …`);
     servers[servers.indexOf(server)] = spawnServer(id, surroundings, port);
   }
 
   try {
-    await Promise.race([untilAborted(signal), failure.promise]);
+    await Promise.race([untilAborted(signal), fatal.promise]);
   } finally {
     await Promise.all(servers.map((server) => server.kill()));
   }

@@ -1,6 +1,6 @@
 /** The command's hold on one server: it starts the process, follows its requests, and replies to their questions. */
 import { join } from 'node:path';
-import type { Mishap } from '../outcome.ts';
+import type { ProcessFailure } from '../outcome.ts';
 import type { Stage } from '../run-live.ts';
 import { spawnSolution } from '../solution/process.ts';
 import type { Clock } from './clock.ts';
@@ -35,7 +35,7 @@ export type News =
   | { kind: 'ready' | 'progress' }
   | { kind: 'answered'; visit: Visit }
   | { kind: 'moved'; visit: Visit; moved: Movement }
-  | { kind: 'mishap'; mishap: Mishap };
+  | { kind: 'failure'; failure: ProcessFailure };
 
 interface Surroundings extends Stage {
   clock: Clock;
@@ -57,7 +57,7 @@ export function spawnServer(id: string, surroundings: Surroundings, port = 0): S
     id,
     positions,
     print: tell,
-    onMishap: (mishap) => announce({ kind: 'mishap', mishap }),
+    onFailure: (failure) => announce({ kind: 'failure', failure }),
   });
   const server: ServerProcess = {
     id,

@@ -26,7 +26,7 @@ export function paymentsTrial(): Trial<Findings> {
       try {
         for await (const step of drill({ fleet, store, clock, tell: stage.tell })) played.push(step);
       } catch (error) {
-        return fleet.mishap ?? { kind: 'internal-error', message: (error as Error).message };
+        return fleet.failure ?? { kind: 'internal-error', message: (error as Error).message };
       } finally {
         await fleet.remove();
       }

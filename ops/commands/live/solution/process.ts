@@ -6,7 +6,7 @@ import { programFile } from '#grader/sandbox/module-wrapper.ts';
 import { diedOfMemory } from '#grader/sandbox/processes/died-of-memory.ts';
 import { within } from '#grader/sandbox/processes/watch-process.ts';
 import { shown } from '#ops/commands/grade/paint.ts';
-import type { Mishap } from '../outcome.ts';
+import type { ProcessFailure } from '../outcome.ts';
 import { tether } from '../servers/tether.ts';
 import { linesMax, solutionReportSchema } from './reports.ts';
 
@@ -25,7 +25,7 @@ interface Options {
   positions: SourcePositions;
   print: (line: string) => void;
   /** May be called several times, and also when the caller has killed the process. */
-  onMishap: (mishap: Mishap) => void;
+  onFailure: (failure: ProcessFailure) => void;
 }
 
 const { cpuMs, memoryMib } = defaultLimits;
@@ -35,13 +35,13 @@ const excesses = {
   memory: `used more than ${memoryMib} MiB of memory.`,
 };
 
-export function spawnSolution(main: string, { id, positions, print, onMishap }: Options): SolutionProcess {
+export function spawnSolution(main: string, { id, positions, print, onFailure }: Options): SolutionProcess {
   const { child, ended, lastWords, release } = tether([process.execPath, main], { ipc: true });
   let getsOn = (): void => {};
   let lines = 0;
 
   const exceed = (resource: keyof typeof excesses): void =>
-    onMishap({ kind: 'exhausted', node: id, resource, message: `${id} ${excesses[resource]}` });
+    onFailure({ kind: 'exhausted', node: id, resource, message: `${id} ${excesses[resource]}` });
 
   function lineOf(stack: string): number | undefined {
     const [, line, column] = new RegExp(String.raw`\b${programFile}:(\d+):(\d+)`).exec(stack) ?? [];
@@ -52,13 +52,13 @@ export function spawnSolution(main: string, { id, positions, print, onMishap }: 
     const { data: report } = solutionReportSchema.safeParse(message);
     if (report?.kind === 'printed')
       print(++lines > linesMax ? `${id} prints more, which is not shown.` : `${id}: ${shown(report.line)}`);
-    else if (report) onMishap({ kind: 'crashed', node: id, error: report.error, line: lineOf(report.stack) });
+    else if (report) onFailure({ kind: 'crashed', node: id, error: report.error, line: lineOf(report.stack) });
   });
   // Its last words may arrive after its exit.
   const silent = new Promise((resolve) => child.stderr!.on('close', resolve));
   void Promise.all([ended, silent]).then(([how]) => {
     if (diedOfMemory(how, lastWords())) return exceed('memory');
-    onMishap({
+    onFailure({
       kind: 'internal-error',
       message: `The process of ${id} ended (${how}). ${lastWords().slice(-600)}`.trim(),
     });

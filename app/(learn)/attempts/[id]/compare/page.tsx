@@ -5,7 +5,7 @@ import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listComparable } from '#server/summaries/history/comparable.ts';
 import { selectOptionalTimeline } from '#server/summaries/history/timeline.ts';
-import { sightOfAttempt } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { CompareForm } from '#ui/history/compare-form.tsx';
 import { CompareView } from '#ui/history/compare-view.tsx';
@@ -29,16 +29,16 @@ export async function generateMetadata({ params }: ComparePageProps): Promise<Me
 
 export default async function ComparePage({ params, searchParams }: ComparePageProps) {
   const [{ id }, query, actor] = await Promise.all([params, searchParams, requireActor()]);
-  const sight = await sightOfAttempt(actor, id);
-  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
-  if (sight.kind === 'unknown' || typeof query.left !== 'string' || typeof query.right !== 'string') notFound();
-  const here = { attempt: id, kata: sight.kata, owner: sight.owner };
+  const visibility = await visibilityOfAttempt(actor, id);
+  if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
+  if (visibility.kind === 'unknown' || typeof query.left !== 'string' || typeof query.right !== 'string') notFound();
+  const here = { attempt: id, kata: visibility.kata, owner: visibility.owner };
   const [left, right, others, timeline, learner] = await Promise.all([
     selectOptionalSide(actor, here, query.left),
     selectOptionalSide(actor, here, query.right),
     listComparable(actor, id),
     selectOptionalTimeline(actor, id, { measure: () => ({ added: 0, removed: 0 }) }),
-    selectAttemptOwner(actor, { id, accountId: sight.owner }),
+    selectAttemptOwner(actor, { id, accountId: visibility.owner }),
   ]);
   if (left === null || right === null || timeline === null) notFound();
 

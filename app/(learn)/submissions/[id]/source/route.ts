@@ -4,15 +4,15 @@ import { closedByExam, isActor } from '#server/requests/session/caller.ts';
 import { currentCaller, type Actor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { howLong } from '#server/work/visibility/policy.ts';
-import { sightOfSubmission } from '#server/work/visibility/sight.ts';
+import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { missingFile } from '#ui/shell/missing-file.ts';
 
 export const dynamic = 'force-dynamic';
 
 async function whyMissing(actor: Actor | null, id: string): Promise<string> {
-  const sight = actor && (await sightOfSubmission(actor, id));
-  return sight?.kind === 'hidden' && sight.by.kind === 'exam-due'
-    ? `Hidden ${howLong(sight.by)}.`
+  const visibility = actor && (await visibilityOfSubmission(actor, id));
+  return visibility?.kind === 'hidden' && visibility.by.kind === 'exam-due'
+    ? `Hidden ${howLong(visibility.by)}.`
     : 'Submission not found.';
 }
 

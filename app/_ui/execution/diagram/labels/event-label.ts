@@ -43,7 +43,7 @@ export function briefVariantsOf({ label: [first], brief }: EventWords): string[]
   return short.includes(', ') ? [[short], short.split(/(?<=,) /)] : [[short]];
 }
 
-export function variantsOf({ deed, label, brief }: EventWords, room: Room): string[][] {
+export function variantsOf({ action, label, brief }: EventWords, room: Room): string[][] {
   const { gap, widths, size, cited } = room;
   // The second line may be dropped, so drop the word that introduces it.
   const first = label[0]?.replace(/(?:,? yet|[,:])$/, '') ?? '';
@@ -55,7 +55,7 @@ export function variantsOf({ deed, label, brief }: EventWords, room: Room): stri
   const short = brief.endsWith('…') ? first : brief;
   if (first || cited)
     variants.push([short], ...folded([short], 2, room), ...inTwo(short, room), [short.split(', ')[0]!]);
-  if (cited && !first && !brief) variants.push([deed.toLowerCase()], ...folded([deed.toLowerCase()], 3, room));
+  if (cited && !first && !brief) variants.push([action.toLowerCase()], ...folded([action.toLowerCase()], 3, room));
   // On a phone, a figure fits beside the event's number only if its unit goes on a second line.
   if (cited && /^[\d.,]+ [A-Z]{3}$/.test(brief)) variants.push(brief.split(' '));
   const widest = widths[0] ?? 0;

@@ -33,7 +33,7 @@ export interface Label extends Box {
   /** Whether it explains an event that is not a cause. */
   faint?: boolean;
   /** Whether it hides the lanes beneath it. */
-  ground?: boolean;
+  background?: boolean;
 }
 
 export interface Wanted {
@@ -126,14 +126,14 @@ function find(
   over?: 'lines' | 'lines and lanes',
 ): Found | null {
   const { badge, size, about, since, anchor, broken = false, faint } = wanted;
-  const ground = anchor.kind === 'under';
+  const background = anchor.kind === 'under';
   const words = { x: Math.max(0, ...text.map((line) => textWidth(line, size))), y: text.length * size * lineHeight };
   const gap = text.length === 0 ? 2 * badgeRadius : badgeRoom;
   const block = badge ? { x: words.x + gap, y: Math.max(words.y, 2 * badgeRadius) } : words;
   const extent = direction === 'down' ? block : { x: block.y, y: block.x };
   for (const { x, y, side } of candidates(wanted, extent, direction, taken !== undefined)) {
     const box = { x1: x - extent.x / 2, x2: x + extent.x / 2, y1: y - extent.y / 2, y2: y + extent.y / 2 };
-    const isInTheWay = over ? obstacles.isCovered(box, over === 'lines and lanes') : obstacles.isTaken(box, ground);
+    const isInTheWay = over ? obstacles.isCovered(box, over === 'lines and lanes') : obstacles.isTaken(box, background);
     if (isInTheWay || (taken && overlap(taken, box))) continue;
     if (anchor.kind === 'along' && obstacles.isAnothers(box, anchor.line)) continue;
     const badgeFirst = direction === 'right' || side > 0;
@@ -141,7 +141,7 @@ function find(
     const align = anchor.kind !== 'point' ? 'middle' : badgeFirst ? 'start' : 'end';
     return {
       box,
-      label: text.length === 0 ? null : { ...inner, about, text, size, align, broken, since, faint, ground },
+      label: text.length === 0 ? null : { ...inner, about, text, size, align, broken, since, faint, background },
       badge: badge ? badgeIn(box, direction, badgeFirst) : null,
     };
   }

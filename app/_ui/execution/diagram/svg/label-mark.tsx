@@ -19,9 +19,9 @@ export function LabelMark({ label, pen }: LabelMarkProps) {
   const height = (b.y - a.y) / text.length;
   const looks = looksOf(label);
   const small = size < usual ? ' small' : '';
-  const ground = label.ground && (
+  const background = label.background && (
     <rect
-      className="ground"
+      className="background"
       x={a.x - 3}
       y={a.y - 1}
       width={b.x - a.x + 6}
@@ -44,7 +44,7 @@ export function LabelMark({ label, pen }: LabelMarkProps) {
   ));
   return (
     <>
-      {ground}
+      {background}
       {lines}
     </>
   );

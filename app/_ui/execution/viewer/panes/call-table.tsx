@@ -123,10 +123,10 @@ function otherRow(
 ): Pick<CallRow, 'from' | 'call' | 'detail'> {
   if (folded !== undefined) return { from: '', call: folded };
   const event = trace.events[index]!;
-  const { deed, outcome } = telling.event(index);
+  const { action, outcome } = telling.event(index);
   // A service's name is too long for the column of callers.
   if (wordsOf(trace).calls?.alsoLists?.(event)) return { from: '', call: describeEvent(trace, index), detail: outcome };
-  return { from: names.short(event.node), call: deed };
+  return { from: names.short(event.node), call: action };
 }
 
 /** Names in capitals may break after an underscore: `STORE_UNAVAILABLE`. */

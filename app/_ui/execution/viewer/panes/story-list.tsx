@@ -95,7 +95,7 @@ const StoryRow = memo(function StoryRow(props: StoryRowProps) {
 
 function Event({ event, narration }: { event: number; narration: Narration }) {
   const { trace, names, telling, violatedAt } = narration;
-  const { deed, outcome } = telling.event(event);
+  const { action, outcome } = telling.event(event);
   const lane = trace.events[event]!.node;
   return (
     <>
@@ -105,7 +105,7 @@ function Event({ event, narration }: { event: number; narration: Narration }) {
         <span aria-hidden="true">{names.short(lane)}</span>
       </span>
       <span className="min-w-0">
-        <b>{deed}</b> <CauseNumber number={narration.numberOf(event)} broken={event === violatedAt} />
+        <b>{action}</b> <CauseNumber number={narration.numberOf(event)} broken={event === violatedAt} />
         {outcome && <span className="block">{outcome}</span>}
       </span>
     </>

@@ -25,7 +25,7 @@ export function Announcer({ narration, event }: { narration: Narration; event: n
 }
 
 function sentenceOf({ trace, names, telling, when, violatedAt }: Narration, event: number): string {
-  const { deed, outcome } = telling.event(event);
+  const { action, outcome } = telling.event(event);
   const broken = event === violatedAt ? ' The rule breaks here.' : '';
-  return `${when(event)}. ${names.head(trace.events[event]!.node)}: ${deed}.${outcome && ` ${outcome}.`}${broken}`;
+  return `${when(event)}. ${names.head(trace.events[event]!.node)}: ${action}.${outcome && ` ${outcome}.`}${broken}`;
 }

@@ -22,7 +22,7 @@ export interface Narration {
 
 /** “Node 0: Receives a vote from node 1, at 204.5 ms” */
 export const stepTitle = ({ trace, names, telling, when }: Narration, event: number): string =>
-  `${names.head(trace.events[event]!.node)}: ${telling.event(event).deed}, at ${when(event)}`;
+  `${names.head(trace.events[event]!.node)}: ${telling.event(event).action}, at ${when(event)}`;
 
 export function narrationOf({ trace, causes, violatedAt, rule }: Shown): Narration {
   const when = (event: number) => momentOf(trace, event);

@@ -18,7 +18,7 @@ interface PeekProps {
 
 export function Peek({ narration, event, front, onFront }: PeekProps) {
   const { trace, names, telling } = narration;
-  const { deed, outcome } = telling.event(event);
+  const { action, outcome } = telling.event(event);
   const open = front !== 'picture';
   const Chevron = open ? ChevronDown : ChevronUp;
   return (
@@ -46,7 +46,7 @@ export function Peek({ narration, event, front, onFront }: PeekProps) {
         onClick={() => onFront(open ? 'picture' : 'story')}
       >
         <b>{names.head(trace.events[event]!.node)}</b>
-        <span className="grow truncate">{outcome || deed}</span>
+        <span className="grow truncate">{outcome || action}</span>
         <Chevron {...icon} />
       </button>
     </div>

@@ -7,12 +7,12 @@ import type { Narration } from './narration.ts';
 
 export function StepWords({ narration, event, onLeave }: { narration: Narration; event: number; onLeave(): void }) {
   const { trace, names, telling, when, violatedAt } = narration;
-  const { deed, outcome } = telling.event(event);
+  const { action, outcome } = telling.event(event);
   return (
     <div className="step-words">
       <p className={`min-w-0 flex-1 ${event === violatedAt ? 'broken' : ''}`}>
         <span className="block truncate">
-          <b>{names.head(trace.events[event]!.node)}</b> {deed} <small className="text-ink-3">{when(event)}</small>
+          <b>{names.head(trace.events[event]!.node)}</b> {action} <small className="text-ink-3">{when(event)}</small>
         </span>
         <span className="block truncate text-ink-2">{outcome}</span>
       </p>

@@ -70,7 +70,7 @@ export interface Step extends Moment {
 
 /** A call changed what is not its client's to change. */
 export interface Trespass {
-  deed: 'deleted' | 'overwrote' | 'ended' | 'renewed' | 'borrowed' | 'strayed';
+  action: 'deleted' | 'overwrote' | 'ended' | 'renewed' | 'borrowed' | 'strayed';
   /** The claim's name, if it concerns one. */
   name: string | undefined;
   /** The client that it belongs to, or `outsider`. */

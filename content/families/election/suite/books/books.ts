@@ -101,7 +101,7 @@ export function booksOf(election: Election): Books {
     leading = leading.filter((one) => one !== standing);
   };
 
-  const readTurn = ({ life, cause, message, deeds, at }: Turn<ElectionTypes>, event: number): void => {
+  const readTurn = ({ life, cause, message, actions, at }: Turn<ElectionTypes>, event: number): void => {
     if (cause === 'start') {
       const run = { life, client: life.client, started: { event, at }, requests: [], reigns: [] };
       books.runs.push(run);
@@ -118,7 +118,7 @@ export function booksOf(election: Election): Books {
         proofs.set(proven.hold, { until, since, answered: { event, at } });
       if (standing.reign) prove(standing);
     }
-    for (const by of deeds) {
+    for (const by of actions) {
       if (by.kind === 'request') run.requests.push({ event, at, by });
       else if (by.kind === 'lead') lead(standing, by.token, { event, at, by });
       else if (by.kind === 'follow') follow(standing, { event, at, by });

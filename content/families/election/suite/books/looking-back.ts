@@ -21,19 +21,19 @@ export interface Exchange {
 /** A listener was called with a state or an event. */
 export type News = Moment & { what: string };
 
-/** A run's calls and news, oldest first. If `until` is one of its deeds, the rest of that turn is left out. */
-export function dealingsOf(books: Books, run: Run, until: Moment): { calls: Exchange[]; news: News[] } {
+/** A run's calls and news, oldest first. If `until` is one of its actions, the rest of that turn is left out. */
+export function trafficOf(books: Books, run: Run, until: Moment): { calls: Exchange[]; news: News[] } {
   const { events } = books.election;
   const calls = new Map<Request | undefined, Exchange>();
   const news: News[] = [];
   for (let event = run.started.event; event <= until.event; event++) {
     const turn = events[event]!;
     if (turn.kind !== 'turn' || turn.life !== run.life) continue;
-    const { at, message, deeds, sent } = turn;
+    const { at, message, actions, sent } = turn;
     if (!isBy(books, { event, at }, until)) break;
     if (message?.kind === 'answer' && message.to.request)
       calls.get(message.to.request)!.settled = { event, at, answer: message.answer };
-    for (const by of deeds) {
+    for (const by of actions) {
       if (event === until.event && by === until.by) break;
       if (by.kind === 'told') news.push({ event, at, what: by.what });
       else if (by.kind === 'rejected') calls.get(by.request)!.settled = { event, at, code: by.code };

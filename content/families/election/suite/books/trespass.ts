@@ -21,18 +21,18 @@ export function trespassIn(before: Holdings, after: Holdings, client: number): T
   for (const { id, owner, renewedAt } of before.holds) {
     if (owner === client) continue;
     const now = after.holds.find((hold) => hold.id === id);
-    if (now?.renewedAt !== renewedAt) return { deed: now ? 'renewed' : 'ended', name: undefined, owner };
+    if (now?.renewedAt !== renewedAt) return { action: now ? 'renewed' : 'ended', name: undefined, owner };
   }
   for (const { name, maker, revision } of before.claims) {
     if (maker === client) continue;
     const now = after.claims.find((claim) => claim.name === name);
-    if (now?.revision !== revision) return { deed: now ? 'overwrote' : 'deleted', name, owner: maker };
+    if (now?.revision !== revision) return { action: now ? 'overwrote' : 'deleted', name, owner: maker };
   }
   for (const { name, maker, hold, inElection } of after.claims) {
     if (maker !== client) continue;
-    if (!inElection) return { deed: 'strayed', name, owner: outsider };
+    if (!inElection) return { action: 'strayed', name, owner: outsider };
     const owner = after.holds.find(({ id }) => id === hold)?.owner ?? client;
-    if (owner !== client) return { deed: 'borrowed', name, owner };
+    if (owner !== client) return { action: 'borrowed', name, owner };
   }
   return undefined;
 }

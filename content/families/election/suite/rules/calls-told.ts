@@ -4,7 +4,7 @@ import { duration } from '#content/words/time.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Phrase } from '../../world/coordination.ts';
 import type { Books, Moment, Run } from '../books/book-entries.ts';
-import { dealingsOf, type Exchange, isBy, shortNames } from '../books/looking-back.ts';
+import { trafficOf, type Exchange, isBy, shortNames } from '../books/looking-back.ts';
 import { joined, quoted, when } from './rule.ts';
 
 /** A call that comes this often is part of a loop. */
@@ -47,7 +47,7 @@ const isRefused = (books: Books, call: Exchange): boolean =>
  */
 export function lastCall(books: Books, run: Run, until: Moment, whose = 'Its'): Finding {
   const { on, schedule } = books.election;
-  const { calls, news } = dealingsOf(books, run, until);
+  const { calls, news } = trafficOf(books, run, until);
   const isRenewal = ({ name }: { name: string }): boolean => name === on.words.renewal;
   const ripe = calls.filter(({ sent, settled }) => settled || until.at - sent.at > 2 * schedule.latencyMs[1]);
   const last = ripe.findLast((one) => !isRenewal(one.sent.by) || !one.settled || isRefused(books, one)) ?? calls.at(-1);
@@ -91,17 +91,17 @@ function loopTold(books: Books, calls: readonly Exchange[], last: Exchange, unti
 }
 
 /** What a node had just learnt when it did something, or else its last call. */
-export function actedOn(books: Books, run: Run, deed: Moment, who = 'It'): Finding {
-  const { calls, news } = dealingsOf(books, run, deed);
+export function actedOn(books: Books, run: Run, action: Moment, who = 'It'): Finding {
+  const { calls, news } = trafficOf(books, run, action);
   const last = calls.at(-1);
   if (!last) return finding`${who} had made no call to ${books.election.on.words.service}.`;
-  if (last.sent.event === deed.event && last.sent.by.name !== books.election.on.words.renewal)
+  if (last.sent.event === action.event && last.sent.by.name !== books.election.on.words.renewal)
     return finding`${who} had not waited for the answer to ${callText(books, last)}.`;
   const heard = news.at(-1);
-  if (heard?.event === deed.event)
+  if (heard?.event === action.event)
     return finding`${who} acted as soon as it heard \`${heard.what}\`, without another call.`;
-  const answered = calls.find(({ settled }) => settled?.event === deed.event);
-  const turn = books.election.events[deed.event]!;
+  const answered = calls.find(({ settled }) => settled?.event === action.event);
+  const turn = books.election.events[action.event]!;
   const onTimer = turn.kind === 'turn' && turn.cause === 'timer' ? 'acted when a sleep or a timer ended, and ' : '';
   if (!answered) return joined(finding`${who} ${onTimer}had last called`, callTold(books, last));
   return finding`${who} acted when ${callText(books, answered)}, sent ${when(answered.sent)}, ${outcomeText(books, answered)}.`;

@@ -6,7 +6,7 @@ import { limits } from '../../world/limits.ts';
 import { electionNames } from '../../world/schedule.ts';
 import { errorText } from '../../world/trace.ts';
 import type { Books, Moment, Run, Step } from '../books/book-entries.ts';
-import { dealingsOf } from '../books/looking-back.ts';
+import { trafficOf } from '../books/looking-back.ts';
 import { trespassIn } from '../books/trespass.ts';
 import { callText, outcomeText } from './calls-told.ts';
 import { outagesIn } from './calm.ts';
@@ -31,7 +31,7 @@ function trespasses(books: Books, step: Step): Finding | null {
   const { before, after, call } = step;
   const trespass = call && trespassIn(before, after, call.run.client);
   if (!trespass) return null;
-  const { deed, owner } = trespass;
+  const { action, owner } = trespass;
   const { on, schedule } = books.election;
   const { hold, claim } = on.words;
   const whose = owner === outsider ? 'somebody else' : name({ client: owner });
@@ -44,10 +44,10 @@ function trespasses(books: Books, step: Step): Finding | null {
     renewed: `kept alive a ${hold} of ${whose}`,
     borrowed: `tied ${it} to a ${hold} of ${whose}`,
     strayed: `made ${it}, outside the election “${electionNames[schedule.renamed ? 'other' : 'usual']}”,`,
-  }[deed];
+  }[action];
   return {
     ...finding`${Name(call.run)} sent ${callText(books, call)} ${when(call.sent)}. That call ${did} ${when(step)}.`,
-    ...(deed === 'strayed' && { headline: `A node made a ${claim} outside the election` }),
+    ...(action === 'strayed' && { headline: `A node made a ${claim} outside the election` }),
     by: call.sent.by,
     atFault: call.run.client,
   };
@@ -61,12 +61,12 @@ export const handlesErrors: ElectionRule = {
     'Any call can fail. In Node.js, an error that nobody catches ends the process, and so does a rejected promise that nobody handles, such as one from an async timer callback. An error without a `code` is a bug in the program: mend it rather than catch it.',
   source: 'The contract: errors',
   reached: ({ election }) =>
-    election.events.some((event) => event.kind === 'turn' && event.deeds.some(({ kind }) => kind === 'rejected')),
+    election.events.some((event) => event.kind === 'turn' && event.actions.some(({ kind }) => kind === 'rejected')),
   check(books) {
     const { escaped } = books;
     if (!escaped) return null;
     const { run, event, at, by, error } = escaped;
-    const call = dealingsOf(books, run, { event, at }).calls.find(({ sent }) => sent.by === by);
+    const call = trafficOf(books, run, { event, at }).calls.find(({ sent }) => sent.by === by);
     const origin = call
       ? ` It came from ${callText(books, call)}${run.stopping ? ', after `stop` was called' : ''}.`
       : '';
@@ -93,7 +93,7 @@ function tooMany({ requests }: Run, most: number, applies: (from: number, to: nu
 
 /** The calls that make up most of a flood, and how each last went. */
 function floodTold(books: Books, run: Run, first: Moment, last: Moment): Finding {
-  const calls = dealingsOf(books, run, last).calls.filter(({ sent }) => sent.event >= first.event);
+  const calls = trafficOf(books, run, last).calls.filter(({ sent }) => sent.event >= first.event);
   const common = [...Map.groupBy(calls, ({ sent }) => sent.by.name).values()].filter(
     ({ length }) => length > calls.length / 6,
   );

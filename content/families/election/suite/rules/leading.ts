@@ -38,7 +38,7 @@ export const oneLeader: ElectionRule = {
 };
 
 /** The claim on which a reign began, or else the last that its node had had by then. */
-function groundOf(tenures: readonly Tenure[], { run, began }: Reign): Tenure | undefined {
+function tenureBehind(tenures: readonly Tenure[], { run, began }: Reign): Tenure | undefined {
   const own = tenures.filter((one) => one.run.client === run.client && one.made.event < began.event);
   return own.find(({ gone }) => !gone) ?? own.sort((one, other) => one.gone!.event - other.gone!.event).at(-1);
 }
@@ -52,15 +52,15 @@ function withCulprit(books: Books, opening: Finding, both: readonly [Reign, Reig
     atFault: run.client,
   });
   for (const reign of both) {
-    const ground = groundOf(tenures, reign);
-    if (ground && !ground.gone) continue;
-    const why = ground
-      ? lossTold(books, ground)!
+    const tenure = tenureBehind(tenures, reign);
+    if (tenure && !tenure.gone) continue;
+    const why = tenure
+      ? lossTold(books, tenure)!
       : finding`${Name(reign.run)} had taken it with no ${books.election.on.words.claim} in the election.`;
-    return { ...blame(reign, why), cause: () => causeOfLoss(books, reign, ground, moment) };
+    return { ...blame(reign, why), cause: () => causeOfLoss(books, reign, tenure, moment) };
   }
   const [older, younger] = both
-    .map((reign) => ({ reign, ...groundOf(tenures, reign)! }))
+    .map((reign) => ({ reign, ...tenureBehind(tenures, reign)! }))
     .sort((one, other) => one.made.event - other.made.event);
   const { reign, claim } = younger!;
   return blame(
@@ -73,8 +73,8 @@ function withCulprit(books: Books, opening: Finding, both: readonly [Reign, Reig
 }
 
 /** The rule that broke first, if a node leads at `moment` although the claim of its reign is gone or never was. */
-function causeOfLoss(books: Books, reign: Reign, ground: Tenure | undefined, moment: Moment): Cause {
-  const gone = ground?.gone;
+function causeOfLoss(books: Books, reign: Reign, tenure: Tenure | undefined, moment: Moment): Cause {
+  const gone = tenure?.gone;
   if (!gone || gone.event < reign.began.event) return because('leads-with-a-claim', leadsUnclaimed(books, reign));
   if (gone === reign.letGo) return because('follows-before-it-lets-go', letsGoFirst(books, reign));
   if (gone.call) return trespassAt(books, gone);
@@ -101,21 +101,21 @@ export const tokensRise: ElectionRule = {
       if (!earlier) continue;
       const who = earlier.run.client !== run.client ? name(run) : earlier.run === run ? 'it' : 'after a restart it';
       const opening = finding`${Name(earlier.run)} led with token ${earlier.token} ${when(earlier.began)}, and ${who} led with ${token === earlier.token ? 'the same token' : `token ${token}`} ${when(began)}.`;
-      return { ...withStaleGround(books, opening, earlier, reign), by: began.by, atFault: run.client };
+      return { ...withStaleTenure(books, opening, earlier, reign), by: began.by, atFault: run.client };
     }
     return null;
   },
 };
 
 /** A token may be rightly chosen, but belong to a claim that is gone or to an earlier life. */
-function withStaleGround(books: Books, opening: Finding, earlier: Reign, reign: Reign): Breach {
+function withStaleTenure(books: Books, opening: Finding, earlier: Reign, reign: Reign): Breach {
   const { run, began, token } = reign;
-  const ground = groundOf(tenuresOf(books, began), reign);
-  if (ground && !ground.gone && ground.run !== run)
-    return joined(opening, finding`Its ${claimText(books, ground.claim)} from before the restart was still there.`);
-  if (!ground || token === earlier.token || !isBy(books, ground.gone, earlier.began))
+  const tenure = tenureBehind(tenuresOf(books, began), reign);
+  if (tenure && !tenure.gone && tenure.run !== run)
+    return joined(opening, finding`Its ${claimText(books, tenure.claim)} from before the restart was still there.`);
+  if (!tenure || token === earlier.token || !isBy(books, tenure.gone, earlier.began))
     return joined(opening, actedOn(books, run, began, Name(run)));
-  return { ...joined(opening, lossTold(books, ground)), cause: () => causeOfLoss(books, reign, ground, began) };
+  return { ...joined(opening, lossTold(books, tenure)), cause: () => causeOfLoss(books, reign, tenure, began) };
 }
 
 export const leadOnce = ({ claim }: Words): ElectionRule => ({
@@ -129,8 +129,8 @@ export const leadOnce = ({ claim }: Words): ElectionRule => ({
     const reign = books.reigns.find(({ again }) => again);
     if (!reign?.again) return null;
     const { run, token, began, again } = reign;
-    const ground = groundOf(tenuresOf(books, again), reign);
-    const loss = ground && lossTold(books, ground);
+    const tenure = tenureBehind(tenuresOf(books, again), reign);
+    const loss = tenure && lossTold(books, tenure);
     const told = joined(
       finding`${Name(run)} led with token ${token} ${when(began)}. Without stepping down, it led with token ${again.token} ${when(again)}.`,
       loss ?? actedOn(books, run, again),
@@ -139,7 +139,7 @@ export const leadOnce = ({ claim }: Words): ElectionRule => ({
       ...told,
       by: again.by,
       atFault: run.client,
-      cause: () => loss && causeOfLoss(books, reign, ground, again),
+      cause: () => loss && causeOfLoss(books, reign, tenure, again),
     };
   },
 });

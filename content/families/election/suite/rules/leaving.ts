@@ -2,7 +2,7 @@
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Reign, Run, Stock } from '../books/book-entries.ts';
-import { dealingsOf, isBy, tenuresOf } from '../books/looking-back.ts';
+import { trafficOf, isBy, tenuresOf } from '../books/looking-back.ts';
 import { actedOn, callText, lastCall } from './calls-told.ts';
 import { outagesIn, recentOutages } from './calm.ts';
 import { claimText } from './claims-told.ts';
@@ -94,7 +94,7 @@ export function keepsItsClaim(books: Books, run: Run, before = books.endedAt): B
   const tenure = tenuresOf(books, late).findLast((one) => one.claim.name === claim.name);
   const making = tenure?.made.call;
   const answered =
-    making && dealingsOf(books, run, run.stopping!).calls.find(({ message }) => message === making.message)?.settled;
+    making && trafficOf(books, run, run.stopping!).calls.find(({ message }) => message === making.message)?.settled;
   const told = joined(
     finding`${Name(run)} had stopped ${when(run.stopped!)}, with no recent fault, but its ${claimText(books, claim)} was still there ${when(late)}.`,
     making?.run === run &&

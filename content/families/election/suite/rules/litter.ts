@@ -3,7 +3,7 @@ import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Words } from '../../world/coordination.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Run, Step, Stock } from '../books/book-entries.ts';
-import { dealingsOf, tenuresOf } from '../books/looking-back.ts';
+import { trafficOf, tenuresOf } from '../books/looking-back.ts';
 import { outcomeText } from './calls-told.ts';
 import { quietFor } from './calm.ts';
 import { claimText, holdText } from './claims-told.ts';
@@ -81,7 +81,7 @@ function originsOf(books: Books, { client }: Run, stock: Stock, ofClaims: boolea
 
 function originTold(books: Books, { what, made }: Origin, late: Moment): Finding {
   const { run, sent, message } = made.call!;
-  const { calls, news } = dealingsOf(books, run, late);
+  const { calls, news } = trafficOf(books, run, late);
   const call = calls.find((one) => one.message === message);
   const heard = news.findLast(({ event }) => event === sent.event);
   const occasion = heard ? `, on hearing \`${heard.what}\`` : '';

@@ -3,7 +3,7 @@ import { duration } from '#content/words/time.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Words } from '../../world/coordination.ts';
 import type { Books, Moment, Proof, Reign } from '../books/book-entries.ts';
-import { dealingsOf, isBy, tenuresOf } from '../books/looking-back.ts';
+import { trafficOf, isBy, tenuresOf } from '../books/looking-back.ts';
 import { actedOn, callText, callTold } from './calls-told.ts';
 import { claimText, lossTold } from './claims-told.ts';
 import { trespassAt } from './conduct.ts';
@@ -50,7 +50,7 @@ export function overstays(books: Books, reign: Reign): Breach | null {
 function followText(books: Books, { run, ended }: Reign, { since, until }: Proof): string {
   if (!ended?.by) return 'did not call `follow` later either';
   const lastsMs = until - since.at;
-  const { calls } = dealingsOf(books, run, ended);
+  const { calls } = trafficOf(books, run, ended);
   const from = calls.find(({ settled }) => settled && 'answer' in settled && settled.at + lastsMs === ended.at);
   const counted = from ? `, exactly ${seconds(lastsMs)} after the answer to \`${from.sent.by.name}\`` : '';
   return `called \`follow\` only at ${duration(ended.at)}${counted}`;
@@ -60,7 +60,7 @@ function proofTold(books: Books, { run }: Reign, { since, answered, until }: Pro
   const { service, hold, claim } = books.election.on.words;
   const lasts = seconds(until - since.at);
   if (answered) {
-    const call = dealingsOf(books, run, answered).calls.find(({ settled }) => settled?.event === answered.event)!;
+    const call = trafficOf(books, run, answered).calls.find(({ settled }) => settled?.event === answered.event)!;
     return finding`${Name(run)} last proved its ${hold} alive with ${callText(books, call)}, sent ${when(since)} and answered ${when(answered)}. The ${lasts} count from the sending, so they were over at ${duration(until)}.`;
   }
   if (since.event < run.started.event)
@@ -71,7 +71,7 @@ function proofTold(books: Books, { run }: Reign, { since, answered, until }: Pro
 /** Why no newer proof came, and what the leader knew of that. */
 function sinceTold(books: Books, { run }: Reign, proof: Proof, late: Moment): Finding {
   const { on, outages } = books.election;
-  const { calls, news } = dealingsOf(books, run, late);
+  const { calls, news } = trafficOf(books, run, late);
   const pause = outages.findLast(
     ({ kind, client, until }) =>
       kind === 'pause' && client === run.client && until > proof.since.at && until <= late.at,

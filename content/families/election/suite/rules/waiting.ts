@@ -3,7 +3,7 @@ import { duration } from '#content/words/time.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import { limits } from '../../world/limits.ts';
 import type { Books, Moment, Run } from '../books/book-entries.ts';
-import { dealingsOf, isBy, type Tenure, tenuresOf } from '../books/looking-back.ts';
+import { trafficOf, isBy, type Tenure, tenuresOf } from '../books/looking-back.ts';
 import { callTold, lastCall, outcomeText } from './calls-told.ts';
 import { claimText, holdText, lossTold } from './claims-told.ts';
 import { trespassAt } from './conduct.ts';
@@ -67,7 +67,7 @@ function obstacleTold(books: Books, { claim, run, made }: Tenure, late: Moment):
     const { call } = books.steps.find(({ after }) => after.holds.includes(hold))!;
     return finding`${stays}: it had asked for a ${on.words.hold} of ${seconds(hold.ms)} ${when(call!.sent)}, not of ${seconds(schedule.ttlMs)}.`;
   }
-  const last = dealingsOf(books, run, late).calls.at(-1)!;
+  const last = trafficOf(books, run, late).calls.at(-1)!;
   const ended = run.reigns.findLast((reign) => isBy(books, reign.ended, late))?.ended;
   // Only renewals that got through can have kept it for so long.
   const isKept = ended?.by && last.sent.by.name === on.words.renewal && late.at - ended.at > hold.ms;
@@ -104,7 +104,7 @@ function placeTold(books: Books, run: Run, own: readonly Tenure[], late: Moment,
   const place = `${Name(run)}’s own ${claimText(books, first.claim)}${among} was first in line`;
   const ended = run.reigns.findLast((reign) => isBy(books, reign.ended, late))?.ended;
   if (ended && ended.event > first.made.event) return finding`${place}, but it had stepped down ${when(ended)}.`;
-  const making = dealingsOf(books, run, late).calls.find(({ message }) => message === first.made.call?.message);
+  const making = trafficOf(books, run, late).calls.find(({ message }) => message === first.made.call?.message);
   if (!making?.settled || told.causes.includes(making.settled.event)) return finding`${place}.`;
   // A node that has never led may have overlooked its win, and one whose call failed may not know of its claim.
   if (books.reigns.length > 0 && 'answer' in making.settled) return finding`${place}.`;
@@ -114,7 +114,7 @@ function placeTold(books: Books, run: Run, own: readonly Tenure[], late: Moment,
 /** The judge cannot see an error that the program catches, but a typo looks like this. */
 function mayHideAnError(books: Books, run: Run, late: Moment): boolean {
   if (books.election.outages.length > 0 || books.reigns.length > 0) return false;
-  const { calls } = dealingsOf(books, run, late);
+  const { calls } = trafficOf(books, run, late);
   const settled = calls.findLast((one) => one.settled)?.settled;
   return !settled || 'answer' in settled;
 }

@@ -11,7 +11,7 @@ import { playElection } from '../../world/play.ts';
 import type { Schedule } from '../../world/schedule.ts';
 import { storyTraceOf } from '../../world/story.ts';
 import { traceOf } from '../../world/trace.ts';
-import { deedsOf } from '../facts.ts';
+import { actionsOf } from '../facts.ts';
 
 /** It takes a new lease for each try. */
 export const etcdPoller = (afterLosing = ''): string => `export class Candidate {
@@ -52,7 +52,7 @@ export const played = (
 ): Promise<Election> => inTime(playElection(on, { ...calm, ...differs }, subjectOf(inProcessProgram(source)), silent));
 
 const leadsIn = ({ events }: Trace): number[] =>
-  events.flatMap((event, index) => (deedsOf(event).some(({ kind }) => kind === 'lead') ? [index] : []));
+  events.flatMap((event, index) => (actionsOf(event).some(({ kind }) => kind === 'lead') ? [index] : []));
 
 /** A hears of its win just before its lease expires, and still leads when B's seventh try succeeds. It cites both leads. */
 export async function lateWin(): Promise<{ trace: Trace; causes: number[]; violatedAt: number }> {

@@ -59,8 +59,8 @@ export const everyRequestAnswered = defineRule<History>({
 });
 
 /** No poll sleeps for this long, so the sleep itself is the mistake. */
-const isEndlessSleep = ({ deed, settledAt }: Call): boolean =>
-  typeof deed === 'number' && deed >= answerMsMax && settledAt === null;
+const isEndlessSleep = ({ parsed, settledAt }: Call): boolean =>
+  typeof parsed === 'number' && parsed >= answerMsMax && settledAt === null;
 
 /** What a handler was doing when its time ran out, in words that complete "its handler …". */
 function waitText({ calls }: Run): string {
@@ -69,7 +69,7 @@ function waitText({ calls }: Run): string {
   const pending = calls.findLast(({ settledAt }) => settledAt === null);
   if (!pending) return 'was waiting for a promise that never settles, with no calls pending';
   const doing =
-    typeof pending.deed === 'number' ? `still had a sleep of ${clock(pending.deed)} running` : 'was still busy';
+    typeof pending.parsed === 'number' ? `still had a sleep of ${clock(pending.parsed)} running` : 'was still busy';
   const slowed = `. After ${grouped(fastCallsMax)} calls, its polls took up to 10 seconds each. Use now() to end the wait`;
   return `${doing}, at call number ${grouped(calls.length)}${calls.length > fastCallsMax ? slowed : ''}`;
 }

@@ -23,7 +23,7 @@ export function storeEvent(scene: PaymentsScene, index: number): EventWords {
   const { listed, detail = '' } = callWords(scene, event.message);
   const write = scene.writeAt.get(index);
   return {
-    deed: `Receives ${letter}’s ${listed} ${detail}`.trimEnd(),
+    action: `Receives ${letter}’s ${listed} ${detail}`.trimEnd(),
     outcome: [answerInText(scene, event).replace(/^answers/, 'returns'), ...remarksOn(event)].join(', '),
     ...(write ? written(scene, event, write, letter) : unchanged(scene, event, letter)),
   };
@@ -37,7 +37,7 @@ function failover(event: TraceEvent): EventWords {
   );
   const outcome = `undoes ${what}`;
   return {
-    deed: 'Fails over',
+    action: 'Fails over',
     outcome,
     ...labelled('failover', 'failover', outcome.length > 24 ? 'undoes the latest writes' : outcome),
   };

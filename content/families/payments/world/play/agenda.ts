@@ -7,7 +7,7 @@ import type { Call, Run } from '../runs.ts';
 import { answerMsMax, toleranceMs } from '../schedule.ts';
 import type { Candidate } from '../turns.ts';
 import type { BackEnd } from './back-end.ts';
-import type { Deeds } from './deeds.ts';
+import type { PlayContext } from './carry-out.ts';
 import type { Asked } from './environment.ts';
 
 /** A call that is waiting to be carried out, with the functions that settle its promise. */
@@ -55,7 +55,7 @@ export function deadlineOf(invocations: readonly Invocation[], pending: readonly
 
 /** When the next request arrives; null while that depends on what the handlers do. */
 export function nextArrival(
-  { schedule: { requests }, world: { now, state }, books }: Deeds,
+  { schedule: { requests }, world: { now, state }, books }: PlayContext,
   invocations: readonly Invocation[],
   pending: readonly Pending[],
 ): number | null {

@@ -9,7 +9,7 @@ import type { Outcome } from '../store-service.ts';
 import type { Store, Watch } from '../store.ts';
 import { Decisions } from '../turns.ts';
 import type { BackEnd } from './back-end.ts';
-import { Chronicle, isPoll } from './chronicle.ts';
+import { EventLog, isPoll } from './event-log.ts';
 
 export class Books {
   readonly history: History;
@@ -17,7 +17,7 @@ export class Books {
   /** When a handler last wrote to a store that held nothing. */
   claimedAt = 0;
   readonly #world: World<BackEnd>;
-  readonly #chronicle = new Chronicle();
+  readonly #eventLog = new EventLog();
   readonly #runs: Run[] = [];
   readonly #calls: Call[] = [];
   readonly #writes: Call[] = [];
@@ -29,7 +29,7 @@ export class Books {
   readonly #tallies: { store: number; charge: number; sleep: number; claimed: boolean }[] = [];
 
   constructor(world: World<BackEnd>, store: Store, schedule: Schedule) {
-    const { happenings, unwritten } = this.#chronicle;
+    const { happenings, unwritten } = this.#eventLog;
     const runs = this.#runs;
     const calls = this.#calls;
     const ledger = this.#ledger;
@@ -51,7 +51,7 @@ export class Books {
     }
     this.#runs.push(run);
     this.#tallies.push({ store: 0, charge: 0, sleep: 0, claimed: false });
-    run.startedIn = run.lastIn = this.#chronicle.happen({ kind: 'arrival', at: now, run });
+    run.startedIn = run.lastIn = this.#eventLog.happen({ kind: 'arrival', at: now, run });
     return run;
   }
 
@@ -68,7 +68,7 @@ export class Books {
       call.rival = pending.find((one) => isRival(one.call))?.call ?? null;
       call.known = this.watch.knownFor(payment, call.issuedAt);
     }
-    if (typeof call.deed === 'number') run.polling = { sleptMs: call.deed, calls: 0 };
+    if (typeof call.parsed === 'number') run.polling = { sleptMs: call.parsed, calls: 0 };
     else run.polling.calls += 1;
     if (call.storeKey !== null && plan.key)
       this.#storeKeys.set(plan.key, (this.#storeKeys.get(plan.key) ?? new Set<string>()).add(call.storeKey));
@@ -77,7 +77,7 @@ export class Books {
 
   /** Records the client library's second attempt at a call. */
   repeat(first: Call): Call {
-    this.#chronicle.happen({ kind: 'unheard', at: this.#world.now, call: first });
+    this.#eventLog.happen({ kind: 'unheard', at: this.#world.now, call: first });
     const call = this.#add(this.#runs[first.request]!, first.name, first.args);
     return Object.assign(call, { nth: first.nth, repeats: first, slowed: true });
   }
@@ -90,7 +90,7 @@ export class Books {
     if (call.moved) this.#ledger.push(call);
     if (call.faulted) run[call.verb === 'charge' ? 'chargeFailed' : 'storeFailed'] = true;
     call.effectAt = at;
-    call.effectIn = this.#chronicle.effect(
+    call.effectIn = this.#eventLog.effect(
       { kind: 'effect', at, call, entries, moves: this.#ledger.length, failed },
       run,
     );
@@ -109,7 +109,7 @@ export class Books {
       undone: this.#writes.splice(-writes),
       entries: state.store.entries,
     };
-    this.history.loss = { ...failover, event: this.#chronicle.happen(failover) };
+    this.history.loss = { ...failover, event: this.#eventLog.happen(failover) };
   }
 
   settled(call: Call, outcome: Outcome): void {
@@ -118,22 +118,22 @@ export class Books {
     call.settledAt = this.#world.now;
     call.claims = call.leaves !== null || (call.repeats !== null && call.repeats.leaves !== null);
     if (call.claims) this.#tallies[run.index]!.claimed = true;
-    call.settledIn = this.#chronicle.settled(call, run, call.settledAt);
+    call.settledIn = this.#eventLog.settled(call, run, call.settledAt);
     if (!isLeftOver(call, run)) run.lastIn = call.settledIn;
   }
 
   kill(run: Run, call: Call, lost: boolean): void {
     run.end = { kind: 'killed' };
     run.endedAt = this.#world.now;
-    run.endedIn = run.lastIn = this.#chronicle.happen({ kind: 'killed', at: run.endedAt, call, lost });
+    run.endedIn = run.lastIn = this.#eventLog.happen({ kind: 'killed', at: run.endedAt, call, lost });
   }
 
   end(run: Run, end: End): void {
-    this.#chronicle.recall(run, this.#world.now);
+    this.#eventLog.recall(run, this.#world.now);
     run.end = end;
     run.storeFailedInTime = run.storeFailed;
     run.endedAt = this.#world.now;
-    run.endedIn = run.lastIn = this.#chronicle.happen({ kind: 'end', at: run.endedAt, run });
+    run.endedIn = run.lastIn = this.#eventLog.happen({ kind: 'end', at: run.endedAt, run });
   }
 
   /** A long poll's steps are not recorded, so their output goes to the handler's last recorded event. */
@@ -146,7 +146,7 @@ export class Books {
 
   /** From now on no poll is skipped, because a person makes each step and must see it. */
   recordEveryStep(): void {
-    this.#chronicle.skipsPolls = false;
+    this.#eventLog.skipsPolls = false;
   }
 
   close(): History {
@@ -161,8 +161,8 @@ export class Books {
   #add(run: Run, name: string, args: string): Call {
     const { now } = this.#world;
     const call = newCall(this.history.store, this.#calls.length, run, name, args, now);
-    if (!isPoll(call) && call.verb !== 'add') this.#chronicle.recall(run, now);
-    call.issuedIn = this.#chronicle.lastIn;
+    if (!isPoll(call) && call.verb !== 'add') this.#eventLog.recall(run, now);
+    call.issuedIn = this.#eventLog.lastIn;
     this.#calls.push(call);
     run.calls.push(call);
     if (call.verb !== 'sleep') (call.verb === 'charge' ? run.creates : run.storeCalls).push(call);

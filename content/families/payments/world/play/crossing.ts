@@ -49,7 +49,7 @@ export function listen(subject: Subject, returned: unknown, invocation: Invocati
       const { message = 'something', line } = crash instanceof Crash ? crash : {};
       invocation.said = { kind: 'rejected', error: message, isLocated: line !== undefined };
       // An Error carries the location where it was thrown.
-      if (Error.isError(reason)) subject.sights?.set(invocation.run, reason);
+      if (Error.isError(reason)) subject.origins?.set(invocation.run, reason);
     }
   };
   subject.touch(() => void subject.microtasks.Promise.resolve(returned).then(answered, rejected));

@@ -2,7 +2,7 @@
 import { dayMs } from '#contract/time-units.ts';
 import type { Call, Run } from '../runs.ts';
 import { answerMsMax, retryMsMax, staleMs } from '../schedule.ts';
-import { type Deeds, troubleWith } from './deeds.ts';
+import { type PlayContext, troubleWith } from './carry-out.ts';
 
 /** The usual durations of a store call and of a charge. */
 const storeMs = 8;
@@ -59,7 +59,7 @@ export const hasPolled = ({ calls }: Run): boolean => calls.length > pollLimits.
  * Whether the request's wait is played out. Only a wait that a right handler could have is cut short to save steps: any
  * other ends in the answer that shows the mistake.
  */
-export function isTimed(run: Run, { schedule, books: { history } }: Deeds): boolean {
+export function isTimed(run: Run, { schedule, books: { history } }: PlayContext): boolean {
   if (schedule.timed) return true;
   return !history.loss && !history.runs.some((one) => one.payment === run.payment && mayLeaveItsClaim(one));
 }
@@ -71,25 +71,26 @@ const mayLeaveItsClaim = (run: Run): boolean =>
     (run.creates.length > 0 || hasPolled(run) || run.storeCalls.filter(({ faulted }) => faulted).length > 1));
 
 /** Whether the request has made so many calls that its wait is hurried along. */
-export function isHurried(run: Run, deeds: Deeds): boolean {
+export function isHurried(run: Run, context: PlayContext): boolean {
   const { calls, arrivedAt } = run;
-  const { pace } = deeds;
-  if (pace === 'fast' && isTimed(run, deeds)) return calls.length > fastCallsMax;
+  const { pace } = context;
+  if (pace === 'fast' && isTimed(run, context)) return calls.length > fastCallsMax;
   const isEarly = pace === 'patient' && (calls.at(-1)?.issuedAt ?? arrivedAt) - arrivedAt <= retryMsMax;
   return calls.length > (isEarly ? hurry.afterCallsIfPatient : hurry.afterCalls);
 }
 
 /** Virtual milliseconds from the request's latest call to its outcome. Marks the call if it is slowed. */
-export function durationOf(call: Call, run: Run, deeds: Deeds): number {
-  const slow = troubleWith(deeds, call, 'slow');
+export function durationOf(call: Call, run: Run, context: PlayContext): number {
+  const slow = troubleWith(context, call, 'slow');
   if (call.name === 'create') return slow?.ms ?? chargeMs;
   const waitedMs = call.issuedAt - run.arrivedAt;
-  const usualMs = call.name === 'sleep' ? sleepMs(call) : deeds.pace === 'fast' ? storeMs : storeCallMs(run, waitedMs);
+  const usualMs =
+    call.name === 'sleep' ? sleepMs(call) : context.pace === 'fast' ? storeMs : storeCallMs(run, waitedMs);
   // A sleep overruns only in a loop that has no store call to slow down.
   const isPoll = call.name !== 'sleep' || run.calls.at(-2)?.name === 'sleep';
-  const hurried = isPoll && isHurried(run, deeds);
+  const hurried = isPoll && isHurried(run, context);
   call.slowed = hurried || slow !== undefined;
-  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs, isTimed(run, deeds))) : usualMs);
+  return slow?.ms ?? (hurried ? Math.max(usualMs, hurriedMs(waitedMs, isTimed(run, context))) : usualMs);
 }
 
 /** In a timed wait the polls shorten again near the limit, so that a wait that ends just before it is on time. */
@@ -107,4 +108,4 @@ function storeCallMs({ calls, polling }: Run, waitedMs: number): number {
   return Math.max(leastMs, Math.min(sleeping.callMsMax, sleeping.shareOfSleep * polling.sleptMs));
 }
 
-const sleepMs = ({ deed }: Call): number => Math.min(deed as number, 10 * dayMs);
+const sleepMs = ({ parsed }: Call): number => Math.min(parsed as number, 10 * dayMs);

@@ -12,7 +12,7 @@ import { choose } from '../turns.ts';
 import { deadlineOf, nextArrival } from './agenda.ts';
 import { type BackEnd, backEndOf } from './back-end.ts';
 import { Books } from './books.ts';
-import type { Deeds, Pace } from './deeds.ts';
+import type { PlayContext, Pace } from './carry-out.ts';
 import { hasPolled } from './durations.ts';
 import { callsMax } from './environment.ts';
 import { Servers } from './servers.ts';
@@ -31,7 +31,7 @@ export const mayBeHeldUp = (run: Run): boolean => run.end.kind === 'unanswered' 
  * Runs before each step, and returns true if it has planned that step or ended the world, in the schedule's place.
  * It calls `planNext` after a step in which no handler runs.
  */
-export type Pilot = (deeds: Deeds, servers: Servers, planNext: () => void) => boolean;
+export type Pilot = (context: PlayContext, servers: Servers, planNext: () => void) => boolean;
 
 /** Plays a schedule once, at the given pace. */
 export function* playAt(
@@ -54,16 +54,16 @@ export function* playAt(
     },
   });
   const books = new Books(world, store, schedule);
-  const deeds: Deeds = { schedule, pace, store, world, books, charged: false };
-  const servers = new Servers(deeds, subject, log);
+  const context: PlayContext = { schedule, pace, store, world, books, charged: false };
+  const servers = new Servers(context, subject, log);
   let turnsTaken = 0;
 
   /** A schedule orders the calls that are pending, so the next step is known only after the last. */
   function planNext(): void {
-    if (pilot?.(deeds, servers, planNext)) return;
+    if (pilot?.(context, servers, planNext)) return;
     const { invocations, pending } = servers;
     const { now } = world;
-    const arrival = nextArrival(deeds, invocations, pending) ?? Infinity;
+    const arrival = nextArrival(context, invocations, pending) ?? Infinity;
     const deadline = deadlineOf(invocations, pending);
     const fork = { candidates: pending, arrived: invocations.length, now, until: Math.min(arrival, deadline) };
     const choice = choose(schedule.turns, turnsTaken, fork);

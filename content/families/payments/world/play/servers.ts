@@ -8,9 +8,9 @@ import type { Call, Run } from '../runs.ts';
 import { callMsMax, type RequestPlan } from '../schedule.ts';
 import { type Invocation, limitOf, type Pending, pendingCall } from './agenda.ts';
 import type { BackEnd } from './back-end.ts';
-import { isPoll } from './chronicle.ts';
+import { isPoll } from './event-log.ts';
 import { errorOf, listen, requestOf } from './crossing.ts';
-import { carryOut, type Deeds, troubleWith } from './deeds.ts';
+import { carryOut, type PlayContext, troubleWith } from './carry-out.ts';
 import { durationOf, isHurried, isTimed } from './durations.ts';
 import { type Asked, environmentFor } from './environment.ts';
 
@@ -20,18 +20,18 @@ export class Servers {
   /** By request. */
   readonly invocations: Invocation[] = [];
   pending: Pending[] = [];
-  readonly #deeds: Deeds;
+  readonly #context: PlayContext;
   readonly #subject: Subject;
   readonly #log: Log;
 
-  constructor(deeds: Deeds, subject: Subject, log: Log) {
-    this.#deeds = deeds;
+  constructor(context: PlayContext, subject: Subject, log: Log) {
+    this.#context = context;
     this.#subject = subject;
     this.#log = log;
   }
 
   start(plan: RequestPlan): void {
-    const { world, books } = this.#deeds;
+    const { world, books } = this.#context;
     const run = books.arrival(withKeyChosen(plan, books.history.runs));
     const process = world.start(run.index, () => process.tell(() => this.#handle(invocation)));
     const invocation: Invocation = { process, run, said: null };
@@ -42,15 +42,15 @@ export class Servers {
 
   /** Carries out a pending call, and says whether its handler runs again. */
   step(next: Pending): 'resumes' | 'waits' | 'dies' {
-    const deeds = this.#deeds;
-    const { world, books } = deeds;
+    const context = this.#context;
+    const { world, books } = context;
     const { call, asked } = next;
     const { process, run, environment } = this.invocations[call.request]!;
     if (this.pending.at(-1) === next) this.pending.pop();
     else this.pending.splice(this.pending.indexOf(next), 1);
-    const killed = troubleWith(deeds, call, 'killed');
+    const killed = troubleWith(context, call, 'killed');
     if (killed) {
-      if (killed.applied) carryOut(deeds, call);
+      if (killed.applied) carryOut(context, call);
       this.#close(run);
       this.#subject.release(environment!);
       books.kill(run, call, !killed.applied);
@@ -58,21 +58,21 @@ export class Servers {
       this.#log.reached('Handlers killed');
       return 'dies';
     }
-    const outcome = carryOut(deeds, call);
+    const outcome = carryOut(context, call);
     if (outcome.kind !== 'misused' && this.#sendsAgain(next)) return 'waits';
     books.settled(call, outcome);
     this.#log.event(2, call.request, world.now, outcome.kind === 'answered' ? 1 : 0);
     this.#log.reached(counted[placeOf(call)]);
     const settle = (): void => {
       if (outcome.kind === 'answered') asked.resolve(outcome.json && JSON.parse(outcome.json));
-      else if (!isAbandoned(call, run)) asked.reject(errorOf(outcome, deeds.store));
+      else if (!isAbandoned(call, run)) asked.reject(errorOf(outcome, context.store));
     };
     process.receive({ cause: 'message', handle: () => process.tell(settle) });
     return 'resumes';
   }
 
   afterTurn({ life, printed, at }: Turn<BackEnd>): void {
-    const { books } = this.#deeds;
+    const { books } = this.#context;
     const { run, said } = this.invocations[life.client]!;
     if (printed !== '') books.printed(run, printed);
     if (!said || run.end.kind !== 'unanswered') return;
@@ -82,14 +82,14 @@ export class Servers {
 
   /** Ends the handlers whose time is up. A hurried one may only be late because of that, so its server dies instead. */
   giveUpOnTheLate(): void {
-    const { world, books } = this.#deeds;
+    const { world, books } = this.#context;
     for (const invocation of this.invocations) {
       const { process, run } = invocation;
       if (process.condition === 'down' || limitOf(invocation) > world.now) continue;
       const awaited = this.pending.find(({ call }) => call.request === run.index)?.call;
       this.#close(run);
       if (run.end.kind !== 'unanswered') continue;
-      if (awaited && !isTimed(run, this.#deeds) && isHurried(run, this.#deeds)) books.kill(run, awaited, true);
+      if (awaited && !isTimed(run, this.#context) && isHurried(run, this.#context)) books.kill(run, awaited, true);
       else books.end(run, { kind: 'unanswered' });
     }
   }
@@ -99,8 +99,8 @@ export class Servers {
     const { process, run } = invocation;
     try {
       const handlePayment = subject.load().handlePayment as (request: unknown, environment: unknown) => unknown;
-      subject.sights?.set(run, handlePayment);
-      const environment = environmentFor(process, run, this.#deeds.store, (asked) => this.#issue(run, asked));
+      subject.origins?.set(run, handlePayment);
+      const environment = environmentFor(process, run, this.#context.store, (asked) => this.#issue(run, asked));
       invocation.environment = environment;
       const returned = subject.touch(() => handlePayment(requestOf(run.plan), environment));
       listen(subject, returned, invocation);
@@ -111,18 +111,18 @@ export class Servers {
   }
 
   #issue(run: Run, asked: Asked): void {
-    const { sights } = this.#subject;
-    const call = this.#deeds.books.issue(run, asked.name, asked.args, this.pending);
-    sights?.set(call, sights.get(asked));
-    this.pending.push(pendingCall(asked, call, call.issuedAt + durationOf(call, run, this.#deeds)));
+    const { origins } = this.#subject;
+    const call = this.#context.books.issue(run, asked.name, asked.args, this.pending);
+    origins?.set(call, origins.get(asked));
+    this.pending.push(pendingCall(asked, call, call.issuedAt + durationOf(call, run, this.#context)));
   }
 
   /** Whether the client library misses this write's answer, and repeats it within the call's time limit. */
   #sendsAgain({ call: first, asked }: Pending): boolean {
-    const trouble = !isPoll(first) && troubleWith(this.#deeds, first, 'sent-twice');
+    const trouble = !isPoll(first) && troubleWith(this.#context, first, 'sent-twice');
     if (!trouble || first.faulted || first.repeats) return false;
-    const call = this.#deeds.books.repeat(first);
-    this.#subject.sights?.set(call, this.#subject.sights.get(asked));
+    const call = this.#context.books.repeat(first);
+    this.#subject.origins?.set(call, this.#subject.origins.get(asked));
     this.pending.push(pendingCall(asked, call, Math.min(call.issuedAt + trouble.ms, first.issuedAt + callMsMax - 1)));
     this.#log.event(5, call.request, call.issuedAt);
     this.#log.reached('Writes sent twice');
@@ -130,7 +130,7 @@ export class Servers {
   }
 
   #close({ index }: Run): void {
-    this.#deeds.world.crash(index);
+    this.#context.world.crash(index);
     this.pending = this.pending.filter(({ call }) => call.request !== index);
   }
 }

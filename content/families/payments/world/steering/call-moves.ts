@@ -6,7 +6,7 @@ import type { Call } from '../runs.ts';
 import { type ChargeFailure, letter, type Trouble } from '../schedule.ts';
 import type { StoreCall } from '../store-service.ts';
 import { callName } from './call-words.ts';
-import { askingAt, type Helm, isSleep, type Move, stepWith, storeWouldAnswer } from './helm.ts';
+import { askingAt, type PaymentsGame, isSleep, type Move, stepWith, storeWouldAnswer } from './game.ts';
 import { nextMoment } from './time.ts';
 
 /** A read that misses that many of the latest writes, if its store allows it to. */
@@ -22,18 +22,18 @@ interface Fate extends Omit<Move, 'make'> {
 /** A handler that awaits nothing may have thousands of calls in flight. The later ones wait for their turn. */
 const flightsMax = 12;
 
-export function callMoves(helm: Helm): { call: Call; letter: string; offers: Move[] }[] {
-  const flying = helm.servers.pending.filter((one) => !isSleep(one)).slice(0, flightsMax);
+export function callMoves(game: PaymentsGame): { call: Call; letter: string; offers: Move[] }[] {
+  const flying = game.servers.pending.filter((one) => !isSleep(one)).slice(0, flightsMax);
   return flying.map((pending) => {
     const { call } = pending;
-    const name = helm.letters.get(call) ?? freeLetter(helm, call, flying);
-    helm.letters.set(call, name);
-    const offers = fatesOf(helm, call).map(({ trouble, behind = 0, ...fate }): Move => ({
+    const name = game.letters.get(call) ?? freeLetter(game, call, flying);
+    game.letters.set(call, name);
+    const offers = fatesOf(game, call).map(({ trouble, behind = 0, ...fate }): Move => ({
       ...fate,
       move: `${fate.move} ${name}`,
       make() {
-        if (call.verb === 'read' && call.storeKey !== null) call.deed = lagging(call, behind);
-        return stepWith(helm, pending, ...(trouble ? [trouble] : []));
+        if (call.verb === 'read' && call.storeKey !== null) call.parsed = lagging(call, behind);
+        return stepWith(game, pending, ...(trouble ? [trouble] : []));
       },
     }));
     return { call, letter: name, offers };
@@ -41,7 +41,7 @@ export function callMoves(helm: Helm): { call: Call; letter: string; offers: Mov
 }
 
 /** Its request's letter, with a number if another call or a key of the page has that. */
-function freeLetter({ letters }: Helm, { request }: Call, flying: readonly Pending[]): string {
+function freeLetter({ letters }: PaymentsGame, { request }: Call, flying: readonly Pending[]): string {
   const own = letter(request);
   for (let nth = 1; ; nth++) {
     const name = nth === 1 && letterFor(request, new Set()) === own ? own : `${own}${nth}`;
@@ -49,12 +49,12 @@ function freeLetter({ letters }: Helm, { request }: Call, flying: readonly Pendi
   }
 }
 
-const lagging = ({ deed }: Call, behind: number): LaggingRead => ({ ...(deed as StoreCall), behind });
+const lagging = ({ parsed }: Call, behind: number): LaggingRead => ({ ...(parsed as StoreCall), behind });
 
-function fatesOf(helm: Helm, call: Call): Fate[] {
+function fatesOf(game: PaymentsGame, call: Call): Fate[] {
   const effect = { move: 'effect', label: 'Take effect', key: 'Enter', told: `Let ${callName(call)} take effect` };
-  if (call.charge) return [effect, ...chargeFaults(helm, call)];
-  return call.storeKey === null ? [effect] : [effect, ...storeFaults(helm, call)];
+  if (call.charge) return [effect, ...chargeFaults(game, call)];
+  return call.storeKey === null ? [effect] : [effect, ...storeFaults(game, call)];
 }
 
 const fail = (call: Call, trouble: Trouble): Fate => ({
@@ -72,7 +72,7 @@ const lose = (call: Call, trouble: Trouble): Fate => ({
   trouble,
 });
 
-function* chargeFaults(helm: Helm, call: Call): Generator<Fate> {
+function* chargeFaults(game: PaymentsGame, call: Call): Generator<Fate> {
   const { request, nth, charge } = call;
   const failing = (code: ChargeFailure, applied = false): Trouble => ({
     kind: 'charge-fails',
@@ -84,15 +84,15 @@ function* chargeFaults(helm: Helm, call: Call): Generator<Fate> {
   yield fail(call, failing('CHARGE_UNAVAILABLE'));
   yield lose(call, failing('CHARGE_TIMEOUT', true));
   // The processor never changes its mind about a key that it knows.
-  const { state } = helm.deeds.world;
-  if (processor.apply(state.processor, { charge: charge!, declines: false }, askingAt(nextMoment(helm))).answer.moved)
+  const { state } = game.context.world;
+  if (processor.apply(state.processor, { charge: charge!, declines: false }, askingAt(nextMoment(game))).answer.moved)
     yield {
       move: 'decline',
       label: 'Decline the card',
       told: `Decline ${callName(call)}`,
       trouble: failing('CARD_DECLINED'),
     };
-  if (!helm.isLevel)
+  if (!game.isLevel)
     yield {
       move: 'time-out',
       label: 'Time out, no charge',
@@ -101,8 +101,8 @@ function* chargeFaults(helm: Helm, call: Call): Generator<Fate> {
     };
 }
 
-function* storeFaults(helm: Helm, call: Call): Generator<Fate> {
-  const { store } = helm.deeds;
+function* storeFaults(game: PaymentsGame, call: Call): Generator<Fate> {
+  const { store } = game.context;
   const { request, nth, name, verb, repeats } = call;
   const failing = { kind: 'store-fails', request, nth } as const;
   const its = callName(call);
@@ -129,7 +129,7 @@ function* storeFaults(helm: Helm, call: Call): Generator<Fate> {
     };
   if (verb !== 'read') return;
   const [last, oldest] = [1, Infinity].map(
-    (behind) => storeWouldAnswer(helm, lagging(call, behind), nextMoment(helm)).stale,
+    (behind) => storeWouldAnswer(game, lagging(call, behind), nextMoment(game)).stale,
   );
   if (last !== undefined)
     yield { move: 'stale', label: 'Miss the last write', told: `Let ${its} miss the last write`, behind: 1 };

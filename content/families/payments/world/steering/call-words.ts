@@ -25,7 +25,7 @@ export function purposeOf({ verb, charge, storeKey, repeats }: Call): string {
 export function doingText(calls: readonly Call[]): string {
   const call = calls.find(({ verb }) => verb !== 'sleep') ?? calls[0];
   if (!call) return 'calls nothing';
-  if (typeof call.deed === 'number') return `sleeps ${clock(call.deed)}`;
+  if (typeof call.parsed === 'number') return `sleeps ${clock(call.parsed)}`;
   return call.verb === 'charge' ? 'asks for a charge' : `calls ${call.name}`;
 }
 

@@ -3,10 +3,10 @@ import type { Line, Mark } from '#contract/game/steering.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { Happening, History } from '../history.ts';
 import { amountOf, clock } from '../phrases.ts';
-import { callsTold } from '../play/chronicle.ts';
+import { callsTold } from '../play/event-log.ts';
 import type { Call } from '../runs.ts';
 import { doingText, effectWords, endText, heardText } from './call-words.ts';
-import type { Helm } from './helm.ts';
+import type { PaymentsGame } from './game.ts';
 import { storeLaneOf, storeStroke } from './lanes.ts';
 
 /** Shorter gaps in an opening get no mark. */
@@ -17,18 +17,18 @@ export class Drawing {
   readonly lines: Line[] = [];
   /** By happening: the mark that shows it, or stands for it. */
   readonly markOf: number[] = [];
-  readonly #helm: Helm;
+  readonly #game: PaymentsGame;
   readonly #history: History;
   readonly #issued: Map<number, Call[]>;
   #move = 0;
 
-  constructor(helm: Helm) {
-    const { happenings, calls } = (this.#history = helm.deeds.books.history);
-    this.#helm = helm;
+  constructor(game: PaymentsGame) {
+    const { happenings, calls } = (this.#history = game.context.books.history);
+    this.#game = game;
     this.#issued = Map.groupBy(calls, ({ issuedIn }) => issuedIn);
-    this.#opening(helm.made[0]?.from ?? happenings.length);
-    for (const { from, tookMs } of helm.made) {
-      const until = helm.made[++this.#move]?.from ?? happenings.length;
+    this.#opening(game.made[0]?.from ?? happenings.length);
+    for (const { from, tookMs } of game.made) {
+      const until = game.made[++this.#move]?.from ?? happenings.length;
       if (from === until) this.#wait(tookMs);
       for (let index = from; index < until; index++) this.markOf.push(this.#draw(happenings[index]!, index));
     }
@@ -91,7 +91,7 @@ export class Drawing {
         this.#loseAnswer(one.call);
         return this.#mark(one.call.request, `${one.call.name}: no answer`, { detail: 'retries in its library' });
       case 'failover':
-        return this.#mark(storeLaneOf(this.#helm), 'fails over', {
+        return this.#mark(storeLaneOf(this.#game), 'fails over', {
           sign: 'restart',
           detail: `${counted(one.undone.length, 'write')} lost`,
           stroke: storeStroke(this.#history, one.entries),
@@ -101,7 +101,7 @@ export class Drawing {
           this.lineFor(one.call, this.#mark(null, 'call lost', { sign: 'drop' }));
         return this.#mark(one.call.request, 'is killed', { sign: 'crash', stroke: 'down' });
       case 'end': {
-        const { said } = this.#helm.servers.invocations[one.run.index]!;
+        const { said } = this.#game.servers.invocations[one.run.index]!;
         // An answer shares the row of the turn that gave it.
         const last = this.marks.at(-1)!;
         const turn = said && last.lane === one.run.index ? this.marks.pop() : undefined;
@@ -128,7 +128,7 @@ export class Drawing {
   }
 
   #laneOf({ verb }: Call): number {
-    return storeLaneOf(this.#helm) + (verb === 'charge' ? 1 : 0);
+    return storeLaneOf(this.#game) + (verb === 'charge' ? 1 : 0);
   }
 }
 

@@ -3,11 +3,11 @@ import { dayMs, hourMs } from '#contract/time-units.ts';
 import { placeOf } from '../book-entries.ts';
 import { amountOf, clock } from '../phrases.ts';
 import type { Pending } from '../play/agenda.ts';
-import { failOver } from '../play/deeds.ts';
+import { failOver } from '../play/carry-out.ts';
 import type { Run } from '../runs.ts';
 import { forgotten, letter, type RequestPlan, together, toleranceMs } from '../schedule.ts';
 import { functionName } from './call-words.ts';
-import { type Helm, isSleep, type Move, pendingOf, stepWith, storeWouldAnswer } from './helm.ts';
+import { type PaymentsGame, isSleep, type Move, pendingOf, stepWith, storeWouldAnswer } from './game.ts';
 import { horizonOf, nextMoment } from './time.ts';
 
 interface MoveGroup {
@@ -16,7 +16,12 @@ interface MoveGroup {
   choices: { title: string; detail: string; lane?: number; offers: Move[] }[];
 }
 
-export const groupMoves = (helm: Helm): MoveGroup[] => [client(helm), servers(helm), ...failovers(helm), time(helm)];
+export const groupMoves = (game: PaymentsGame): MoveGroup[] => [
+  client(game),
+  servers(game),
+  ...failovers(game),
+  time(game),
+];
 
 const group = (title: string, note: string, offers: Move[] = []): MoveGroup => ({
   title,
@@ -24,7 +29,7 @@ const group = (title: string, note: string, offers: Move[] = []): MoveGroup => (
   choices: offers.length === 0 ? [] : [{ title: '', detail: '', offers }],
 });
 
-function client({ deeds: { books, world }, servers, requestsMax }: Helm): MoveGroup {
+function client({ context: { books, world }, servers, requestsMax }: PaymentsGame): MoveGroup {
   const { runs, happenings, schedule } = books.history;
   if (runs.length >= requestsMax) return group('Client', `may send only ${requestsMax} requests`);
   const arrives = world.now > happenings.at(-1)!.at + dayMs + toleranceMs ? forgotten : together;
@@ -56,33 +61,33 @@ function client({ deeds: { books, world }, servers, requestsMax }: Helm): MoveGr
 const contentOf = ({ key, body, reordered, proxied }: RequestPlan): string =>
   JSON.stringify([key, body, reordered, proxied]);
 
-function servers(helm: Helm): MoveGroup {
-  const busy = helm.deeds.books.history.runs.filter(({ index }) => pendingOf(helm, index).length > 0);
+function servers(game: PaymentsGame): MoveGroup {
+  const busy = game.context.books.history.runs.filter(({ index }) => pendingOf(game, index).length > 0);
   const choices = busy.map((run) => ({
     title: '',
     detail: '',
     lane: run.index,
-    offers: [...serverMoves(helm, run)],
+    offers: [...serverMoves(game, run)],
   }));
   return { title: 'Servers', note: busy.length > 0 ? 'a killed one never answers' : 'none is running', choices };
 }
 
-function* serverMoves(helm: Helm, { index: request }: Run): Generator<Move> {
+function* serverMoves(game: PaymentsGame, { index: request }: Run): Generator<Move> {
   const name = letter(request);
-  const pending = pendingOf(helm, request);
+  const pending = pendingOf(game, request);
   const awaited = pending.find((one) => !isSleep(one));
   const [sleep] = pending.filter(isSleep).sort((a, b) => a.dueAt - b.dueAt);
-  if (sleep && sleep.dueAt <= horizonOf(helm)) {
+  if (sleep && sleep.dueAt <= horizonOf(game)) {
     const label = `Wake ${name} from its ${clock(sleep.dueAt - sleep.call.issuedAt)} sleep`;
     const key = request < 9 && { key: String(request + 1) };
-    yield { move: `wake ${name}`, label, told: label, ...key, at: sleep.dueAt, make: () => stepWith(helm, sleep) };
+    yield { move: `wake ${name}`, label, told: label, ...key, at: sleep.dueAt, make: () => stepWith(game, sleep) };
   }
   const kill = (one: Pending, applied: boolean, label: string): Move => ({
     move: `${applied ? 'kill-after' : 'kill'} ${name}`,
     label,
     told: label,
     key: applied ? 'Shift+K' : 'K',
-    make: () => stepWith(helm, one, { kind: 'killed', request, on: placeOf(one.call), nth: one.call.nth, applied }),
+    make: () => stepWith(game, one, { kind: 'killed', request, on: placeOf(one.call), nth: one.call.nth, applied }),
   });
   yield kill(awaited ?? sleep!, false, `Kill ${name}`);
   // Nobody could tell whether a dead server's read took place.
@@ -91,11 +96,11 @@ function* serverMoves(helm: Helm, { index: request }: Run): Generator<Move> {
 }
 
 /** As in the judge's schedules, an execution has at most one failover. */
-function failovers(helm: Helm): MoveGroup[] {
-  const { store, books } = helm.deeds;
+function failovers(game: PaymentsGame): MoveGroup[] {
+  const { store, books } = game.context;
   if (!store.failover) return [];
   if (books.history.loss) return [group('Failover', 'happens only once')];
-  const { undone = 0 } = storeWouldAnswer(helm, store.failover(3), nextMoment(helm));
+  const { undone = 0 } = storeWouldAnswer(game, store.failover(3), nextMoment(game));
   const offers = ['Lose the last write', 'Lose the last 2 writes', 'Lose the last 3 writes']
     .slice(0, undone)
     .map((label, index): Move => ({
@@ -103,7 +108,7 @@ function failovers(helm: Helm): MoveGroup[] {
       label,
       told: label,
       make() {
-        failOver(helm.deeds, index + 1);
+        failOver(game.context, index + 1);
         return false;
       },
     }));
@@ -117,10 +122,10 @@ const waits = [
   { move: 'wait day', label: 'Wait 25 hours', ms: dayMs + hourMs },
 ];
 
-function time(helm: Helm): MoveGroup {
-  const { now } = helm.deeds.world;
-  const leftMs = horizonOf(helm) - now;
-  const offers = (helm.isLevel ? [minutes] : waits)
+function time(game: PaymentsGame): MoveGroup {
+  const { now } = game.context.world;
+  const leftMs = horizonOf(game) - now;
+  const offers = (game.isLevel ? [minutes] : waits)
     .filter(({ ms }) => ms <= leftMs)
     .map(({ ms, ...offer }): Move => ({ ...offer, told: offer.label, at: now + ms, make: () => false }));
   const note = leftMs < minutes.ms ? 'to wait minutes, finish or kill every request' : 'passes only if you wait';

@@ -6,35 +6,35 @@ import { amountOf, clock, moneyText } from '../phrases.ts';
 import { letter, startOf } from '../schedule.ts';
 import type { Entry } from '../store-service.ts';
 import { cut, entryText, statusText } from './call-words.ts';
-import { type Helm, isSleep, pendingOf } from './helm.ts';
+import { type PaymentsGame, isSleep, pendingOf } from './game.ts';
 
 /** How many entries and charges a lane lists. */
 const listedMax = 3;
 
 /** The requests come first, and the processor follows the store. */
-export const storeLaneOf = ({ isLevel, requestsMax, servers }: Helm): number =>
+export const storeLaneOf = ({ isLevel, requestsMax, servers }: PaymentsGame): number =>
   isLevel ? requestsMax : servers.invocations.length;
 
-export const lanesOf = (helm: Helm): Lane[] => [
-  ...Array.from({ length: storeLaneOf(helm) }, (_, request): Lane => ({
+export const lanesOf = (game: PaymentsGame): Lane[] => [
+  ...Array.from({ length: storeLaneOf(game) }, (_, request): Lane => ({
     name: `Request ${letter(request)}`,
     stroke: 'absent',
-    ...requestState(helm, request),
+    ...requestState(game, request),
   })),
-  storeLane(helm),
-  processorLane(helm.deeds.books.history),
+  storeLane(game),
+  processorLane(game.context.books.history),
 ];
 
 const fact = (name: string, value: string) => ({ name, value });
 
-function requestState(helm: Helm, request: number): Pick<Lane, 'status' | 'facts'> {
-  const invocation = helm.servers.invocations[request];
+function requestState(game: PaymentsGame, request: number): Pick<Lane, 'status' | 'facts'> {
+  const invocation = game.servers.invocations[request];
   if (!invocation) return { status: 'Not sent', facts: [] };
   const { run, said } = invocation;
   const facts = [fact('key', cut(run.plan.key || 'none')), fact('amount', amountOf(run.plan))];
   if (run.end.kind === 'killed') return { status: 'Killed', facts };
   if (said) return { status: said.kind === 'answered' ? `Said ${statusText(said.response.status)}` : 'Failed', facts };
-  const pending = pendingOf(helm, request);
+  const pending = pendingOf(game, request);
   if (pending.length === 0) return { status: 'Never answers', facts };
   return { status: pending.every(isSleep) ? 'Asleep' : 'Waiting', facts };
 }
@@ -44,7 +44,7 @@ export function storeStroke({ calls }: History, entries: readonly Entry[]): 'pla
   return calls.some(({ leaves, after }) => leaves === 'answer' && entries.includes(after!)) ? 'settled' : 'pending';
 }
 
-function storeLane({ deeds: { schedule, store, world, books } }: Helm): Lane {
+function storeLane({ context: { schedule, store, world, books } }: PaymentsGame): Lane {
   const { entries } = world.state.store;
   const status = { plain: 'Empty', pending: 'Key claimed', settled: 'Answer saved' }[
     storeStroke(books.history, entries)

@@ -4,7 +4,7 @@ import type { Counterexample } from '#contract/verdict/verdict.ts';
 import { Entry } from '#grader/kit/world/schedule-data.ts';
 import { fromData } from '../from-data.ts';
 import type { Happening } from '../history.ts';
-import type { Pace } from '../play/deeds.ts';
+import type { Pace } from '../play/carry-out.ts';
 import { at0, request, type Schedule } from '../schedule.ts';
 import type { Store } from '../store.ts';
 

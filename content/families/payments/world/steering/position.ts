@@ -7,32 +7,32 @@ import { failedChecks } from '../checks/checks.ts';
 import { Drawing } from './drawing.ts';
 import { evidenceOf } from '../checks/evidence.ts';
 import { groupMoves } from './group-moves.ts';
-import type { Helm, Move } from './helm.ts';
+import type { PaymentsGame, Move } from './game.ts';
 import { lanesOf } from './lanes.ts';
 
-export function positionOf(helm: Helm): Position {
-  const drawing = new Drawing(helm);
+export function positionOf(game: PaymentsGame): Position {
+  const drawing = new Drawing(game);
   const { marks, lines } = drawing;
-  const lanes = lanesOf(helm);
+  const lanes = lanesOf(game);
   const byMove = Map.groupBy(marks, ({ move }) => move);
   return {
     lanes,
     marks,
     lines,
-    told: helm.made.map(({ told }, index) => told + consequences(byMove.get(index + 1)!, lanes)),
+    told: game.made.map(({ told }, index) => told + consequences(byMove.get(index + 1)!, lanes)),
     flightsTitle: 'Calls in flight',
-    flights: callMoves(helm).map(({ call, letter, offers }) => ({
-      title: `${call.verb === 'charge' ? 'charges' : helm.deeds.store.member}.${call.name}`,
+    flights: callMoves(game).map(({ call, letter, offers }) => ({
+      title: `${call.verb === 'charge' ? 'charges' : game.context.store.member}.${call.name}`,
       detail: purposeOf(call),
       offers: offers.map(offerOf),
       line: drawing.lineFor(call, null),
       letter,
     })),
-    groups: groupMoves(helm).map((group) => ({
+    groups: groupMoves(game).map((group) => ({
       ...group,
       choices: group.choices.map((choice) => ({ ...choice, offers: choice.offers.map(offerOf) })),
     })),
-    breaches: breachesOf(helm, drawing),
+    breaches: breachesOf(game, drawing),
   };
 }
 
@@ -47,9 +47,9 @@ function consequences(marks: readonly Mark[], lanes: readonly Lane[]): string {
   return clauses.length === 0 ? '' : `: ${clauses.join(', ')}`;
 }
 
-function breachesOf({ deeds, servers }: Helm, { markOf }: Drawing): Breach[] {
+function breachesOf({ context, servers }: PaymentsGame, { markOf }: Drawing): Breach[] {
   // A run forgets its answer if its server is killed afterwards, but its invocation does not.
-  const evidence = evidenceOf(deeds.books.history, ({ index }) => servers.invocations[index]!.said);
+  const evidence = evidenceOf(context.books.history, ({ index }) => servers.invocations[index]!.said);
   const breaches = failedChecks(evidence).map(({ found: { message, causes }, ...check }) => ({
     ...check,
     sentence: message,

@@ -10,7 +10,7 @@ import { type Pilot, playAt } from '../play/play.ts';
 import type { Store } from '../store.ts';
 import { callMoves } from './call-moves.ts';
 import { groupMoves } from './group-moves.ts';
-import type { Helm, Move } from './helm.ts';
+import type { PaymentsGame, Move } from './game.ts';
 import { firstRequest, type Prelude, preludesTo } from './opening.ts';
 import { positionOf } from './position.ts';
 import { nextMoment } from './time.ts';
@@ -48,14 +48,14 @@ function* play(
   const { pace, schedule } = prelude;
   const ownRequests = Math.min(requestsMax, Math.max(requestsShown, schedule.requests.length + 1));
   const limits = { isLevel: levelRequests !== undefined, requestsMax: levelRequests ?? ownRequests };
-  let helm: Helm | undefined;
-  const pilot: Pilot = (deeds, servers, planNext) => {
-    if (!helm && !prelude.isOver(deeds.books.history.happenings)) return false;
-    helm ??= { deeds, servers, ...limits, letters: new Map(), made: [] };
-    deeds.books.recordEveryStep();
-    const move = offered(helm, moves[helm.made.length]);
-    if (move) plan(helm, move, planNext);
-    else deeds.world.end();
+  let game: PaymentsGame | undefined;
+  const pilot: Pilot = (context, servers, planNext) => {
+    if (!game && !prelude.isOver(context.books.history.happenings)) return false;
+    game ??= { context, servers, ...limits, letters: new Map(), made: [] };
+    context.books.recordEveryStep();
+    const move = offered(game, moves[game.made.length]);
+    if (move) plan(game, move, planNext);
+    else context.world.end();
     return true;
   };
   try {
@@ -64,30 +64,32 @@ function* play(
     if (!(error instanceof Crash)) throw error;
     return { kind: 'unplayable', message: error.message };
   }
-  if (!helm) return null;
-  const threw = escapedIn(helm);
-  const index = helm.made.length;
+  if (!game) return null;
+  const threw = escapedIn(game);
+  const index = game.made.length;
   if (index < moves.length && !(threw && index === 0)) return { kind: 'impossible', index };
-  return { kind: 'position', position: { ...positionOf(helm), ...(threw && { threw, flights: [], groups: [] }) } };
+  return { kind: 'position', position: { ...positionOf(game), ...(threw && { threw, flights: [], groups: [] }) } };
 }
 
-const offered = (helm: Helm, name: string | undefined): Move | undefined =>
-  [...callMoves(helm), ...groupMoves(helm).flatMap(({ choices }) => choices)]
+const offered = (game: PaymentsGame, name: string | undefined): Move | undefined =>
+  [...callMoves(game), ...groupMoves(game).flatMap(({ choices }) => choices)]
     .flatMap(({ offers }) => offers)
     .find(({ move }) => move === name);
 
-function plan(helm: Helm, move: Move, planNext: () => void): void {
-  const { world, books } = helm.deeds;
-  const at = Math.max(nextMoment(helm), move.at ?? 0);
+function plan(game: PaymentsGame, move: Move, planNext: () => void): void {
+  const { world, books } = game.context;
+  const at = Math.max(nextMoment(game), move.at ?? 0);
   const made = { told: move.told, from: books.history.happenings.length, tookMs: at - world.now };
   world.at(at, () => {
-    helm.made.push(made);
+    game.made.push(made);
     if (!move.make()) planNext();
   });
 }
 
 /** A rejection that nobody handles ends the world, if the program reports it. A handler's own only ends its request. */
-function escapedIn({ deeds }: Helm): Position['threw'] {
-  const escaped = deeds.world.processes.flatMap(({ turn }) => turn.deeds).find((deed) => deed.kind === 'escaped');
+function escapedIn({ context }: PaymentsGame): Position['threw'] {
+  const escaped = context.world.processes
+    .flatMap(({ turn }) => turn.actions)
+    .find((action) => action.kind === 'escaped');
   return escaped && 'error' in escaped ? { error: escaped.error } : undefined;
 }

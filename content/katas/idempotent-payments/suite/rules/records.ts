@@ -6,14 +6,14 @@ import { staleMs } from '#content/families/payments/world/schedule.ts';
 import type { TableCall } from '../../world/arguments.ts';
 
 /** The call's arguments, if it is a well-formed update. */
-export const updateIn = ({ name, deed }: Call): (TableCall & { name: 'update' }) | null =>
-  name === 'update' && !(deed instanceof Unreadable) ? (deed as TableCall & { name: 'update' }) : null;
+export const updateIn = ({ name, parsed }: Call): (TableCall & { name: 'update' }) | null =>
+  name === 'update' && !(parsed instanceof Unreadable) ? (parsed as TableCall & { name: 'update' }) : null;
 
 /** The `createdAt` that an insert or update writes, or null if it writes none. */
 export function createdAtOf(call: Call): number | null {
-  const { deed } = call;
-  if (call.name === 'insert' && !(deed instanceof Unreadable))
-    return (deed as TableCall & { name: 'insert' }).written.record.createdAt;
+  const { parsed } = call;
+  if (call.name === 'insert' && !(parsed instanceof Unreadable))
+    return (parsed as TableCall & { name: 'insert' }).written.record.createdAt;
   const createdAt = updateIn(call)?.changes.createdAt;
   return typeof createdAt === 'number' ? createdAt : null;
 }

@@ -7,7 +7,7 @@ import type { World } from '#grader/sim/world/world.ts';
 import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import type { Books } from '../books/books.ts';
-import type { Manners, RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
+import type { PeerBehaviour, RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
 import { Director } from './peers.ts';
 
 interface Line {
@@ -15,8 +15,8 @@ interface Line {
   message: RaftMessage;
 }
 
-const mannersAt = (at: number, manners: Manners): Manners =>
-  manners.later && at >= manners.later.from ? manners.later.manners : manners;
+const behaviourAt = (at: number, behaviour: PeerBehaviour): PeerBehaviour =>
+  behaviour.later && at >= behaviour.later.from ? behaviour.later.behaviour : behaviour;
 
 /** Connects the director to the world for one execution. It drops any message that the director does not allow. */
 export class PeerMessages {
@@ -38,11 +38,11 @@ export class PeerMessages {
   hear(flight: Flight<RaftMessage, RaftDisk>, entry: Entry): void {
     this.#director.hears(flight);
     if (this.#peers.kind !== 'scripted') return;
-    const manners = mannersAt(entry.at, this.#peers.manners);
-    for (const { message, delayMs } of this.#director.answer(flight, manners, entry))
+    const behaviour = behaviourAt(entry.at, this.#peers.behaviour);
+    for (const { message, delayMs } of this.#director.answer(flight, behaviour, entry))
       this.#sayLater({ from: flight.to, message }, delayMs);
-    if (manners.retorts === undefined || flight.message.type !== 'RequestVote') return;
-    for (const move of manners.retorts) {
+    if (behaviour.retorts === undefined || flight.message.type !== 'RequestVote') return;
+    for (const move of behaviour.retorts) {
       const message = move.from === flight.to ? this.#director.resolve(move) : null;
       if (message) this.#sayLater({ from: move.from, message }, move.at);
     }

@@ -10,7 +10,7 @@ import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import type { NodeBook } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
-import type { LogEnd, Manners, Move } from '../schedules/schedule.ts';
+import type { LogEnd, PeerBehaviour, Move } from '../schedules/schedule.ts';
 
 /** The director's place in `draw`, above those of links and nodes. */
 const directorPlace = 1 << 18;
@@ -113,18 +113,18 @@ export class Director {
   /** A peer's answers to a message, with their delays: none, one, or one and its duplicate. */
   answer(
     flight: Flight<RaftMessage, RaftDisk>,
-    manners: Manners,
+    behaviour: PeerBehaviour,
     entry: Entry,
   ): { message: RaftMessage; delayMs: number }[] {
     const { message, to: peer } = flight;
     if (message.type !== 'RequestVote' && message.type !== 'AppendEntries') return [];
-    if (message.type === 'AppendEntries' && entry.at >= (manners.ignoresHeartbeatsFrom ?? Infinity)) return [];
-    const raised = this.#draw() < manners.higher ? 1 + Math.floor(this.#draw() * 3) : 0;
+    if (message.type === 'AppendEntries' && entry.at >= (behaviour.ignoresHeartbeatsFrom ?? Infinity)) return [];
+    const raised = this.#draw() < behaviour.higher ? 1 + Math.floor(this.#draw() * 3) : 0;
     const term = Math.max(message.term, this.#terms[peer] ?? 0) + raised;
     this.#terms[peer] = term;
     const granted =
-      term === message.term && (message.type === 'AppendEntries' || this.#grants(message, peer, manners, entry));
-    if (this.#draw() < manners.lost) return [];
+      term === message.term && (message.type === 'AppendEntries' || this.#grants(message, peer, behaviour, entry));
+    if (this.#draw() < behaviour.lost) return [];
     const reply: RaftMessage = {
       type: message.type === 'RequestVote' ? 'RequestVoteReply' : 'AppendEntriesReply',
       term,
@@ -134,9 +134,9 @@ export class Director {
       granted,
       entries: 0,
     };
-    const delay = () => 1 + Math.round(this.#draw() ** 2 * manners.delayMaxMs);
+    const delay = () => 1 + Math.round(this.#draw() ** 2 * behaviour.delayMaxMs);
     const answers = [{ message: reply, delayMs: delay() }];
-    if (this.#draw() < manners.twice) answers.push({ message: reply, delayMs: delay() });
+    if (this.#draw() < behaviour.twice) answers.push({ message: reply, delayMs: delay() });
     return answers;
   }
 
@@ -159,14 +159,14 @@ export class Director {
       this.#books.recordVote(term, peer, (this.#books.nodes[0] as NodeBook).id, entry);
   }
 
-  #grants(message: RaftMessage, peer: number, manners: Manners, entry: Entry): boolean {
+  #grants(message: RaftMessage, peer: number, behaviour: PeerBehaviour, entry: Entry): boolean {
     const vote = this.#books.vote(message.term, peer);
     const free = vote === undefined && this.#books.leader(message.term) === undefined;
     if (!free && vote?.candidate !== message.sender) return false;
     // A refusal is final: it means that the peer's log is ahead, and that does not change.
     const key = message.term * 16 + peer;
     const before = this.#answers.get(key);
-    const granted = before ?? this.#draw() < manners.grant;
+    const granted = before ?? this.#draw() < behaviour.grant;
     if (before === undefined) this.#answers.set(key, granted);
     if (granted) this.#books.recordVote(message.term, peer, message.sender, entry);
     return granted;

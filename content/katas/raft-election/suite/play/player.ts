@@ -3,7 +3,7 @@
  * books.
  */
 import { Instances } from '#content/families/cluster/world/instances.ts';
-import type { Sights } from '#contract/judge/judge-session.ts';
+import type { Origins } from '#contract/judge/judge-session.ts';
 import type { Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import type { Log } from '#grader/kit/world/log.ts';
@@ -68,7 +68,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
    * Collects which code handled each turn, sent each message and saved each state. Null unless the kit is locating a
    * line.
    */
-  readonly #sights: Sights | null;
+  readonly #origins: Origins | null;
   #subject!: Subject;
   #log!: Log;
   #schedule!: RaftSchedule;
@@ -87,10 +87,10 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #foundAtEnd = false;
   #idleTicksLeft = Infinity;
 
-  constructor(rules: readonly Rule[], sights: Sights | null = null) {
+  constructor(rules: readonly Rule[], origins: Origins | null = null) {
     this.#rules = rules;
-    this.#sights = sights;
-    this.#watched = sights && new WatchedWorld(raft, this, sights);
+    this.#origins = origins;
+    this.#watched = origins && new WatchedWorld(raft, this, origins);
     this.#world = this.#watched ?? new World(raft, this);
     this.#rulesFor = rulesByOccasion(rules.map(inOneShape));
     this.#rulesOfForm = rules.filter(({ id }) => id === stateWellFormed.id);
@@ -117,7 +117,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
 
   create(node: number, environment: object): Instance<RaftMessage> {
     const made = this.#instances.create(node, environment);
-    return this.#sights === null ? made : seen(this.#sights, this.#world.step, made, nodeClass.methods);
+    return this.#origins === null ? made : seen(this.#origins, this.#world.step, made, nodeClass.methods);
   }
 
   afterStep(step: Step<RaftMessage, RaftDisk>): boolean {
@@ -236,8 +236,8 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
    * rule.
    */
   #see(turn: Turn, step: Step<RaftMessage, RaftDisk>, world: WatchedWorld<RaftMessage, RaftDisk>): void {
-    const sights = this.#sights;
-    if (sights !== null && (step.kind === 'receive' || step.kind === 'timer')) sights.set(turn, sights.get(step));
+    const origins = this.#origins;
+    if (origins !== null && (step.kind === 'receive' || step.kind === 'timer')) origins.set(turn, origins.get(step));
     this.#details.set(turn, { timers: world.timersOf(step.node), console: this.#subject.printed() });
   }
 

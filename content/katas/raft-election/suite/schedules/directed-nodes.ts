@@ -4,11 +4,11 @@ import { lasting, type WorldFault } from '#grader/sim/world/faults.ts';
 import type { Network } from '#grader/sim/world/schedule.ts';
 import type { RaftDisk } from '../../world/protocol.ts';
 import { gentle } from './directed-clusters.ts';
-import type { LogEnd, Manners, Move, RaftSchedule } from './schedule.ts';
+import type { LogEnd, PeerBehaviour, Move, RaftSchedule } from './schedule.ts';
 
-export const silent: Manners = { grant: 0, higher: 0, lost: 1, twice: 0, delayMaxMs: 1 };
-export const generous: Manners = { grant: 1, higher: 0, lost: 0, twice: 0, delayMaxMs: 6 };
-const slow: Manners = { ...generous, delayMaxMs: 900 };
+export const silent: PeerBehaviour = { grant: 0, higher: 0, lost: 1, twice: 0, delayMaxMs: 1 };
+export const generous: PeerBehaviour = { grant: 1, higher: 0, lost: 0, twice: 0, delayMaxMs: 6 };
+const slow: PeerBehaviour = { ...generous, delayMaxMs: 900 };
 export const saved: RaftDisk = { term: 4, vote: -1, log: [1, 2, 4] };
 
 export interface Directed {
@@ -18,7 +18,7 @@ export interface Directed {
   /** The disk of the node under test. */
   disk?: RaftDisk;
   network?: Network;
-  manners?: Manners;
+  behaviour?: PeerBehaviour;
   moves?: readonly Move[];
   faults?: readonly WorldFault[];
 }
@@ -30,7 +30,7 @@ export function node({
   endAt,
   disk,
   network = gentle,
-  manners = silent,
+  behaviour = silent,
   moves = [],
   faults = [],
 }: Directed): RaftSchedule {
@@ -48,7 +48,7 @@ export function node({
       endAt,
     },
     triggers: [],
-    peers: { kind: 'scripted', moves, manners },
+    peers: { kind: 'scripted', moves, behaviour },
     liveness: null,
   };
 }
@@ -81,11 +81,11 @@ const basics: Directed[] = [
     seed: 202,
     endAt: 1_900,
     disk: saved,
-    manners: generous,
+    behaviour: generous,
     moves: [request(900, 1, 1, 'shorter'), request(1_400, 2, 1)],
   },
   // The node follows a leader that falls silent.
-  { seed: 203, endAt: 1_000, manners: generous, moves: leaderUntil(420) },
+  { seed: 203, endAt: 1_000, behaviour: generous, moves: leaderUntil(420) },
   // Two candidates ask in one term, the first of them twice.
   { seed: 204, endAt: 600, disk: saved, moves: [request(40, 1, 1), request(60, 2), request(80, 1)] },
   // The node votes and crashes, then the other candidate of that term asks.
@@ -110,19 +110,19 @@ const noResets = [
 
 const elections: Directed[] = [
   // Grants arrive an election late.
-  { size: 5, seed: 209, endAt: 3_000, manners: { ...slow, twice: 0.5 } },
+  { size: 5, seed: 209, endAt: 3_000, behaviour: { ...slow, twice: 0.5 } },
   // Grants arrive twice.
-  { size: 5, seed: 210, endAt: 2_000, manners: { ...generous, grant: 0.4, twice: 1, delayMaxMs: 20 } },
+  { size: 5, seed: 210, endAt: 2_000, behaviour: { ...generous, grant: 0.4, twice: 1, delayMaxMs: 20 } },
   // A candidate meets the leader of its term, then a third candidate.
   ...[211, 212, 213].map((seed) => ({
     size: 4,
     seed,
     endAt: 800,
-    manners: { ...silent, lost: 0 },
+    behaviour: { ...silent, lost: 0 },
     moves: range(9).flatMap((n) => [heartbeat(180 + 60 * n, 1), request(186 + 60 * n, 2)]),
   })),
   // A leader learns of a higher term only from replies.
-  ...[221, 222].map((seed) => ({ seed, endAt: 2_500, manners: { ...generous, higher: 0.25 } })),
+  ...[221, 222].map((seed) => ({ seed, endAt: 2_500, behaviour: { ...generous, higher: 0.25 } })),
 ];
 
 /** Messages that come late. Each crash starts the situation over. */
@@ -132,7 +132,7 @@ const stragglers: Directed[] = [
     size: 4,
     seed,
     endAt: 4_500,
-    manners: slow,
+    behaviour: slow,
     moves: range(700).map((n) => refusal(300 + 6 * n, 1 + (n % 3))),
     faults: crashesEvery(520, 8),
   })),
@@ -140,7 +140,7 @@ const stragglers: Directed[] = [
   {
     seed: 248,
     endAt: 3_100,
-    manners: generous,
+    behaviour: generous,
     moves: range(60).map((n) => refusal(1_000 + 35 * n, 1 + (n % 2), n % 4 > 1 ? -1 : 0)),
     faults: crashesEvery(480, 4),
   },
@@ -149,7 +149,7 @@ const stragglers: Directed[] = [
     size: 5,
     seed,
     endAt: 2_200,
-    manners: { ...generous, grant: 0.6 },
+    behaviour: { ...generous, grant: 0.6 },
     moves: range(90).map((n) => request(400 + 20 * n, 1 + (n % 4))),
     faults: crashAt(1_300),
   })),
@@ -179,7 +179,7 @@ const longRuns: Directed[] = [
   // A minute alone, with terms past 65,536.
   { seed: 230, endAt: 60_000, disk: { ...saved, term: 65_400 } },
   // Half a minute as leader, in which all but a bare majority fall silent.
-  { size: 5, seed: 231, endAt: 30_600, manners: generous, faults: unheard([3, 4], 1_000, 30_000) },
+  { size: 5, seed: 231, endAt: 30_600, behaviour: generous, faults: unheard([3, 4], 1_000, 30_000) },
   // Half a minute as follower, with terms past 256.
   { seed: 232, endAt: 30_600, disk: { ...saved, term: 255 }, moves: leaderUntil(30_000) },
 ];

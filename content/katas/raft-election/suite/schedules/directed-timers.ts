@@ -53,7 +53,7 @@ const extremes = Object.values(extremeSeeds).flatMap((seed): Directed[] => {
     ...phases.map((at) => ({ ...setting, size: 3, endAt: at + 360, moves: [heartbeat(at, 1)] })),
     ...[1, 9, 17].map((at) => ({ ...setting, endAt: at + 360, moves: [request(at, 1)] })),
     // The timer of a leader that steps down.
-    { ...setting, endAt: 720, manners: generous, moves: [request(351, 1, 1, 'shorter')] },
+    { ...setting, endAt: 720, behaviour: generous, moves: [request(351, 1, 1, 'shorter')] },
   ];
 });
 
@@ -66,11 +66,11 @@ const dozenRoundsMs = 4_100;
  * The peers make these moves after each election. A node that polls its clock stands on a tick, and this network's
  * delay is constant. So the moves always meet the same phase of its ticker, which cannot make a fixed wait look random.
  */
-const afterEachElection = (retorts: readonly Move[], manners = silent): Unseeded => ({
+const afterEachElection = (retorts: readonly Move[], behaviour = silent): Unseeded => ({
   endAt: dozenRoundsMs,
   disk: saved,
   network: { ...gentle, delayMaxMs: gentle.delayMinMs },
-  manners: { ...manners, retorts },
+  behaviour: { ...behaviour, retorts },
 });
 
 /** One thing resets the timer again and again, and each time the node is left to time out. */
@@ -94,13 +94,13 @@ const compared = (directed: Directed): RaftSchedule => ({ ...node(directed), com
 /** A leader must keep sending heartbeats to silent peers. If it steps down instead, it must stand again. */
 const silentPeers: RaftSchedule[] = [
   // They still vote, so a leader that steps down wins again, and shows whether it always waits equally long.
-  compared({ seed: lonelySeed, endAt: 31_500, manners: { ...generous, ignoresHeartbeatsFrom: 500 } }),
+  compared({ seed: lonelySeed, endAt: 31_500, behaviour: { ...generous, ignoresHeartbeatsFrom: 500 } }),
   // One peer still answers, which is no majority. The others ask for votes in the leader's term.
   node({
     size: 5,
     seed: 283,
     endAt: 2_500,
-    manners: generous,
+    behaviour: generous,
     faults: [...unheard([3, 4], 0, 2_500), ...unheard([2], 400, 2_500)],
     moves: range(14).map((n) => request(500 + 140 * n, 4)),
   }),

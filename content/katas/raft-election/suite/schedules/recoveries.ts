@@ -9,10 +9,10 @@ import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { lasting } from '#grader/sim/world/faults.ts';
 import { type Directed, generous, heartbeat, node, refusal, request, saved, unheard } from './directed-nodes.ts';
 import { spreadSeed } from './directed-timers.ts';
-import type { Manners, Move, RaftSchedule } from './schedule.ts';
+import type { PeerBehaviour, Move, RaftSchedule } from './schedule.ts';
 
 /** What goes wrong until `endAt`. Peer 1 is always to blame, in case the node keeps count per peer. */
-type Trouble = Pick<Directed, 'endAt' | 'manners' | 'moves' | 'faults'>;
+type Trouble = Pick<Directed, 'endAt' | 'behaviour' | 'moves' | 'faults'>;
 
 const times = 12;
 /** Long enough for the longest timeout, and for the votes to come back. */
@@ -21,8 +21,11 @@ const roundMs = 360;
 const repeated = <T>(count: number, from: number, everyMs: number, make: (at: number) => readonly T[]): T[] =>
   range(count).flatMap((n) => make(from + everyMs * n));
 
-/** These manners cost the node every election. */
-const losing = (manners: Partial<Manners>): Trouble => ({ endAt: times * 300, manners: { ...generous, ...manners } });
+/** This behaviour costs the node every election. */
+const losing = (behaviour: Partial<PeerBehaviour>): Trouble => ({
+  endAt: times * 300,
+  behaviour: { ...generous, ...behaviour },
+});
 
 /** The node wins each round, and these moves end it. */
 const deposed = (moves: (at: number) => Move[]): Trouble => ({
@@ -43,7 +46,7 @@ const troubles: Trouble[] = [
   // Its only voter does, whose answers all come twice.
   {
     ...deposed((at) => [request(at, 1, 1)]),
-    manners: { ...generous, twice: 1 },
+    behaviour: { ...generous, twice: 1 },
     faults: unheard([2], 0, times * roundMs),
   },
   // A reply does, which follows two late ones.
@@ -93,14 +96,14 @@ const dutiesFrom = (start: number): Move[] => [
   request(start + dutiesMs, 2),
 ];
 
-function recovery({ endAt: start, manners = generous, moves = [], faults = [] }: Trouble): RaftSchedule {
+function recovery({ endAt: start, behaviour = generous, moves = [], faults = [] }: Trouble): RaftSchedule {
   const endAt = start + dutiesMs + 20;
   const schedule = node({
     // It also fixes the draws of `Math.random`.
     seed: spreadSeed,
     endAt,
     disk: saved,
-    manners: { ...manners, later: { from: start, manners: generous } },
+    behaviour: { ...behaviour, later: { from: start, behaviour: generous } },
     moves: [...moves, ...dutiesFrom(start)],
     // The node needs peer 1 for its majority.
     faults: [...faults, ...unheard([2], start, endAt), ...unheard([1], start + deposedAtMs + 20, endAt)],
@@ -122,7 +125,7 @@ function oneVoteShort(ending: (at: number) => Move): RaftSchedule {
     size: 5,
     endAt,
     disk: saved,
-    manners: generous,
+    behaviour: generous,
     moves: repeated(rounds - 1, candidacyMs, candidacyMs, (at) => [ending(at)]),
     faults: [...turns, ...unheard([3, 4], 0, endAt)],
   });

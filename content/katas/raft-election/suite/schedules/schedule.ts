@@ -33,7 +33,7 @@ export interface Move {
 }
 
 /** How scripted peers answer. */
-export interface Manners {
+export interface PeerBehaviour {
   /** Chance that a free vote is granted. */
   grant: number;
   /** Chance that an answer carries a higher term. */
@@ -46,8 +46,8 @@ export interface Manners {
   ignoresHeartbeatsFrom?: number;
   /** Moves that a peer makes each time it is asked for its vote. Their times count from then. */
   retorts?: readonly Move[];
-  /** From this time on, they have other manners. */
-  later?: { from: number; manners: Manners };
+  /** From this time on, they behave differently. */
+  later?: { from: number; behaviour: PeerBehaviour };
 }
 
 /** A scripted peer's message exactly as it was sent, for a counterexample to replay. */
@@ -61,7 +61,7 @@ export interface ScriptedMessage {
 type Peers =
   | { kind: 'submission' }
   /** All but node 0 are played by the judge. */
-  | { kind: 'scripted'; moves: readonly Move[]; manners: Manners }
+  | { kind: 'scripted'; moves: readonly Move[]; behaviour: PeerBehaviour }
   | { kind: 'replayed'; messages: readonly ScriptedMessage[] };
 
 export interface RaftSchedule {

@@ -4,7 +4,7 @@ import { range } from '#content/families/cluster/world/quiet-world.ts';
 import type { Random } from '#grader/sim/random.ts';
 import type { RaftDisk } from '../../world/protocol.ts';
 import type { RaftSchedule, Trigger } from './schedule.ts';
-import { seededManners, seededMoves } from './seeded-peers.ts';
+import { seededBehaviour, seededMoves } from './seeded-peers.ts';
 
 const sizes = [1, 2, 3, 3, 3, 4, 4, 5, 5, 7];
 
@@ -56,8 +56,8 @@ export function seededCluster(random: Random): RaftSchedule {
 export function seededNode(random: Random): RaftSchedule {
   const size = random.pick([2, 3, 3, 4, 5, 5]);
   const endAt = random.pick([500, 900, 1_500]);
-  const manners = seededManners(random, size);
-  const moves = seededMoves(random, size, endAt, manners);
+  const behaviour = seededBehaviour(random, size);
+  const moves = seededMoves(random, size, endAt, behaviour);
   const ids = seededIds(random, size);
   const disks = seededDisks(random, size);
   const seed = random.uint32();
@@ -75,7 +75,7 @@ export function seededNode(random: Random): RaftSchedule {
       endAt,
     },
     triggers: random.chance(0.4) ? [{ ...seededTrigger(random), then: random.pick(['crash', 'crash', 'pause']) }] : [],
-    peers: { kind: 'scripted', moves, manners },
+    peers: { kind: 'scripted', moves, behaviour },
     liveness: null,
     idleTicksMax: idleTicksFor(seed),
   };

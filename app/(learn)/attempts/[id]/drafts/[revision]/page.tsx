@@ -10,7 +10,7 @@ import { selectAttemptOwner } from '#server/cohorts/cohort/kept-work.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { listDrafts, selectOptionalDraft } from '#server/work/draft/queries.ts';
-import { sightOfAttempt } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { SourceView } from '#ui/editor/source-view.tsx';
@@ -34,14 +34,14 @@ export async function generateMetadata({ params }: DraftPageProps): Promise<Meta
 
 export default async function DraftPage({ params }: DraftPageProps) {
   const [{ id, revision }, actor] = await Promise.all([params, requireActor()]);
-  const sight = await sightOfAttempt(actor, id);
-  if (sight.kind === 'hidden') return <HiddenPage by={sight.by} />;
-  if (sight.kind === 'unknown') notFound();
+  const visibility = await visibilityOfAttempt(actor, id);
+  if (visibility.kind === 'hidden') return <HiddenPage by={visibility.by} />;
+  if (visibility.kind === 'unknown') notFound();
   const [attempt, draft, drafts, learner] = await Promise.all([
     selectOptionalAttempt(actor, id),
     selectOptionalDraft(actor, id, revisionOf(revision)),
     listDrafts(actor, id),
-    selectAttemptOwner(actor, { id, accountId: sight.owner }),
+    selectAttemptOwner(actor, { id, accountId: visibility.owner }),
   ]);
   if (attempt === null || draft === null) notFound();
   const previous = drafts.findLast((one) => one.revision < draft.revision)?.revision;

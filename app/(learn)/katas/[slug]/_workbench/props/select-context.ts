@@ -6,7 +6,7 @@ import { selectExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listKataAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectKataTexts, type AttemptDetail, type SeenTexts } from '#server/work/attempt/queries.ts';
-import { canAsk } from '#server/work/conversation/standpoint.ts';
+import { canAsk } from '#server/work/conversation/access.ts';
 import { selectOptionalTrial, selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
 import { listStakes } from '#server/work/standing/stakes.ts';

@@ -8,7 +8,7 @@ import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { selectOptionalSubmissionName } from '#server/summaries/history/names.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
-import { sightOfSubmission } from '#server/work/visibility/sight.ts';
+import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import { CompareView } from '#ui/history/compare-view.tsx';
 import { compareLines } from '#ui/text/line-difference.ts';
 
@@ -25,9 +25,9 @@ export async function generateMetadata({ params }: { params: Params }): Promise<
 
 export default async function ComparePage({ params }: { params: Params }) {
   const [{ id, other }, actor] = await Promise.all([params, requireActor()]);
-  const sights = await Promise.all([sightOfSubmission(actor, id), sightOfSubmission(actor, other)]);
-  if (sights.some(({ kind }) => kind === 'unknown')) notFound();
-  const hidden = sights.find((sight) => sight.kind === 'hidden');
+  const visibilities = await Promise.all([visibilityOfSubmission(actor, id), visibilityOfSubmission(actor, other)]);
+  if (visibilities.some(({ kind }) => kind === 'unknown')) notFound();
+  const hidden = visibilities.find((visibility) => visibility.kind === 'hidden');
   if (hidden) return <HiddenPage by={hidden.by} />;
   const [left, right] = await Promise.all([
     selectOptionalSubmission(actor, id),

@@ -17,7 +17,7 @@ import { sessionFor, someActor, withServerDatabase } from '#server/testing/datab
 import { selectArgumentCode } from '#server/work/review/argument-code.ts';
 import { jobEvents } from '#server/work/submission/events.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
-import { sightOfAttempt } from '#server/work/visibility/sight.ts';
+import { visibilityOfAttempt } from '#server/work/visibility/visibility.ts';
 import { listEarlierVersions } from '#server/work/writing/earlier.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import LearnerPage from './page.tsx';
@@ -97,7 +97,7 @@ it('a former learner’s page has their points, and links only to the kept work'
 });
 
 it('a kept submission leads neither to its attempt nor to the other submissions in it', async () => {
-  expect(await sightOfAttempt(instructor, attemptId)).toEqual({ kind: 'unknown' });
+  expect(await visibilityOfAttempt(instructor, attemptId)).toEqual({ kind: 'unknown' });
   const page = await readThen(SubmissionPage, instructor, { params: { id: kept[0]! } });
   expect(page.facts()).toMatchObject({ Learner: 'Ben' });
   expect(page.targets.join()).not.toContain('/attempts');

@@ -19,7 +19,7 @@ import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
 import { selectDiscussion } from '#server/work/conversation/discussion.ts';
 import { mayTakeOver } from '#server/work/submission/policy.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
-import { sightOfSubmission } from '#server/work/visibility/sight.ts';
+import { visibilityOfSubmission } from '#server/work/visibility/visibility.ts';
 import type { PageAttempt } from '#ui/attempt/page-attempt.ts';
 import type { Crumb } from '#ui/execution/viewer/viewer-bar.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
@@ -48,13 +48,13 @@ interface ExecutionPageProps {
 
 export default async function ExecutionPage({ params, searchParams }: ExecutionPageProps) {
   const [{ id, name }, actor] = await Promise.all([params, requireActor('seated')]);
-  const sight = await sightOfSubmission(actor, id);
-  if (actor.seat && sight.kind !== 'shown') redirect('/exam');
-  if (sight.kind === 'hidden')
+  const visibility = await visibilityOfSubmission(actor, id);
+  if (actor.seat && visibility.kind !== 'shown') redirect('/exam');
+  if (visibility.kind === 'hidden')
     return (
       <>
         <TopBar person={actor} />
-        <HiddenPage by={sight.by} />
+        <HiddenPage by={visibility.by} />
       </>
     );
   const submission = await selectOptionalSubmission(actor, id);

@@ -7,7 +7,7 @@ export const callsTold = 12;
 
 export const isPoll = ({ verb }: Call): boolean => verb === 'read' || verb === 'sleep';
 
-export class Chronicle {
+export class EventLog {
   readonly happenings: Happening[] = [];
   readonly unwritten = new Map<number, Unwritten>();
   skipsPolls = true;

@@ -3,7 +3,7 @@ import type { WritingKind } from '#domain/writing/texts.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import type { Standpoint } from './policy.ts';
+import type { Relationship } from './policy.ts';
 import { cohortsOf, readWritersCohorts, type WritersCohort } from './text-cohorts.ts';
 
 /** A text's subject, writer and submission time. */
@@ -18,11 +18,11 @@ type Judged = {
 type Source = Pick<Prisma.TransactionClient, '$queryRaw' | 'attempt'>;
 
 /** The actor's relationship to a text's writer, and the text's cohorts. Inside a transaction, pass it as `from`. */
-export async function standpointOf(
+export async function relationshipOf(
   actor: Actor,
   writing: Judged,
   from: Source = database(),
-): Promise<Standpoint & { cohorts: WritersCohort[] }> {
+): Promise<Relationship & { cohorts: WritersCohort[] }> {
   const cohorts = cohortsOf(writing, await readWritersCohorts(from, actor.id, [writing.accountId]));
   const attemptOpen = await isAttemptOpen(writing, from);
   return { writerInCohort: cohorts.length > 0, instructs: cohorts.some(({ taught }) => taught), attemptOpen, cohorts };

@@ -9,14 +9,14 @@ const unitsMax = 2_000;
 /** The total budget of UTF-16 units and properties to inspect: a few milliseconds' worth. */
 const workMax = 1_000_000;
 
-export interface Overheard {
+export interface Capture {
   write(values: readonly unknown[], indent: string): void;
   /** The output since the last call. */
   taken(): string;
 }
 
 /** `formats`: whether objects may be inspected. */
-export function overhear(formats: boolean): Overheard {
+export function startCapture(formats: boolean): Capture {
   const work = { done: 0 };
   let text = '';
   let full = false;

@@ -1,7 +1,7 @@
 /** An execution of payments once a person has taken it over, and the shape of their moves. */
 import type { Offer } from '#contract/game/steering.ts';
 import type { Pending } from '../play/agenda.ts';
-import type { Deeds } from '../play/deeds.ts';
+import type { PlayContext } from '../play/carry-out.ts';
 import type { Servers } from '../play/servers.ts';
 import type { Call } from '../runs.ts';
 import type { Trouble } from '../schedule.ts';
@@ -16,8 +16,8 @@ export interface Move extends Offer {
   make(): boolean;
 }
 
-export interface Helm {
-  deeds: Deeds;
+export interface PaymentsGame {
+  context: PlayContext;
   servers: Servers;
   /** A level has a lane for each request from the start, and leaves out the moves that no level needs. */
   isLevel: boolean;
@@ -28,18 +28,21 @@ export interface Helm {
 }
 
 /** Carries out a pending call with these troubles alone. Returns whether its handler runs next. */
-export function stepWith({ deeds, servers }: Helm, pending: Pending, ...troubles: Trouble[]): boolean {
-  deeds.schedule = { ...deeds.schedule, troubles };
+export function stepWith({ context, servers }: PaymentsGame, pending: Pending, ...troubles: Trouble[]): boolean {
+  context.schedule = { ...context.schedule, troubles };
   return servers.step(pending) === 'resumes';
 }
 
 /** A service is pure, so asking it from here changes nothing. */
 export const askingAt = (now: number) => ({ now, client: 0, line: 0, draw: 0 });
 
-export const storeWouldAnswer = ({ deeds: { store, world } }: Helm, call: StoreCall, at: number): StoreAnswer =>
-  store.service.apply(world.state.store, call, askingAt(at)).answer;
+export const storeWouldAnswer = (
+  { context: { store, world } }: PaymentsGame,
+  call: StoreCall,
+  at: number,
+): StoreAnswer => store.service.apply(world.state.store, call, askingAt(at)).answer;
 
-export const pendingOf = ({ servers }: Helm, request: number): Pending[] =>
+export const pendingOf = ({ servers }: PaymentsGame, request: number): Pending[] =>
   servers.pending.filter(({ call }) => call.request === request);
 
 export const isSleep = ({ call }: Pending): boolean => call.verb === 'sleep';

@@ -1,5 +1,5 @@
-/** What a world's processes and lines stand on: its clock, its history, and the code that it runs. */
-import type { Microtasks, Sights } from '#contract/judge/judge-session.ts';
+/** The parts of a world that its processes and lines use: its clock, its history and the code that it runs. */
+import type { Microtasks, Origins } from '#contract/judge/judge-session.ts';
 import type { Census } from '../world/census.ts';
 import type { History } from './history.ts';
 import type { Types } from './service.ts';
@@ -7,15 +7,15 @@ import type { Types } from './service.ts';
 interface Clock {
   /** Virtual milliseconds. Lines and timers keep them whole. */
   readonly now: number;
-  /** Actions that are due at the same time run in the order in which they were given. */
-  at(time: number, action: () => void): void;
+  /** Callbacks that are due at the same time run in the order in which they were given. */
+  at(time: number, callback: () => void): void;
 }
 
 /** The part of the kit's `Subject` that a world needs. */
 export interface Programs {
   readonly Error: ErrorConstructor;
   readonly microtasks: Microtasks;
-  readonly sights: Sights | null;
+  readonly origins: Origins | null;
   readonly census?: Census | null;
   crash(thrown: unknown): Error;
   misuse(message: string, by: unknown): Error;
@@ -23,7 +23,7 @@ export interface Programs {
   printed(): string;
 }
 
-export interface Ground<T extends Types> extends Clock {
+export interface WorldContext<T extends Types> extends Clock {
   readonly history: History<T>;
   readonly programs: Programs;
   /** The most calls between two awaits. One more is a misuse, so that a loop without an await cannot fill the memory. */

@@ -1,17 +1,17 @@
-/** A sitting is one task of the judge's thread on a new process of the program's. The main thread keeps its time. */
+/** Runs tasks in the judge's thread, and starts the program afresh for each. The main thread enforces the timeouts. */
 import { on } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { cells } from './link.ts';
-import { type Remains, type Running, startProcess } from './process.ts';
+import { type ProcessExit, type Running, startProcess } from './process.ts';
 import type { Timeouts } from './protocol.ts';
 import type { Answer, Reply, Tasks } from './tasks.ts';
 
-export type Sat<Result> = Answer<Result> & { remains: Remains };
+export type TaskResult<Result> = Answer<Result> & { exit: ProcessExit };
 
-export type Sit = <Name extends keyof Tasks>(
+export type RunTask = <Name extends keyof Tasks>(
   name: Name,
   task: Parameters<Tasks[Name]>[0],
-) => Promise<Sat<ReturnType<Tasks[Name]>>>;
+) => Promise<TaskResult<ReturnType<Tasks[Name]>>>;
 
 export type Progress =
   | { kind: 'progress'; schedules: number; of: number }
@@ -19,20 +19,20 @@ export type Progress =
   | { kind: 'slow-start' }
   | { kind: 'replaying' };
 
-export interface SittingOptions {
+export interface TaskRunnerOptions {
   kata: string;
   command: string;
   timeouts: Timeouts;
-  /** Ends the program, and then rejects the sitting. */
+  /** Ends the program, and then rejects the task. */
   signal?: AbortSignal | undefined;
   onProgress?: ((progress: Progress) => void) | undefined;
 }
 
-/** Lends `use` a thread for its sittings, which must come one after another. */
-export async function withSittings<T>(options: SittingOptions, use: (sit: Sit) => Promise<T>): Promise<T> {
+/** Lends `use` a thread for its tasks, which must come one after another. */
+export async function withTaskRunner<T>(options: TaskRunnerOptions, use: (runTask: RunTask) => Promise<T>): Promise<T> {
   const { kata, command, signal, onProgress } = options;
   const thread = new Worker(new URL('./thread/main.ts', import.meta.url));
-  // Throws if the thread fails, even between two sittings.
+  // Throws if the thread fails, even between two tasks.
   const replies = on(thread, 'message');
   const answer = async (): Promise<Answer<unknown>> => {
     for (;;) {
@@ -41,7 +41,7 @@ export async function withSittings<T>(options: SittingOptions, use: (sit: Sit) =
       onProgress?.(reply);
     }
   };
-  const sit = async (name: keyof Tasks, task: unknown): Promise<Sat<unknown>> => {
+  const runTask = async (name: keyof Tasks, task: unknown): Promise<TaskResult<unknown>> => {
     signal?.throwIfAborted();
     if (name !== 'judge') onProgress?.({ kind: 'replaying' });
     const running = await startProcess(command);
@@ -49,13 +49,13 @@ export async function withSittings<T>(options: SittingOptions, use: (sit: Sit) =
     thread.postMessage({ name, task, kata, link: running.link });
     const [answered] = await Promise.allSettled([answer()]);
     clearInterval(watching);
-    const remains = await running.stop();
+    const exit = await running.stop();
     signal?.throwIfAborted();
     if (answered.status === 'rejected') throw answered.reason;
-    return { ...answered.value, remains };
+    return { ...answered.value, exit };
   };
   try {
-    return await use(sit as Sit);
+    return await use(runTask as RunTask);
   } finally {
     await thread.terminate();
   }
@@ -67,7 +67,7 @@ const slowStartMs = 5_000;
 const haltMs = 2_000;
 
 /** It counts ticks rather than reading the clock, so that Ctrl+Z or a closed lid does not look like a hang. */
-function watch(running: Running, { timeouts, signal, onProgress }: SittingOptions): NodeJS.Timeout {
+function watch(running: Running, { timeouts, signal, onProgress }: TaskRunnerOptions): NodeJS.Timeout {
   let progress = 0;
   let stillMs = 0;
   let haltedMs = 0;

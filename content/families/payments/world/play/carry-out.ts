@@ -18,7 +18,7 @@ import type { Books } from './books.ts';
  */
 export type Pace = 'hurried' | 'patient' | 'fast';
 
-export interface Deeds {
+export interface PlayContext {
   schedule: Schedule;
   pace: Pace;
   store: Store;
@@ -30,7 +30,7 @@ export interface Deeds {
 
 /** The schedule's trouble of this kind for this particular call, if any. */
 export function troubleWith<Kind extends Trouble['kind']>(
-  { schedule }: Deeds,
+  { schedule }: PlayContext,
   call: Call,
   kind: Kind,
 ): Extract<Trouble, { kind: Kind }> | undefined {
@@ -45,28 +45,28 @@ export function troubleWith<Kind extends Trouble['kind']>(
 const woken = resolvesTo();
 
 /** Applies a call now, and returns its outcome. */
-export function carryOut(deeds: Deeds, call: Call): Outcome {
-  const { deed } = call;
-  if (typeof deed === 'number') return woken;
-  if (deed instanceof Unreadable) return { kind: 'misused', words: deed.words };
-  const outcome = 'key' in deed ? askStore(deeds, call, deed) : chargeCard(deeds, call, deed);
+export function carryOut(context: PlayContext, call: Call): Outcome {
+  const { parsed } = call;
+  if (typeof parsed === 'number') return woken;
+  if (parsed instanceof Unreadable) return { kind: 'misused', words: parsed.words };
+  const outcome = 'key' in parsed ? askStore(context, call, parsed) : chargeCard(context, call, parsed);
   if (outcome.kind === 'misused') return outcome;
-  const { store, books } = deeds;
+  const { store, books } = context;
   books.effect(call, outcome.kind === 'failed' ? outcome.code : null);
-  const failover = store.failover && !books.history.loss && troubleWith(deeds, call, 'failover');
-  if (failover) failOver(deeds, failover.writes);
+  const failover = store.failover && !books.history.loss && troubleWith(context, call, 'failover');
+  if (failover) failOver(context, failover.writes);
   return outcome;
 }
 
 /** Undoes up to that many of the latest writes, in a store that has failovers. */
-export function failOver({ store, world, books }: Deeds, writes: number): void {
+export function failOver({ store, world, books }: PlayContext, writes: number): void {
   const { undone } = world.apply(store.failover!(writes)) as StoreAnswer;
   if (undone) books.failover(undone);
 }
 
-function askStore(deeds: Deeds, call: Call, asked: StoreCall): Outcome {
-  const { store, world } = deeds;
-  const trouble = outageOf(deeds) ?? troubleWith(deeds, call, 'store-fails');
+function askStore(context: PlayContext, call: Call, asked: StoreCall): Outcome {
+  const { store, world } = context;
+  const trouble = outageOf(context) ?? troubleWith(context, call, 'store-fails');
   const code = trouble ? store.failure(call.name, trouble.how) : null;
   if (code !== null && trouble!.how !== 'unheard') return faulted(call, code);
   call.before = entryOf(world.state.store.entries, asked.key);
@@ -80,16 +80,16 @@ function askStore(deeds: Deeds, call: Call, asked: StoreCall): Outcome {
   return code === null ? outcome : unheard(call, code);
 }
 
-function chargeCard(deeds: Deeds, call: Call, charge: ChargeRequest): Outcome {
-  const trouble = chargeTroubleOf(deeds, call);
+function chargeCard(context: PlayContext, call: Call, charge: ChargeRequest): Outcome {
+  const trouble = chargeTroubleOf(context, call);
   const declines = trouble?.code === 'CARD_DECLINED';
   if (trouble && !declines && !(trouble.code === 'CHARGE_TIMEOUT' && trouble.applied))
     return faulted(call, trouble.code);
-  const { decision, moved } = deeds.world.apply({ charge, declines }, call.request) as ChargeAnswer;
+  const { decision, moved } = context.world.apply({ charge, declines }, call.request) as ChargeAnswer;
   call.moved = moved;
   if (trouble && !declines) return unheard(call, trouble.code);
   if (decision.kind === 'refused') return { kind: 'failed', code: decision.code };
-  deeds.charged = true;
+  context.charged = true;
   return resolvesTo(decision.charge);
 }
 
@@ -104,17 +104,19 @@ function unheard(call: Call, code: string): Outcome {
 }
 
 /** Whether a trouble that ends with some request's arrival still lasts. */
-const lasts = ({ until }: { until: number }, { world }: Deeds): boolean => world.processes.length <= until;
+const lasts = ({ until }: { until: number }, { world }: PlayContext): boolean => world.processes.length <= until;
 
-function outageOf(deeds: Deeds): (Trouble & { kind: 'store-down' }) | undefined {
-  for (const one of deeds.schedule.troubles)
-    if (one.kind === 'store-down' && lasts(one, deeds) && (one.from === 'start' || deeds.charged)) return one;
+function outageOf(context: PlayContext): (Trouble & { kind: 'store-down' }) | undefined {
+  for (const one of context.schedule.troubles)
+    if (one.kind === 'store-down' && lasts(one, context) && (one.from === 'start' || context.charged)) return one;
   return undefined;
 }
 
-function chargeTroubleOf(deeds: Deeds, call: Call): { code: ChargeFailure; applied: boolean } | undefined {
+function chargeTroubleOf(context: PlayContext, call: Call): { code: ChargeFailure; applied: boolean } | undefined {
   const all = (kind: 'charges-down' | 'charges-unheard'): boolean =>
-    deeds.schedule.troubles.some((one) => one.kind === kind && lasts(one, deeds));
+    context.schedule.troubles.some((one) => one.kind === kind && lasts(one, context));
   if (all('charges-down')) return { code: 'CHARGE_UNAVAILABLE', applied: false };
-  return all('charges-unheard') ? { code: 'CHARGE_TIMEOUT', applied: true } : troubleWith(deeds, call, 'charge-fails');
+  return all('charges-unheard')
+    ? { code: 'CHARGE_TIMEOUT', applied: true }
+    : troubleWith(context, call, 'charge-fails');
 }

@@ -1,4 +1,4 @@
-/** Where a reader stands towards the conversations on a submission. Every read and every change starts here. */
+/** A reader's access to the conversations on a submission. Every read and every change starts here. */
 import type { Discussion, Side } from '#contract/teaching/conversation.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { database } from '#server/database.ts';
@@ -7,7 +7,7 @@ import { isUuid } from '#server/uuid.ts';
 import { listHidings } from '../visibility/hiding.ts';
 import { hidingOfComments, type Hiding } from '../visibility/policy.ts';
 
-export interface Standpoint {
+export interface ConversationAccess {
   submission: { id: string; accountId: string; kata: string };
   side: Side;
   /** Those with which the learner shares their work. An instructor gets only their own, and an operator all. */
@@ -17,7 +17,7 @@ export interface Standpoint {
 }
 
 /** Null if there is no such submission, or its author shares nothing with the actor. `id` may be any string. */
-export async function selectStandpoint(actor: Actor, id: string): Promise<Standpoint | null> {
+export async function selectConversationAccess(actor: Actor, id: string): Promise<ConversationAccess | null> {
   if (!isUuid(id)) return null;
   const submission = await database().submission.findUnique({
     where: { id },
@@ -31,7 +31,7 @@ export async function selectStandpoint(actor: Actor, id: string): Promise<Standp
 }
 
 /** Those that the actor instructs come first, then the one that the learner joined last. */
-async function listCohorts(actor: Actor, accountId: string): Promise<Standpoint['cohorts']> {
+async function listCohorts(actor: Actor, accountId: string): Promise<ConversationAccess['cohorts']> {
   const rows = await database().$queryRaw<{ id: string; name: string; instructs: boolean }[]>`
     select c.id, c.name, exists (
       select from "Membership" where "cohortId" = c.id and "accountId" = ${actor.id}::uuid

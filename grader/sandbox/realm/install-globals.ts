@@ -7,7 +7,7 @@ import { installPlatform, type Platform } from './platform.ts';
 import { installVirtualWorld, type VirtualWorld } from './virtual-world.ts';
 import { installWebGlobals } from './web-globals.ts';
 
-export interface Furnishings {
+export interface InstalledGlobals {
   allocation: Allocation;
   output: Output;
   errors: Errors;
@@ -16,7 +16,7 @@ export interface Furnishings {
 }
 
 /** Installs the globals. Must run before the realm is frozen. `instead`: what the kata offers for absent ones. */
-export function furnish(instead: Instead = {}): Furnishings {
+export function installGlobals(instead: Instead = {}): InstalledGlobals {
   const allocation = installAllocation();
   const output = installConsole();
   const errors = installErrors();

@@ -10,16 +10,16 @@ import { listHidings } from './hiding.ts';
 import { readsWork } from './own-incident.ts';
 import { hidingOf, maySeeWork, maySeeOldWork, type Hiding } from './policy.ts';
 
-export type Sight =
+export type Visibility =
   /** `owner`: the id of the account that owns the work. */
   | { kind: 'shown'; kata: string; attempt: string; owner: string }
   | { kind: 'hidden'; kata: string; by: Hiding }
   | { kind: 'unknown' };
 
-const unknown: Sight = { kind: 'unknown' };
+const unknown: Visibility = { kind: 'unknown' };
 
 /** `id` may be any string. An attempt that is not shared with the actor counts as unknown. */
-export async function sightOfAttempt(actor: Actor, id: string): Promise<Sight> {
+export async function visibilityOfAttempt(actor: Actor, id: string): Promise<Visibility> {
   if (!isUuid(id)) return unknown;
   const row = await database().attempt.findUnique({
     where: { id },
@@ -27,11 +27,11 @@ export async function sightOfAttempt(actor: Actor, id: string): Promise<Sight> {
   });
   if (row === null) return unknown;
   const seen = maySeeWork(actor, row, { shared: await readsWork(actor, row) });
-  return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: id });
+  return seen.kind === 'denied' ? unknown : visibilityOf(actor, { ...row, attempt: id });
 }
 
 /** `id` may be any string. A submission is hidden whenever its attempt is. */
-export async function sightOfSubmission(actor: Actor, id: string): Promise<Sight> {
+export async function visibilityOfSubmission(actor: Actor, id: string): Promise<Visibility> {
   if (!isUuid(id)) return unknown;
   const row = await database().submission.findUnique({
     where: { id },
@@ -39,14 +39,14 @@ export async function sightOfSubmission(actor: Actor, id: string): Promise<Sight
   });
   if (row === null) return unknown;
   const seen = maySeeWork(actor, row, { shared: await seesSubmitted(actor, row) });
-  return seen.kind === 'denied' ? unknown : sightOf(actor, { ...row, attempt: row.attemptId });
+  return seen.kind === 'denied' ? unknown : visibilityOf(actor, { ...row, attempt: row.attemptId });
 }
 
 /** The viewer's hidings cover their learners' work as well as their own. */
-async function sightOf(
+async function visibilityOf(
   actor: Actor,
   { kata, attempt, accountId: owner }: { kata: string; attempt: string; accountId: string },
-): Promise<Sight> {
+): Promise<Visibility> {
   const hidings = await listHidings(actor);
   if (maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed') return { kind: 'shown', kata, attempt, owner };
   return { kind: 'hidden', kata, by: hidingOf(hidings, kata)! };
