@@ -7,14 +7,14 @@ export class OperatorError extends Error {
  * Runs `main`, and exits if it throws. Prints an OperatorError or a full disk as one line, and any other error with its
  * stack.
  */
-export async function runCommand(main: () => Promise<void>): Promise<void> {
+export async function runCommand<Result>(main: () => Result | Promise<Result>): Promise<Result> {
   try {
-    await main();
+    return await main();
   } catch (error) {
     if (error instanceof Error && error.name === 'AbortError') return exitWith(130); // The command was stopped before anything ran.
     const line = error instanceof OperatorError ? error.message : fullDiskLine(error);
     console.error(line === undefined ? error : `quorum-dojo: ${line}`);
-    await exitWith(1);
+    return exitWith(1);
   }
 }
 

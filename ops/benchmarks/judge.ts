@@ -19,9 +19,10 @@
  *
  * It is not a test, because other load on the machine changes the result.
  */
-import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { isFurtherLanguage } from '#content/testing/solutions.ts';
+import { runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { languages } from '#contract/language/languages.ts';
 import { createJudge } from '#grader/judge.ts';
 import { tryBuildGo } from '../build/try-go.ts';
@@ -40,54 +41,61 @@ import * as speed from './judge/speed.ts';
 import { measureTickers } from './judge/tickers.ts';
 import { measureVariant } from './judge/variants.ts';
 
-const flag = { type: 'boolean' } as const;
-const text = { type: 'string' } as const;
-const texts = { type: 'string', multiple: true } as const;
-const { values } = parseArgs({
-  options: { json: flag, thorough: flag, each: flag, shortest: flag, against: text, kata: texts, only: text },
-});
+const { flags } = await runCommand(() =>
+  parseFlags(process.argv.slice(2), {
+    flags: {
+      json: 'switch',
+      thorough: 'switch',
+      each: 'switch',
+      shortest: 'switch',
+      against: 'text',
+      kata: 'list',
+      only: 'text',
+    },
+  }),
+);
 const children = 2;
 const say = (line: string) => void process.stderr.write(`${line}\n`);
 const print = (figures: readonly Figure[]) =>
-  console.log(values.json ? JSON.stringify(figures, null, 2) : table(figures));
+  console.log(flags.json ? JSON.stringify(figures, null, 2) : table(figures));
 
 const furtherLanguages = languages.filter(isFurtherLanguage);
 const parts = ['languages', ...furtherLanguages, 'variants', 'tickers', 'seeded', 'mix'];
-if (values.only !== undefined && !parts.includes(values.only)) {
-  say(`There is no part "${values.only}". Use --only with one of these: ${parts.join(', ')}.`);
+if (flags.only !== undefined && !parts.includes(flags.only)) {
+  say(`There is no part "${flags.only}". Use --only with one of these: ${parts.join(', ')}.`);
   process.exit(2);
 }
-if (values.only === 'mix' && values.against === undefined) {
+if (flags.only === 'mix' && flags.against === undefined) {
   say('The mix compares two commits. Add --against COMMIT.');
   process.exit(2);
 }
-const onlyLanguage = furtherLanguages.find((language) => language === values.only);
-const measuresFurther = values.only !== 'variants' && values.only !== 'seeded' && values.against === undefined;
+const onlyLanguage = furtherLanguages.find((language) => language === flags.only);
+const measuresFurther = flags.only !== 'variants' && flags.only !== 'seeded' && flags.against === undefined;
 const wanted = onlyLanguage ? [onlyLanguage] : measuresFurther ? furtherLanguages : [];
 const whyNoGo = wanted.includes('go') ? await tryBuildGo(say) : undefined;
 if (whyNoGo !== undefined) say(`Cannot measure Go: ${whyNoGo}`);
 const measured = wanted.filter((language) => language !== 'go' || whyNoGo === undefined);
 if (onlyLanguage && measured.length === 0) process.exit(2);
-const isChosen = ({ slug }: MeasuredKata): boolean => values.kata?.includes(slug) ?? true;
+const isChosen = ({ slug }: MeasuredKata): boolean => flags.kata?.includes(slug) ?? true;
 const katas = (await measuredKatas(measured)).filter(isChosen);
-const unknown = values.kata?.find((slug) => !katas.some((kata) => kata.slug === slug));
+const unknown = flags.kata?.find((slug) => !katas.some((kata) => kata.slug === slug));
 if (unknown !== undefined) {
   say(`No open kata is named "${unknown}".`);
   process.exit(2);
 }
 const judge = createJudge({ katas: suiteFiles(), children, log: say });
-if (values.shortest) {
-  await searchShortest(judge, katas, onlyLanguage !== undefined || values.only === 'languages', say);
+if (flags.shortest) {
+  await searchShortest(judge, katas, onlyLanguage !== undefined || flags.only === 'languages', say);
   await judge.close();
   process.exit(0);
 }
-if (values.against !== undefined) {
-  const earlier = await checkOut(values.against);
+if (flags.against !== undefined) {
+  const earlier = await checkOut(flags.against);
   if (!earlier) {
-    say(`This repository has no commit "${values.against}" that contains a judge.`);
+    say(`This repository has no commit "${flags.against}" that contains a judge.`);
     process.exit(2);
   }
-  if (values.only === 'mix') {
+  if (flags.only === 'mix') {
     const inEveryLanguage = await measuredKatas(await commonLanguages(earlier, say));
     print(await measureMix(earlier, inEveryLanguage.filter(isChosen), say));
   } else print(await measureAgainst(earlier, katas, say));
@@ -102,28 +110,28 @@ const take = async (what: string, taken: Promise<Figure[]>) => {
 };
 const ofKata = async (kata: MeasuredKata) => {
   await take(`${kata.slug}, solutions`, speed.measureSolutions(judge, kata));
-  await take(`${kata.slug}, endurance`, speed.measureEndurance(judge, kata, values.thorough ? 200_000 : 10_000));
+  await take(`${kata.slug}, endurance`, speed.measureEndurance(judge, kata, flags.thorough ? 200_000 : 10_000));
   if (kata.slug === 'raft-election') await take('bare loop', speed.measureBareLoop(judge, kata));
-  await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, values.each === true));
+  await take(`${kata.slug}, mutants`, measure.measureMutants(judge, kata, flags.each));
   if (kata.slug === 'logical-clocks') await take('throughput', measure.measureThroughput(judge, kata, children));
 };
-if (values.only !== 'tickers')
+if (flags.only !== 'tickers')
   for (const kata of katas)
     for (const further of kata.furtherLanguages)
       await take(`${kata.slug} in ${further.language}`, measureLanguage(kata, further, say));
-if ([undefined, 'languages'].includes(values.only) && katas.some(({ slug }) => slug === 'raft-election'))
+if ([undefined, 'languages'].includes(flags.only) && katas.some(({ slug }) => slug === 'raft-election'))
   await take('grade --exec', measureExec(say));
-if (values.only === undefined || values.only === 'variants')
+if (flags.only === undefined || flags.only === 'variants')
   for (const kata of katas) await take(`${kata.slug}, as a variant`, measureVariant(kata, say));
-if (values.only === undefined || values.only === 'tickers')
+if (flags.only === undefined || flags.only === 'tickers')
   for (const kata of katas) await take(`${kata.slug}, tickers`, measureTickers(judge, kata));
-if (values.only === 'seeded') for (const kata of katas) await take(kata.slug, measureSeededKills(kata));
-if (values.only === undefined) {
+if (flags.only === 'seeded') for (const kata of katas) await take(kata.slug, measureSeededKills(kata));
+if (flags.only === undefined) {
   await judge.warm();
   for (const kata of katas) await ofKata(kata);
   await take('memory', measure.measureMemory());
 }
-if (values.only === undefined || onlyLanguage)
+if (flags.only === undefined || onlyLanguage)
   for (const kata of katas)
     for (const further of kata.furtherLanguages)
       await take(`${kata.slug}, mutants in ${further.language}`, measure.measureFurtherMutants(judge, kata, further));

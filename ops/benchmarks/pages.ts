@@ -8,13 +8,12 @@
  *
  * It uses a temporary installation. It is not a test, because other load on the machine changes the result.
  */
-import { parseArgs } from 'node:util';
 import { runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
 import type { Comparison } from './pages/against.ts';
 import type { PageFigures } from './pages/measure-pages.ts';
 
-const { values } = parseArgs({ options: { json: { type: 'boolean', default: false }, against: { type: 'string' } } });
 const log = (line: string): void => console.error(line);
 
 const pageHead = ['page', 'ms', 'database ms', 'CPU ms', 'queries', 'with 40 learners', 'kB'];
@@ -54,17 +53,16 @@ function tableOf(head: readonly string[], rows: readonly string[][]): string {
 }
 
 await runCommand(async () => {
+  const { flags } = parseFlags(process.argv.slice(2), { flags: { json: 'switch', against: 'text' } });
   await ensureGenerated(log);
   await ensure(site(), log);
   // Imported late: both need the generated client.
-  if (values.against !== undefined) {
+  if (flags.against !== undefined) {
     const { comparePages } = await import('./pages/against.ts');
-    const comparisons = await comparePages(values.against, log);
-    return console.log(
-      values.json ? JSON.stringify(comparisons, null, 2) : comparisonTable(comparisons, values.against),
-    );
+    const comparisons = await comparePages(flags.against, log);
+    return console.log(flags.json ? JSON.stringify(comparisons, null, 2) : comparisonTable(comparisons, flags.against));
   }
   const { measurePages } = await import('./pages/measure-pages.ts');
   const figures = await measurePages(log);
-  console.log(values.json ? JSON.stringify(figures, null, 2) : pageTable(figures));
+  console.log(flags.json ? JSON.stringify(figures, null, 2) : pageTable(figures));
 });

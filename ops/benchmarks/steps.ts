@@ -8,8 +8,8 @@
  * It uses a temporary installation. It is not a test: on a busy machine pages open late and frames are missed, although
  * the work per step changes little.
  */
-import { parseArgs } from 'node:util';
 import { runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
 import { measureMoves } from './steps/measure-moves.ts';
 import { measureRuns } from './steps/measure-runs.ts';
@@ -17,7 +17,6 @@ import { measureSteps, type StepFigures } from './steps/measure-steps.ts';
 import type { WaitFigures } from './steps/time-key.ts';
 import { inVisits } from './steps/visit.ts';
 
-const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
 const log = (line: string): void => console.error(line);
 
 const ms = (value: number): string => value.toFixed(1);
@@ -35,9 +34,10 @@ function waitLine({ what, kata, targetMs, count, firstMs, medianMs, slowestMs }:
 }
 
 await runCommand(async () => {
+  const { flags } = parseFlags(process.argv.slice(2), { flags: { json: 'switch' } });
   await ensureGenerated(log);
   await ensure(site(), log);
   const figures = await inVisits<StepFigures | WaitFigures>([measureSteps, measureMoves, measureRuns], log);
-  if (values.json) console.log(JSON.stringify(figures, null, 2));
+  if (flags.json) console.log(JSON.stringify(figures, null, 2));
   else for (const one of figures) console.log('events' in one ? stepLine(one) : waitLine(one));
 });

@@ -11,9 +11,9 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { parseArgs } from 'node:util';
 import { PgBoss } from 'pg-boss';
 import { runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
@@ -21,7 +21,6 @@ import { ensureGenerated } from '../build/products.ts';
 import { root } from '../build/root.ts';
 import { withMeasuredSite, type MeasuredSite } from '../server/installation/measured-site.ts';
 
-const { values } = parseArgs({ options: { json: { type: 'boolean', default: false } } });
 const log = (line: string): void => console.error(line);
 
 const kata = 'raft-election';
@@ -91,6 +90,7 @@ async function measure(queue: Queue): Promise<{ idleMs: number[]; floodedMs: num
 }
 
 await runCommand(async () => {
+  const { flags } = parseFlags(process.argv.slice(2), { flags: { json: 'switch' } });
   await ensureGenerated(log);
   async function withQueue({ database, databaseUrl }: MeasuredSite) {
     const onlySends = { max: 1, migrate: false, schedule: false, supervise: false };
@@ -100,7 +100,7 @@ await runCommand(async () => {
   const figures = await withMeasuredSite(log, withQueue, ['worker']);
   const worst = (times: number[]): string => `${Math.max(...times)} ms`;
   console.log(
-    values.json
+    flags.json
       ? JSON.stringify(figures)
       : `Slowest of ${rounds} verdicts: ${worst(figures.idleMs)} with an idle judge, ${worst(figures.floodedMs)} behind ${loops} infinite loops.`,
   );

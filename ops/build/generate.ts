@@ -3,13 +3,15 @@
  * need them. With `--front-door` or `--openings`, the judge also plays those pages' executions again.
  */
 import { runCommand } from '#contract/command/failure.ts';
+import { takeSwitches } from '#contract/command/flags.ts';
 import { ensureGenerated } from './products.ts';
 
 const log = (line: string): void => console.log(line);
 
 await runCommand(async () => {
   await ensureGenerated(log);
-  const wanted = { frontDoor: process.argv.includes('--front-door'), openings: process.argv.includes('--openings') };
+  const { switches } = takeSwitches(process.argv.slice(2), ['front-door', 'openings']);
+  const wanted = { frontDoor: switches.includes('front-door'), openings: switches.includes('openings') };
   if (!wanted.frontDoor && !wanted.openings) return;
   // Imported late, as the judge takes a second to load.
   const { writeExecutions } = await import('./write-executions.ts');

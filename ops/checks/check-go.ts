@@ -3,26 +3,24 @@
  * passes `--write`. Without Go it says so, and succeeds.
  */
 import { globSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { NoGo } from '../build/find-go.ts';
 import { root } from '../build/root.ts';
 import { tryFindGo } from '../build/try-go.ts';
 import { vetProblems } from './vet.ts';
 
-const flag = { type: 'boolean', default: false } as const;
-const { vet, write } = parseArgs({ options: { vet: flag, write: flag } }).values;
-
 await runCommand(async () => {
+  const { vet, write } = parseFlags(process.argv.slice(2), { flags: { vet: 'switch', write: 'switch' } }).flags;
   const go = await tryFindGo(console.log);
   if (go instanceof NoGo) return console.log(`Skipped our Go code: ${go.message}`);
   // Hostile programs are wrong on purpose.
   const exclude = ['**/hostile/**', '**/generated/**'];
   const files = globSync('{app,content,e2e,grader,ops}/**/*.go', { cwd: root, exclude }).sort();
   const problems = [
-    ...(vet ? [] : formatProblems(go.executable, files)),
+    ...(vet ? [] : formatProblems(go.executable, files, write)),
     ...(write ? [] : await vetProblems(go.executable, files)),
   ];
   for (const problem of problems) console.log(problem);
@@ -30,7 +28,7 @@ await runCommand(async () => {
 });
 
 /** Names the files that gofmt would change or cannot parse. With `write`, it changes them instead. */
-function formatProblems(go: string, files: readonly string[]): string[] {
+function formatProblems(go: string, files: readonly string[], write: boolean): string[] {
   const env = { ...process.env, GOTOOLCHAIN: 'local', GOROOT: '' };
   const gofmt = join(execFileSync(go, ['env', 'GOROOT'], { env, encoding: 'utf8' }).trim(), 'bin/gofmt');
   const { stdout, stderr, error } = spawnSync(gofmt, [write ? '-w' : '-l', ...files], { cwd: root, encoding: 'utf8' });

@@ -4,17 +4,20 @@
  */
 import { globSync, readFileSync, writeFileSync, copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join, basename, dirname } from 'node:path';
-import { parseArgs } from 'node:util';
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 import { formatWidth } from '#content/source/format-source.ts';
+import { runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { root } from '../build/root.ts';
 import { loadRuff } from './ruff.ts';
 
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
-const flag = { type: 'boolean' } as const;
-const { lint, types, write } = parseArgs({ options: { lint: flag, types: flag, write: flag } }).values;
+const { flags } = await runCommand(() =>
+  parseFlags(process.argv.slice(2), { flags: { lint: 'switch', types: 'switch', write: 'switch' } }),
+);
+const { lint, types, write } = flags;
 const all = !lint && !types && !write;
 
 const ruff = loadRuff(read('ruff.toml'), formatWidth);

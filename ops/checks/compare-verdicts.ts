@@ -3,9 +3,9 @@
  * a verdict differs in more than its wording. It skips the katas and the languages unknown to that commit, and Go
  * if it cannot be had.
  */
-import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { seedSchema } from '#contract/judge/request.ts';
 import { createJudge } from '#grader/judge.ts';
 import { checkOut } from '../benchmarks/judge/check-out.ts';
@@ -13,15 +13,16 @@ import { commonLanguages } from '../benchmarks/judge/common-languages.ts';
 import { measuredKatas } from '../benchmarks/judge/katas.ts';
 import { compareKata } from './same-verdicts.ts';
 
+const defaultSeed = '1';
+const refusal = (): Error => new OperatorError('usage: npm run compare-verdicts -- COMMIT [--seed N]');
+
 await runCommand(async () => {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    strict: false,
-    options: { seed: { type: 'string', default: '1' } },
-  });
-  const seed = seedSchema.safeParse(Number(values.seed)).data;
-  if (positionals.length !== 1 || seed === undefined || Object.keys(values).length > 1)
-    throw new OperatorError('usage: npm run compare-verdicts -- COMMIT [--seed N]');
+  const args = process.argv.slice(2);
+  // A final --seed without a number means the default.
+  if (args.at(-1) === '--seed') args.push(defaultSeed);
+  const { flags, positionals } = parseFlags(args, { flags: { seed: 'text' }, allowPositionals: true, refusal });
+  const seed = seedSchema.safeParse(Number(flags.seed ?? defaultSeed)).data;
+  if (positionals.length !== 1 || seed === undefined) throw refusal();
   const earlier = await checkOut(positionals[0]!);
   if (!earlier) throw new OperatorError(`this repository has no commit "${positionals[0]}" that contains a judge.`);
 

@@ -1,5 +1,6 @@
 /** What `npm test`, `npm run test:slow` or `npm run test:full` was asked to run. */
 import { OperatorError } from '#contract/command/failure.ts';
+import { takeSwitches } from '#contract/command/flags.ts';
 import { staticChecks } from './static-checks.ts';
 import { type Need, needs } from './test-needs.ts';
 import { isBrowserTest, loads, mayHaveMark, type Run, type TestFile } from './test-runs.ts';
@@ -18,10 +19,10 @@ export interface Choice {
 
 /** Names choose files by their paths, and leave out the static checks. `npm test` then runs those files whole. */
 export function chooseTests(args: readonly string[], files: readonly TestFile[]): Choice {
-  const names = args.filter((arg) => arg !== '--full' && arg !== '--slow');
-  const isFull = args.includes('--full');
+  const { switches, rest: names } = takeSwitches(args, ['full', 'slow']);
+  const isFull = switches.includes('full');
   const isPart = names.length > 0;
-  const run = args.includes('--slow') ? 'slow' : isFull || isPart ? undefined : 'quick';
+  const run = switches.includes('slow') ? 'slow' : isFull || isPart ? undefined : 'quick';
   const checks = run ? staticChecks[run] : Object.values(staticChecks).flat();
 
   const isLoaded = (file: TestFile): boolean => run === undefined || loads(run, file);

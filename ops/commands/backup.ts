@@ -8,6 +8,7 @@
 import { dirname, resolve } from 'node:path';
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
+import { takeSwitches } from '#contract/command/flags.ts';
 import { counted } from '#contract/text/counted.ts';
 import { ledgerIn } from '#domain/erasure/ledger.ts';
 import { verifyBackup } from '#prisma/backup/read.ts';
@@ -72,8 +73,6 @@ async function restore(file: string, signal: AbortSignal, withoutChecksum: boole
   );
 }
 
-const lenientFlag = '--without-checksum';
-
 const verbs = new Map(Object.entries({ backup, verify, restore }));
 
 async function main(): Promise<void> {
@@ -81,12 +80,15 @@ async function main(): Promise<void> {
   const verb = verbs.get(name);
   if (!verb) throw new OperatorError('use backup, verify or restore, followed by a file.');
   const usage = commandLine(name, 'FILE');
-  const reads = name !== 'backup';
-  const given = words.filter((word) => !(reads && word === lenientFlag));
+  const { switches, rest: given } = takeSwitches(words, name === 'backup' ? [] : ['without-checksum']);
   const option = given.find((argument) => argument.startsWith('-'));
   if (option !== undefined) throw new OperatorError(`unknown option ${option}; use ${usage}`);
   if (given.length !== 1 || given[0] === '') throw new OperatorError(`name one file: ${usage}`);
-  await verb(resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!), stopSignal(), words.includes(lenientFlag));
+  await verb(
+    resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!),
+    stopSignal(),
+    switches.includes('without-checksum'),
+  );
 }
 
 await runCommand(main);

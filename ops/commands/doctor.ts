@@ -8,9 +8,9 @@
  * 1 if nothing could be tried.
  */
 import { accessSync, constants } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { createJudge, type Judge, type Wall } from '#grader/judge.ts';
 import { chooseStep } from '#grader/sandbox/confine/choose-step.ts';
 import { tryGo } from '#grader/sandbox/trials/try-go.ts';
@@ -21,7 +21,11 @@ import { readSettings } from '../server/settings.ts';
 import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
 
 async function main(): Promise<void> {
-  const { json } = readFlags();
+  const args = process.argv.slice(2);
+  const { flags } = parseFlags(args, {
+    flags: { json: 'switch' },
+    refusal: () => new OperatorError(`doctor takes only --json and --help, but got: ${args.join(' ')}`),
+  });
   const settings = readSettings(process.env, { signs: false });
   const { dataDir } = settings;
   const go = goStateOf(settings);
@@ -31,16 +35,10 @@ async function main(): Promise<void> {
   const walls = await tryWalls(isWritable(dataDir) ? dataDir : undefined, go.kind === 'ready');
   const { refusal } = await chooseStep();
   const diagnosis = diagnose(walls, { platform: process.platform, root: process.getuid?.() === 0, refusal });
-  console.log(json ? JSON.stringify({ ...diagnosis, go }, null, 2) : `${inWords(diagnosis)}\n\n${goStateWords(go)}`);
+  console.log(
+    flags.json ? JSON.stringify({ ...diagnosis, go }, null, 2) : `${inWords(diagnosis)}\n\n${goStateWords(go)}`,
+  );
   await exitWith(go.kind === 'not-built' ? 2 : exitCodeOf(diagnosis));
-}
-
-function readFlags(): { json?: boolean } {
-  try {
-    return parseArgs({ options: { json: { type: 'boolean' } } }).values;
-  } catch {
-    throw new OperatorError(`doctor takes only --json and --help, but got: ${process.argv.slice(2).join(' ')}`);
-  }
 }
 
 async function tryWalls(folder: string | undefined, hasGo: boolean): Promise<Wall[]> {

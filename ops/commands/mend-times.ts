@@ -1,7 +1,7 @@
 /** Carries out an upgrade that shifted times have stopped. docs/backups-and-upgrades.md describes it. */
-import { parseArgs } from 'node:util';
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { withConnection } from '#prisma/connect.ts';
 import { applyMigrations } from '#prisma/upgrade/migrate.ts';
 import { surveyUndecided, type TimesChoice } from '#prisma/upgrade/times/gate.ts';
@@ -10,7 +10,10 @@ import { withUnchangedDatabase } from '../server/database/reach-database.ts';
 import { readSettings } from '../server/settings.ts';
 
 async function main(): Promise<void> {
-  const { decline, zone } = readFlags();
+  const args = process.argv.slice(2);
+  const refusal = (): Error =>
+    new OperatorError(`mend-times takes only --zone NAME or --decline, but got: ${args.join(' ')}`);
+  const { decline, zone } = parseFlags(args, { flags: { decline: 'switch', zone: 'text' }, refusal }).flags;
   if (decline && zone !== undefined) throw new OperatorError('give either --zone or --decline.');
   const choice: TimesChoice = decline ? { kind: 'decline' } : { kind: 'mend', zone };
   const settings = readSettings(process.env, { signs: false });
@@ -21,16 +24,6 @@ async function main(): Promise<void> {
     if (decline) console.log('The stored times stay shifted. New ones will be right.');
     console.log(`Start the site with ${commandLine('start')}.`);
   });
-}
-
-function readFlags(): { decline?: boolean; zone?: string } {
-  try {
-    return parseArgs({ options: { decline: { type: 'boolean' }, zone: { type: 'string' } } }).values;
-  } catch {
-    throw new OperatorError(
-      `mend-times takes only --zone NAME or --decline, but got: ${process.argv.slice(2).join(' ')}`,
-    );
-  }
 }
 
 await runCommand(main);

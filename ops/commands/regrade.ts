@@ -9,11 +9,11 @@
  * It may run beside the site. After Ctrl-C, the next run continues where this one stopped.
  */
 import { constants, setPriority } from 'node:os';
-import { parseArgs } from 'node:util';
 import { judgedKatas } from '#content/catalogue.ts';
 import { suiteFiles } from '#content/kata-files/suite-files.ts';
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ensure, prismaClient } from '../build/products.ts';
@@ -75,23 +75,15 @@ async function regrade(database: PrismaClient, { apply, json, ...scope }: Flags,
 
 function readFlags(): Flags {
   const usage = `usage: ${commandLine('regrade', '[--apply]')} [--json] [--kata ${slugs.join('|')}] [--since YYYY-MM-DD]`;
-  try {
-    const { values } = parseArgs({
-      options: {
-        apply: { type: 'boolean', default: false },
-        json: { type: 'boolean', default: false },
-        kata: { type: 'string' },
-        since: { type: 'string' },
-      },
-    });
-    const { apply, json, kata } = values;
-    const since = values.since === undefined ? null : new Date(values.since);
-    if ((kata !== undefined && !slugs.includes(kata)) || (since !== null && !isDay(values.since!, since)))
-      throw new OperatorError(usage);
-    return { apply, json, katas: kata === undefined ? slugs : [kata], since };
-  } catch {
+  const { flags } = parseFlags(process.argv.slice(2), {
+    flags: { apply: 'switch', json: 'switch', kata: 'text', since: 'text' },
+    refusal: () => new OperatorError(usage),
+  });
+  const { apply, json, kata } = flags;
+  const since = flags.since === undefined ? null : new Date(flags.since);
+  if ((kata !== undefined && !slugs.includes(kata)) || (since !== null && !isDay(flags.since!, since)))
     throw new OperatorError(usage);
-  }
+  return { apply, json, katas: kata === undefined ? slugs : [kata], since };
 }
 
 /** JavaScript reads 31 February as a day in March, and 1 as a year. */

@@ -5,9 +5,9 @@
  *     npm run seed:demo -- --learners 600 --submissions 40000       for benchmarks
  *     npm run seed:demo -- --remove                                 removes all of it, and nothing else
  */
-import { parseArgs } from 'node:util';
 import { commandLine } from '#contract/command/command-line.ts';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { ensure, prismaClient } from '../build/products.ts';
 import { withDatabase, withExistingDatabase } from '../server/database/reach-database.ts';
@@ -34,28 +34,20 @@ async function main(): Promise<void> {
 
 function readFlags(): Flags {
   const usage = `usage: ${commandLine('seed:demo', '[--learners N] [--submissions N] [--beside]')}, or ${commandLine('seed:demo', '--remove')}`;
-  try {
-    const { values } = parseArgs({
-      options: {
-        remove: { type: 'boolean', default: false },
-        beside: { type: 'boolean', default: false },
-        learners: { type: 'string', default: '40' },
-        submissions: { type: 'string' },
-      },
-    });
-    const count = (text: string, most: number): number => {
-      if (!/^\d+$/.test(text) || Number(text) < 2 || Number(text) > most) throw new OperatorError(usage);
-      return Number(text);
-    };
-    const { submissions } = values;
-    return {
-      ...values,
-      learners: count(values.learners, 5000),
-      submissions: submissions === undefined ? undefined : count(submissions, 1_000_000),
-    };
-  } catch {
-    throw new OperatorError(usage);
-  }
+  const { flags } = parseFlags(process.argv.slice(2), {
+    flags: { remove: 'switch', beside: 'switch', learners: 'text', submissions: 'text' },
+    refusal: () => new OperatorError(usage),
+  });
+  const count = (text: string, most: number): number => {
+    if (!/^\d+$/.test(text) || Number(text) < 2 || Number(text) > most) throw new OperatorError(usage);
+    return Number(text);
+  };
+  const { submissions } = flags;
+  return {
+    ...flags,
+    learners: count(flags.learners ?? '40', 5000),
+    submissions: submissions === undefined ? undefined : count(submissions, 1_000_000),
+  };
 }
 
 async function remove(database: PrismaClient): Promise<void> {

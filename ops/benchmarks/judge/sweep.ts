@@ -1,7 +1,7 @@
 /** The command line of a benchmark that judges a seeded choice of wrong programs. */
-import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { OperatorError } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { seedSchema } from '#contract/judge/request.ts';
 import { type MeasuredKata, measuredKatas } from './katas.ts';
 
@@ -21,13 +21,15 @@ export async function readSweep(benchmark: { usage: string; count: number; compa
     count: z.string().transform(Number).pipe(z.int().positive()).default(benchmark.count),
     seed: z.string().transform(Number).pipe(seedSchema).default(1),
     against: (benchmark.compares ? z.string() : z.never()).optional(),
-    json: z.boolean().default(false),
+    json: z.boolean(),
   });
-  const text = { type: 'string' } as const;
-  const options = { kata: text, count: text, seed: text, against: text, json: { type: 'boolean' } } as const;
-  const { values, positionals } = parseArgs({ options, strict: false });
-  const { data } = schema.safeParse({ ...values });
-  if (data === undefined || positionals.length > 0) throw new OperatorError(benchmark.usage);
+  const refusal = (): Error => new OperatorError(benchmark.usage);
+  const { flags } = parseFlags(process.argv.slice(2), {
+    flags: { kata: 'text', count: 'text', seed: 'text', against: 'text', json: 'switch' },
+    refusal,
+  });
+  const { data } = schema.safeParse(flags);
+  if (data === undefined) throw refusal();
   const { kata, ...sweep } = data;
   const katas = (await measuredKatas()).filter(({ slug }) => (kata ?? slug) === slug);
   if (katas.length === 0) throw new OperatorError(`no open kata is named "${kata}".`);

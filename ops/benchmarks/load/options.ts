@@ -1,8 +1,8 @@
 /** The command's options. */
-import { parseArgs } from 'node:util';
 import { z } from 'zod';
 import { halfBuiltKatas } from '#content/testing/half-built/programs.ts';
 import { OperatorError } from '#contract/command/failure.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { languages } from '#contract/language/languages.ts';
 import { habitsNames } from './people/habits.ts';
 
@@ -32,8 +32,8 @@ const optionsSchema = z
     machines: whole(1, 2, 1),
     only: oneOf(phases).optional(),
     against: z.string().min(1, 'must name a commit').optional(),
-    kill: z.boolean().default(false),
-    json: z.boolean().default(false),
+    kill: z.boolean(),
+    json: z.boolean(),
   })
   .transform(({ only, kata, ...rest }) => {
     const usualKatas = rest.habits === 'exam' ? [examKata] : halfBuiltKatas;
@@ -53,22 +53,27 @@ const optionsSchema = z
   });
 export type Options = z.infer<typeof optionsSchema>;
 
+const flagKinds = {
+  learners: 'text',
+  seconds: 'text',
+  seed: 'text',
+  habits: 'text',
+  language: 'text',
+  kata: 'text',
+  machines: 'text',
+  only: 'text',
+  against: 'text',
+  kill: 'switch',
+  json: 'switch',
+} as const;
+
+const usage =
+  'the options are --learners N, --seconds N, --seed N, --habits NAME, --language NAME, --kata SLUG, --machines N, --only PHASE, --against COMMIT, --kill and --json.';
+
 export function readOptions(args: string[]): Options {
-  const parsed = optionsSchema.safeParse(flagsOf(args));
+  const { flags } = parseFlags(args, { flags: flagKinds, refusal: () => new OperatorError(usage) });
+  const parsed = optionsSchema.safeParse(flags);
   if (parsed.success) return parsed.data;
   const { path, message } = parsed.error.issues[0]!;
   throw new OperatorError(`--${String(path[0])} ${message}.`);
-}
-
-function flagsOf(args: string[]): unknown {
-  const flag = { type: 'boolean' } as const;
-  const names = ['learners', 'seconds', 'seed', 'habits', 'language', 'kata', 'machines', 'only', 'against'];
-  const texts = Object.fromEntries(names.map((name) => [name, { type: 'string' } as const]));
-  try {
-    return parseArgs({ args, options: { ...texts, kill: flag, json: flag } }).values;
-  } catch {
-    throw new OperatorError(
-      'the options are --learners N, --seconds N, --seed N, --habits NAME, --language NAME, --kata SLUG, --machines N, --only PHASE, --against COMMIT, --kill and --json.',
-    );
-  }
 }

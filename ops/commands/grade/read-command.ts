@@ -1,7 +1,7 @@
 /** Turns the command line and the files that it names into a request for the judge. */
-import { parseArgs } from 'node:util';
 import { findKata, judgedKatas } from '#content/catalogue.ts';
 import { commandLine } from '#contract/command/command-line.ts';
+import { type Flags, parseFlags } from '#contract/command/flags.ts';
 import { type GradeRequest, seedSchema } from '#contract/judge/request.ts';
 import { findLanguageOfFile, languageTraits, languages } from '#contract/language/languages.ts';
 import { UsageError } from './exit-code.ts';
@@ -27,27 +27,41 @@ export interface Command {
   replayedSuite?: string;
 }
 
-type Flags = ReturnType<typeof parseFlags>['values'];
+const flagKinds = {
+  json: 'switch',
+  all: 'switch',
+  exec: 'text',
+  part: 'text',
+  seed: 'text',
+  schedules: 'text',
+  replay: 'text',
+  rule: 'text',
+} as const;
+type GradeFlags = Flags<typeof flagKinds>;
 
 /** Throws a `UsageError` for any mistake in the arguments or files. */
 export async function readCommand(args: string[]): Promise<Command> {
-  const { values, positionals } = parseFlags(args);
-  if (values.exec !== undefined && positionals.length > 1)
+  const { flags, positionals } = parseFlags(args, {
+    flags: flagKinds,
+    allowPositionals: true,
+    refusal: (problem) => new UsageError(`${problem} ${usage}`),
+  });
+  if (flags.exec !== undefined && positionals.length > 1)
     throw new UsageError(`--exec takes the place of a file. Put its whole command in quotes: --exec 'java Raft.java'.`);
   // The command stands where a file would.
-  const named = values.exec === undefined ? positionals : [...positionals, values.exec];
-  if (values.exec?.trim() === '') throw new UsageError(`--exec needs a command, such as 'java Raft.java'.`);
-  if (values.replay !== undefined) return readReplayCommand(values.replay, values, named);
+  const named = flags.exec === undefined ? positionals : [...positionals, flags.exec];
+  if (flags.exec?.trim() === '') throw new UsageError(`--exec needs a command, such as 'java Raft.java'.`);
+  if (flags.replay !== undefined) return readReplayCommand(flags.replay, flags, named);
   const [kata, file, ...others] = named;
-  if (!kata || !file || others.length > 0 || values.rule !== undefined) throw new UsageError(usage);
-  const solution = await readSolution(kata, values, file);
-  const seed = seedOf(values);
-  const schedules = wholeNumber('--schedules', values.schedules, 1, 10_000_000);
-  return { json: values.json, all: values.all, file: positionals[1], request: { ...solution, seed, schedules } };
+  if (!kata || !file || others.length > 0 || flags.rule !== undefined) throw new UsageError(usage);
+  const solution = await readSolution(kata, flags, file);
+  const seed = seedOf(flags);
+  const schedules = wholeNumber('--schedules', flags.schedules, 1, 10_000_000);
+  return { json: flags.json, all: flags.all, file: positionals[1], request: { ...solution, seed, schedules } };
 }
 
 /** The verdict names its kata, so the command need not. */
-async function readReplayCommand(verdictFile: string, flags: Flags, positionals: string[]): Promise<Command> {
+async function readReplayCommand(verdictFile: string, flags: GradeFlags, positionals: string[]): Promise<Command> {
   const [file, kata, ...others] = positionals.toReversed();
   if (!file) throw new UsageError(`A verdict holds no source, so name the file to replay it on. ${usage}`);
   if (others.length > 0) throw new UsageError(usage);
@@ -59,13 +73,13 @@ async function readReplayCommand(verdictFile: string, flags: Flags, positionals:
   const seed = seedOf(flags) ?? saved.seed;
   const request = {
     seed,
-    ...(await readSolution(saved.kata, { part: saved.part, ...flags }, file)),
+    ...(await readSolution(saved.kata, { ...flags, part: flags.part ?? saved.part }, file)),
     replay: chooseReplay(saved, verdictFile, flags.rule),
   };
   return { json: flags.json, all: flags.all, request, replayedSuite: saved.suite };
 }
 
-async function readSolution(kata: string, { part, exec }: Flags, file: string): Promise<Command['request']> {
+async function readSolution(kata: string, { part, exec }: GradeFlags, file: string): Promise<Command['request']> {
   const open = judgedKatas.map(({ slug }) => slug);
   if (!open.includes(kata))
     throw new UsageError(`Cannot grade kata ${JSON.stringify(kata)}. Choose one of: ${open.join(', ')}.`);
@@ -95,27 +109,7 @@ export const readFile = (file: string): Promise<string> =>
     throw new UsageError(`Cannot read ${file}: ${whyUnreadable(error)}.`);
   });
 
-function parseFlags(args: string[]) {
-  const text = { type: 'string' } as const;
-  const flag = { type: 'boolean', default: false } as const;
-  const options = {
-    json: flag,
-    all: flag,
-    exec: text,
-    part: text,
-    seed: text,
-    schedules: text,
-    replay: text,
-    rule: text,
-  };
-  try {
-    return parseArgs({ args, allowPositionals: true, options });
-  } catch (error) {
-    throw new UsageError(`${(error as Error).message.split(/\.(?:\s|$)/)[0]}. ${usage}`);
-  }
-}
-
-const seedOf = ({ seed }: Flags): number | undefined => wholeNumber('--seed', seed, 0, seedSchema.maxValue ?? 0);
+const seedOf = ({ seed }: GradeFlags): number | undefined => wholeNumber('--seed', seed, 0, seedSchema.maxValue ?? 0);
 
 function wholeNumber(flag: string, text: string | undefined, least: number, most: number): number | undefined {
   if (text === undefined) return undefined;

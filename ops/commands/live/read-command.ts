@@ -1,6 +1,6 @@
 /** Turns the command line into a request: a solution, and a server on this machine to run it against. */
-import { parseArgs } from 'node:util';
 import { commandLine } from '#contract/command/command-line.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { findLanguageOfFile, type Language, languageTraits, languages } from '#contract/language/languages.ts';
 import { UsageError } from '../grade/exit-code.ts';
 import { readSource, whyUnreadable } from '../grade/read-source.ts';
@@ -25,11 +25,15 @@ export async function readCommand(
   args: string[],
   machine: Machine = thisMachine,
 ): Promise<LiveRequest & { json: boolean; family: Family }> {
-  const { values, positionals } = parseFlags(args);
+  const { flags, positionals } = parseFlags(args, {
+    flags: { json: 'switch', keep: 'switch' },
+    allowPositionals: true,
+    refusal: (problem) => new UsageError(`${problem} ${usage}`),
+  });
   const [kata, file, ...others] = positionals;
   if (!kata || !file || others.length > 0) throw new UsageError(usage);
   const { family, product } = liveKatas.get(kata) ?? refuseKata(kata);
-  if (values.keep && family !== 'payments')
+  if (flags.keep && family !== 'payments')
     throw new UsageError('An election serves no requests, so there is nothing to keep. Leave out --keep.');
   const language = findLanguageOfFile(file);
   if (!language || !runnable.includes(language)) {
@@ -42,7 +46,7 @@ export async function readCommand(
   });
   const [installed] = product.find(machine);
   if (!installed) throw new UsageError(product.whyMissing(machine));
-  return { kata, language, source, installed, family, ...values };
+  return { kata, language, source, installed, family, ...flags };
 }
 
 function refuseKata(kata: string): never {
@@ -51,13 +55,4 @@ function refuseKata(kata: string): never {
   throw new UsageError(
     `Cannot run kata ${JSON.stringify(kata)} against a real server${why}. Choose one of: ${choice}.`,
   );
-}
-
-function parseFlags(args: string[]) {
-  const flag = { type: 'boolean', default: false } as const;
-  try {
-    return parseArgs({ args, allowPositionals: true, options: { json: flag, keep: flag } });
-  } catch (error) {
-    throw new UsageError(`${(error as Error).message.split(/\.(?:\s|$)/)[0]}. ${usage}`);
-  }
 }

@@ -1,8 +1,8 @@
 /** Turns the command line, its file and the environment into a request for a site. */
-import { parseArgs } from 'node:util';
 import { type Practice, sourceTooLarge } from '#contract/api/submissions.ts';
 import { isToken, tokenPrefix } from '#contract/api/token.ts';
 import { commandLine } from '#contract/command/command-line.ts';
+import { parseFlags } from '#contract/command/flags.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { findLanguageOfFile } from '#contract/language/languages.ts';
 import { byteLength } from '#contract/text/codec.ts';
@@ -25,7 +25,11 @@ const usage = `Usage: ${commandLine('submit', '<kata> <file>')} [--json], with Q
 export async function readCommand(args: string[], env: Environment): Promise<Command> {
   if (args.some((arg) => isToken(arg.split('=').at(-1)!)))
     throw new UsageError('Other users of this machine can see arguments. Put the token in QUORUM_DOJO_TOKEN instead.');
-  const { values, positionals } = parseFlags(args);
+  const { flags, positionals } = parseFlags(args, {
+    flags: { json: 'switch' },
+    allowPositionals: true,
+    refusal: (problem) => new UsageError(`${problem} ${usage}`),
+  });
   const [kata, file, ...others] = positionals;
   if (!kata || !file || others.length > 0) throw new UsageError(usage);
   const origin = originIn(env);
@@ -38,7 +42,7 @@ export async function readCommand(args: string[], env: Environment): Promise<Com
   if (!language) throw new UsageError(unknownLanguage(file));
   const source = await readFile(file);
   if (byteLength(source) > sourceLimitBytes) throw new UsageError(sourceTooLarge);
-  return { origin, token, practice: { kata, language, source }, json: values.json };
+  return { origin, token, practice: { kata, language, source }, json: flags.json };
 }
 
 /** A site is always at the root of its host, so the address of any of its pages will do. */
@@ -46,12 +50,4 @@ function originIn(env: Environment): string {
   const url = URL.parse(env['QUORUM_DOJO_URL'] ?? '');
   if (url !== null && /^https?:$/.test(url.protocol)) return url.origin;
   throw new UsageError('Set QUORUM_DOJO_URL to your site’s address, such as https://dojo.example.org.');
-}
-
-function parseFlags(args: string[]) {
-  try {
-    return parseArgs({ args, allowPositionals: true, options: { json: { type: 'boolean', default: false } } });
-  } catch (error) {
-    throw new UsageError(`${(error as Error).message.split(/\.(?:\s|$)/)[0]}. ${usage}`);
-  }
 }
