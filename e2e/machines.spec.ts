@@ -29,7 +29,16 @@ test('build and form ids depend only on the sources, so each machine can build i
     expect(id.slice(2)).toBe(createHash('sha1').update(`${actionSalt}${filename}:${exportedName}`).digest('hex'));
 });
 
-// It starts a second site. The test above checks what makes a form work there.
+test('a program calls a server action by the id that it had in a release', async ({ signedIn: page }) => {
+  const requestRun = '40ae8ed07f86ea4316695ae84f57584f25d1109059';
+  const answer = await page.request.post('/katas/logical-clocks', {
+    headers: { 'next-action': requestRun, 'content-type': 'text/plain' },
+    data: JSON.stringify([{ kata: 'logical-clocks', language: 'javascript', source: 'export {};' }]),
+  });
+  expect(await answer.text()).toContain('{"kind":"accepted"');
+});
+
+// It starts a second site. The first test checks what makes a form work there.
 test('a learner signs up and submits through a proxy that splits pages and forms between machines @full', async ({
   browser,
   installation,
