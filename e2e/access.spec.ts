@@ -25,7 +25,7 @@ const subjects: [string, string][] = [
   ['/shared/', cohortName],
   ['/concepts/', 'Quorum'],
   ['/explanations/', clocks],
-  ['/help/', 'The editor'],
+  ['/help/', 'Editor and languages'],
   ['/katas/[slug]', clocks],
   ['/katas/outage-postmortem/', 'GitHub, 21 October 2018'],
   ['/publications/', 'GitHub, 21 October 2018'],

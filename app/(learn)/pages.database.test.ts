@@ -102,7 +102,7 @@ it('Learn suggests the first level that isn’t won, and leads to a clock that c
 
 it('Help hides a page that quotes rules during a from-memory attempt', async () => {
   const learner = await someActor();
-  const read = async () => (await readPage(GuidePage, learner, { params: { guide: 'break-it' } })).text;
+  const read = async () => (await readPage(GuidePage, learner, { params: { guide: 'verdicts' } })).text;
   expect(await read()).not.toContain('This page quotes some of the katas’ rules');
   await startClock(learner, 'logical-clocks', 'from_memory');
   expect(await read()).toContain('This page quotes some of the katas’ rules');

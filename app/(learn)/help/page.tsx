@@ -4,5 +4,5 @@ import { HelpPage } from './_help/help-page.tsx';
 export const metadata: Metadata = { title: 'Help' };
 
 export default function LearningGuidePage() {
-  return <HelpPage guide="learning" />;
+  return <HelpPage name="learning" />;
 }

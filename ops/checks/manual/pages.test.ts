@@ -13,6 +13,13 @@ const routes = Object.keys(served)
   .map((address) => address.split(' ').at(-1)!)
   .map((route) => new RegExp(`^${route.replace(/\[.+?\]/g, '[^/]+')}$`));
 
+const manual = pages.filter((page) => page.startsWith('docs/'));
+
+/** As `wc -w` counts them. */
+const wordsOf = (page: string): number => textOf(page).trim().split(/\s+/).length;
+const linkedPages = (page: string, text = proseOf(page)): string[] =>
+  captures(text, /\]\(([\w./-]+\.md)/g).map((path) => join(dirname(page), path));
+
 describe.each(pages)('%s', (page) => {
   test('the page links only to files and headings that exist', () => {
     const targets = captures(proseOf(page), /(?:\]\(|(?:src|href)=")(?!https?:)([^)"\s]+)/g);
@@ -25,7 +32,9 @@ describe.each(pages)('%s', (page) => {
   });
 
   test('the page names only files that exist', () => {
-    const paths = codeIn(proseOf(page)).filter((code) => /^(app|content|docs|e2e|grader|ops|prisma)\/\S*$/.test(code));
+    const paths = codeIn(proseOf(page)).filter((code) =>
+      /^(app|content|contract|docs|domain|e2e|grader|ops|prisma|worker)\/\S*$/.test(code),
+    );
     // Capitals are placeholders, such as SLUG.
     const exists = (path: string) =>
       existsSync(join(root, path)) || globSync(path.replace(/[A-Z]{2,}/g, '*'), { cwd: root }).length > 0;
@@ -54,8 +63,8 @@ describe.each(pages)('%s', (page) => {
     expect(proseOf(page)).not.toMatch(/(^|^- |` )[A-Z]{4,}$/m);
   });
 
-  test('the page has at most 200 lines, no date and no issue number', () => {
-    expect(textOf(page).trimEnd().split('\n').length).toBeLessThanOrEqual(200);
+  test('the page has at most 2,000 words, no date and no issue number', () => {
+    expect(wordsOf(page)).toBeLessThanOrEqual(2_000);
     // An incident's slug may end in its date.
     expect(textOf(page)).not.toMatch(/(?<![\w-])20\d\d-\d\d-\d\d|\bissue #?\d|\s#\d/i);
   });
@@ -71,10 +80,25 @@ test('only the table of formats names commits, and each of them once', () => {
   );
 });
 
-test('the README is short and links to every page', () => {
-  const readme = textOf('README.md');
-  expect(readme.split('\n').length).toBeLessThanOrEqual(55);
-  expect(pages.filter((page) => page !== 'README.md' && !readme.includes(`](${page})`))).toEqual([]);
+test('the manual has at most 28 pages and 32,000 words', () => {
+  expect(manual.length).toBeLessThanOrEqual(28);
+  expect(manual.reduce((sum, page) => sum + wordsOf(page), 0)).toBeLessThanOrEqual(32_000);
+});
+
+test('the README ends in one entrance per folder, which links to the rest of that folder', () => {
+  const entrances = linkedPages('README.md', textOf('README.md').split('\n\n').at(-1));
+  expect(entrances).toHaveLength(5);
+  const reached = entrances.flatMap((entrance) =>
+    [entrance, ...linkedPages(entrance)].filter((page) => dirname(page) === dirname(entrance)),
+  );
+  expect([...new Set(reached)].toSorted()).toEqual(manual);
+});
+
+test('comments and messages name only pages that exist', () => {
+  const sources = ['{app,content,contract,domain,e2e,grader,ops,prisma,worker}/**/*.{ts,tsx,cjs}', 'ops/deploy/*.*'];
+  const files = globSync([...sources, 'Dockerfile', 'compose.yaml'], { cwd: root, exclude: ['**/generated'] });
+  const named = files.flatMap((file) => captures(textOf(file), /(?<!\w\/)\b(docs\/[\w/-]+\.md)/g));
+  expect(named.filter((page) => !manual.includes(page))).toEqual([]);
 });
 
 test('the manual mentions every npm script', () => {

@@ -1,7 +1,6 @@
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { findGuide } from '#server/entrances/help/manual.ts';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
-import { guides, isGuide } from '../_help/guides.ts';
 import { HelpPage } from '../_help/help-page.tsx';
 
 interface Params {
@@ -9,12 +8,11 @@ interface Params {
 }
 
 export async function generateMetadata({ params }: Params): Promise<Metadata> {
-  const { guide } = await params;
-  return isGuide(guide) ? titled(guides[guide], 'Help') : notFoundTitle;
+  const guide = await findGuide((await params).guide);
+  return guide ? titled(guide.title, 'Help') : notFoundTitle;
 }
 
 export default async function GuidePage({ params }: Params) {
   const { guide } = await params;
-  if (!isGuide(guide)) notFound();
-  return <HelpPage guide={guide} />;
+  return <HelpPage name={guide} />;
 }

@@ -2,10 +2,10 @@
 import type { ReactElement } from 'react';
 import ReactMarkdown, { type Components, type ExtraProps } from 'react-markdown';
 import remarkGfm from 'remark-gfm';
-import { picturesIn, readGuide, readPicture } from '#server/entrances/help/read-guide.ts';
+import { picturesIn, readPicture, type Guide } from '#server/entrances/help/manual.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { untranslated } from '#ui/text/untranslated.tsx';
-import { anchorOf, downloadTarget, linkTarget, type Guide } from './guides.ts';
+import { anchorOf, downloadTarget, linkTarget } from './addresses.ts';
 
 type Element = NonNullable<ExtraProps['node']>;
 
@@ -24,20 +24,18 @@ const components: Components = {
           {children}
         </a>
       );
-    const target = linkTarget(href);
-    return target === null ? children : <Link href={target}>{children}</Link>;
+    return <Link href={linkTarget(href)}>{children}</Link>;
   },
 };
 
 export async function renderGuide(guide: Guide, { withPictures = true } = {}): Promise<ReactElement> {
-  const markdown = await readGuide(guide);
-  const pictures = await Promise.all(picturesIn(markdown).map(readPicture));
+  const pictures = await Promise.all(picturesIn(guide).map(readPicture));
   const img: Components['img'] = ({ src, alt }) => {
     if (!withPictures) return null;
-    const picture = pictures.find(({ file }) => src === `pictures/${file}`);
+    const picture = pictures.find(({ file }) => src === `../pictures/${file}`);
     if (picture === undefined) return alt;
     const { file, width, height } = picture;
-    const address = `/help/${guide}/${file}`;
+    const address = `/help/${guide.name}/${file}`;
     // The link shows it at full size.
     return (
       <a href={address} className="block w-fit">
@@ -52,5 +50,5 @@ export async function renderGuide(guide: Guide, { withPictures = true } = {}): P
       </a>
     );
   };
-  return ReactMarkdown({ children: markdown, remarkPlugins: [remarkGfm], components: { ...components, img } });
+  return ReactMarkdown({ children: guide.markdown, remarkPlugins: [remarkGfm], components: { ...components, img } });
 }

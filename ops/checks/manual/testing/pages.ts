@@ -1,12 +1,10 @@
 /** Reads the manual for the tests that keep it true: its pages, sections, tables and code blocks. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '#ops/build/root.ts';
 
 /** Paths from the repository's root. */
-export const pages: readonly string[] = ['.', 'docs']
-  .flatMap((folder) => readdirSync(join(root, folder)).map((file) => join(folder, file)))
-  .filter((file) => file.endsWith('.md'));
+export const pages: readonly string[] = globSync(['*.md', 'docs/**/*.md'], { cwd: root }).toSorted();
 
 export const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 

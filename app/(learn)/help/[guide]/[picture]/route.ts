@@ -1,14 +1,17 @@
 /** A picture of the manual, unless a kata's texts are hidden: most pictures show a rule or a trap. */
-import { picturesIn, readGuide, readPicture } from '#server/entrances/help/read-guide.ts';
+import { listGuides, picturesIn, readPicture } from '#server/entrances/help/manual.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
 import { closingOf } from '#server/work/visibility/policy.ts';
-import { isGuide } from '../../_help/guides.ts';
+import { movedGuides } from '../../_help/addresses.ts';
 
 export async function GET(_request: Request, { params }: { params: Promise<{ guide: string; picture: string }> }) {
   const actor = await requireActor();
   const { guide, picture } = await params;
-  const exists = isGuide(guide) && picturesIn(await readGuide(guide)).includes(picture);
+  const guides = await listGuides();
+  // Any page's name will do, so that a picture keeps its address when it moves to another page.
+  const isPage = movedGuides.has(guide) || guides.some(({ name }) => name === guide);
+  const exists = isPage && guides.flatMap(picturesIn).includes(picture);
   if (!exists || closingOf(await listHidings(actor)).length > 0)
     return new Response('Picture not found.', { status: 404 });
   const { bytes } = await readPicture(picture);
