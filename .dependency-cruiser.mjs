@@ -1,6 +1,6 @@
 /**
- * The map of docs/architecture.md as rules: an import that no line allows is refused. Rules name folders and kinds of
- * file, never a single file. If two callers need one function, move it to a floor that both stand on.
+ * The map of docs/develop/architecture.md as rules: an import that no line allows is refused. Rules name folders and
+ * kinds of file, never a single file. If two callers need one function, move it to a floor that both stand on.
  */
 const kata = '^content/(katas|families|examples)/[^/]+/';
 

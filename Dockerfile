@@ -1,4 +1,4 @@
-# One image for the site and for workers. docs/operating.md explains it; compose.yaml runs it.
+# One image for the site and for workers. docs/operate/operating.md explains it; compose.yaml runs it.
 FROM node:24-bookworm-slim AS sources
 WORKDIR /opt/quorum-dojo
 

@@ -1,4 +1,5 @@
-# A site, workers and PostgreSQL. Put POSTGRES_PASSWORD, AUTH_SECRET and any other settings in .env; see docs/operating.md.
+# A site, workers and PostgreSQL. Put POSTGRES_PASSWORD, AUTH_SECRET and any other settings in .env; see
+# docs/operate/operating.md.
 name: quorum-dojo
 
 x-dojo: &dojo

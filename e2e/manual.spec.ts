@@ -27,18 +27,19 @@ const inDatabase = <T>({ dataDir }: Terminal, work: (database: PrismaClient) => 
     return work(database).finally(() => database.$disconnect());
   });
 
-const judge = 'docs/judge.md';
-const accounts = 'docs/accounts.md';
-const reviewing = 'docs/reviewing.md';
-const backups = 'docs/backups-and-upgrades.md';
+const verdicts = 'docs/learn/verdicts.md';
+const accounts = 'docs/operate/accounts.md';
+const helping = 'docs/teach/helping.md';
+const backups = 'docs/operate/backups.md';
+const upgrading = 'docs/operate/upgrading.md';
 /** It edits the repository, so its own test follows it in a copy. */
-const recipe = 'docs/adding-a-kata.md';
+const recipe = 'docs/develop/adding-a-kata.md';
 
 test('the example counterexample is the one that grade prints', async () => {
   using terminal = openTerminal();
-  const example = blocksOf(judge, 'text')[0]!.split('\n');
+  const example = blocksOf(verdicts, 'text')[0]!.split('\n');
   let output = '';
-  for (const command of commandsToRun(judge))
+  for (const command of commandsToRun(verdicts))
     if (isFull || !output.includes(example[0]!)) output += await terminal.run(command);
   for (const line of example) expect(output).toContain(line);
 });
@@ -63,7 +64,9 @@ test('Help shows the tutorial with its pictures, except during an attempt from m
 
   const statusOf = async (path: string) => (await page.request.get(`/help/${path}`)).status();
   expect(await statusOf('tutorial/tutorial-run.png')).toBe(200);
-  for (const path of ['editor/tutorial-run.png', 'tutorial/..%2Fjudge.md', 'nothing/viewer.png'])
+  for (const released of ['judge', 'executions/viewer.png', 'teaching/rule.png'])
+    expect(await statusOf(released), released).toBe(200);
+  for (const path of ['tutorial/nothing.png', 'tutorial/..%2Flearn%2Fverdicts.md', 'nothing/viewer.png'])
     expect(await statusOf(path), path).toBe(404);
   await someAttempt(database, account.id, {
     mode: 'from_memory',
@@ -71,7 +74,7 @@ test('Help shows the tutorial with its pictures, except during an attempt from m
   });
   for (const path of ['tutorial/tutorial-run.png', 'executions/viewer.png', 'teaching/rule.png'])
     expect(await statusOf(path), path).toBe(404);
-  expect(await (await page.request.get('/help/executions')).text()).not.toContain('viewer.png');
+  expect(await (await page.request.get('/help/helping')).text()).not.toContain('rule.png');
 });
 
 // Each of these commands has a database test of its own.
@@ -86,10 +89,10 @@ test('an operator restores an account, imports a report and finds both again in 
     const account = await makeAccount(database, false);
     await breakVotes(database, account, 1);
     await database.account.update({ where: { id: account.id }, data: { email, removedAt: new Date() } });
-    expect(await follow(terminal, [accounts, reviewing])).toContain('/password/');
+    expect(await follow(terminal, [accounts, helping])).toContain('/password/');
   });
 
-  expect(await follow(terminal, [backups])).toMatch(/is an intact backup from .*: 1 account, 1 submission,/);
+  expect(await follow(terminal, [backups, upgrading])).toMatch(/is an intact backup from .*: 1 account, 1 submission,/);
   expect(existsSync(join(terminal.dataDir, 'postgres-before-restore'))).toBe(true);
 
   await inDatabase(terminal, async (database) => {
@@ -105,7 +108,7 @@ test('an operator restores an account, imports a report and finds both again in 
 // e2e/stopping.spec.ts runs `npm start`, and the first test runs `grade`.
 test('every other command in the manual ends as its page says @full', async () => {
   using terminal = openTerminal();
-  const covered: string[] = [judge, accounts, reviewing, backups, recipe];
+  const covered: string[] = [verdicts, accounts, helping, backups, upgrading, recipe];
   const output = await follow(
     terminal,
     pages.filter((page) => !covered.includes(page)),

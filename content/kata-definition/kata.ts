@@ -54,7 +54,7 @@ export interface Kata {
   explanation?: ExplanationTask;
   /**
    * Whether the completion standard covers it. Standings are recomputed from learners' work, so turning this on takes
-   * completion away from everyone who has it: see docs/adding-a-kata.md.
+   * completion away from everyone who has it: see docs/develop/adding-a-kata.md.
    */
   required: boolean;
   /**

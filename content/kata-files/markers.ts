@@ -1,4 +1,6 @@
-/** The invisible comments that tie a prompt's promises, and each hint, to the rules. See docs/adding-a-kata.md. */
+/**
+ * The invisible comments that tie a prompt's promises, and each hint, to the rules. See docs/develop/adding-a-kata.md.
+ */
 import { remembered } from '../course/remembered.ts';
 
 export type Marker =

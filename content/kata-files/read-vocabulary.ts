@@ -21,7 +21,7 @@ const tableSchema = z.strictObject({
 });
 type Table = z.infer<typeof tableSchema>;
 
-/** `protocol` stands for any program that speaks docs/protocol.md. */
+/** `protocol` stands for any program that speaks docs/reference/protocol.md. */
 type Dialect = Language | 'protocol';
 
 /** `folder` is a kata's. The table is empty if the family has none, as JavaScript's has not. */

@@ -1,4 +1,4 @@
-/** Tests the completion standard as docs/learning.md states it. Each sentence heads the cases that check it. */
+/** Tests the completion standard as docs/learn/learning.md states it. Each sentence heads the cases that check it. */
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import {

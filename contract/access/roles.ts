@@ -11,7 +11,9 @@ export const roles = [
   'stranger',
   /** Runs the installation, and instructs nobody. */
   'operator',
-  /** The owner's instructor, when the owner has not agreed to share their work (app/_server/cohorts/cohort/sharing.ts). */
+  /**
+   * The owner's instructor, when the owner has not agreed to share their work (app/_server/cohorts/cohort/sharing.ts).
+   */
   'unagreed',
 ] as const;
 

@@ -1,4 +1,6 @@
-/** The settings of single sign-on (docs/sign-on.md). The launcher checks them, and the site reads them again. */
+/**
+ * The settings of single sign-on (docs/operate/accounts.md). The launcher checks them, and the site reads them again.
+ */
 import { z } from 'zod';
 import { OperatorError } from '../command/failure.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The program protocol as JSON lines (docs/protocol.md): its version, its limits, and how a program can break it. Raise
- * the version if a change would break a program that works today.
+ * The program protocol as JSON lines (docs/reference/protocol.md): its version, its limits, and how a program can break
+ * it. Raise the version if a change would break a program that works today.
  */
 import { minuteMs } from '#contract/time-units.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Backups by hand, whether the site runs or not. docs/backups-and-upgrades.md describes them.
+ * Backups by hand, whether the site runs or not. docs/operate/backups.md describes them.
  *
  *     node ops/commands/backup.ts backup FILE     writes the whole installation to a new file
  *     node ops/commands/backup.ts verify FILE     checks a file, without a database

@@ -1,4 +1,4 @@
-/** Carries out an upgrade that shifted times have stopped. docs/backups-and-upgrades.md describes it. */
+/** Carries out an upgrade that shifted times have stopped. docs/operate/upgrading.md describes it. */
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { parseFlags } from '#contract/command/flags.ts';

@@ -1,4 +1,4 @@
-/** What an operator may set, all of it through the environment. docs/operating.md has the same table. */
+/** What an operator may set, all of it through the environment. docs/reference/settings.md has the same table. */
 import { createHmac } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';

@@ -1,5 +1,6 @@
 /**
- * One life that speaks the shared frames, which forward calls by name and know no kata. docs/protocol.md lists them.
+ * One life that speaks the shared frames, which forward calls by name and know no kata. docs/reference/protocol.md
+ * lists them.
  *
  * Events: `invoke` (number, name, arguments), `resolved` and `rejected` (call, value), and `callback` (id, arguments).
  * Calls: `call` (number, holder, name, …arguments), the question `ask` (holder, name, …arguments), `returned` (number,

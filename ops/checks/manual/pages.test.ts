@@ -74,9 +74,9 @@ test('only the table of formats names commits, and each of them once', () => {
   // A link may pin another project's source. A hash mixes digits and letters, unlike a number or a word.
   const commitsIn = (text: string) =>
     captures(text.replace(/https:\/\/\S+/g, ''), /\b(?=[a-f]*\d)(?=\d*[a-f])([\da-f]{7,40})\b/g);
-  const released = tableOf('docs/formats.md', 'Formats').flatMap(([, commit]) => codeIn(commit));
+  const released = tableOf('docs/reference/formats.md', 'Releases').flatMap(([, commit]) => codeIn(commit));
   expect(pages.flatMap((page) => commitsIn(textOf(page)).map((commit) => [page, commit]))).toEqual(
-    [...new Set(released)].map((commit) => ['docs/formats.md', commit]),
+    [...new Set(released)].map((commit) => ['docs/reference/formats.md', commit]),
   );
 });
 

@@ -44,7 +44,7 @@ const namesOf = (page: string, heading: string) => tableOf(page, heading).flatMa
 
 test('the settings table has every setting, with its default', () => {
   const defaults: Record<string, unknown> = environment.parse({});
-  expect(pairsOf('docs/operating.md', 'Settings')).toEqual({
+  expect(pairsOf('docs/reference/settings.md', 'Settings')).toEqual({
     ...Object.fromEntries(Object.keys(environment.shape).map((name) => [name, String(defaults[name] ?? 'none')])),
     PUBLIC_URL: readSettings({ PORT: '4321' }).publicUrl.replace('4321', 'PORT'),
     JUDGE_CHILDREN: 'one per core',
@@ -55,7 +55,7 @@ test('the settings table has every setting, with its default', () => {
 test('the manual states the limits that the judge enforces', () => {
   const { cpuMs, memoryMib, answerKib, consoleKib } = defaultLimits;
   const total = seconds(totalCpuMsOf(defaultLimits, 0));
-  expect(pairsOf('docs/judge.md', 'Limits')).toEqual({
+  expect(pairsOf('docs/reference/settings.md', 'Limits')).toEqual({
     source: kib(sourceLimitBytes),
     events: `${grouped(usualCeiling)}, or ${grouped(raftSuite.ceiling)} in Raft's election; a tenth of that in one execution`,
     'CPU time in one execution': `${seconds(cpuMs)}, which start again every ${grouped(eventsPerReport)} events`,
@@ -67,25 +67,24 @@ test('the manual states the limits that the judge enforces', () => {
   expect(textOf('README.md')).toContain(
     `${kib(sourceLimitBytes)}, ${mib(memoryMib)} of memory, and at least ${total} of CPU time`,
   );
-  expect(tableOf('docs/sandbox.md', 'Parsers').map((row) => row.slice(1, 3))).toEqual(
+  expect(tableOf('docs/reference/settings.md', 'Parsers').map((row) => row.slice(1, 3))).toEqual(
     [parserAllowance, staticAllowance].map((allowance) => [seconds(allowance.cpuMs), mib(allowance.memoryMib)]),
   );
 });
 
 test('the manual states the quotas and the grace period that the site enforces', () => {
-  expect(Object.values(pairsOf('docs/capacity.md', 'Disk space'))).toEqual([
-    "[the judge's](judge.md#limits)",
+  expect(Object.values(pairsOf('docs/reference/settings.md', 'Quotas'))).toEqual([
     kib(draftLimitBytes),
     `${keptPerMinute} per minute`,
     `${mib(dailyBytes / 2 ** 20)} per day`,
   ]);
-  expect(sectionOf('docs/capacity.md', 'The queue')).toContain(`more than ${seconds(budgetMs)} of CPU time`);
-  expect(sectionOf('docs/learning.md', 'Attempts')).toContain(`grace period of ${seconds(graceMs)}`);
+  expect(sectionOf('docs/operate/monitoring.md', 'The queue')).toContain(`more than ${seconds(budgetMs)} of CPU time`);
+  expect(sectionOf('docs/learn/learning.md', 'Attempts')).toContain(`grace period of ${seconds(graceMs)}`);
 });
 
 test('the table of request sizes has the limits that the server enforces', () => {
   const limits = [usualLimit, workLimit, sourceLimit, rosterLimit, draftLimit, reportLimit];
-  expect(tableOf('docs/capacity.md', 'Request sizes').map((row) => row.slice(1))).toEqual(
+  expect(tableOf('docs/reference/settings.md', 'Request sizes').map((row) => row.slice(1))).toEqual(
     limits.map((limit) => [
       limit.bytes < 2 ** 20 ? kib(limit.bytes) : mib(limit.bytes / 2 ** 20),
       limit.kind === 'parsed' ? limit.values.toLocaleString('en-GB') : 'any',
@@ -95,13 +94,13 @@ test('the table of request sizes has the limits that the server enforces', () =>
 
 test('nginx lets through the largest report that the site accepts', () => {
   const size = fileLimitBytes / 2 ** 20;
-  expect(textOf('docs/reviewing.md')).toContain(`up to ${size} MB`);
-  for (const page of ['ops/deploy/nginx.conf', 'docs/troubleshooting.md'])
+  expect(textOf('docs/teach/helping.md')).toContain(`up to ${size} MB`);
+  for (const page of ['ops/deploy/nginx.conf', 'docs/operate/monitoring.md'])
     expect(captures(textOf(page), /client_max_body_size (\w+)/g)).toContain(`${size}m`);
 });
 
 test('the table of verdicts has every kind, resource and reason for rejection', () => {
-  const rows = tableOf('docs/judge.md', 'Kinds of verdict');
+  const rows = tableOf('docs/learn/verdicts.md', 'Kinds of verdict');
   const details: Record<string, readonly string[]> = { exhausted: resources, rejected: rejectionReasons };
   expect(rows.map(([kind, meaning]) => codeIn(`${kind} ${meaning}`))).toEqual(
     verdictSchema.options.map(({ shape: { kind } }) => [kind.value, ...(details[kind.value] ?? [])]),
@@ -109,43 +108,39 @@ test('the table of verdicts has every kind, resource and reason for rejection', 
 });
 
 test('the verdict format lists every field of every kind', () => {
-  const common = namesOf('docs/formats.md', 'Verdict');
-  const rows = tableOf('docs/formats.md', 'Verdict', 1);
+  const common = namesOf('docs/reference/formats.md', 'Verdict');
+  const rows = tableOf('docs/reference/formats.md', 'Verdict', 1);
   expect(rows.map(([kind, fields]) => [...codeIn(kind), new Set([...common, ...codeIn(fields)])])).toEqual(
     verdictSchema.options.map(({ shape }) => [shape.kind.value, new Set(Object.keys(shape))]),
   );
 });
 
 test('the manual lists every exit code of grade', () => {
-  const rows = tableOf('docs/solutions.md', 'Working in your own editor', 1);
+  const rows = tableOf('docs/learn/terminal.md', 'Judge a file', 1);
   expect(rows.map(([code]) => Number(code))).toEqual(Object.values(exitCodes));
 });
 
 test('the sandbox has the globals that the manual promises, and lacks those it warns of', () => {
-  expect(namesOf('docs/solutions.md', 'What the sandbox has').filter((name) => !allowedGlobals.has(name))).toEqual([]);
+  expect(
+    namesOf('docs/learn/languages.md', 'What the sandbox has').filter((name) => !allowedGlobals.has(name)),
+  ).toEqual([]);
   expect(Object.keys(absentGlobals)).toEqual(
-    expect.arrayContaining(namesOf('docs/solutions.md', 'What it does not have')),
+    expect.arrayContaining(namesOf('docs/learn/languages.md', 'What it does not have')),
   );
 });
 
 test('the manual lists each kata, variant and sequel with its time limit and schedules', () => {
   const katas = catalogue.filter((kata) => kata.required || parentOf(kata) !== undefined);
-  const limits = pairsOf('docs/learning.md', 'The katas');
-  const counts = pairsOf('docs/judge.md', 'Schedules');
+  const limits = pairsOf('docs/learn/learning.md', 'The katas');
+  const counts = pairsOf('docs/reference/settings.md', 'Schedules');
   expect(katas.map(({ slug }) => [slug, limits[slug], counts[slug] ?? '0'])).toEqual(
     katas.map(({ slug, limitMinutes, schedules }) => [slug, `${limitMinutes} min`, schedules.toLocaleString('en-GB')]),
   );
 });
 
 test('the manual words the requirements and the signs of being stuck as the site does', () => {
-  expect(captures(sectionOf('docs/learning.md', 'The completion standard'), /^\d\. (.+)$/gm)).toEqual(
+  expect(captures(sectionOf('docs/learn/learning.md', 'The completion standard'), /^\d\. (.+)$/gm)).toEqual(
     standard.map(({ sentence }) => sentence),
   );
-  expect(captures(sectionOf('docs/teaching.md', 'Who is stuck'), /^- (.+)$/gm)).toEqual(stuckRules);
-});
-
-test('the manual describes every database table', () => {
-  const models = captures(textOf('prisma/schema.prisma'), /^model (.+?)^\}/gms);
-  const tables = models.map((model) => (/@@map\("(\w+)"\)/.exec(model) ?? /(\w+)/.exec(model))![1]!);
-  expect(namesOf('docs/formats.md', 'Tables').toSorted()).toEqual(tables.toSorted());
+  expect(captures(sectionOf('docs/teach/helping.md', 'Who is stuck'), /^- (.+)$/gm)).toEqual(stuckRules);
 });

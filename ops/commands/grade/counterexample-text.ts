@@ -144,7 +144,8 @@ function stateText(trace: Trace, { state, ledger = {} }: TraceEvent): string {
 }
 
 /**
- * In an election: what the event did, and then its lane's role or token. The actions tell how the service's list changed.
+ * In an election: what the event did, and then its lane's role or token. The actions tell how the service's list
+ * changed.
  */
 function actionsText(trace: Trace, state: TraceEvent['state'], actions: unknown): string {
   const done = (Array.isArray(actions) ? actions : []).map((action) =>

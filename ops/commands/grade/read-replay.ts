@@ -28,7 +28,7 @@ const savedOf = ({ kata, part, suite }: Pick<Saved, 'kata' | 'part' | 'suite'>, 
   replays: candidates.flatMap((candidate) => replaySchema.safeParse(candidate).data ?? []),
 });
 
-/** docs/formats.md describes an execution's file. That of a passing sample has no schedule. */
+/** docs/reference/formats.md describes an execution's file. That of a passing sample has no schedule. */
 const savedSchema = z.union([
   verdictSchema.transform((verdict): Saved => ({ ...savedOf(verdict, replaysOf(verdict)), seed: verdict.seed })),
   z

@@ -8,11 +8,11 @@ export const movedGuides: ReadonlyMap<string, string> = new Map([
   ['python', '/help/languages#python'],
   ['go', '/help/languages#go'],
   ['judge', '/help/verdicts'],
-  ['executions', '/help/verdicts'],
+  ['executions', '/help/verdicts#step-through-it'],
   ['break-it', '/help/verdicts#break-it'],
-  ['rosters', '/help/teaching'],
-  ['incidents', '/help/courses'],
-  ['reviewing', '/help/helping'],
+  ['rosters', '/help/teaching#import-a-roster'],
+  ['incidents', '/help/courses#choose-the-incidents'],
+  ['reviewing', '/help/helping#review-written-work'],
 ]);
 
 /** The address of a file that the manual links to and the site serves. */

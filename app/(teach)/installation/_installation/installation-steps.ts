@@ -27,7 +27,7 @@ export const listInstallationSteps = ({ cohort, hasInstructors, reports, isOpen,
     note: isOpen
       ? `The site is available at ${url}.`
       : 'The site is only reachable from this machine. Put an HTTPS proxy in front of it, and restart it with PUBLIC_URL set to the proxy’s address.',
-    action: { label: 'Read how', href: '/help/operating' },
+    action: { label: 'Read how', href: '/help/operating#put-it-behind-https' },
   },
   {
     done: reports > 0,

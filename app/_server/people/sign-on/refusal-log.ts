@@ -1,9 +1,9 @@
 /** Tells the operator why a sign-on was refused. A line holds no token, and nobody's name or address. */
 
 /**
- * In their order: beginning a sign-on, reading the provider's metadata, the provider's answer, the browser's return with
- * its cookie, exchanging the code, checking SIGN_ON_DOMAINS, confirming a person before a sensitive change, and entering,
- * creating or linking an account.
+ * In their order: beginning a sign-on, reading the provider's metadata, the provider's answer, the browser's return
+ * with its cookie, exchanging the code, checking SIGN_ON_DOMAINS, confirming a person before a sensitive change, and
+ * entering, creating or linking an account.
  */
 export type Step = 'start' | 'discovery' | 'authorisation' | 'return' | 'token' | 'admission' | 'proof' | 'account';
 

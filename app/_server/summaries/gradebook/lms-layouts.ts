@@ -8,10 +8,10 @@
  * No layout has been tried on a running platform. They follow these sources:
  * - Canvas's importer, and Ohio State's guide:
  *   https://github.com/instructure/canvas-lms/blob/01c4c24f77f95af2c76ca21f552e43d2d8ec98b6/lib/gradebook_importer.rb
- *   https://teaching.resources.osu.edu/toolsets/carmencanvas/guides/calculating-final-grades/import-csv-file-carmen-grades
+ * https://teaching.resources.osu.edu/toolsets/carmencanvas/guides/calculating-final-grades/import-csv-file-carmen-grades
  * - Moodle's manual, and its importer:
  *   https://docs.moodle.org/311/en/Grade_import
- *   https://github.com/moodle/moodle/blob/0289d8c7665458f8ffc47e34527598e15523f104/grade/import/csv/classes/load_data.php
+ * https://github.com/moodle/moodle/blob/0289d8c7665458f8ffc47e34527598e15523f104/grade/import/csv/classes/load_data.php
  * - For Brightspace, D2L's guide, USC's for the order of the columns, and Wisconsin's for the `#` signs:
  *   https://community.d2l.com/brightspace/kb/articles/3538-importing-grades
  *   https://www.brightspacehelp.usc.edu/instructors/import-grades

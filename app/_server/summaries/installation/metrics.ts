@@ -1,4 +1,4 @@
-/** The figures in Prometheus' text format. docs/monitoring.md lists them. */
+/** The figures in Prometheus' text format. docs/operate/monitoring.md lists them. */
 import { Counter, Gauge, Registry } from 'prom-client';
 import type { Figures } from './figures.ts';
 import { readinessOf } from './readiness.ts';

@@ -1,6 +1,6 @@
 /**
  * One execution as a file that others can keep, send and read: what it proves, how to replay it, and its trace.
- * docs/formats.md describes the format. Raise `version` if an existing reader would misread a new file.
+ * docs/reference/formats.md describes the format. Raise `version` if an existing reader would misread a new file.
  */
 import type { Execution } from '#contract/verdict/execution.ts';
 import type { Trace } from '#contract/verdict/trace.ts';

@@ -1,4 +1,7 @@
-/** The part of docs/protocol.md that the katas with frames of their own share, for a Node.js program that wraps a JavaScript solution. */
+/**
+ * The part of docs/reference/protocol.md that the katas with frames of their own share, for a Node.js program that
+ * wraps a JavaScript solution.
+ */
 import { pathToFileURL } from 'node:url';
 import { call, read } from './lines.ts';
 

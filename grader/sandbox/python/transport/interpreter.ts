@@ -99,8 +99,8 @@ export function startInterpreter(python: WebAssembly.Module, image: Image, heapM
       if (returned === 0) throw new Error('No answer');
       return returned;
     } catch (thrown) {
-      // CPython does not check its stack when it frees, hashes or iterates a chain of objects. A chain of 10,000 is freed,
-      // and one of 30,000 overflows V8's stack. In between, the result depends on what V8 has optimised.
+      // CPython does not check its stack when it frees, hashes or iterates a chain of objects. A chain of 10,000 is
+      // freed, and one of 30,000 overflows V8's stack. In between, the result depends on what V8 has optimised.
       collapse ??= { kind: 'crashed', error: thrown instanceof RangeError ? tooDeep : broken };
       return 0;
     }
