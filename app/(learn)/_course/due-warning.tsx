@@ -10,12 +10,10 @@ interface DueWarningProps {
   stakes: readonly Stake[];
   /** With any extra time. */
   limitMinutes: number;
-  /** The server's time, if the page has been open for a while. */
-  serverMs?: number | undefined;
 }
 
-export function DueWarning({ stakes, limitMinutes, serverMs }: DueWarningProps) {
-  const nowMs = useRunningTime(serverMs ?? stakes[0]?.readMs);
+export function DueWarning({ stakes, limitMinutes }: DueWarningProps) {
+  const nowMs = useRunningTime(stakes[0]?.readMs);
   const first = stakes.find((stake) => runsPastDue(stake, nowMs, nowMs + limitMinutes * minuteMs));
   if (first === undefined) return null;
   return (

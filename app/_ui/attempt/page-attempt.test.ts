@@ -78,7 +78,7 @@ test('attempts are counted in words', () => {
   ]);
 });
 
-const exam = { ...attempt, exam: { cohort: 'autumn', isTrial: false } };
+const exam = { ...attempt, exam: { isTrial: false } };
 
 test('an exam has no overtime', () => {
   expect(phaseOf({ ...exam, state: { kind: 'expiring' } })).toBe('over');

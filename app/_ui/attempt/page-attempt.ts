@@ -24,8 +24,8 @@ export interface PageAttempt {
   hintsOpened: readonly number[];
   draft: ServerDraft | null;
   serverNow: number;
-  /** Only in an exam. `cohort` is an id. */
-  exam?: { cohort: string; isTrial: boolean } | null;
+  /** Only in an exam. */
+  exam?: { isTrial: boolean } | null;
 }
 
 /** Applies news from the attempt's event stream. It ignores the draft, because news carries no text. */

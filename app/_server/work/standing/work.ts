@@ -55,8 +55,8 @@ async function readLearnerWork(id: string, kata: string | null, hidings?: readon
 }
 
 /** A standing is never stored, but computed each time. */
-export const selectStanding = async (learner: { id: string }, hidings?: readonly Hiding[]): Promise<Standing> =>
-  standingOf((await selectLearnerWork(learner, hidings)).work);
+export const selectStanding = async (learner: { id: string }): Promise<Standing> =>
+  standingOf((await selectLearnerWork(learner)).work);
 
 /** The open from-memory attempts. While one is open, we withhold what broke in the kata's other attempts. */
 const openFromMemory = (attempts: readonly AttemptItem[]): Hiding[] =>

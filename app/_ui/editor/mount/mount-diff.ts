@@ -6,7 +6,6 @@ import { indentAs } from '../monaco/language-support.ts';
 import { editedAs, monaco, readAs } from '../monaco/monaco.ts';
 import { guardedOptions, guardEditor, type PasteGuard } from '../monaco/paste-guard.ts';
 import { keepTypedLines } from '../monaco/typed-lines.ts';
-import { replaceText } from './take-text.ts';
 
 export interface DiffOptions {
   left: string;
@@ -23,8 +22,6 @@ export interface DiffOptions {
 }
 
 export interface DiffHandle {
-  /** Replaces the right-hand text in one undo step. */
-  replaceRight(text: string): void;
   /** Goes to the next or previous change, and wraps around at the ends. */
   goTo(direction: 'next' | 'previous'): void;
   dispose(): void;
@@ -64,7 +61,6 @@ export function mountDiff(container: HTMLElement, options: DiffOptions): DiffHan
   const counting = editor.onDidUpdateDiff(() => options.onDifferences?.(editor.getLineChanges()?.length ?? 0));
   const liftGuard = options.pasteGuard && guardEditor(container, right, options.pasteGuard);
   return {
-    replaceRight: (text) => replaceText(modified, text),
     goTo: (direction) => editor.goToDiff(direction),
     dispose() {
       listening.dispose();

@@ -90,7 +90,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       asked={readAsked(query, kata.languages).mode}
       inCohort={cohorts.length > 0}
       work={workOf(kata, here?.work ?? { language: null, sources: {}, prose: null })}
-      elsewhere={elsewhere && { incident: elsewhere.incident, mode: elsewhere.mode, number: elsewhere.number }}
+      elsewhere={elsewhere && { incident: elsewhere.incident, mode: elsewhere.mode }}
       attempts={attemptsHere}
       latest={attempts[0]}
       extraMinutes={extraMinutes}

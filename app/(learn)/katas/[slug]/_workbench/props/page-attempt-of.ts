@@ -22,7 +22,7 @@ export function pageAttemptOf(kata: Kata, attempt: AttemptDetail): PageAttempt {
     minutesGranted: attempt.minutesGranted.map(({ minutes, by }) => ({ minutes, by })),
     state: state.kind === 'ended' ? { ...state, endedAt: state.endedAt.getTime() } : state,
     serverNow: attempt.serverNow.getTime(),
-    exam: exam && { cohort: exam.cohort, isTrial: exam.isTrial },
+    exam: exam && { isTrial: exam.isTrial },
     draft: draft && draftFor(firstLanguage(kata), { ...draft, savedAt: draft.savedAt.getTime() }),
   };
 }

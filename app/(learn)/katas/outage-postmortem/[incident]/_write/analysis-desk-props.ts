@@ -34,7 +34,7 @@ export interface AnalysisDeskProps {
   inCohort: boolean;
   work: Work;
   /** An open attempt on another incident. */
-  elsewhere: { incident: string | null; mode: Mode; number: number } | null;
+  elsewhere: { incident: string | null; mode: Mode } | null;
   /** This incident's ended attempts, newest first. */
   attempts: readonly AttemptRow[];
   /** The learner's latest attempt at any incident. */
