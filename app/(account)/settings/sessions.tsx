@@ -41,7 +41,6 @@ export function Sessions({ sessions }: { sessions: readonly Session[] }) {
                 name={`Sign out ${browser || 'the unknown browser'}`}
                 question="Sign out of this session?"
                 yes="Sign out"
-                no="Cancel"
                 action={endSessionByForm}
                 fields={{ session: id }}
                 onDone={(message) => setTold({ message })}

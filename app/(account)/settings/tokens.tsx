@@ -69,7 +69,6 @@ function TokenLine({ token, onRevoked }: { token: OwnToken; onRevoked: (message:
         name={`Revoke ${name}`}
         question="Revoke this token?"
         yes="Revoke"
-        no="Cancel"
         action={revokeTokenByForm}
         fields={{ id }}
         onDone={onRevoked}

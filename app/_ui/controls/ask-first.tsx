@@ -16,7 +16,7 @@ interface AskFirstProps {
   children: ReactNode;
   /** The labels of the confirm and cancel buttons. */
   yes: string;
-  no: string;
+  no?: string;
   action: (state: FormState, data: FormData) => Promise<FormState>;
   fields: Readonly<Record<string, string>>;
   /** Called after success. The page refreshes in any case. */
@@ -55,7 +55,7 @@ export function AskFirst({ label, name, quiet, question, children, yes, no, acti
 type QuestionProps = Omit<AskFirstProps, 'label' | 'name' | 'quiet'> & { onClose: () => void };
 
 /** The dialog alone, for callers that open it without a button. */
-export function Question({ question, children, yes, no, action, fields, onDone, onClose }: QuestionProps) {
+export function Question({ question, children, yes, no = 'Cancel', action, fields, onDone, onClose }: QuestionProps) {
   const heading = useId();
   const router = useRouter();
   const [state, send, pending] = useActionState(async (before: FormState, data: FormData) => {

@@ -54,7 +54,6 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
             </>
           }
           yes="Appoint"
-          no="Cancel"
           action={appointInstructorByForm}
           fields={{ cohort, email: found.appointee.email }}
           onClose={() => setFound(null)}

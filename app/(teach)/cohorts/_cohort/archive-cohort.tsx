@@ -37,7 +37,6 @@ export function ArchiveCohort({ cohort, archived }: { cohort: string; archived: 
         <Question
           question={`${verb} this cohort?`}
           yes={verb}
-          no="Cancel"
           action={archiveCohortByForm}
           fields={fields}
           onClose={() => setPreview(null)}

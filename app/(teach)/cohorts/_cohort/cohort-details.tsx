@@ -48,7 +48,6 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
               label="Replace code"
               question="Replace the join code?"
               yes="Replace"
-              no="Cancel"
               action={replaceJoinCodeByForm}
               fields={{ cohort: id }}
             >
@@ -66,7 +65,6 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
               label="Step down"
               question="Step down as an instructor?"
               yes="Step down"
-              no="Cancel"
               action={stepDownByForm}
               fields={{ cohort: id }}
             >

@@ -104,7 +104,6 @@ function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDo
         </>
       }
       yes="Remove"
-      no="Cancel"
       action={dismissMemberByForm}
       fields={{ cohort, account: id }}
       onDone={() => onDone(`${visibleText(name)} is no longer in this cohort.`)}

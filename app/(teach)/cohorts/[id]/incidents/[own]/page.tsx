@@ -67,7 +67,6 @@ function Withdrawal({ id, withdrawn }: { id: string; withdrawn: boolean }) {
       label={label}
       question={withdrawn ? 'Offer this incident again?' : 'Withdraw this incident?'}
       yes={label}
-      no="Cancel"
       action={withdrawIncidentByForm}
       fields={{ incident: id, withdrawn: withdrawn ? 'no' : 'yes' }}
     >

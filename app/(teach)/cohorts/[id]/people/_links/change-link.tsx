@@ -36,7 +36,6 @@ export function ChangeLink({ change, person, unmatched, onClose, onDone }: Chang
   return (
     <Question
       {...ask(change, person, unmatched)}
-      no="Cancel"
       fields={{ invitation: person.invitation! }}
       onClose={onClose}
       onDone={onDone}

@@ -36,7 +36,6 @@ export function MailTheRest({ cohort, people, onDone }: MailTheRestProps) {
       label={label}
       question={`${label}?`}
       yes="Send"
-      no="Cancel"
       action={mailInvitationsByForm}
       fields={{ cohort }}
       onDone={onDone}

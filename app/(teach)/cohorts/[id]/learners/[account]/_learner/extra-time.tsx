@@ -22,7 +22,6 @@ export function ExtraTime({
         </>
       }
       yes="Save"
-      no="Cancel"
       action={setExtraTimeByForm}
       fields={{ cohort: cohort.id, account: id }}
     >
