@@ -43,8 +43,6 @@ export interface SubmissionItem {
   held?: number;
   /** The headline that the verdict opens with, the stages not started, or the error. Code is in backticks. */
   headline: string | null;
-  /** Schedules explored. */
-  schedules: number;
   /** The suite's content hash, and below it the hash of every event. Both are empty until judged. */
   suite: string;
   traceHash: string;

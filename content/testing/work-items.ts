@@ -52,7 +52,6 @@ export function submission(of: AttemptItem, more: Partial<SubmissionItem> = {}):
     outcome: 'passed',
     part: null,
     headline: null,
-    schedules: 1000,
     suite: '41bd07e9ab12',
     traceHash: '9a0c2f7711223344',
     bonus: [],

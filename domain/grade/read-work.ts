@@ -83,7 +83,6 @@ export function passItem(row: PassRow): SubmissionItem {
     attempt,
     usedMs: usedMs(attempt, at),
     headline: null,
-    schedules: 0,
     suite: '',
     traceHash: '',
     bonus: [],

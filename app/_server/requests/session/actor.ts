@@ -23,7 +23,6 @@ export type Actor = {
 export interface Seat {
   attempt: string;
   kata: string;
-  cohort: string;
   /** Whether the attempt belongs to the session that made the request. */
   isHere: boolean;
 }
@@ -46,7 +45,7 @@ export async function actorOf(session: Session | null, during: DuringExam = 'clo
   const [actor] = await database().$select<Actor[]>`
     select id, name, email, operator, array(select language from "AddedLanguage") as "addedLanguages",
       ${session.id}::text as "sessionId", (
-        select json_build_object('attempt', exam.id, 'kata', exam.kata, 'cohort', exam."examCohortId",
+        select json_build_object('attempt', exam.id, 'kata', exam.kata,
           'isHere', exam."sessionId" = ${session.id}::uuid) ${runningExam}) as seat
     from "Account" where ${ownsSession(session)}`;
   return actor && passesExamGate(actor, during) ? actor : null;

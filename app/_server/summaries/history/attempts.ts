@@ -17,7 +17,6 @@ import { maySeeOldWork } from '#server/work/visibility/policy.ts';
 
 export type AttemptRow = AttemptSummary & {
   examKind?: ExamKind;
-  limitSeconds: number | null;
   /** The language last written in; null before the first draft, and for a prose kata. */
   language: Language | null;
   hintsOpened: number;
@@ -105,7 +104,6 @@ async function withTotals(rows: readonly Attempt[]): Promise<AttemptRow[]> {
     return {
       ...attemptSummary(row, at),
       examKind: examKindOf(row),
-      limitSeconds: row.limitSeconds,
       language: isProse(row.kata) ? null : languageSchema.nullable().parse(language),
       hintsOpened,
       submissions,

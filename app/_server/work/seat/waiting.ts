@@ -11,7 +11,6 @@ export interface WaitingBrowser {
   session: string;
   /** Such as "Firefox on Linux". Empty if it is unknown. */
   browser: string;
-  arrivedAt: Date;
   checkNumber: string;
 }
 
@@ -28,7 +27,7 @@ export async function listWaiting(
   from: Pick<Prisma.TransactionClient, '$queryRaw'> = database(),
 ): Promise<WaitingBrowser[]> {
   const rows = await from.$queryRaw<Omit<WaitingBrowser, 'checkNumber'>[]>`
-    select exam.id as attempt, waiter."sessionId" as session, coalesce(its.browser, '') as browser, waiter."arrivedAt"
+    select exam.id as attempt, waiter."sessionId" as session, coalesce(its.browser, '') as browser
     from "ExamBrowser" as waiter
       join "Attempt" as exam on exam.id = waiter."attemptId"
       join "Account" on "Account".id = exam."accountId"

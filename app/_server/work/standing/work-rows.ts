@@ -58,12 +58,11 @@ const submissionsOf = (accountId: string, kata: string | null): Prisma.Sql => Pr
   select s."attemptId", s.id, s.kata, s."createdAt" as at, s.language,
     coalesce(v.kind, s.state::text) as outcome, v.part,
     coalesce(split_part(v.error, chr(10), 1), v.message, v.resource) as headline, v.unfinished, v.stages, ${leadColumn},
-    coalesce(v.schedules, s."schedulesExplored") as schedules,
     coalesce(v.suite, '') as suite, coalesce(v."traceHash", '') as "traceHash", coalesce(v.bonus, '{}') as bonus, s."pastedPercent"
   from "Submission" s
   left join lateral jsonb_to_record(s.verdict) as v(
     kind text, part text, violations jsonb, rules jsonb, stages jsonb, unfinished boolean, error text, message text, resource text,
-    schedules int, suite text, "traceHash" text, bonus text[]) on true
+    suite text, "traceHash" text, bonus text[]) on true
   where s."accountId" = ${accountId}::uuid and s.kata = coalesce(${kata}, s.kata)
   order by s."createdAt", s.id`;
 

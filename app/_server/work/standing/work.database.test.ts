@@ -129,7 +129,6 @@ describe('a learner’s work', () => {
         outcome: 'passed',
         part: null,
         headline: null,
-        schedules: 1000,
         suite: '41bd07e9ab12',
         traceHash: '9a0c2f77',
         bonus: ['partition-majority-elects'],
@@ -152,7 +151,7 @@ describe('a learner’s work', () => {
     expect((await selectLearnerWork(actor)).work).toMatchObject([
       { outcome: 'failed', headline: ruleHeadline, bonus: [] },
       { outcome: 'crashed', headline: 'TypeError: x' },
-      { outcome: 'queued', headline: null, schedules: 0, suite: '', traceHash: '', bonus: [] },
+      { outcome: 'queued', headline: null, suite: '', traceHash: '', bonus: [] },
     ]);
   });
 

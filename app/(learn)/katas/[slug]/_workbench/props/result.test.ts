@@ -18,7 +18,6 @@ const row = (id: string, changes: Partial<AttemptRow> = {}): AttemptRow => ({
   number: 1,
   startedAt: start,
   deadlineAt: at(20),
-  limitSeconds: 1200,
   state: { kind: 'open' },
   language: 'typescript',
   hintsOpened: 0,

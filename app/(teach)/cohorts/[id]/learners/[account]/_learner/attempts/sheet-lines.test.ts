@@ -35,7 +35,6 @@ const submission = (minutes: number, outcome: SheetSubmission['outcome'], rules:
   pastedPercent: 97,
   part: null,
   headline: rules[0] ? `Title of \`${rules[0]}\`` : null,
-  schedules: 0,
   suite: '',
   traceHash: '',
   bonus: [],

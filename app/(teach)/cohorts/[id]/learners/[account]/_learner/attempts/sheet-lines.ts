@@ -33,7 +33,6 @@ export type LineOutcome =
 
 export interface AttemptLine extends LineAttempt {
   id: string;
-  kata: string;
   title: string;
   /** "attempt 3, from memory" */
   about: string;
@@ -54,7 +53,6 @@ export function lineOf(attempt: SheetAttempt, now: Date, titles?: IncidentTitles
   const prose = findKata(kata)?.languages.length === 0;
   return {
     id,
-    kata,
     title: findKata(kata)?.title ?? kata,
     about: [
       incident === null ? `attempt ${number}` : incidentInSentence(incident, titles),
