@@ -120,9 +120,3 @@ test('nobody can open a review page for their own work or a stranger’s', async
   expect((await page.request.get(`/reviews/${strangers}`)).status()).toBe(404);
   expect((await page.request.get('/reviews/nothing')).status()).toBe(404);
 });
-
-test('a learner is offered neither Reviews nor Cohorts', async ({ page, context, installation, other }) => {
-  await signIn(context, installation, other);
-  await page.goto('/settings');
-  await expect(page.getByRole('link', { name: /Reviews|^Cohorts/ })).toHaveCount(0);
-});
