@@ -3,7 +3,7 @@ import { findRule } from '#content/kata-files/read-rules.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
-import { cohortName, failedAnHourAgo, makeCohort, removeCohorts, written } from './harness/data/cohort.ts';
+import { cohortName, failedAnHourAgo, makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { brokenRule } from './harness/data/failed-verdict.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -104,19 +104,4 @@ test('a learner who joins appears on the instructor’s open page, with the rule
   await expect(page.getByRole('button', { name: 'Stuck 1' })).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('combobox', { name: 'Section' })).toHaveValue('Lab 2');
   await context.close();
-});
-
-test('nobody can open a review page for their own work or a stranger’s', async ({
-  signedIn: page,
-  account,
-  other,
-  database,
-}) => {
-  await makeCohort(database, account, other);
-  const own = await written(database, account.id, 'explanation', 1);
-  expect((await page.request.get(`/reviews/${own}`)).status()).toBe(404);
-  await database.membership.updateMany({ where: { accountId: other.id }, data: { leftAt: new Date() } });
-  const strangers = await written(database, other.id, 'explanation', 1);
-  expect((await page.request.get(`/reviews/${strangers}`)).status()).toBe(404);
-  expect((await page.request.get('/reviews/nothing')).status()).toBe(404);
 });

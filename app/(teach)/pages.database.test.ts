@@ -103,6 +103,14 @@ describe('reviews', () => {
     await expect(readReview(await writtenBy(instructor))).rejects.toThrow('404');
   });
 
+  it('an instructor cannot open a former learner’s text from before they joined, or a malformed id', async () => {
+    const learner = await learnerIn(cohort);
+    const data = { joinedAt: minutesAgo(5), leftAt: minutesAgo(1) };
+    await database().membership.updateMany({ where: { accountId: learner.id }, data });
+    const earlier = await writtenBy(learner, { createdAt: minutesAgo(9) });
+    for (const id of [earlier, 'nothing']) await expect(readReview(id)).rejects.toThrow('404');
+  });
+
   it('a page of explanations keeps to its cohort, and says what is left after the last one', async () => {
     await writtenBy(await learnerIn(await cohortOf(instructor)));
     expect((await readExplanations()).targetsOf('Go to the queue')).toEqual([`/reviews?cohort=${cohort}`]);
