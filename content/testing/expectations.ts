@@ -6,11 +6,11 @@ import { leadOf } from '#contract/verdict/lead.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import { isUnfinished } from '#contract/verdict/stages.ts';
 import type { Trace } from '#contract/verdict/trace.ts';
-import { type RuleResult, rulesOf, type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
+import { type RuleResult, rulesOf, type Verdict, type Violation, violationsOf } from '#contract/verdict/verdict.ts';
 import { createJudge } from '#grader/judge.ts';
 import type { KitSuite } from '#grader/kit/suite.ts';
 import { complaints, judge } from '#grader/sandbox/testing/shared-judge.ts';
-import { readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
+import { lengthOf, readShortestKnown, timesTheShortest } from '#ops/benchmarks/judge/shortest-known.ts';
 import { heldStages } from '../course/shares.ts';
 import type { Kata } from '../kata-definition/kata.ts';
 import { readKataTexts } from '../kata-files/read-kata.ts';
@@ -68,6 +68,17 @@ const progressOf = (verdict: Verdict) => ({
 
 const expectTrueMarks = (verdict: Verdict): void =>
   expect(violationsOf(verdict).flatMap((violation) => wrongMarks(verdict.kata, violation))).toEqual([]);
+
+/**
+ * A cluster's nodes keep the environment's random numbers when shrinking renumbers them, but not their language's own.
+ * With other timeouts a race may vanish, so such a mutant may keep its whole cluster, and need only lose half its events.
+ */
+function isShortForOwnRandomness({ source }: Mutant, violation: Violation): boolean {
+  const { schedule, shrunkFrom } = violation.counterexample;
+  const isWholeCluster = schedule.some((entry) => entry.kind === 'world' && entry.scripted === false);
+  const hasOwnRandomness = /Math\.random\(|"math\/rand|^(import|from) random\b/m.test(source);
+  return isWholeCluster && hasOwnRandomness && lengthOf(violation) <= shrunkFrom / 2;
+}
 
 const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
 
@@ -172,7 +183,7 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
       const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
       if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);
       // The others are shrunk only briefly.
-      if (killing === leadOf(verdict))
+      if (killing === leadOf(verdict) && !isShortForOwnRandomness(mutant, killing))
         expect(timesTheShortest(known, slug, file, killing), advice).toBeLessThanOrEqual(2);
       expect(verdict.violations.flatMap((violation) => troubleSeeing(verdict.kata, violation))).toEqual([]);
       for (const { cause } of verdict.violations)

@@ -8,7 +8,8 @@ import type { RaftSchedule, ScriptedMessage } from './schedule.ts';
 
 /**
  * One node breaks most rules in a single event, and then the other nodes matter only for the messages that it received.
- * The node keeps its draws, so that its timers fire at the same times.
+ * The node keeps its draws, so that its timers fire at the same times. That holds only for `env.random`: a language's
+ * own generator follows the order in which nodes start and draw, so a race may vanish here and keep its whole cluster.
  *
  * @param until virtual milliseconds
  */
