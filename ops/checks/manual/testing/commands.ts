@@ -14,7 +14,6 @@ export const excused: readonly { command: RegExp; because: string }[] = [
     because: 'it judges a whole term; the tests in ops/commands/demo seed a small one',
   },
   { command: /^git |npm run (format|dev)$/, because: 'it would change the checkout under test' },
-  { command: /^npm run unit (?!.*[.]test[.]ts$)/, because: 'npm test runs those folders anyway' },
   { command: /\bSLUG\b/, because: 'it is a template' },
   {
     command: /^npm run --silent live /,
