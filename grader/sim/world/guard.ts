@@ -32,6 +32,7 @@ export class Guard {
   enter(node: number, call: string): void {
     if (this.active !== node) this.refuse(`${call} was called outside the node’s handlers.`);
     // This happens in a getter that the other call was reading, or after the stack overflowed within that call.
+    // If a handler catches an overflow before its send is recorded, that message is not sent.
     if (this.inside) this.refuse(`${call} was called before another call to the environment had returned.`);
     this.inside = true;
   }

@@ -1,4 +1,7 @@
-/** Plays one schedule of payments on a store. It checks no rule. */
+/**
+ * Plays one schedule of payments on a store. It checks no rule. Unlike an election, it uses no network lines: the
+ * schedule picks the next pending call, so that a suite can try every interleaving.
+ */
 import type { Steps } from '#grader/check/steps.ts';
 import type { Log } from '#grader/kit/world/log.ts';
 import type { Subject } from '#grader/kit/world/subject.ts';
