@@ -56,7 +56,7 @@ export function CohortPlace({ place, send, pending, onLeft }: CohortPlaceProps) 
               </>
             }
             yes="Leave cohort"
-            no="Cancel"
+
             action={leaveCohortByForm}
             fields={{ cohort: id }}
             onDone={onLeft}
