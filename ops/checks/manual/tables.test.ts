@@ -65,7 +65,7 @@ test('the manual states the limits that the judge enforces', () => {
     'console output kept from a run': `${consoleKib} KiB`,
   });
   expect(textOf('README.md')).toContain(
-    `${kib(sourceLimitBytes)}, ${mib(memoryMib)} of memory, and at least ${total} of CPU time`,
+    `${kib(sourceLimitBytes)}, up to ${mib(memoryMib)} of memory, and at least ${total} of CPU time`,
   );
   expect(tableOf('docs/reference/settings.md', 'Parsers').map((row) => row.slice(1, 3))).toEqual(
     [parserAllowance, staticAllowance].map((allowance) => [seconds(allowance.cpuMs), mib(allowance.memoryMib)]),
