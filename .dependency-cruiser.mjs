@@ -131,7 +131,7 @@ export default {
     { from: { path: templates }, to: {} },
 
     may(domain, contract, prisma, publicContent, keys),
-    packages(domain, 'zod', 'pg-boss', '@node-rs/argon2'),
+    packages(domain, 'zod', '@node-rs/argon2'),
     packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
     packages('^domain/cohort/', 'temporal-polyfill'),
     core(domain),
@@ -145,7 +145,7 @@ export default {
     // Solutions and levels are read behind their policy.
     may('^app/_server/work/level/', levels),
     may('^app/_server/work/solution/', solutionFiles),
-    packages(server, 'zod', 'next', 'next-auth', 'react', 'pg', 'pg-boss', 'rate-limiter-flexible', 'papaparse'),
+    packages(server, 'zod', 'next', 'next-auth', 'react', 'pg', 'rate-limiter-flexible', 'papaparse'),
     packages('^app/_server/requests/session/', 'bowser'),
     packages('^app/_server/people/sign-on/', 'openid-client'),
     packages('^app/_server/work/(attempt|draft)/', 'dataloader'),

@@ -40,7 +40,6 @@ export default {
     '@prisma/adapter-pg',
     '@prisma/client',
     'pg',
-    'pg-boss',
     // These are large, and development would copy them into the bundles of many routes.
     'bowser',
     'rehype-highlight',

@@ -2,11 +2,8 @@
  * Jobs and news, written as part of a transaction: they exist if and when it commits. The site and the worker both send
  * through here.
  */
-import { fromPrisma, type PgBoss, type PrismaTransactionLike } from 'pg-boss';
-import { deadlineQueue, jobChannel, jobQueue, type Deadline, type Job, type PieceOfNews } from '#contract/job/queue.ts';
+import { jobChannel, jobQueue, type Job, type PieceOfNews } from '#contract/job/queue.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-
-export type Sender = Pick<PgBoss, 'send'>;
 
 /** Notifies every site and worker process. */
 export async function tell(transaction: Prisma.TransactionClient, news: PieceOfNews): Promise<void> {
@@ -36,15 +33,4 @@ export const queueingJob = (job: Job, given: Prisma.Sql): Prisma.Sql => Prisma.s
 /** Queues a submission or a run, and wakes the workers. */
 export async function queueJob(transaction: Prisma.TransactionClient, job: Job): Promise<void> {
   await transaction.$executeRaw(queueingJob(job, Prisma.sql`(select) as always`));
-}
-
-/** Has a worker check an attempt's deadline. `startAfter` is a moment, or seconds from now by the database's clock. */
-export async function queueDeadline(
-  boss: Sender,
-  transaction: PrismaTransactionLike,
-  job: Deadline,
-  startAfter: Date | number,
-): Promise<void> {
-  const id = await boss.send(deadlineQueue, job, { startAfter, db: fromPrisma(transaction) });
-  if (id === null) throw new Error(`The queue rejected the deadline for attempt ${job.attempt}.`);
 }

@@ -24,14 +24,13 @@ import { hasToolchain } from '#grader/engines.ts';
 import { createJudge } from '#grader/judge.ts';
 import { createPrisma } from '#prisma/client.ts';
 import { poolOptions, queuePoolSize } from '#prisma/connection.ts';
-import { expire, expireOverdue } from './deadlines/expire.ts';
+import { sweepDeadlines } from './deadlines/expire.ts';
 import { startInspections, sweepInspections } from './inspections.ts';
 import { estimatePasting } from './jobs/estimate-pasting.ts';
 import { extraSlots, startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { judgeJob } from './jobs/judge-job.ts';
-import { bury, rejudgeDue, sendLost, takeOver } from './jobs/lost-jobs.ts';
-import { startWorking } from './other-queues.ts';
+import { buryDeadLetters, rejudgeDue, sendLost, takeOver } from './jobs/lost-jobs.ts';
 import { backoff } from './outage/backoff.ts';
 import { createCalmLog } from './outage/calm-log.ts';
 import { createHeartbeat } from './status/heartbeat.ts';
@@ -56,6 +55,7 @@ const environment = z.object({
  * than this for the worker.
  */
 const graceMs = 5000;
+const deadlinesMs = 1000;
 const beatMs = 3000;
 const takeOverMs = 2000;
 const rejudgeMs = 15_000;
@@ -101,7 +101,7 @@ const boss = new PgBoss({
 });
 boss.on('error', (error) => log(`worker: queue: ${error.message}`));
 
-const expiring = { database, boss, now: () => new Date(), log };
+const context = { database, boss, now: () => new Date(), log };
 
 let slots: JobSlots | undefined;
 // At most half of the slots' cores, so that a job that arrives meanwhile finds one.
@@ -109,7 +109,7 @@ const room = (): number => Math.min(slots?.idleCount() ?? 0, Math.ceil(children 
 const inspections = startInspections({ database, judge, languages, room, log: judgeLog });
 
 async function findLost(): Promise<void> {
-  const count = await sendLost(expiring);
+  const count = await sendLost(context);
   if (count > 0) slots?.lookNow();
   if (count > 0) log(`worker: requeued ${count} lost ${count === 1 ? 'job' : 'jobs'}`);
 }
@@ -143,11 +143,8 @@ async function start(): Promise<void> {
   await retrying(() => heartbeat.beat());
   seedKey.resolve(await retrying(() => readSeedKey(database)));
   // Deadlines need no sandbox, whose children may take minutes to warm up on a busy machine.
-  await startWorking(boss, {
-    bury: (job) => bury(job, store, alert),
-    expire: (job) => expire(job, expiring),
-  });
-  every(netMs, () => expireOverdue(expiring));
+  every(deadlinesMs, () => sweepDeadlines(context, stopping.signal));
+  await buryDeadLetters(boss, store, alert);
   await judge.warm();
   heartbeat.describe({ warm: true, walls: await judge.walls() });
   await retrying(() => heartbeat.beat());
@@ -177,7 +174,7 @@ async function start(): Promise<void> {
     if ((await takeOver(boss, store, presence)) > 0) lookNow();
   });
   every(netMs, findLost);
-  every(rejudgeMs, () => rejudgeDue(expiring));
+  every(rejudgeMs, () => rejudgeDue(context));
   every(netMs, () => sweepInspections(database));
   every(sweepMs, () => store.sweep());
   await store.sweep();

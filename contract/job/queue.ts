@@ -1,4 +1,4 @@
-/** What passes between the site and the workers: jobs and deadlines through pg-boss, and news through NOTIFY. */
+/** What passes between the site and the workers: jobs through pg-boss, and news through NOTIFY. */
 import { z } from 'zod';
 import { announcementSchema } from '../teaching/announcements.ts';
 import { daySeconds, hourSeconds } from '../time-units.ts';
@@ -49,11 +49,6 @@ export const deadJobQueue = 'judging-dead';
  */
 export const rejudgeWaitsMinutes = [1, 2, 5, 15, 60, 240, 1080];
 
-/** Holds an entry per attempt, due after its deadline, so that the attempt ends even if every browser is closed. */
-export const deadlineQueue = 'deadlines';
-export const deadlineSchema = z.object({ attempt: z.uuid() });
-export type Deadline = z.infer<typeof deadlineSchema>;
-
 /**
  * How long a job may wait: 68 years, the most that pg-boss's column holds. By default pg-boss deletes a job after two
  * weeks, and its submission would wait for ever. A job in an optional language waits until a worker has that language.
@@ -92,17 +87,6 @@ export const queues = [
     heartbeatSeconds: 10,
     /** Over twice the CPU time that a job can earn, and thirty times what a ticker needs, so such a job is lost. */
     expireInSeconds: 900,
-    deleteAfterSeconds: hourSeconds,
-  },
-  {
-    name: deadlineQueue,
-    notify: true,
-    retentionSeconds,
-    /** A database outage must not leave an attempt open. */
-    retryLimit: 1000,
-    retryDelay: 5,
-    heartbeatSeconds: 30,
-    expireInSeconds: 60,
     deleteAfterSeconds: hourSeconds,
   },
 ];

@@ -18,7 +18,6 @@ const libraries = [
   'bowser',
   'next-auth/jwt',
   'pg',
-  'pg-boss',
   'prom-client',
   'rate-limiter-flexible',
   'rehype-highlight',

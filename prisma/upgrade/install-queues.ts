@@ -43,6 +43,8 @@ export async function installQueues(databaseUrl: string, unlock?: () => Promise<
       if (existing.has(name)) await boss.updateQueue(name, options);
       else await boss.createQueue(name, options);
     }
+    // Releases up to 0bcd02d5 queued a copy of each deadline. Workers read deadlines from the attempts themselves.
+    if (existing.has('deadlines')) await boss.deleteQueue('deadlines');
     await boss.getDb().executeSql(keepWaiting);
     await unlock?.();
     while (boss.isBamWorking()) await sleep(20);

@@ -45,4 +45,5 @@ export const migrationPurposes: Readonly<Record<string, string>> = {
   '20261230110000_personal_incidents':
     'Lets learners add outages of their own choice, and cohorts give points for them.',
   '20261231071500_submission_turns': 'Lets a submission keep its place in the queue while its learner runs code.',
+  '20261231143000_open_deadlines': 'Indexes the deadlines of open attempts.',
 };

@@ -39,6 +39,7 @@ const fingerprints = (url: string, released: Record<string, { rows: number; colu
     return found;
   });
 
+/** In the released data these are all copies of deadlines, which an upgrade deletes. */
 const waitingJobs = `select id, name, data, start_after from pgboss.job where state = 'created' order by id`;
 
 const prepare = (url: string, backupDir: string, log: (line: string) => void = () => {}) =>
@@ -62,7 +63,7 @@ test('three machines upgrade db15bef’s data at once, with one backup and no lo
   // The worker removed its row when it stopped, after the hashes were taken.
   expect(await fingerprints(url, first)).toEqual({ ...first, Worker: expect.objectContaining({ rows: 0 }) });
   expect(waiting).toHaveLength(9);
-  expect(await query(url, waitingJobs)).toEqual(waiting);
+  expect(await query(url, waitingJobs)).toEqual([]);
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
 
   expect(readdirSync(folder)).toEqual([expect.stringMatching(/^before-upgrade-.*\.dojo\.gz$/)]);
@@ -82,7 +83,7 @@ test('the backup that 418128f wrote is intact, and every table keeps its rows th
 
   expect(await fingerprints(url, second)).toEqual(second);
   expect(waiting).toHaveLength(7);
-  expect(await query(url, waitingJobs)).toEqual(waiting);
+  expect(await query(url, waitingJobs)).toEqual([]);
   expect(await query(url, `select nextval('"PublisherTextUndo_id_seq"')::int as id`)).toEqual([{ id: 3 }]);
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
 });
@@ -98,7 +99,7 @@ test('the backup that 0bcd02d5 wrote is intact, and every table keeps its rows t
   const beating = { Worker: expect.objectContaining({ rows: 1 }), AddedLanguage: expect.objectContaining({ rows: 1 }) };
   expect(await fingerprints(url, third)).toEqual({ ...third, ...beating });
   expect(waiting).not.toEqual([]);
-  expect(await query(url, waitingJobs)).toEqual(waiting);
+  expect(await query(url, waitingJobs)).toEqual([]);
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
 });
 

@@ -1,17 +1,13 @@
 import { randomUUID } from 'node:crypto';
-import { describe, expect, it } from 'vitest';
-import { graceMs } from '#contract/attempt/attempt.ts';
-import { deadlineQueue } from '#contract/job/queue.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { grant } from '#server/work/attempt/grant.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
-import { startWorking } from '../other-queues.ts';
 import {
-  queue,
   startedAt,
   deadlineAt,
   after,
@@ -23,21 +19,19 @@ import {
   submit,
   submissionsOf,
   text,
-  waitingFor,
 } from '../testing/timed-attempts.ts';
-import { expire, expireOverdue } from './expire.ts';
+import { sweepDeadlines } from './expire.ts';
 
 withServerDatabase();
 
 describe('extra time', () => {
-  it('extra time postpones a deadline that is already queued', async () => {
+  it('extra time postpones a deadline that has just passed', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
     const operator = await someActor(true);
     await withClock(after(deadlineAt, 1000), () => grant(operator, { attempt: id, minutes: 5 }));
     const later = after(deadlineAt, 5 * 60_000 + graceMs);
     expect(await expireAt(closed, id)).toEqual({ kind: 'not-yet', closesAt: later });
-    expect(await waitingFor(id)).toHaveLength(2);
     expect(await expireAt(after(later, 1), id)).toMatchObject({ kind: 'expired' });
     expect(await submissionsOf(id)).toMatchObject([{ createdAt: after(deadlineAt, 5 * 60_000) }]);
   });
@@ -90,19 +84,6 @@ describe('failing workers', () => {
     expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });
   });
 
-  it('a long-overdue attempt ends without its queued deadline, but a recent one does not', async () => {
-    const old = await timed();
-    const recent = await timed();
-    await database().$executeRaw`delete from pgboss.job where name = ${deadlineQueue}`;
-    await database().attempt.update({ where: { id: recent.id }, data: { deadlineAt: after(deadlineAt, 30_000) } });
-    await expireOverdue(await expiring(after(deadlineAt, 60_001)));
-    const ends = await database().attempt.findMany({ where: { id: { in: [old.id, recent.id] } } });
-    expect(Object.fromEntries(ends.map((row) => [row.id, row.end]))).toEqual({
-      [old.id]: 'expired',
-      [recent.id]: null,
-    });
-  });
-
   it('a deadline ignores practice, ended and missing attempts', async () => {
     const actor = await someActor();
     const practice = await someAttempt(database(), actor.id, { startedAt });
@@ -131,24 +112,48 @@ it('a submission that races the deadline still counts for its attempt', async ()
   }
 });
 
-it('workers take deadlines from the queue once they are due, even if one among them fails', async () => {
-  // The queue uses its own clock, which no test sets. By that clock these attempts are long over.
-  const one = await timed();
-  const failing = await timed();
-  const two = await timed();
-  const boss = await queue();
-  await startWorking(boss, {
-    bury: () => Promise.resolve(),
-    async expire(job) {
-      if (job.attempt === failing.id) throw new Error('The connection was lost.');
-      return expire(job, await expiring(new Date(), { boss }));
-    },
+describe('the sweep', () => {
+  const due = after(deadlineAt, graceMs + settleMs);
+  const endOf = async ({ id }: { id: string }): Promise<string | null> =>
+    (await database().attempt.findUniqueOrThrow({ where: { id } })).end;
+
+  it('a sweep ends an attempt as soon as its last saves have settled', async () => {
+    const attempt = await timed();
+    await sweepDeadlines(expiring(after(due, -1)));
+    expect(await endOf(attempt)).toBeNull();
+    await sweepDeadlines(expiring(due));
+    expect(await endOf(attempt)).toBe('expired');
   });
-  await eventually(async () =>
-    expect(await database().attempt.count({ where: { id: { in: [one.id, two.id] }, end: 'expired' } })).toBe(2),
-  );
-  await eventually(async () =>
-    expect(await boss.findJobs(deadlineQueue, { data: { attempt: failing.id } })).toMatchObject([{ state: 'retry' }]),
-  );
-  await boss.stop({ graceful: false });
+
+  it('a worker whose clock runs ahead ends no attempt early', async () => {
+    const { id } = await timed();
+    await database().attempt.update({ where: { id }, data: { deadlineAt: new Date('2098-01-01') } });
+    await sweepDeadlines(expiring(new Date('2099-01-01')));
+    expect(await endOf({ id })).toBeNull();
+  });
+
+  it('an attempt that is locked or fails to end keeps no other open, and ends in the next sweep', async () => {
+    const locked = await timed();
+    const failing = await timed();
+    const attempts = [locked, failing, await timed()];
+    await save(failing.actor, failing.id, after(startedAt, 1000), 'x');
+    const log = vi.fn();
+    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
+    try {
+      await database().$transaction(
+        async (transaction) => {
+          await transaction.$queryRaw`select id from "Attempt" where id = ${locked.id}::uuid for update`;
+          await sweepDeadlines(expiring(due, { log }));
+        },
+        { timeout: 60_000 },
+      );
+    } finally {
+      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
+    }
+    expect(await Promise.all(attempts.map(endOf))).toEqual([null, null, 'expired']);
+    expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(failing.id));
+    await sweepDeadlines(expiring(due));
+    expect(await Promise.all(attempts.map(endOf))).toEqual(['expired', 'expired', 'expired']);
+    expect(await submissionsOf(failing.id)).toHaveLength(1);
+  });
 });

@@ -23,7 +23,6 @@ import {
   submit,
   submissionsOf,
   text,
-  waitingFor,
 } from '../testing/timed-attempts.ts';
 import { expire } from './expire.ts';
 
@@ -60,13 +59,11 @@ describe('an attempt’s deadline', () => {
     expect(await listAttempts(actor, { limit: 1 })).toMatchObject([{ submissions: 1, draftSubmitted: true }]);
   });
 
-  it('a deadline that fires within the grace period is queued again', async () => {
+  it('an attempt stays open during its grace period', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(deadlineAt, -1000), 'x');
-    const before = await waitingFor(id);
     const closesAt = after(deadlineAt, graceMs);
     expect(await expireAt(closesAt, id)).toEqual({ kind: 'not-yet', closesAt });
-    expect(await waitingFor(id)).toHaveLength(before.length + 1);
     expect(await submissionsOf(id)).toEqual([]);
     expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });
   });
@@ -186,8 +183,8 @@ export const failureModes: FailureMode[] = [];
     const { actor, id } = await timed({ kata: payments });
     await save(actor, id, after(startedAt, 1000), 'code', { argument: ['not', 'a', 'text'] });
     const log = vi.fn();
-    const late = await expiring(after(startedAt, 3_000_000), { log });
-    expect(await expire({ attempt: id }, late)).toMatchObject({ kind: 'expired', writing: null });
+    const late = expiring(after(startedAt, 3_000_000), { log });
+    expect(await expire(id, late)).toMatchObject({ kind: 'expired', writing: null });
     expect(log).toHaveBeenCalledWith(expect.stringContaining(id));
   });
 });

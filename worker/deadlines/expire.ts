@@ -1,22 +1,21 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
-import { closesAt, settleMs } from '#contract/attempt/attempt.ts';
-import type { Deadline } from '#contract/job/queue.ts';
-import { minuteMs } from '#contract/time-units.ts';
+import { closesAt, graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
-import { queueDeadline, type Sender, queueJob, tell } from '#domain/queue.ts';
+import { queueJob, tell } from '#domain/queue.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 
 export type Expiry =
   /** `submission` and `writing` are the ids of what was submitted, or null if there was nothing left to submit. */
   | { kind: 'expired'; submission: string | null; writing: string | null }
-  /** Extra time was granted, so the attempt is checked again at `closesAt`. */
+  /** Extra time was granted meanwhile. */
   | { kind: 'not-yet'; closesAt: Date }
+  /** Another worker or a request holds the attempt's lock. The next sweep tries again. */
+  | { kind: 'busy' }
   /** The attempt has already ended, is untimed, or does not exist. */
   | { kind: 'nothing-to-do' };
 
 export interface Expiring {
   database: PrismaClient;
-  boss: Sender;
   /** The same clock that the site used to start the attempt. */
   now(): Date;
   log(line: string): void;
@@ -26,23 +25,18 @@ export interface Expiring {
  * Ends the attempt as of its deadline, however late this runs. It is one transaction under the attempt's row lock, so a
  * concurrent submission or grant is either seen here or sees that the attempt has ended. Idempotent.
  */
-export async function expire({ attempt: id }: Deadline, { database, boss, now, log }: Expiring): Promise<Expiry> {
+export async function expire(id: string, { database, now, log }: Expiring): Promise<Expiry> {
   return database.$transaction(
     async (transaction): Promise<Expiry> => {
-      await transaction.$queryRaw`select id from "Attempt" where id = ${id}::uuid for update`;
-      // A separate statement, so that it sees changes committed while we waited for the lock.
+      // Without waiting, so that workers share a hall's deadlines, and a frozen one holds up only the attempt it has.
+      const locked = await transaction.$queryRaw<unknown[]>`
+        select id from "Attempt" where id = ${id}::uuid for update skip locked`;
       const attempt = await transaction.attempt.findUnique({ where: { id } });
       const upTo = closesAt(attempt?.deadlineAt ?? null);
       if (attempt === null || attempt.endedAt !== null || attempt.deadlineAt === null || upTo === null)
         return { kind: 'nothing-to-do' };
-      const at = now();
-      if (at <= upTo) {
-        // Seconds rather than a date: if the database's clock were ahead of ours, the job would come straight back, for
-        // ever.
-        const seconds = Math.floor((upTo.getTime() + settleMs - at.getTime()) / 1000) + 1;
-        await queueDeadline(boss, transaction, { attempt: id }, seconds);
-        return { kind: 'not-yet', closesAt: upTo };
-      }
+      if (locked.length === 0) return { kind: 'busy' };
+      if (now() <= upTo) return { kind: 'not-yet', closesAt: upTo };
       const { deadlineAt } = attempt;
       const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: queueJob });
       if (rest.kind === 'incomplete')
@@ -56,21 +50,22 @@ export async function expire({ attempt: id }: Deadline, { database, boss, now, l
   );
 }
 
-/** How long after its deadline an attempt is left to its queued job. */
-const overdueMs = minuteMs;
-
 /**
- * Ends long-overdue attempts, so that none depends on a single queue row, which a restored backup may lack. Returns how
- * many it ended.
+ * Ends every attempt whose time is up, oldest first, until `stopping` aborts. Any number of workers may do this at once.
+ * The database's clock must agree, so that a worker whose clock runs ahead ends no attempt early.
  */
-export async function expireOverdue(expiring: Expiring): Promise<number> {
-  const overdue = await expiring.database.attempt.findMany({
-    where: { endedAt: null, deadlineAt: { lt: new Date(expiring.now().getTime() - overdueMs) } },
-    orderBy: { deadlineAt: 'asc' },
-    take: 100,
-    select: { id: true },
-  });
-  let count = 0;
-  for (const { id } of overdue) if ((await expire({ attempt: id }, expiring)).kind === 'expired') count += 1;
-  return count;
+export async function sweepDeadlines(expiring: Expiring, stopping?: AbortSignal): Promise<void> {
+  const { database, now, log } = expiring;
+  const due = await database.$queryRaw<{ id: string }[]>`
+    select id from "Attempt"
+    where "endedAt" is null
+      and "deadlineAt" <= least(now(), ${now()}::timestamptz) - ${graceMs + settleMs}::int * interval '1 ms'
+    order by "deadlineAt", id`;
+  for (const { id } of due) {
+    if (stopping?.aborted) return;
+    // One attempt's failure must keep no other open.
+    await expire(id, expiring).catch((error: unknown) =>
+      log(`worker: ending attempt ${id} failed and will be retried: ${String(error)}`),
+    );
+  }
 }

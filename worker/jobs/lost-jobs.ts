@@ -1,7 +1,7 @@
 /** The queue's safety nets: for a job whose worker died, a row that lost its job, and a job that fails on every try. */
 import { fromPrisma, type PgBoss, type SendOptions } from 'pg-boss';
 import { commandLine } from '#contract/command/command-line.ts';
-import { deadJobQueue, jobQueue, type Job } from '#contract/job/queue.ts';
+import { deadJobQueue, jobQueue, jobSchema, type Job } from '#contract/job/queue.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { tell } from '#domain/queue.ts';
@@ -81,6 +81,15 @@ async function sendAgain(
   await transaction.$executeRaw`
     delete from pgboss.job where name = ${jobQueue} and id = ${job.id}::uuid and state > 'active'`;
   return (await boss.send(jobQueue, job, { ...options, id: job.id, db: fromPrisma(transaction) })) !== null;
+}
+
+/** Buries each job that reaches the dead-letter queue from now on. Polling is the fallback for NOTIFY. */
+export async function buryDeadLetters(boss: PgBoss, store: JobStore, alert: (line: string) => void): Promise<void> {
+  const options = { pollingIntervalSeconds: 2, notifyPollingIntervalSeconds: 2, batchSize: 1 };
+  await boss.work(deadJobQueue, options, async ([letter]) => {
+    const parsed = jobSchema.safeParse(letter?.data);
+    if (parsed.success) await bury(parsed.data, store, alert);
+  });
 }
 
 /** Ends a job that failed on every try as an internal error, unless it has an outcome, and alerts the operator. */

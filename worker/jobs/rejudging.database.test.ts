@@ -14,7 +14,6 @@ import {
   after,
   closed,
   expireAt,
-  expiring,
   kata,
   queue,
   startedAt,
@@ -33,7 +32,7 @@ const submittedAt = after(startedAt, 60_000);
 const muchLater = new Date('2100-01-01');
 const store = () => createJobStore(database(), workerId);
 const take = () => takeTurn('anybody', { database: database(), workerId });
-const rejudgeAt = async (now: Date) => rejudgeDue(await expiring(now));
+const rejudgeAt = async (now: Date) => rejudgeDue({ database: database(), boss: await queue(), now: () => now });
 
 /** Fails every try that the queue hands out, and returns their number. Each kind of failure ends in `boss.fail`. */
 async function failEveryTry(): Promise<number> {

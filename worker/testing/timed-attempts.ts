@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto';
 import { PgBoss } from 'pg-boss';
 import { afterAll, expect } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { deadlineQueue } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -34,14 +33,18 @@ export const deadlineAt = new Date('2026-03-01T10:20:00Z');
 export const after = (date: Date, ms: number): Date => new Date(date.getTime() + ms);
 export const closed = after(deadlineAt, graceMs + 1);
 
-export const expiring = async (now: Date, over: Partial<Expiring> = {}): Promise<Expiring> => ({
+export const expiring = (now: Date, over: Partial<Expiring> = {}): Expiring => ({
   database: database(),
-  boss: await queue(),
   now: () => now,
   log: () => {},
   ...over,
 });
-export const expireAt = async (now: Date, attempt: string): Promise<Expiry> => expire({ attempt }, await expiring(now));
+
+/** Tries again while the attempt is locked, as a worker's next sweeps would. */
+export async function expireAt(now: Date, attempt: string): Promise<Expiry> {
+  const expiry = await expire(attempt, expiring(now));
+  return expiry.kind === 'busy' ? expireAt(now, attempt) : expiry;
+}
 
 export async function timed(over: object = {}): Promise<{ actor: Actor; id: string }> {
   const actor = await someActor();
@@ -68,7 +71,3 @@ export const submit = (actor: Actor, at: Date, source: string) =>
 export const submissionsOf = (attemptId: string) =>
   database().submission.findMany({ where: { attemptId }, orderBy: [{ createdAt: 'asc' }, { id: 'asc' }] });
 export const text = ({ source }: { source: Uint8Array }): string => Buffer.from(source).toString();
-export const waitingFor = (attempt: string): Promise<{ startAfter: Date }[]> =>
-  database().$queryRaw`
-    select start_after as "startAfter" from pgboss.job
-    where name = ${deadlineQueue} and data->>'attempt' = ${attempt} order by created_on`;

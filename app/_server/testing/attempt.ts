@@ -40,10 +40,6 @@ export async function saved(actor: Actor, attempt: string, at: Date, over: objec
   return outcome.revision;
 }
 
-/** The queue entries that will end this attempt, each with its start time. */
-export const deadlineJobs = (attempt: string): Promise<{ startAfter: Date }[]> =>
-  database().$queryRaw`
-    select start_after as "startAfter" from pgboss.job where name = 'deadlines' and data->>'attempt' = ${attempt}`;
 /** The queue entries for the submission or run with this id. */
 export const queuedJobs = (id: string): Promise<unknown[]> =>
   database().$queryRaw`select id from pgboss.job where name = 'judging' and id = ${id}::uuid`;

@@ -6,7 +6,6 @@ import { borrowDatabase, returnDatabase, type WarmDatabase } from '#prisma/testi
 import { siteNews } from '#server/requests/event-stream/news.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
-import { closeQueue } from '#server/work/attempt/deadline-queue.ts';
 import { database } from '../database.ts';
 
 /** Call it once, at the top of a `*.database.test.ts`. */
@@ -19,7 +18,6 @@ export function withServerDatabase(): void {
   });
   afterAll(async () => {
     await siteNews().close();
-    await closeQueue();
     returnDatabase(borrowed);
   });
 }

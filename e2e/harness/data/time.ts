@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 
-/** Moves everything back by this many minutes. If the deadline has then passed, its job becomes due. */
+/** Moves everything back by this many minutes. If the deadline has then passed, a worker ends the attempt. */
 export async function passMinutes(database: PrismaClient, attempt: string, minutes: number): Promise<void> {
   const by = `${minutes} minutes`;
   await database.$transaction([
@@ -11,8 +11,6 @@ export async function passMinutes(database: PrismaClient, attempt: string, minut
     database.$executeRaw`update "Attempt" set "startedAt" = "startedAt" - ${by}::interval, "deadlineAt" = "deadlineAt" - ${by}::interval,
       "standardDeadlineAt" = "standardDeadlineAt" - ${by}::interval
       where id = ${attempt}::uuid`,
-    database.$executeRaw`update pgboss.job set start_after = start_after - ${by}::interval
-      where name = 'deadlines' and data->>'attempt' = ${attempt}`,
   ]);
 }
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { database } from '#server/database.ts';
 import { missing, refused } from '#server/refusal.ts';
-import { after, deadlineJobs, saved, started, submitted } from '#server/testing/attempt.ts';
+import { after, saved, started, submitted } from '#server/testing/attempt.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, inBrowser, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { judged, pass } from '#server/testing/stored-work.ts';
@@ -25,7 +25,7 @@ it('a reopened attempt keeps its browser and work, and ends again at its new dea
   await expireAt(examMinute(31), ada.id);
   expect((await hall.reopenAt(70, [ada])).message).toBe('Reopened 1 attempt for 10 minutes.');
   expect(await hall.logged()).toMatchObject([{ kind: 'exam-reopened', aboutName: 'Ada', detail: { minutes: 10 } }]);
-  expect(await deadlineJobs(ada.id)).toEqual([{ startAfter: after(examMinute(80), graceMs + settleMs) }]);
+  expect(await expireAt(examMinute(80), ada.id)).toEqual({ kind: 'not-yet', closesAt: after(examMinute(80), graceMs) });
 
   const seated = await inBrowser(ada.learner);
   expect(seated.seat).toMatchObject({ attempt: ada.id, isHere: true });

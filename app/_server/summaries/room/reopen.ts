@@ -12,7 +12,6 @@ import { missing, refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { awaitDeadline } from '#server/work/attempt/deadline-queue.ts';
 import { lockAttempt, lockNewest, takeExamTurn } from '#server/work/attempt/open.ts';
 import { makeWay } from '#server/work/exam/open-exam.ts';
 import { archivedWords, findCohort, moreTimeSchema, type MoreTime, type TimeGiven } from './more-time.ts';
@@ -74,7 +73,7 @@ async function reopenOne(
   if (newest.endedAt === null) await makeWay(transaction, newest, at);
   const number = newest === sitting ? sitting.number : newest.number + 1;
   const data = { ...reopenedTimes(sitting, minutes, at), number };
-  await awaitDeadline(transaction, await transaction.attempt.update({ where: { id }, data }));
+  await transaction.attempt.update({ where: { id }, data });
   const detail = { kata, attempt: id, minutes };
   await keepChange(transaction, { kind: 'exam-reopened', detail, by: actor.id, cohort, about: accountId });
   await tell(transaction, { kind: 'attempt', id });

@@ -1,22 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
-import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
+import { graceMs } from '#contract/attempt/attempt.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
-import {
-  after,
-  deadlineAt,
-  deadlineJobs,
-  kata,
-  limitMs,
-  saved,
-  started,
-  startedAt,
-  submitted,
-} from '#server/testing/attempt.ts';
+import { after, deadlineAt, kata, limitMs, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { end } from './end.ts';
 import { selectOpenAttempt, selectOptionalAttempt, selectPracticeWork } from './queries.ts';
@@ -27,29 +17,16 @@ withServerDatabase();
 const payments = 'idempotent-payments';
 
 describe('an attempt’s start', () => {
-  it('starting a timed attempt starts its clock and queues its deadline', async () => {
+  it('starting a timed attempt starts its clock', async () => {
     const actor = await someActor();
     const attempt = await started(actor, 'timed');
     expect(attempt).toMatchObject({ kata, mode: 'timed', number: 1, startedAt, deadlineAt, limitSeconds: 1200 });
     expect(attempt).toMatchObject({ state: { kind: 'open' }, draft: null, hintsOpened: [], serverNow: startedAt });
-    expect(await deadlineJobs(attempt.id)).toEqual([{ startAfter: after(deadlineAt, graceMs + settleMs) }]);
   });
 
   it('a practice attempt has no clock', async () => {
     const attempt = await started(await someActor(), 'practice');
     expect(attempt).toMatchObject({ mode: 'practice', deadlineAt: null, limitSeconds: null });
-    expect(await deadlineJobs(attempt.id)).toEqual([]);
-  });
-
-  it('a start leaves no attempt if its deadline cannot be queued', async () => {
-    const actor = await someActor();
-    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
-    try {
-      await expect(start(actor, { kata, mode: 'timed' })).rejects.toThrow();
-    } finally {
-      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
-    }
-    expect(await database().attempt.count({ where: { accountId: actor.id } })).toBe(0);
   });
 
   it('ten simultaneous starts create one attempt', async () => {
@@ -63,7 +40,6 @@ describe('an attempt’s start', () => {
     expect(others).toEqual([]);
     const ids = outcomes.map((outcome) => outcome.kind !== 'refused' && outcome.attempt.id);
     expect(new Set(ids)).toEqual(new Set([only!.id]));
-    expect(await deadlineJobs(only!.id)).toHaveLength(1);
   });
 
   it('a timed start gives up an open practice attempt, but no other kind', async () => {

@@ -1,4 +1,4 @@
-/** Grants extra minutes during an attempt. The deadline's job notices the extra time by itself. */
+/** Grants extra minutes during an attempt. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { uuids } from '#domain/bulk-sql.ts';

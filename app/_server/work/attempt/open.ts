@@ -12,7 +12,6 @@ import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
 import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { findExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
 import { refused, type Refused } from '#server/refusal.ts';
-import { awaitDeadline } from './deadline-queue.ts';
 
 export interface Opening {
   accountId: string;
@@ -27,8 +26,8 @@ export interface Opening {
 export type Opened = { kind: 'open'; attempt: Attempt } | Refused;
 
 /**
- * Creates the attempt after `newest`, which it abandons if that is still open, and the job that ends it at its
- * deadline. Also grants any extra time that the learner was given in advance. Call it under `lockNewest`.
+ * Creates the attempt after `newest`, which it abandons if that is still open. Also grants any extra time that the
+ * learner was given in advance. Call it under `lockNewest`.
  */
 export async function openAttempt(
   transaction: Prisma.TransactionClient,
@@ -71,7 +70,6 @@ export async function createAttempt(
     },
   });
   await tell(transaction, { kind: 'attempt', id: attempt.id });
-  await awaitDeadline(transaction, attempt);
   return attempt;
 }
 

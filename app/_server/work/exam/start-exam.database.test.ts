@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { database } from '#server/database.ts';
-import { deadlineJobs, started } from '#server/testing/attempt.ts';
+import { started } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { asksForRoomCode } from './room-code.ts';
@@ -18,7 +18,6 @@ it('a learner starts an exam once and only in its window, until they are allowed
   expect(await ada.start(60)).toEqual(refusal('has closed'));
   const { id, exam } = await ada.sit(0);
   expect(exam).toMatchObject({ cohort, isTrial: false, hintsOff: true });
-  expect(await deadlineJobs(id)).toHaveLength(1);
   await ada.finish(1, id);
   expect(await ada.start(2)).toEqual(refusal('already sat'));
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
