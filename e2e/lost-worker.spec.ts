@@ -1,4 +1,5 @@
 // @slow
+import { lapseHeartbeat } from '#prisma/queue/testing/jobs.ts';
 import { correct, inLocalEvent } from './harness/data/sources.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -22,6 +23,7 @@ test('the verdict still reaches the page if the worker dies while judging', asyn
   killWorker();
   const [before] = await database.submission.findMany({ where: { accountId: account.id } });
   expect(before).toMatchObject({ state: 'running' });
+  await lapseHeartbeat(database, before!.id);
 
   const verdict = await workbench.expectVerdict('passed');
   await expect(verdict).toContainText('in 400 executions');

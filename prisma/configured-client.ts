@@ -15,7 +15,7 @@ const settings = {
   search_path: 'public',
   // A transaction that has waited for a lock must see what the holder wrote.
   default_transaction_isolation: 'read committed',
-  // A listener and a worker's lock live on idle connections.
+  // A listener lives on an idle connection.
   idle_session_timeout: '0',
   // Compiling a dashboard's query takes longer than running it.
   jit: 'off',

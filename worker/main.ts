@@ -5,7 +5,7 @@
  *     DATABASE_URL=postgresql://… node worker/main.ts
  *
  * It stops on SIGINT or SIGTERM, or when the process that forked it exits. It then finishes its current jobs or hands
- * them back. The connection must be direct: NOTIFY and advisory locks do not work through a transaction pooler.
+ * them back. The connection must be direct: NOTIFY does not work through a transaction pooler.
  */
 import { randomUUID } from 'node:crypto';
 import { availableParallelism } from 'node:os';
@@ -30,12 +30,11 @@ import { estimatePasting } from './jobs/estimate-pasting.ts';
 import { extraSlots, startSlots, type JobSlots } from './jobs/job-slots.ts';
 import { createJobStore } from './jobs/job-store.ts';
 import { judgeJob } from './jobs/judge-job.ts';
-import { buryDeadLetters, rejudgeDue, sendLost, takeOver } from './jobs/lost-jobs.ts';
+import { buryDeadLetters, rejudgeDue, sendLost } from './jobs/lost-jobs.ts';
 import { backoff } from './outage/backoff.ts';
 import { createCalmLog } from './outage/calm-log.ts';
 import { createHeartbeat } from './status/heartbeat.ts';
 import { watchLanguages } from './status/languages.ts';
-import { createPresence } from './status/presence.ts';
 
 const environment = z.object({
   DATABASE_URL: z.string('DATABASE_URL must be set.'),
@@ -57,7 +56,7 @@ const environment = z.object({
 const graceMs = 5000;
 const deadlinesMs = 1000;
 const beatMs = 3000;
-const takeOverMs = 2000;
+const abandonedMs = 2000;
 const rejudgeMs = 15_000;
 /** How often the worker looks for jobs that the queue failed to deliver. */
 const netMs = minuteMs;
@@ -74,7 +73,6 @@ const log = createCalmLog((line) => logger.warn(line));
 
 const database = createPrisma(databaseUrl, 'worker');
 const store = createJobStore(database, workerId);
-const presence = createPresence(databaseUrl, workerId, log);
 const katas = suiteFiles();
 const choice = { dataDir: settings.DATA_DIR, addedLanguages: settings.ADDED_LANGUAGES || undefined };
 const languages = watchLanguages({
@@ -96,6 +94,7 @@ const boss = new PgBoss({
   migrate: false,
   schedule: false,
   useListenNotify: true,
+  // How often pg-boss looks for jobs whose heartbeat has lapsed.
   superviseIntervalSeconds: 5,
   monitorIntervalSeconds: 5,
 });
@@ -137,8 +136,6 @@ async function start(): Promise<void> {
       ...backoff((error, pauseMs) => log(`worker: not started yet (${error.message}); retrying in ${pauseMs} ms`)),
       signal: stopping.signal,
     });
-  // From here on, other workers know that this one is alive. It takes no job before this.
-  await presence.begin();
   await retrying(() => boss.start());
   await retrying(() => heartbeat.beat());
   seedKey.resolve(await retrying(() => readSeedKey(database)));
@@ -148,7 +145,7 @@ async function start(): Promise<void> {
   await judge.warm();
   heartbeat.describe({ warm: true, walls: await judge.walls() });
   await retrying(() => heartbeat.beat());
-  await retrying(() => takeOver(boss, store, presence));
+  await retrying(() => store.handBackAbandoned());
   await retrying(findLost);
   const { lookNow } = (slots = startSlots(children, {
     database,
@@ -170,9 +167,7 @@ async function start(): Promise<void> {
   const catchUp = (): void => [inspections.lookNow, lookNow].forEach((look) => look());
   await retrying(() => boss.getDb().listen!(jobChannel, hear, catchUp));
   every(beatMs, () => heartbeat.beat());
-  every(takeOverMs, async () => {
-    if ((await takeOver(boss, store, presence)) > 0) lookNow();
-  });
+  every(abandonedMs, () => store.handBackAbandoned());
   every(netMs, findLost);
   every(rejudgeMs, () => rejudgeDue(context));
   every(netMs, () => sweepInspections(database));
@@ -185,7 +180,7 @@ async function start(): Promise<void> {
 async function stop(why: string): Promise<void> {
   stopping.abort();
   tell(`worker ${workerId}: stopping (${why})`);
-  // If the database is down, jobs cannot be handed back, and a surviving worker takes them over.
+  // If the database is down, jobs cannot be handed back, and return to the queue when their heartbeats lapse.
   setTimeout(() => process.exit(1), graceMs + 2000).unref();
   timers.forEach(clearInterval);
   // An editor asks again by itself, so no inspection is worth waiting for.
@@ -195,7 +190,6 @@ async function stop(why: string): Promise<void> {
   await judge.close();
   await store.handBack(workerId);
   await heartbeat.end();
-  await presence.end();
   await database.$disconnect();
   tell(`worker ${workerId}: stopped`);
   process.exit(0);

@@ -58,8 +58,8 @@ const retentionSeconds = 2 ** 31 - 1;
 /**
  * Options for pg-boss's `createQueue`. The dead-letter queue comes first, because the job queue refers to it.
  *
- * A dead worker is detected by its heartbeat (10 s is pg-boss's minimum) and, sooner, by the other workers
- * (worker/jobs/lost-jobs.ts). Its job is retried at once, because waiting gains nothing.
+ * A worker that is killed, frozen or cut off stops renewing its job's heartbeat (10 s is pg-boss's minimum). The job is
+ * then retried at once, because waiting gains nothing.
  *
  * `deleteAfterSeconds` is only the earliest time, because pg-boss sweeps once a day.
  */

@@ -39,8 +39,11 @@ export interface JobStore {
   finish(finished: Finished, cpuMs?: number): Promise<boolean>;
   /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
   handBack(workerId: string, job?: Job): Promise<Job[]>;
-  /** The ids of the other workers that hold a job. */
-  othersAtWork(): Promise<string[]>;
+  /**
+   * Marks rows as queued again if their jobs are no longer in progress, as after a lapsed heartbeat. Pages then show the
+   * wait, workers wake, and `sendLost` replaces a job that is missing.
+   */
+  handBackAbandoned(): Promise<void>;
   /** Deletes runs and worker rows that are an hour old. */
   sweep(): Promise<void>;
 }
@@ -239,11 +242,15 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
         return jobs;
       }),
 
-    async othersAtWork() {
-      const rows = await database.$queryRaw<{ workerId: string }[]>`
-        select "workerId" from "Submission" where state = 'running' and "workerId" <> ${ownId}::uuid
-        union select "workerId" from "Run" where state = 'running' and "workerId" <> ${ownId}::uuid`;
-      return rows.map(({ workerId }) => workerId);
+    async handBackAbandoned() {
+      const rows = await database.$queryRaw<(Job & { workerId: string })[]>`
+        select kind, id, "workerId" from (
+          select 'submission' as kind, id, "workerId" from "Submission" where state = 'running'
+          union all select 'run', id, "workerId" from "Run" where state = 'running'
+        ) as running
+        where id not in (select id from pgboss.job where name = ${queue} and state = 'active')`;
+      // Naming the worker spares a row that another has taken meanwhile.
+      for (const { workerId, ...job } of rows) await this.handBack(workerId, job);
     },
 
     async sweep() {

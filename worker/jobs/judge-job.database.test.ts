@@ -6,34 +6,29 @@ import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { createPrisma } from '#prisma/client.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import { lapseHeartbeat } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { withTestDatabase } from '#prisma/testing/database.ts';
-import { eventually } from '#prisma/testing/eventually.ts';
 import { createHeartbeat } from '../status/heartbeat.ts';
-import { createPresence, type Presence } from '../status/presence.ts';
-import { createJobStore, type JobStore } from './job-store.ts';
+import { createJobStore, takeTurn, type JobStore } from './job-store.ts';
 import { judgeJob } from './judge-job.ts';
-import { bury, takeOver } from './lost-jobs.ts';
+import { bury, sendLost } from './lost-jobs.ts';
 
-let url: string;
 let database: PrismaClient;
 let boss: PgBoss;
 let accountId: string;
 let attemptId: string;
-const presences: Presence[] = [];
 
 withTestDatabase({
   async begun(databaseUrl) {
-    url = databaseUrl;
     database = createPrisma(databaseUrl);
-    boss = new PgBoss({ connectionString: url, max: 2, migrate: false, schedule: false, supervise: false });
+    boss = new PgBoss({ connectionString: databaseUrl, max: 2, migrate: false, schedule: false, supervise: false });
     await boss.start();
     accountId = (await database.account.create({ data: { name: 'Lin', email: 'lin@example.test', passwordHash: '' } }))
       .id;
     attemptId = (await someAttempt(database, accountId)).id;
   },
   async ending() {
-    await Promise.all(presences.map((presence) => presence.end()));
     await boss.stop({ graceful: false });
     await database.$disconnect();
   },
@@ -42,16 +37,12 @@ withTestDatabase({
 interface Worker {
   id: string;
   store: JobStore;
-  presence: Presence;
 }
 
 /** A worker without its loop, so that a test can take each step itself. */
-async function someWorker(): Promise<Worker> {
+function someWorker(): Worker {
   const id = randomUUID();
-  const presence = createPresence(url, id, () => {});
-  presences.push(presence);
-  await presence.begin();
-  return { id, store: createJobStore(database, id), presence };
+  return { id, store: createJobStore(database, id) };
 }
 
 async function submitted(): Promise<Job> {
@@ -70,7 +61,6 @@ async function submitted(): Promise<Job> {
 
 const row = ({ id }: Job) => database.submission.findUniqueOrThrow({ where: { id } });
 const stateOfJob = async ({ id }: Job) => (await boss.getJobById(jobQueue, id))?.state;
-const fetchJob = async (): Promise<string | undefined> => (await boss.fetch(jobQueue))[0]?.id;
 
 const verdict = (over: Partial<Verdict> = {}): Verdict =>
   ({
@@ -92,8 +82,8 @@ beforeEach(async () => {
 
 describe('an outcome', () => {
   it('the first verdict stands, however many workers judge the same submission', async () => {
-    const one = await someWorker();
-    const two = await someWorker();
+    const one = someWorker();
+    const two = someWorker();
     const job = await submitted();
     await one.store.take(job);
     await two.store.take(job);
@@ -110,7 +100,7 @@ describe('an outcome', () => {
   });
 
   it('a worker stores an outcome even if the submission put hostile text into it', async () => {
-    const { id: workerId, store } = await someWorker();
+    const { id: workerId, store } = someWorker();
     const job = await submitted();
     const grade = vi.fn(async () => verdict({ kind: 'crashed', error: 'boom \u0000 \ud800' } as Partial<Verdict>));
     await judgeJob((await store.take(job))!, { judge: judgeThat(grade), store, workerId, log: () => {} });
@@ -126,7 +116,7 @@ describe('an outcome', () => {
     ['throws', () => Promise.reject(new Error('no child'))],
     ['answers with no verdict at all', async () => ({ kind: 'failed' }) as Verdict],
   ])('a submission returns to the queue if the judge itself %s', async (_what, grade) => {
-    const { id: workerId, store } = await someWorker();
+    const { id: workerId, store } = someWorker();
     const job = await submitted();
     await expect(
       judgeJob((await store.take(job))!, { judge: judgeThat(grade), store, workerId, log: () => {} }),
@@ -135,7 +125,7 @@ describe('an outcome', () => {
   });
 
   it('a job that fails on every try ends as an internal error, and alerts the operator', async () => {
-    const { store } = await someWorker();
+    const { store } = someWorker();
     const job = await submitted();
     const alerts: string[] = [];
     await bury(job, store, (line) => alerts.push(line));
@@ -173,8 +163,8 @@ describe('the part that is judged', () => {
 
 describe('progress', () => {
   it('only the worker that holds a submission reports progress, until the verdict', async () => {
-    const one = await someWorker();
-    const two = await someWorker();
+    const one = someWorker();
+    const two = someWorker();
     const job = await submitted();
     await one.store.take(job);
     await one.store.progress(job, 10, 100);
@@ -189,73 +179,58 @@ describe('progress', () => {
 });
 
 describe('a dead worker’s job', () => {
-  it('another worker takes over a dead worker’s job at once', async () => {
-    const dead = await someWorker();
-    const alive = await someWorker();
+  const takeAs = ({ id }: Worker) => takeTurn('anybody', { database, workerId: id });
+
+  /** What the surviving workers do periodically. */
+  async function supervise(): Promise<void> {
+    await boss.supervise(jobQueue);
+    await Promise.all([someWorker(), someWorker()].map(({ store }) => store.handBackAbandoned()));
+  }
+
+  it('a silent worker’s job returns to the queue once, and that worker cannot fail the next try', async () => {
     const job = await submitted();
-    expect(await fetchJob()).toBe(job.id);
-    await dead.store.take(job);
-    await dead.presence.end();
-    expect(await takeOver(boss, alive.store, alive.presence)).toBe(1);
+    const frozen = await takeAs(someWorker());
+    await lapseHeartbeat(database, job.id);
+    await supervise();
     expect(await row(job)).toMatchObject({ state: 'queued', workerId: null });
-    expect(await fetchJob()).toBe(job.id);
+    expect(await takeAs(someWorker())).toMatchObject({ id: job.id, retryCount: 1 });
+    await boss.fail(jobQueue, frozen!);
+    expect(await takeAs(someWorker())).toBeNull();
   });
 
-  it('only one of several workers takes over a dead worker’s job', async () => {
-    const dead = await someWorker();
-    const one = await someWorker();
-    const two = await someWorker();
+  it('a dead worker’s submission is judged even if the queue has lost its job', async () => {
     const job = await submitted();
-    await fetchJob();
-    await dead.store.take(job);
-    await dead.presence.end();
-    const counts = await Promise.all([one, two].map(({ store, presence }) => takeOver(boss, store, presence)));
-    expect(counts.sort()).toEqual([0, 1]);
-    expect((await boss.getJobById(jobQueue, job.id))?.retryCount).toBe(0);
-    expect(await fetchJob()).toBe(job.id);
-    expect(await fetchJob()).toBeUndefined();
+    await takeAs(someWorker());
+    await boss.deleteAllJobs(jobQueue);
+    await supervise();
+    await sendLost({ database, boss, now: () => new Date('2100-01-01') });
+    expect(await takeAs(someWorker())).toMatchObject({ input: job });
   });
 
   it('a job that kills four workers goes to the dead-letter queue', async () => {
-    const alive = await someWorker();
     const job = await submitted();
-    for (let attempt = 0; attempt < 4; attempt += 1) {
-      const dead = await someWorker();
-      expect(await fetchJob()).toBe(job.id);
-      await dead.store.take(job);
-      await dead.presence.end();
-      await takeOver(boss, alive.store, alive.presence);
+    for (let deaths = 0; deaths < 4; deaths += 1) {
+      expect(await takeAs(someWorker())).toMatchObject({ id: job.id });
+      await lapseHeartbeat(database, job.id);
+      await supervise();
     }
-    expect(await fetchJob()).toBeUndefined();
     expect(await stateOfJob(job)).toBe('failed');
     expect((await boss.fetch(deadJobQueue))[0]?.data).toEqual(job);
   });
 
-  it('a living worker keeps its job', async () => {
-    const one = await someWorker();
-    const two = await someWorker();
+  it('a worker that renews the heartbeat keeps its job', async () => {
+    const worker = someWorker();
     const job = await submitted();
-    await fetchJob();
-    await one.store.take(job);
-    expect(await two.presence.isGone(one.id)).toBe(false);
-    expect(await takeOver(boss, two.store, two.presence)).toBe(0);
-    expect(await row(job)).toMatchObject({ state: 'running', workerId: one.id });
+    const taken = await takeAs(worker);
+    await lapseHeartbeat(database, job.id);
+    await boss.touch(jobQueue, taken!);
+    await supervise();
+    expect(await row(job)).toMatchObject({ state: 'running', workerId: worker.id });
   });
 });
 
-it('a worker whose connection breaks soon reconnects', async () => {
-  const one = await someWorker();
-  const two = await someWorker();
-  await database.$queryRaw`select pg_terminate_backend(pid) from pg_stat_activity
-    where application_name = 'quorum-dojo worker' and datname = current_database()`;
-  await eventually(async () => expect(await two.presence.isGone(one.id)).toBe(false));
-  await eventually(async () => expect(await one.presence.isGone(randomUUID())).toBe(true));
-  await eventually(async () => expect(await two.presence.isGone(randomUUID())).toBe(true));
-  expect(await two.presence.isGone(one.id)).toBe(false);
-});
-
 it('runs and workers are swept away after an hour, submissions never', async () => {
-  const { store } = await someWorker();
+  const { store } = someWorker();
   const longAgo = new Date(Date.now() - 3_700_000);
   const source = new Uint8Array();
   const common = { accountId, kata: 'logical-clocks', language: 'typescript', source };

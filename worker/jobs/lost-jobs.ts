@@ -1,4 +1,4 @@
-/** The queue's safety nets: for a job whose worker died, a row that lost its job, and a job that fails on every try. */
+/** The queue's safety nets: for a row that lost its job, and a job that fails on every try. */
 import { fromPrisma, type PgBoss, type SendOptions } from 'pg-boss';
 import { commandLine } from '#contract/command/command-line.ts';
 import { deadJobQueue, jobQueue, jobSchema, type Job } from '#contract/job/queue.ts';
@@ -6,34 +6,8 @@ import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
-import type { Presence } from '../status/presence.ts';
 import type { JobStore } from './job-store.ts';
 import { nameOf } from './judge-job.ts';
-
-/**
- * Requeues dead workers' jobs without waiting for pg-boss's heartbeat, and returns how many. Any number of workers may
- * do this at once: only one puts the row back, and failing the same try twice has no further effect.
- */
-export async function takeOver(boss: PgBoss, store: JobStore, presence: Presence): Promise<number> {
-  let count = 0;
-  for (const workerId of await store.othersAtWork()) {
-    if (!(await presence.isGone(workerId))) continue;
-    for (const job of await store.handBack(workerId)) {
-      await requeue(boss, job);
-      count += 1;
-    }
-  }
-  return count;
-}
-
-/** Fails the dead worker's try so that the next can begin. A job with no retries left becomes a dead letter. */
-async function requeue(boss: PgBoss, job: Job): Promise<void> {
-  const found = await boss.getJobById(jobQueue, job.id);
-  if (found === null) await boss.send(jobQueue, job, { id: job.id });
-  // Name the try, so that a newer one is left alone if this one has ended meanwhile.
-  else if (found.state === 'active')
-    await boss.fail(jobQueue, { id: job.id, retryCount: found.retryCount }, { message: 'the worker died' });
-}
 
 export interface Searching {
   database: PrismaClient;

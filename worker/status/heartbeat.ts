@@ -1,6 +1,6 @@
 /**
  * The worker's row, which shows an operator that it is alive, the state of its sandbox and its optional languages.
- * Whether another worker takes over its jobs does not depend on it: see presence.ts.
+ * Whether another worker takes over its jobs does not depend on it: each job has a heartbeat of its own.
  *
  * Each beat also keeps the table of languages that the site offers. A language outlives its worker's row, so that a
  * restart changes no page. Only a running worker that lacks the language withdraws it.

@@ -15,8 +15,8 @@ interface Processes {
 export function connectionsOf({ site, worker }: Processes): number {
   // Each process has a pool. The front also listens, and the launcher makes backups.
   const ofSite = site ? (1 + site.pageProcesses) * poolSize + 2 + Number(site.sendsMail) : 0;
-  // Beside its two pools, a worker has two listeners and its lock.
-  const ofWorker = worker ? poolSize + queuePoolSize(worker.slots) + 3 : 0;
+  // Beside its two pools, a worker has two listeners.
+  const ofWorker = worker ? poolSize + queuePoolSize(worker.slots) + 2 : 0;
   return 1 + ofSite + ofWorker;
 }
 
