@@ -44,6 +44,7 @@ export default {
   rules: {
     ...errors(
       'dojo/no-packing',
+      'dojo/queue-tables',
       'dojo/shared-time-units',
       'no-array-constructor',
       'no-unused-expressions',
@@ -119,6 +120,7 @@ export default {
       excludeFiles: ['**/*.test.ts', '**/testing/**', 'content/katas/*/suite/static/**'],
       rules: replayable,
     },
+    { files: ['prisma/queue/**', 'ops/checks/lint-rules.ts'], rules: { 'dojo/queue-tables': 'off' } },
     { files: ['contract/time-units.ts'], rules: { 'dojo/shared-time-units': 'off' } },
     {
       // Must be readable by a Node of any age.

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { example } from '#content/front-door/example.ts';
 import { instructorEmail } from '#ops/commands/demo/names.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
+import { jobsIn } from '#prisma/queue/testing/jobs.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { signIn } from './harness/data/account.ts';
 import { expect, test } from './harness/test.ts';
@@ -24,12 +25,14 @@ const scriptsOf = (page: Page): Promise<string[]> =>
     return Promise.all(scripts.map(async (address) => (await fetch(address)).text()));
   });
 
-/** The version of every row, by table. Workers write their own heartbeats and housekeeping jobs. */
-const rowsIn = (database: PrismaClient) => database.$queryRaw`
-  select tablename::text, query_to_xml(format('select xmin::text from %I order by 1', tablename), true, true, '')::text
-  from pg_tables where schemaname = 'public' and tablename not in ('Worker', 'AddedLanguage')
-  union all select name, count(*)::text from pgboss.job where name not like '%pgboss%' group by name
-  order by 1`;
+/** Every job, and the version of every row, by table. Workers write their own heartbeats. */
+const rowsIn = async (database: PrismaClient) => ({
+  jobs: (await jobsIn(database)).map(({ id }) => id),
+  tables: await database.$queryRaw`
+    select tablename::text, query_to_xml(format('select xmin::text from %I order by 1', tablename), true, true, '')::text
+    from pg_tables where schemaname = 'public' and tablename not in ('Worker', 'AddedLanguage')
+    order by 1`,
+});
 
 // With an account, the installation is no longer new. first-start.spec.ts visits a new one.
 test.beforeEach(({ account: _account }) => undefined);

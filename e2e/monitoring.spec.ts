@@ -2,6 +2,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { byDepth } from '#contract/testing/depth.ts';
+import { addHeldJob, markCompleted } from '#prisma/queue/testing/jobs.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -25,13 +26,11 @@ test('an operator, a monitor and Prometheus all learn that the queue is stuck', 
   writeFileSync(join(backups, 'status.json'), JSON.stringify({ last: null, failure }));
   await database.account.update({ where: { id: other.id }, data: { passwordAskedAt: new Date() } });
   // Holds its job back, so that no worker takes it or resends it as lost.
+  const run = crypto.randomUUID();
+  await addHeldJob(database, run);
   await database.$executeRaw`
-    with run as (
-      insert into "Run" (id, "accountId", kata, language, source, "createdAt")
-      values (gen_random_uuid(), ${account.id}::uuid, 'logical-clocks', 'typescript', '', now() - interval '5 minutes')
-      returning id
-    )
-    insert into pgboss.job (id, name, start_after) select id, 'judging', now() + interval '1 day' from run`;
+    insert into "Run" (id, "accountId", kata, language, source, "createdAt")
+    values (${run}::uuid, ${account.id}::uuid, 'logical-clocks', 'typescript', '', now() - interval '5 minutes')`;
 
   try {
     await page.goto('/installation');
@@ -57,9 +56,8 @@ test('an operator, a monitor and Prometheus all learn that the queue is stuck', 
     expect(metrics).toContain('_seconds_count{method="GET",route="/installation",status="2xx"}');
   } finally {
     rmSync(join(backups, 'status.json'));
-    await database.$executeRaw`
-      with run as (delete from "Run" where "accountId" = ${account.id}::uuid returning id)
-      delete from pgboss.job where id in (select id from run)`;
+    await database.run.delete({ where: { id: run } });
+    await markCompleted(database, run);
   }
 });
 

@@ -1,8 +1,8 @@
 /** How far a database, or a backup of one, has been migrated, compared with this version of the code. */
 import type pg from 'pg';
-import bossPackage from 'pg-boss/package.json' with { type: 'json' };
 import { OperatorError } from '#contract/command/failure.ts';
 import { migrationNames } from './migration-files.ts';
+import { queueVersion, queueVersionTable } from './queue/schema.ts';
 
 /**
  * An arbitrary constant. A migration or restore holds it exclusively. Backups share it, so that none sees half a
@@ -26,7 +26,7 @@ export interface SchemaVersion {
 
 export const ownSchemaVersion = async (): Promise<SchemaVersion & { queue: number }> => ({
   migrations: await migrationNames(),
-  queue: bossPackage.pgboss.schema,
+  queue: queueVersion,
 });
 
 /**
@@ -43,7 +43,7 @@ export async function readSchemaVersion(client: pg.Client): Promise<SchemaVersio
     'migration_name as name, finished_at is not null as finished',
     `rolled_back_at is null and not (${isRolledBack})`,
   );
-  const [boss] = await rowsIfThere<{ version: number }>(client, 'pgboss.version', 'version', 'true');
+  const [boss] = await rowsIfThere<{ version: number }>(client, queueVersionTable, 'version', 'true');
   const unfinished = rows.find(({ finished }) => !finished)?.name;
   return {
     migrations: rows.flatMap(({ name, finished }) => (finished ? [name] : [])).sort(),

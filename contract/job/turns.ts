@@ -9,7 +9,6 @@
 import { graceMs } from '../attempt/attempt.ts';
 import { optionalLanguages } from '../language/languages.ts';
 import { minuteMs } from '../time-units.ts';
-import { jobQueue } from './queue.ts';
 
 /** CPU time per person and minute. Beyond it, their jobs wait until nobody else's do. No job is refused. */
 export const budgetMs = 20_000;
@@ -57,8 +56,8 @@ export const lackedByAll = `array(
   except select unnest(languages) from "Worker" where "seenAt" > now() - interval '15 seconds')`;
 
 /**
- * A query without parameters for every unfinished job, to be used as `(…) as line`. `lacked` is one of the two arrays
- * above. Its columns:
+ * Orders the jobs of the query `jobs`, which returns each one's `id`, `inHand` and `queuedAt`. `lacked` is one of the
+ * two arrays above. The result has no parameters, and is to be used as `(…) as line`. Its columns:
  *
  * - `id`, and the `account` that owns the job;
  * - `isRun`, which a replay is too;
@@ -66,12 +65,13 @@ export const lackedByAll = `array(
  * - `lacks`: its language if it waits and that is `lacked`, otherwise null. Such jobs come last, and hold nobody up;
  * - `turn`: 1 for the first unfinished job of its account and kind, 2 for the second, and so on;
  * - `overBudget`;
+ * - `queuedAt`, and `begunAt`: when its account's last turn began;
  * - `ahead`: how many jobs are running or come before it.
  *
  * Each `limit 1` keeps its lookup per job. As a plain join, PostgreSQL might hash every submission ever made.
  */
-export const lineSql = (lacked: string): string => `
-  select id, account, "isRun", "inHand", lacks, turn, "overBudget",
+export const turnsSql = (jobs: string, lacked: string): string => `
+  select id, account, "isRun", "inHand", lacks, turn, "overBudget", "queuedAt", "begunAt",
     (row_number() over (
       order by "inHand" desc, lacks is not null, "overBudget", turn,
         greatest("queuedAt", "begunAt" + interval '${afterTurnMs} ms') + "dueAfter", "queuedAt", id
@@ -82,21 +82,18 @@ export const lineSql = (lacked: string): string => `
         partition by account, "isRun" order by "inHand" desc, lacks is not null, "queuedAt" + "dueAfter", id))::int as turn,
       coalesce(share."usedMs" > ${budgetMs} and share."minuteFrom" > now() - interval '1 minute', false) as "overBudget"
     from (
-      select job.id, job.state = 'active' as "inHand", submission."accountId" is null as "isRun",
-        case when job.state <> 'active' and coalesce(submission.language, run.language) = any(${lacked})
+      select job.id, job."inHand", submission."accountId" is null as "isRun",
+        case when not job."inHand" and coalesce(submission.language, run.language) = any(${lacked})
           then coalesce(submission.language, run.language) end as lacks,
         coalesce(submission."accountId", run."accountId", job.id) as account,
-        -- Not the row's own time, or practice that is retried hours later would overtake an exam.
-        job.created_on as "queuedAt", ${dueAfter} as "dueAfter"
-      from pgboss.job
+        job."queuedAt", ${dueAfter} as "dueAfter"
+      from (${jobs}) as job
       left join lateral (
         select own."accountId", language, "createdAt", "deadlineAt", sitting
         from "Submission" as own, lateral (select * from "Attempt" where id = "attemptId" limit 1) as attempt
         where own.id = job.id limit 1) submission on true
       left join lateral (
         select "accountId", kata, language, "createdAt" from "Run" where id = job.id limit 1) run on true
-      -- Only a list of states matches pg-boss's index of unfinished jobs.
-      where job.name = '${jobQueue}' and job.state in ('created', 'retry', 'active')
     ) unfinished
     left join "JudgingShare" share on share."accountId" = account
   ) turns`;

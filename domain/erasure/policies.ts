@@ -4,6 +4,7 @@
  */
 import { hash } from 'node:crypto';
 import { Prisma } from '#prisma/generated/client.ts';
+import { isJobAbout, jobData } from '#prisma/queue/writes.ts';
 import { erasedName } from './erased-name.ts';
 import { namesReviewer, unnameReviewer } from './evidence.ts';
 import type { Person } from './person.ts';
@@ -36,8 +37,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
   const reviewDrafts = sql`
     select 'review/' || id from "Writing" where "accountId" = ${they}
     union all select 'review-again/' || id from "Review" where "writingId" in (${their('Writing')})`;
-  const isTheirJob = sql`coalesce(data->>'id', data->>'attempt') in (
-    select id::text from (${their('Submission')} union all ${their('Run')} union all ${their('Attempt')}) as work)`;
+  const isTheirJob = isJobAbout(sql`${their('Submission')} union all ${their('Run')} union all ${their('Attempt')}`);
   const counterKeys = [id, ...addresses.map((address) => hash('sha256', address, 'base64url'))];
   const isTheirCounter = sql`exists (select from unnest(${counterKeys}::text[]) as part where strpos(key, part) > 0)`;
   const toThem = sql`email = any(${addresses}::text[])`;
@@ -74,7 +74,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
 
   return [
     // Copies come first, because the rows below lead to them.
-    deleted('pgboss.job.data', isTheirJob),
+    deleted(jobData, isTheirJob),
     deleted('RateLimit.key', isTheirCounter),
     deleted('Mail.email', toThem),
     under('LeisureDraft.text', reviewDrafts),

@@ -36,7 +36,17 @@ const sharedTimeUnits = refusing({
   'VariableDeclarator[id.name=/^(minute|hour|day)(Ms|Seconds)$/]': 'Import it from contract/time-units.ts.',
 });
 
+const queueTables = refusing({
+  'Literal[value=/pgboss/i], TemplateElement[value.raw=/pgboss/i]':
+    'Only prisma/queue may name pg-boss’s schema. Use pg-boss’s API, or add the statement there with its reason.',
+});
+
 export default {
   meta: { name: 'dojo' },
-  rules: { 'seeded-order': seededOrder, 'no-packing': noPacking, 'shared-time-units': sharedTimeUnits },
+  rules: {
+    'seeded-order': seededOrder,
+    'no-packing': noPacking,
+    'shared-time-units': sharedTimeUnits,
+    'queue-tables': queueTables,
+  },
 };

@@ -10,6 +10,7 @@
  */
 import { createHash, type Hash } from 'node:crypto';
 import { z } from 'zod';
+import { queueSchema } from '../queue/schema.ts';
 
 export const formatPrefix = 'Quorum Dojo backup, format ';
 export const format = 1;
@@ -17,7 +18,11 @@ export const format = 1;
 /** COPY doubles every backslash in the data, so no row looks like this. */
 export const endOfTable = Buffer.from('\\.\n');
 
-const tableSchema = z.object({ schema: z.enum(['public', 'pgboss']), name: z.string(), columns: z.array(z.string()) });
+const tableSchema = z.object({
+  schema: z.enum(['public', queueSchema]),
+  name: z.string(),
+  columns: z.array(z.string()),
+});
 export type Table = z.infer<typeof tableSchema>;
 
 export const manifestSchema = z.object({

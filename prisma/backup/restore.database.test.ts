@@ -5,6 +5,7 @@ import { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { withConnection } from '../connect.ts';
+import { addingJob, waitingJobs } from '../queue/testing/jobs.ts';
 import { eventually } from '../testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from '../testing/scratch.ts';
 import { allRows, definitions, query, releasedBackup } from '../testing/tables.ts';
@@ -26,7 +27,7 @@ const addWork = (email: string) => String.raw`
     select gen_random_uuid(), id, 'raft-election', 'from-memory', 1, '2026-02-03 04:05:06.789Z', '' from account returning *)
   insert into "Submission" (id, "accountId", "attemptId", kata, language, source, verdict)
   select gen_random_uuid(), "accountId", id, kata, 'typescript', decode(repeat('00ff0a5c2e0a', 100000), 'hex'), '{"kind": "passed"}' from attempt;
-  insert into pgboss.job (name, data) values ('judging', '{"kind": "submission"}')`;
+  ${addingJob}`;
 
 /** An exam with a resit's window, a running sitting and a trial. */
 const addExam = `
@@ -172,7 +173,7 @@ test('jobs of an older pg-boss come back, though a column has changed since', as
     url,
     await edited((text) => text.replace('"queue":46', '"queue":45').replace('"trace_context"', '"gone"')),
   );
-  expect(await query(url, `select from pgboss.job where state = 'created'`)).toHaveLength(9);
+  expect(await query(url, waitingJobs)).toHaveLength(9);
   expect(await query(url, `select from information_schema.columns where column_name = 'gone'`)).toEqual([]);
 });
 

@@ -1,6 +1,7 @@
 /** Looks at whole databases, by plain SELECT and not by the code that makes backups. */
 import { join } from 'node:path';
 import { withConnection } from '../connect.ts';
+import { queueSchema, queueVersionTable } from '../queue/schema.ts';
 
 /** See released/README.md. */
 export const backupOfRelease = (release: string): string => join(import.meta.dirname, `released/${release}.dojo.gz`);
@@ -14,10 +15,10 @@ export const allRows = (databaseUrl: string): Promise<Record<string, string[]>> 
   withConnection(databaseUrl, async (client) => {
     const tables = await client.query<{ name: string }>(`
       select format('%I.%I', schemaname, tablename) as name from pg_tables
-      where schemaname = 'public' or schemaname = 'pgboss' and tablename in ('job', 'queue', 'version')`);
+      where schemaname = 'public' or schemaname = '${queueSchema}' and tablename in ('job', 'queue', 'version')`);
     const found: Record<string, string[]> = {};
     for (const { name } of tables.rows) {
-      const rows = name === 'pgboss.version' ? '(select version from pgboss.version)' : name;
+      const rows = name === queueVersionTable ? `(select version from ${name})` : name;
       const result = await client.query<{ row: string }>(`select t::text as row from ${rows} t`);
       found[name] = result.rows.map(({ row }) => row).sort();
     }

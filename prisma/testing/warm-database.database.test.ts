@@ -1,5 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { withConnection } from '../connect.ts';
+import { queueSchema, queueVersionTable } from '../queue/schema.ts';
+import { addingJob } from '../queue/testing/jobs.ts';
 import { someAttempt } from './attempt.ts';
 import { allRows } from './tables.ts';
 import { urlOf } from './test-server.ts';
@@ -16,10 +18,10 @@ test('a test file finds no rows or jobs of the file before it', async () => {
   const used = await borrowDatabase();
   const { id } = await used.client.account.create({ data: { name: 'Ada', email: 'ada@example.test' } });
   await someAttempt(used.client, id);
-  await used.client.$executeRaw`insert into pgboss.job (name, data) values ('judging', '{}')`;
+  await used.client.$executeRawUnsafe(addingJob);
   const rows = await allRows(urlOf((await borrowAfter(used)).name));
   const filled = Object.keys(rows).filter((table) => rows[table]!.length > 0);
-  expect(filled.toSorted()).toEqual(['pgboss.queue', 'pgboss.version', 'public._prisma_migrations']);
+  expect(filled.toSorted()).toEqual([`${queueSchema}.queue`, queueVersionTable, 'public._prisma_migrations']);
 });
 
 test('a test file gets a new database if the file before it changed a table', async () => {

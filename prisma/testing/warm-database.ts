@@ -4,6 +4,7 @@
  */
 import { createPrisma } from '../client.ts';
 import type { PrismaClient } from '../generated/client.ts';
+import { queueSchema } from '../queue/schema.ts';
 import { dropDatabase, newDatabase, urlOf } from './test-server.ts';
 
 export interface WarmDatabase {
@@ -60,7 +61,7 @@ async function empty(client: PrismaClient): Promise<void> {
   await client.$executeRaw`select setval(seqrelid, seqstart, false) from pg_sequence`;
   const filled = await client.$queryRaw<{ name: string }[]>`
     select oid::regclass::text as name from pg_class
-    where relkind = 'r' and relnamespace::regnamespace::text in ('public', 'pgboss')
+    where relkind = 'r' and relnamespace::regnamespace::text in ('public', ${queueSchema})
       and relname not in ('_prisma_migrations', 'queue', 'version') and pg_relation_size(oid) > 0`;
   if (filled.length === 0) return;
   // One statement, so that foreign keys are checked only when all rows have gone.

@@ -3,20 +3,7 @@ import { PgBoss } from 'pg-boss';
 import { queues } from '#contract/job/queue.ts';
 import { withConnection } from '../connect.ts';
 import { poolOptions } from '../connection.ts';
-
-/**
- * pg-boss stores in each job how long it may wait. This gives jobs that were sent under an older queue definition the
- * current limit. It includes running jobs, because they wait again if their worker dies.
- */
-const keepWaiting = `
-  update pgboss.job set keep_until = job.start_after + queue.retention_seconds * interval '1s'
-  from pgboss.queue
-  where queue.name = job.name and job.state <= 'active'
-    and job.keep_until < job.start_after + queue.retention_seconds * interval '1s'`;
-
-/** pg-boss looks for background migrations at most once a minute, even across restarts. This makes it look at once. */
-const lookAtOnce = `
-  do $$ begin if to_regclass('pgboss.bam') is not null then update pgboss.version set bam_on = null; end if; end $$`;
+import { keepWaiting, lookAtOnce } from '../queue/schema.ts';
 
 /**
  * Installs or updates pg-boss's schema, and updates every queue and its waiting jobs to the current definition. Sites
@@ -48,8 +35,8 @@ export async function installQueues(databaseUrl: string, unlock?: () => Promise<
     await boss.getDb().executeSql(keepWaiting);
     await unlock?.();
     while (boss.isBamWorking()) await sleep(20);
-    const { rows } = await boss.getDb().executeSql(`select name, error from pgboss.bam where status = 'failed'`);
-    return rows.map(({ name, error }) => `${name} (${error})`);
+    const failed = (await boss.getBamEntries()).filter(({ status }) => status === 'failed');
+    return failed.map(({ name, error }) => `${name} (${error})`);
   } finally {
     await boss.stop();
   }

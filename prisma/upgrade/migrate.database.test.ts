@@ -3,7 +3,6 @@ import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
 import pg from 'pg';
-import { queues } from '#contract/job/queue.ts';
 import { withConnection } from '../connect.ts';
 import { readMigrationSql, schemaFile, migrationNames } from '../migration-files.ts';
 import { migrationsTable } from '../schema-version.ts';
@@ -91,13 +90,6 @@ describe('the migrations', () => {
     });
     const precautions = { backupDir: scratchFolder(), authSecret: null, log() {} };
     expect(await applyMigrations(url, precautions)).toEqual(await migrationNames());
-  });
-
-  it('a migrated database has every queue', async () => {
-    const { rows } = await client.query('select name from pgboss.queue');
-    expect(rows.map((row: { name: string }) => row.name)).toEqual(
-      expect.arrayContaining(queues.map((queue) => queue.name)),
-    );
   });
 
   it('an upgrade puts submissions that predate attempts into practice attempts', async () => {

@@ -8,6 +8,8 @@ import { verifyBackup } from '../backup/read.ts';
 import { restoreBackup } from '../backup/restore.ts';
 import { withConnection } from '../connect.ts';
 import { migrationNames, readMigrationSql } from '../migration-files.ts';
+import { queueVersionTable } from '../queue/schema.ts';
+import { addingJob, shiftingVersion, waitingJobs } from '../queue/testing/jobs.ts';
 import { releasedDatabase } from '../testing/released-database.ts';
 import third from '../testing/released/0bcd02d5.json' with { type: 'json' };
 import second from '../testing/released/418128f.json' with { type: 'json' };
@@ -39,9 +41,6 @@ const fingerprints = (url: string, released: Record<string, { rows: number; colu
     return found;
   });
 
-/** In the released data these are all copies of deadlines, which an upgrade deletes. */
-const waitingJobs = `select id, name, data, start_after from pgboss.job where state = 'created' order by id`;
-
 const prepare = (url: string, backupDir: string, log: (line: string) => void = () => {}) =>
   withConnection(url, (lock) => beforeMigrating(lock, url, { backupDir, authSecret: null, log }));
 
@@ -62,6 +61,7 @@ test('three machines upgrade db15bef’s data at once, with one backup and no lo
 
   // The worker removed its row when it stopped, after the hashes were taken.
   expect(await fingerprints(url, first)).toEqual({ ...first, Worker: expect.objectContaining({ rows: 0 }) });
+  // These are all copies of deadlines, which an upgrade deletes.
   expect(waiting).toHaveLength(9);
   expect(await query(url, waitingJobs)).toEqual([]);
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
@@ -71,7 +71,7 @@ test('three machines upgrade db15bef’s data at once, with one backup and no lo
   await restoreBackup(wayBack, join(folder, readdirSync(folder)[0]!));
   expect(await allRows(wayBack)).toEqual(before);
   // The first release cannot restore a backup itself, and its pg-boss opens no other version.
-  expect(await query(wayBack, 'select version from pgboss.version')).toEqual([{ version: 46 }]);
+  expect(await query(wayBack, `select version from ${queueVersionTable}`)).toEqual([{ version: 46 }]);
 });
 
 test('the backup that 418128f wrote is intact, and every table keeps its rows through a restore and an upgrade', async () => {
@@ -92,14 +92,15 @@ test('the backup that 0bcd02d5 wrote is intact, and every table keeps its rows t
   expect(await verifyBackup(backupOfRelease('0bcd02d5'))).toMatchObject({ accounts: 29, checked: true });
   expect(Object.values(third).filter(({ rows }) => rows > 0)).toHaveLength(43);
   const url = await releasedDatabase('0bcd02d5');
-  const waiting = await query(url, waitingJobs);
+  await query(url, addingJob);
+  const waiting = (await query<{ name: string }>(url, waitingJobs)).filter(({ name }) => name !== 'deadlines');
   await applyMigrations(url, null);
 
   // The worker's heartbeat changed these between the hashes and the backup.
   const beating = { Worker: expect.objectContaining({ rows: 1 }), AddedLanguage: expect.objectContaining({ rows: 1 }) };
   expect(await fingerprints(url, third)).toEqual({ ...third, ...beating });
   expect(waiting).not.toEqual([]);
-  expect(await query(url, waitingJobs)).toEqual([]);
+  expect(await query(url, waitingJobs)).toEqual(waiting);
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
 });
 
@@ -153,13 +154,13 @@ test('a start backs up no database that is new, empty or up to date', async () =
   const url = await scratchDatabase('migrated');
   const folder = join(scratchFolder(), 'backups');
   await prepare(await scratchDatabase('empty'), folder);
-  await query(url, 'update pgboss.version set version = version - 1');
+  await query(url, shiftingVersion(-1));
   const lines: string[] = [];
   await prepare(url, folder, (line) => lines.push(line));
   expect(lines.join('\n')).toContain('Brings the job queue');
   await query(
     url,
-    `update pgboss.version set version = version + 1;
+    `${shiftingVersion(1)};
     insert into "Account" (id, email, name, "passwordHash") values (gen_random_uuid(), 'ada@example.org', 'Ada', '')`,
   );
   await prepare(url, folder);

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
+import { whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -73,12 +74,9 @@ describe('failing workers', () => {
   it('a failure half-way leaves the attempt open and unsubmitted, for the next try', async () => {
     const { actor, id } = await timed();
     await save(actor, id, after(startedAt, 1000), 'x');
-    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
-    try {
+    await whileRefusingJobs(database(), async () => {
       await expect(expireAt(closed, id)).rejects.toThrow('refuse_all');
-    } finally {
-      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
-    }
+    });
     expect(await submissionsOf(id)).toEqual([]);
     expect((await database().attempt.findUniqueOrThrow({ where: { id } })).endedAt).toBeNull();
     expect(await expireAt(closed, id)).toMatchObject({ kind: 'expired' });
@@ -138,8 +136,7 @@ describe('the sweep', () => {
     const attempts = [locked, failing, await timed()];
     await save(failing.actor, failing.id, after(startedAt, 1000), 'x');
     const log = vi.fn();
-    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
-    try {
+    await whileRefusingJobs(database(), async () => {
       await database().$transaction(
         async (transaction) => {
           await transaction.$queryRaw`select id from "Attempt" where id = ${locked.id}::uuid for update`;
@@ -147,9 +144,7 @@ describe('the sweep', () => {
         },
         { timeout: 60_000 },
       );
-    } finally {
-      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
-    }
+    });
     expect(await Promise.all(attempts.map(endOf))).toEqual([null, null, 'expired']);
     expect(log).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(failing.id));
     await sweepDeadlines(expiring(due));

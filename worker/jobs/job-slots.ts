@@ -8,6 +8,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { PgBoss } from 'pg-boss';
 import { jobQueue, type Job } from '#contract/job/queue.ts';
+import { puttingBack } from '#prisma/queue/writes.ts';
 import { takeTurn, type JobInput, type Taking, type TakenJob, type Whose } from './job-store.ts';
 
 export interface SlotContext extends Taking {
@@ -134,18 +135,10 @@ export function startSlots(slots: number, context: SlotContext): JobSlots {
       wake();
       await unless(running, graceMs);
       handedBack = true;
-      await Promise.all([...inHand.keys()].map((job) => putBack(job, context)));
+      await Promise.all([...inHand.keys()].map((job) => context.database.$executeRaw(puttingBack(job))));
     },
   };
 }
-
-/**
- * Returns a job to the queue as if it had never been taken. Failing it would use up a retry, and four restarts would
- * end it as an internal error.
- */
-const putBack = ({ id, retryCount }: TakenJob, { database }: Taking): Promise<number> => database.$executeRaw`
-  update pgboss.job set state = 'created', started_on = null, heartbeat_on = null
-  where name = ${jobQueue} and id = ${id}::uuid and state = 'active' and retry_count = ${retryCount}`;
 
 /** Waits for `ms`, unless `early` resolves first. */
 function unless(early: Promise<unknown>, ms: number): Promise<void> {

@@ -3,8 +3,8 @@
  * their notification. Only pages hear of them, because they give no other worker anything to do.
  */
 import { findKata } from '#content/catalogue.ts';
-import { jobQueue, pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews } from '#contract/job/queue.ts';
-import { lackedWith, lineSql } from '#contract/job/turns.ts';
+import { pagesChannel, rejudgeWaitsMinutes, type Job, type PieceOfNews } from '#contract/job/queue.ts';
+import { lackedWith } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { hourMs } from '#contract/time-units.ts';
@@ -12,6 +12,8 @@ import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { lineSql, unfinishedJobs } from '#prisma/queue/reads.ts';
+import { completingJob, lockingJob, startingJob } from '#prisma/queue/writes.ts';
 
 export interface JobInput extends Job {
   kata: string;
@@ -122,7 +124,6 @@ export interface TakenJob {
   moreRuns: boolean;
 }
 
-const queue = Prisma.raw(`'${jobQueue}'`);
 const isFirstTurn = Prisma.sql`line.turn = 1 and not line."overBudget"`;
 const admits: Record<Whose, Prisma.Sql> = {
   anybody: Prisma.sql`true`,
@@ -133,24 +134,17 @@ const fetchedId = Prisma.sql`(select id from fetched)`;
 
 /**
  * Two workers that choose at once see the same order. The second skips the row that the first has locked, and gets the
- * next learner. `fetched` does what pg-boss's `fetch` does, which cannot be told which job to take.
+ * next learner.
  */
 const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): Prisma.Sql => Prisma.sql`
   with unfinished as materialized (${Prisma.raw(lineSql(lackedWith(own)))}),
   line as (select * from unfinished where not "inHand" and lacks is null),
   chosen as materialized (
     select job.id, line.account from (select * from line order by ahead) as line,
-      lateral (
-        select id from pgboss.job
-        where name = ${queue} and id = line.id and state < 'active' and start_after <= now()
-        for update skip locked) as job
+      lateral (${lockingJob(Prisma.sql`line.id`)}) as job
     where ${admits[whose]}
     order by line.ahead limit 1
-  ), fetched as (
-    update pgboss.job set state = 'active', started_on = now(), heartbeat_on = now(),
-      retry_count = retry_count + (started_on is not null)::int
-    where name = ${queue} and id = (select id from chosen)
-    returning id, retry_count
+  ), fetched as (${startingJob(Prisma.sql`(select id from chosen)`)}
   ), submission as (${takingRow('submission', fetchedId, workerId)}
   ), run as (${takingRow('run', fetchedId, workerId)}
   ), begun as (
@@ -160,7 +154,7 @@ const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): P
     on conflict ("accountId") do update set "begunAt" = excluded."begunAt",
       "submissionBegunAt" = coalesce(excluded."submissionBegunAt", share."submissionBegunAt")
   )
-  select id, retry_count as "retryCount", (select account from chosen), (select count(*) > 1 from line) as more,
+  select id, "retryCount", (select account from chosen), (select count(*) > 1 from line) as more,
     exists (select from line where "isRun" and line.id <> fetched.id) as "moreRuns",
     kind, kata, language, source, "fromMemory", "order", ${withoutFlush}
   from fetched left join (select * from submission union all select * from run) as taken on true`;
@@ -201,10 +195,7 @@ const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
     on conflict ("accountId") do update set
       "usedMs" = excluded."usedMs" + case when share."minuteFrom" > now() - interval '1 minute' then share."usedMs" else 0 end,
       "minuteFrom" = case when share."minuteFrom" > now() - interval '1 minute' then share."minuteFrom" else now() end
-  ), completed as (
-    update pgboss.job set state = 'completed', completed_on = now()
-    where name = ${queue} and id = ${finished.id}::uuid and state = 'active'
-  )
+  ), completed as (${completingJob(finished.id)})
   select ${telling({ kind: finished.kind, id: finished.id })}, ${finished.kind === 'run' ? withoutFlush : Prisma.sql`null`}
   from done`;
 
@@ -248,7 +239,7 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
           select 'submission' as kind, id, "workerId" from "Submission" where state = 'running'
           union all select 'run', id, "workerId" from "Run" where state = 'running'
         ) as running
-        where id not in (select id from pgboss.job where name = ${queue} and state = 'active')`;
+        where id not in (select id from (${Prisma.raw(unfinishedJobs)}) as job where "inHand")`;
       // Naming the worker spares a row that another has taken meanwhile.
       for (const { workerId, ...job } of rows) await this.handBack(workerId, job);
     },

@@ -6,12 +6,13 @@ import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorReport, internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { unburiedJobs, unfinishedJobs } from '#prisma/queue/reads.ts';
 import type { JobStore } from './job-store.ts';
 import { nameOf } from './judge-job.ts';
 
 export interface Searching {
   database: PrismaClient;
-  boss: Pick<PgBoss, 'send'>;
+  boss: Pick<PgBoss, 'send' | 'findJobs' | 'deleteJob'>;
   now(): Date;
 }
 
@@ -32,11 +33,8 @@ export async function sendLost({ database, boss, now }: Searching): Promise<numb
       select 'run', id, "createdAt" from "Run" where state = 'queued' and "createdAt" < ${before}
     )
     select kind, id from waiting
-    where not exists (
-      select from pgboss.job where name = ${jobQueue} and job.id = waiting.id and state <= 'active'
-    ) and not exists (
-      select from pgboss.job where name = ${deadJobQueue} and data->>'id' = waiting.id::text and state <= 'active'
-    )
+    where not exists (select from (${Prisma.raw(unfinishedJobs)}) as job where job.id = waiting.id)
+      and not exists (select from (${Prisma.raw(unburiedJobs)}) as job where job.id = waiting.id::text)
     order by "createdAt" limit 1000`;
   let count = 0;
   for (const job of lost)
@@ -51,10 +49,13 @@ async function sendAgain(
   boss: Searching['boss'],
   options: SendOptions = {},
 ): Promise<boolean> {
+  // Without the lock, a second worker could delete the job that the first has just sent.
+  await transaction.$executeRaw`select pg_advisory_xact_lock(hashtextextended(${`resending ${job.id}`}, 0))`;
+  const db = fromPrisma(transaction);
+  const [earlier] = await boss.findJobs(jobQueue, { id: job.id, db });
   // pg-boss keeps a finished job for a while, and refuses another with the same id.
-  await transaction.$executeRaw`
-    delete from pgboss.job where name = ${jobQueue} and id = ${job.id}::uuid and state > 'active'`;
-  return (await boss.send(jobQueue, job, { ...options, id: job.id, db: fromPrisma(transaction) })) !== null;
+  if (earlier?.completedOn) await boss.deleteJob(jobQueue, job.id, { db });
+  return (await boss.send(jobQueue, job, { ...options, id: job.id, db })) !== null;
 }
 
 /** Buries each job that reaches the dead-letter queue from now on. Polling is the fallback for NOTIFY. */

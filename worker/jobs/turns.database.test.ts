@@ -4,19 +4,8 @@ import { graceMs } from '#contract/attempt/attempt.ts';
 import { jobQueue } from '#contract/job/queue.ts';
 import { budgetMs, dueAfterMs } from '#contract/job/turns.ts';
 import { internalErrorReport } from '#contract/verdict/internal-error.ts';
-import { queueJob } from '#domain/queue.ts';
-import {
-  boss,
-  database,
-  flood,
-  type Learner,
-  learner,
-  owners,
-  send,
-  take,
-  withTestQueue,
-  workerId,
-} from '../testing/queue.ts';
+import { backdateJob } from '#prisma/queue/testing/jobs.ts';
+import { boss, database, flood, type Learner, learner, owners, send, take, withTestQueue } from '../testing/queue.ts';
 import { createJobStore } from './job-store.ts';
 
 withTestQueue();
@@ -130,8 +119,7 @@ describe('urgent jobs', () => {
     const cohort = await database.cohort.create({ data: { name, joinCode: randomUUID() } });
     return timed(name, { examCohortId: cohort.id, sitting: 1, sessionId: randomUUID(), ...over });
   }
-  const wait = (id: string, ms: number) =>
-    database.$executeRaw`update pgboss.job set created_on = now() - ${ms}::int * interval '1 ms' where id = ${id}::uuid`;
+  const wait = (id: string, ms: number) => backdateJob(database, id, ms);
 
   it('an exam’s jobs go first, then runs, then timed submissions, and then the rest', async () => {
     await send(await learner('practice'));
@@ -191,28 +179,6 @@ describe('urgent jobs', () => {
       expect(await next(3)).toEqual(['long', 'exam', 'short']);
     },
   );
-});
-
-it('our statements leave a job just as pg-boss’s own do, whether sent, taken or completed', async () => {
-  const x = await learner('x');
-  const theirs = await send(x, 'run');
-  const data = { accountId: x.accountId, kata: 'logical-clocks', language: 'typescript', source: new Uint8Array() };
-  const { id: ours } = await database.run.create({ data });
-  await queueJob(database, { kind: 'run', id: ours });
-  const rowOf = async (id: string): Promise<string> => {
-    const [row] = await database.$queryRaw<{ text: string }[]>`
-      select (to_jsonb(job) || jsonb_build_object('keep_until', keep_until - start_after))::text as text
-      from pgboss.job where id = ${id}::uuid`;
-    return row!.text.replaceAll(id, 'its id').replaceAll(/"\d{4}-\d\d-\d\dT[^"]+"/g, 'a time');
-  };
-  expect(await rowOf(ours)).toBe(await rowOf(theirs));
-  const [fetched] = await boss.fetch(jobQueue);
-  await take();
-  expect(await rowOf(ours)).toBe(await rowOf(theirs));
-  await boss.complete(jobQueue, fetched!);
-  const report = internalErrorReport({ id: ours, kata: data.kata });
-  await createJobStore(database, workerId).finish({ kind: 'run', id: ours, report });
-  expect(await rowOf(ours)).toBe(await rowOf(theirs));
 });
 
 it('a failing job is tried four times, and each retry is counted', async () => {

@@ -4,6 +4,7 @@ import type { Job } from '#contract/job/queue.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { queueJob } from '#domain/queue.ts';
 import { someoneWaits } from '#ops/commands/regrade/judge-again.ts';
+import { emptyQueue } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { readQueue } from '#server/summaries/installation/queue-figures.ts';
@@ -14,7 +15,8 @@ import { createHeartbeat, withdrawAfterSeconds } from './heartbeat.ts';
 import { watchLanguages } from './languages.ts';
 
 withServerDatabase();
-beforeEach(() => database().$executeRaw`truncate pgboss.job, "Worker", "AddedLanguage", "Account" cascade`);
+beforeEach(() => emptyQueue(database()));
+beforeEach(() => database().$executeRaw`truncate "Worker", "AddedLanguage", "Account" cascade`);
 
 async function learner() {
   const { id: accountId } = await someActor();

@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { minuteMs } from '#contract/time-units.ts';
 import { withClock } from '#domain/clock.ts';
+import { jobsIn } from '#prisma/queue/testing/jobs.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { AttemptDetail } from '#server/work/attempt/detail.ts';
 import { start } from '#server/work/attempt/start.ts';
@@ -41,5 +42,5 @@ export async function saved(actor: Actor, attempt: string, at: Date, over: objec
 }
 
 /** The queue entries for the submission or run with this id. */
-export const queuedJobs = (id: string): Promise<unknown[]> =>
-  database().$queryRaw`select id from pgboss.job where name = 'judging' and id = ${id}::uuid`;
+export const queuedJobs = async (id: string): Promise<unknown[]> =>
+  (await jobsIn(database())).filter((job) => job.id === id);

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { levelSets } from '#content/level-sets.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
+import { queueSchema } from '#prisma/queue/schema.ts';
 import { joinCohort } from '#server/cohorts/cohort/members.ts';
 import { database } from '#server/database.ts';
 import { installationIsNew } from '#server/people/account/queries.ts';
@@ -22,7 +23,7 @@ withServerDatabase();
 /** Every row of every table, the queue's included, as a hash for each. */
 async function everything(): Promise<Record<string, string>> {
   const tables = await database().$queryRaw<{ name: string }[]>`
-    select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname in ('public', 'pgboss')`;
+    select format('%I.%I', schemaname, tablename) as name from pg_tables where schemaname in ('public', ${queueSchema})`;
   const hashes = tables.map(async ({ name }) => {
     const sql = `select md5(coalesce(string_agg(t::text, chr(10) order by t::text), '')) as hash from ${name} t`;
     return [name, (await database().$queryRawUnsafe<{ hash: string }[]>(sql))[0]!.hash] as const;

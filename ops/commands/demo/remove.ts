@@ -1,5 +1,6 @@
 /** Removes every row that belongs to a demo account or demo cohort, and no other. */
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { deletingJobsAbout } from '#prisma/queue/writes.ts';
 
 /**
  * Returns how many accounts it removed. Real people who joined a demo cohort keep their own work, and lose only the
@@ -16,8 +17,8 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
         delete from "LeisureDraft" d using "Writing" w join "Account" a on a.id = w."accountId"
         where a.demo and (d.text = 'review/' || w.id
           or d.text in (select 'review-again/' || r.id from "Review" r where r."writingId" = w.id))`;
-      await transaction.$executeRaw`
-        delete from pgboss.job j using "Submission" s join "Account" a on a.id = s."accountId" where a.demo and j.id = s.id`;
+      const submissions = Prisma.sql`select s.id from "Submission" s join "Account" a on a.id = s."accountId" where a.demo`;
+      await transaction.$executeRaw(deletingJobsAbout(submissions));
       await transaction.standaloneDraft.deleteMany(owned);
       await transaction.review.deleteMany({ where: { OR: [{ reviewer: demo }, { writing: { account: demo } }] } });
       await transaction.writing.deleteMany(owned);

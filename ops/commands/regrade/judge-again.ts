@@ -1,11 +1,12 @@
 /** Judges stored failures with today's suite, one at a time, and only while no learner's job is waiting. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { lackedByAll, lineSql } from '#contract/job/turns.ts';
+import { lackedByAll } from '#contract/job/turns.ts';
 import type { GradeRequest } from '#contract/judge/request.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import type { Judge } from '#grader/judge.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { lineSql } from '#prisma/queue/reads.ts';
 import { gainOf, type Result } from './gain.ts';
 import type { StoredFailure } from './stored-failures.ts';
 import { resultIn } from './waiting.ts';

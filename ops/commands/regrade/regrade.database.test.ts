@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { jobQueue } from '#contract/job/queue.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
@@ -12,6 +11,7 @@ import { readPasses } from '#domain/grade/work-rows.ts';
 import type { Judge } from '#grader/judge.ts';
 import { judge as sharedJudge } from '#grader/sandbox/testing/shared-judge.ts';
 import { root } from '#ops/build/root.ts';
+import { emptyQueue } from '#prisma/queue/testing/jobs.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
@@ -247,7 +247,7 @@ it('a regrade waits while a worker has somebody’s work to judge', async () => 
   expect(await someoneWaits(database())).toBe(false);
   const { id } = await database().worker.create({ data: { id: crypto.randomUUID() } });
   expect(await someoneWaits(database())).toBe(true);
-  await database().$executeRaw`delete from pgboss.job where name = ${jobQueue}`;
+  await emptyQueue(database());
   expect(await someoneWaits(database())).toBe(false);
   await database().worker.delete({ where: { id } });
 });

@@ -10,6 +10,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { root } from '#ops/build/root.ts';
 import { writeBackup } from '#prisma/backup/write.ts';
 import { withConnection } from '#prisma/connect.ts';
+import { shiftingVersion } from '#prisma/queue/testing/jobs.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { query } from '#prisma/testing/tables.ts';
@@ -69,7 +70,7 @@ test('only a manual backup may use a disk’s last space, not one before an upgr
   const folder = scratchFolder();
   diskWith(150e6);
   await writeBackup({ databaseUrl, file: join(folder, 'mine.gz'), authSecret: null, now: onDay(1), byHand: true });
-  await query(databaseUrl, 'update pgboss.version set version = version - 1');
+  await query(databaseUrl, shiftingVersion(-1));
   const upgrade = applyMigrations(databaseUrl, { backupDir: folder, authSecret: null, log() {} });
   await expect(upgrade).rejects.toThrow(new RegExp(`${noRoom}.*nothing was migrated`));
   expect(readdirSync(folder)).toEqual(['mine.gz']);

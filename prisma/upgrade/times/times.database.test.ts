@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { restoreBackup } from '#prisma/backup/restore.ts';
 import { withConnection } from '#prisma/connect.ts';
+import { queueSchema } from '#prisma/queue/schema.ts';
 import { releasedDatabase } from '#prisma/testing/released-database.ts';
 import { runModule, scratchDatabase, scratchFolder } from '#prisma/testing/scratch.ts';
 import { allRows, query } from '#prisma/testing/tables.ts';
@@ -214,6 +215,6 @@ test.for(['db15bef', '418128f', '0bcd02d5'])('mending gives every row of %s its 
   await expect(start(shifted)).rejects.toThrow('time zone is Asia/Kolkata');
   await mend(shifted);
   await start(right);
-  const ofTheUpgrade = { 'public._prisma_migrations': expect.anything(), 'pgboss.queue': expect.anything() };
+  const ofTheUpgrade = { 'public._prisma_migrations': expect.anything(), [`${queueSchema}.queue`]: expect.anything() };
   expect(await allRows(shifted)).toEqual({ ...(await allRows(right)), ...ofTheUpgrade });
 });

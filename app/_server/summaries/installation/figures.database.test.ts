@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { jobQueue } from '#contract/job/queue.ts';
+import { addRetriedJob } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -70,9 +70,7 @@ it('the Installation page counts verdicts and internal errors, and says where th
   const { id } = await judged('exhausted', ago(0));
   await judged('internal-error', ago(7200));
   await database().run.create({ data: { ...work, accountId, state: 'done', report: { kind: 'internal-error' } } });
-  await database().$executeRaw`
-    insert into pgboss.job (id, name, state, retry_count, created_on, started_on, completed_on)
-    values (${id}::uuid, ${jobQueue}, 'completed', 1, now() - interval '7 s', now() - interval '5 s', now())`;
+  await addRetriedJob(database(), id);
   const { verdicts, recent } = await read();
   expect(verdicts).toMatchObject({ byKind: { exhausted: 1, 'internal-error': 1, passed: 0 }, internalErrors: 1 });
   expect(verdicts.perMinute.filter((count) => count > 0)).toEqual([1]);

@@ -1,8 +1,8 @@
 /** The judge's queue and its recent work. Ages use the database's clock, which all machines share. */
-import { jobQueue } from '#contract/job/queue.ts';
-import { budgetMs, lackedByAll } from '#contract/job/turns.ts';
+import { lackedByAll, turnsSql } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { finishedJobs } from '#prisma/queue/reads.ts';
 import { database } from '#server/database.ts';
 
 export interface Queue {
@@ -26,30 +26,26 @@ type QueueRow = Queue['waiting'] & Omit<Queue, 'waiting'>;
 /** Reads our own tables rather than pg-boss's, because a submission whose job was lost is still waiting. */
 export async function readQueue(): Promise<Queue> {
   const [row] = await database().$queryRaw<QueueRow[]>`
-    with unfinished as (
-      select 'submission' as kind, "accountId", language, state, "workerId", coalesce("rejudgeAt", "createdAt") as "queuedAt"
+    with own as (
+      select id, state = 'running' as "inHand", "workerId", coalesce("rejudgeAt", "createdAt") as "queuedAt"
       from "Submission" where state in ('queued', 'running')
       union all
-      select 'run', "accountId", language, state, "workerId", "createdAt" from "Run" where state in ('queued', 'running')
-    ), line as (
-      select unfinished.*, extract(epoch from now() - "queuedAt")::float8 as waited,
-        lacked, not lacked and row_number() over (partition by "accountId", kind order by state desc, lacked, "queuedAt") = 1
-          and not coalesce("usedMs" > ${budgetMs} and "minuteFrom" > now() - interval '1 minute', false) as "hasTurn",
-        extract(epoch from now() - case kind when 'run' then "begunAt" else "submissionBegunAt" end)::float8 as "sinceServed"
-      from unfinished left join "JudgingShare" using ("accountId"),
-        lateral (select language = any(${Prisma.raw(lackedByAll)}) as lacked) as its
+      select id, state = 'running', "workerId", "createdAt" from "Run" where state in ('queued', 'running')
+    ), waiting as (
+      select * from (${Prisma.raw(turnsSql('select * from own', lackedByAll))}) as line where not "inHand"
     )
-    select count(*) filter (where kind = 'submission')::int as submissions, count(*) filter (where kind = 'run')::int as runs,
-      count(distinct "accountId")::int as people,
-      greatest(max(waited), 0) as "oldestWaitSeconds",
-      greatest(max(least(waited, "sinceServed")) filter (where "hasTurn"), 0) as "oldestTurnSeconds",
+    select count(*) filter (where not "isRun")::int as submissions, count(*) filter (where "isRun")::int as runs,
+      count(distinct account)::int as people,
+      greatest(extract(epoch from now() - min("queuedAt")), 0)::float8 as "oldestWaitSeconds",
+      greatest(extract(epoch from now() - min(greatest("queuedAt", "begunAt"))
+        filter (where turn = 1 and lacks is null and not "overBudget")), 0)::float8 as "oldestTurnSeconds",
       (select coalesce(jsonb_object_agg("workerId", jobs), '{}') from (
-        select "workerId", count(*) as jobs from unfinished where state = 'running' and "workerId" is not null group by 1
+        select "workerId", count(*) as jobs from own where "inHand" and "workerId" is not null group by 1
       ) busy) as "inHand",
       (select coalesce(jsonb_agg(per), '[]') from (
-        select language, count(*) as jobs from line where state = 'queued' and lacked group by 1 order by 1
+        select lacks as language, count(*) as jobs from waiting where lacks is not null group by 1 order by 1
       ) per) as lacking
-    from line where state = 'queued'`;
+    from waiting`;
   const { submissions, runs, ...rest } = row!;
   return { waiting: { submissions, runs }, ...rest };
 }
@@ -87,15 +83,15 @@ type RecentRow = Omit<KataWork, 'kata'> & {
 export async function readRecentJobs(): Promise<RecentJobs> {
   const rows = await database().$queryRaw<RecentRow[]>`
     with recent as materialized (
-      select coalesce(submission.kata, run.kata) as kata, job.retry_count > 0 as retried,
+      select coalesce(submission.kata, run.kata) as kata, job.retried,
         coalesce(submission.outcome, run.report ->> 'kind') = 'exhausted' as exhausted,
-        extract(epoch from job.completed_on - job.started_on)::float8 as took,
-        extract(epoch from now() - job.completed_on)::float8 as ago,
-        extract(epoch from job.started_on - job.created_on)::float8 as waited
-      from pgboss.job
+        extract(epoch from job."doneAt" - job."begunAt")::float8 as took,
+        extract(epoch from now() - job."doneAt")::float8 as ago,
+        extract(epoch from job."begunAt" - job."queuedAt")::float8 as waited
+      from (${Prisma.raw(finishedJobs)}) as job
       left join "Submission" submission on submission.id = job.id
       left join "Run" run on run.id = job.id
-      where job.name = ${jobQueue} and job.completed_on > now() - make_interval(mins => ${recentMinutes})
+      where job."doneAt" > now() - make_interval(mins => ${recentMinutes})
         and coalesce(submission.id, run.id) is not null
     )
     select kata, count(*)::int as jobs, coalesce(sum(took), 0) as seconds,

@@ -6,6 +6,7 @@ import { inspectionsPerMinute, inspectionWaits } from '#contract/language/inspec
 import type { Inspection } from '#contract/language/inspection.ts';
 import { putOnBill } from '#grader/sandbox/processes/processor-time.ts';
 import { Connection } from '#prisma/connection.ts';
+import { jobsIn } from '#prisma/queue/testing/jobs.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '#server/database.ts';
 import { siteNews } from '#server/requests/event-stream/news.ts';
@@ -87,7 +88,7 @@ test('an inspection takes any text to a worker and back, and leaves no trace', a
   const own = { where: { accountId: actor.id } };
   const { run, attempt, jobShare } = database();
   expect([await run.count(own), await attempt.count(own), await jobShare.count(own)]).toEqual([0, 0, 0]);
-  expect(await database().$queryRaw`select id from pgboss.job where name = 'judging'`).toEqual([]);
+  expect(await jobsIn(database())).toEqual([]);
   expect(await sweepInspections(database())).toBe(0);
   await database().inspection.updateMany({ data: { busyUntil: new Date(0) } });
   expect(await sweepInspections(database())).toBe(1);

@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import type { Job } from '#contract/job/queue.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
+import { emptyQueue } from '#prisma/queue/testing/jobs.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -14,7 +15,7 @@ import { jobEvents } from './events.ts';
 import { submitJob } from './submit.ts';
 
 withServerDatabase();
-beforeEach(async () => void (await database().$executeRaw`delete from pgboss.job where name = 'judging'`));
+beforeEach(() => emptyQueue(database()));
 
 const workerId = randomUUID();
 const take = () => takeTurn('anybody', { database: database(), workerId });

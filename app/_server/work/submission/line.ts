@@ -1,8 +1,9 @@
 /** Places in the queue. Each read sorts the whole queue, so all pages that wait in this process share one. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { lackedByAll, lineSql } from '#contract/job/turns.ts';
+import { lackedByAll } from '#contract/job/turns.ts';
 import type { Language } from '#contract/language/languages.ts';
+import { lineSql } from '#prisma/queue/reads.ts';
 import { database } from '#server/database.ts';
 
 export type Queued = Extract<SubmissionState, { kind: 'queued' }>;

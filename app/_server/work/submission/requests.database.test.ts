@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Job } from '#contract/job/queue.ts';
 import { submitAnswerSchema, submissionListSchema } from '#contract/job/submit.ts';
 import { withClock } from '#domain/clock.ts';
+import { whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database } from '#server/database.ts';
@@ -82,13 +83,9 @@ describe.each(['submission', 'run'] as const)('a posted %s', (kind) => {
     const actor = await someActor();
     await started(actor, 'practice');
     const alert = vi.spyOn(console, 'error').mockReturnValue();
-    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
-    try {
+    await whileRefusingJobs(database(), async () => {
       expect(await post(await sessionOf(actor), kind)).toMatchObject({ status: 503, kind: 'refused' });
-    } finally {
-      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
-      alert.mockRestore();
-    }
+    }).finally(() => alert.mockRestore());
     expect(await jobCount(actor)).toBe(0);
   });
 });

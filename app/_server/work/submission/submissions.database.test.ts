@@ -4,9 +4,11 @@ import { budgetMs } from '#contract/job/turns.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { queueJob } from '#domain/queue.ts';
+import { emptyQueue, markCompleted, whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { queuedJobs } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listSubmissions, selectOptionalSubmission } from './queries.ts';
 import { submissionState } from './state.ts';
@@ -15,15 +17,6 @@ import { submitJob } from './submit.ts';
 withServerDatabase();
 
 const solution = { kata: 'logical-clocks', language: 'typescript', source: 'export class Process {}' };
-
-interface QueuedJob {
-  id: string;
-  data: unknown;
-  state: string;
-}
-
-const jobsOf = (id: string): Promise<QueuedJob[]> =>
-  database().$queryRaw`select id, data, state::text from pgboss.job where id = ${id}::uuid and name = 'judging'`;
 
 async function submit(actor: Actor, source = solution.source): Promise<string> {
   const outcome = await submitJob('submission', actor, { ...solution, source });
@@ -38,14 +31,14 @@ describe('new jobs', () => {
   it('the site writes the submission and its job under one id', async () => {
     const id = await submit(await someActor());
     expect(await database().submission.findUnique({ where: { id } })).toMatchObject({ state: 'queued', verdict: null });
-    expect(await jobsOf(id)).toEqual([{ id, data: { kind: 'submission', id }, state: 'created' }]);
+    expect(await queuedJobs(id)).toEqual([{ id, data: { kind: 'submission', id }, state: 'created' }]);
   });
 
   it('the site writes a run and its job', async () => {
     const outcome = await submitJob('run', await someActor(), solution);
     const id = outcome.kind === 'accepted' ? outcome.id : '';
     expect(await database().run.count({ where: { id } })).toBe(1);
-    expect(await jobsOf(id)).toMatchObject([{ data: { kind: 'run', id } }]);
+    expect(await queuedJobs(id)).toMatchObject([{ data: { kind: 'run', id } }]);
   });
 
   it('the site leaves neither a row nor a job if the transaction fails', async () => {
@@ -61,17 +54,14 @@ describe('new jobs', () => {
     });
     await expect(failing).rejects.toThrow('the machine went down');
     expect(await database().submission.count({ where: { id } })).toBe(0);
-    expect(await jobsOf(id)).toEqual([]);
+    expect(await queuedJobs(id)).toEqual([]);
   });
 
   it('the site leaves no row if the job cannot be written', async () => {
     const actor = await someActor();
-    await database().$executeRaw`alter table pgboss.job_common add constraint refuse_all check (name = '') not valid`;
-    try {
+    await whileRefusingJobs(database(), async () => {
       await expect(submitJob('submission', actor, solution)).rejects.toThrow();
-    } finally {
-      await database().$executeRaw`alter table pgboss.job_common drop constraint refuse_all`;
-    }
+    });
     expect(await database().submission.count({ where: { accountId: actor.id } })).toBe(0);
   });
 
@@ -137,7 +127,7 @@ describe('a submission', () => {
   });
 
   it('a place in the queue counts runs too, with everyone’s first job before anyone’s second', async () => {
-    await database().$executeRaw`delete from pgboss.job where name = 'judging'`;
+    await emptyQueue(database());
     const flooding = await someActor();
     const actor = await someActor();
     const ids = [await submit(flooding)];
@@ -146,7 +136,7 @@ describe('a submission', () => {
     const stateOf = async (id: string): Promise<unknown> =>
       submissionState(await database().submission.findUniqueOrThrow({ where: { id } }));
     expect(await Promise.all(ids.map(stateOf))).toEqual([1, 4, 2].map((ahead) => ({ kind: 'queued', ahead })));
-    await database().$executeRaw`update pgboss.job set state = 'completed' where id = ${ids[0]}::uuid`;
+    await markCompleted(database(), ids[0]!);
     expect(await stateOf(ids[1]!)).toEqual({ kind: 'queued', ahead: 1 });
     const share = { accountId: actor.id, begunAt: new Date(), usedMs: budgetMs + 1 };
     await database().jobShare.create({ data: share });
@@ -156,7 +146,7 @@ describe('a submission', () => {
   it('a submission that has lost its job waits behind all others until it gets another', async () => {
     const actor = await someActor();
     const id = await submit(actor);
-    await database().$executeRaw`delete from pgboss.job where name = 'judging'`;
+    await emptyQueue(database());
     await submit(actor);
     expect((await selectOptionalSubmission(actor, id))?.state).toEqual({ kind: 'queued', ahead: 1 });
   });
@@ -166,7 +156,7 @@ describe('a submission', () => {
     const id = await submit(actor);
     await submit(actor);
     const queued = await database().submission.findUniqueOrThrow({ where: { id } });
-    await database().$executeRaw`update pgboss.job set state = 'completed' where id = ${id}::uuid`;
+    await markCompleted(database(), id);
     await database().submission.update({ where: { id }, data: { state: 'done', verdict: {}, judgedAt: new Date() } });
     expect(await submissionState(queued)).toEqual({ kind: 'queued', ahead: 0 });
   });

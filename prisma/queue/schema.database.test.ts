@@ -5,8 +5,8 @@ import { beforeEach, expect, it } from 'vitest';
 import { queues } from '#contract/job/queue.ts';
 import { withTestDatabase } from '../testing/database.ts';
 import { scratchFolder } from '../testing/scratch.ts';
-import { installQueues } from './install-queues.ts';
-import { applyMigrations } from './migrate.ts';
+import { installQueues } from '../upgrade/install-queues.ts';
+import { applyMigrations } from '../upgrade/migrate.ts';
 
 let url: string;
 let boss: PgBoss;

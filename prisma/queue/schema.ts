@@ -1,0 +1,28 @@
+/** What backups and upgrades know of pg-boss's schema. They also meet versions that the installed pg-boss cannot open. */
+import bossPackage from 'pg-boss/package.json' with { type: 'json' };
+
+export const queueSchema = 'pgboss';
+
+/** The schema's version in the installed pg-boss, and the table whose column `version` has a database's. */
+export const queueVersion: number = bossPackage.pgboss.schema;
+export const queueVersionTable = 'pgboss.version';
+
+/**
+ * The tables that a backup holds, in an order that satisfies their foreign keys. pg-boss has no export. Its other
+ * tables hold statistics and housekeeping, which it recreates.
+ */
+export const queueTables = ['queue', 'job'];
+
+/**
+ * pg-boss stores in each job how long it may wait. This gives jobs that were sent under an older queue definition the
+ * current limit. It includes running jobs, because they wait again if their worker dies, and `update` skips those.
+ */
+export const keepWaiting = `
+  update pgboss.job set keep_until = job.start_after + queue.retention_seconds * interval '1s'
+  from pgboss.queue
+  where queue.name = job.name and job.state <= 'active'
+    and job.keep_until < job.start_after + queue.retention_seconds * interval '1s'`;
+
+/** pg-boss looks for background migrations at most once a minute, even across restarts. This makes it look at once. */
+export const lookAtOnce = `
+  do $$ begin if to_regclass('pgboss.bam') is not null then update pgboss.version set bam_on = null; end if; end $$`;
