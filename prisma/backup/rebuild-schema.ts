@@ -3,16 +3,11 @@
  * rows.
  */
 import type pg from 'pg';
-import { getConstructionPlans } from 'pg-boss';
 import { readMigrationSql } from '../migration-files.ts';
-import { queueSchema } from '../queue/schema.ts';
+import { constructingQueue } from '../queue/construction.ts';
 import { migrationsTable } from '../schema-version.ts';
 import { listTables } from './catalogue.ts';
 import { type Manifest, qualified, quoted } from './format.ts';
-
-/** pg-boss wraps its plans in a transaction with time limits. Its COMMIT would end ours half-way. */
-const queuePlans = (): string =>
-  getConstructionPlans(queueSchema).replace(/^\s*(BEGIN|COMMIT|SET LOCAL \w+_timeout = \d+);/gm, '');
 
 export interface RebuiltSchema {
   /** Tables and columns in the backup that no migration makes. They come back as text, so that nothing is lost. */
@@ -25,9 +20,7 @@ export interface RebuiltSchema {
 export async function rebuildSchema(client: pg.Client, manifest: Manifest): Promise<RebuiltSchema> {
   await client.query(migrationsTable);
   for (const name of manifest.migrations) await client.query(await readMigrationSql(name));
-  // pg-boss makes only today's schema. Older jobs fit into it: new columns get their defaults, and old ones are dropped
-  // below.
-  await client.query(queuePlans());
+  await client.query(constructingQueue(manifest.queue ?? undefined));
   const made = await listTables(client);
   await client.query(
     `truncate ${made
@@ -45,9 +38,7 @@ export async function rebuildSchema(client: pg.Client, manifest: Manifest): Prom
     }
     for (const column of table.columns.filter((name) => !known?.columns.includes(name))) {
       await client.query(`alter table ${qualified(table)} add column ${quoted(column)} text`);
-      if (table.schema === queueSchema)
-        rebuilt.finish.push(`alter table ${qualified(table)} drop column ${quoted(column)}`);
-      else if (known) rebuilt.foreign.push(`${table.name}.${column}`);
+      if (known) rebuilt.foreign.push(`${table.name}.${column}`);
     }
   }
   return rebuilt;

@@ -167,14 +167,14 @@ test('a failed or refused restore leaves the database empty for another try', as
   await restoreBackup(url, releasedBackup);
 });
 
-test('jobs of an older pg-boss come back, though a column has changed since', async () => {
+test('a restore builds the queue in the backup’s version, with the same columns', async () => {
   const url = await scratchDatabase('empty');
-  await restoreBackup(
-    url,
-    await edited((text) => text.replace('"queue":46', '"queue":45').replace('"trace_context"', '"gone"')),
-  );
+  const file = newFile();
+  expect(await restoreBackup(url, releasedBackup)).toEqual([]);
   expect(await query(url, waitingJobs)).toHaveLength(9);
-  expect(await query(url, `select from information_schema.columns where column_name = 'gone'`)).toEqual([]);
+  await backUp(url, file);
+  const { queue, tables } = (await verifyBackup(releasedBackup)).manifest;
+  expect((await verifyBackup(file)).manifest).toMatchObject({ queue, tables });
 });
 
 test('a table or column that the operator added comes back as text', async () => {
