@@ -2,7 +2,8 @@
 import type pg from 'pg';
 import { OperatorError } from '#contract/command/failure.ts';
 import { migrationNames } from './migration-files.ts';
-import { queueVersion, queueVersionTable } from './queue/schema.ts';
+import { queueVersionTable } from './queue/schema.ts';
+import { queueVersion } from './queue/version.ts';
 
 /**
  * An arbitrary constant. A migration or restore holds it exclusively. Backups share it, so that none sees half a

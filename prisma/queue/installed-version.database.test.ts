@@ -7,8 +7,8 @@ import { createPrisma } from '../client.ts';
 import { Prisma, type PrismaClient } from '../generated/client.ts';
 import { withTestDatabase } from '../testing/database.ts';
 import { finishedJobs, unburiedJobs, unfinishedJobs } from './reads.ts';
-import { queueVersion } from './schema.ts';
 import { emptyQueue } from './testing/jobs.ts';
+import { queueVersion } from './version.ts';
 import { completingJob, deletingJobsAbout, lockingJob, puttingBack, queueingJob, startingJob } from './writes.ts';
 
 const { sql } = Prisma;

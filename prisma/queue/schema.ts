@@ -1,10 +1,8 @@
 /** What backups and upgrades know of pg-boss's schema. They also meet versions that the installed pg-boss cannot open. */
-import bossPackage from 'pg-boss/package.json' with { type: 'json' };
 
 export const queueSchema = 'pgboss';
 
-/** The schema's version in the installed pg-boss, and the table whose column `version` has a database's. */
-export const queueVersion: number = bossPackage.pgboss.schema;
+/** Its column `version` says how far pg-boss has migrated a database. */
 export const queueVersionTable = 'pgboss.version';
 
 /**
