@@ -44,7 +44,7 @@ async function rowOf(id: string): Promise<unknown> {
 }
 
 it('pg-boss has the schema that our statements were written for, and every queue', async () => {
-  expect(queueVersion, 'Check prisma/queue against pg-boss’s new migrations, then raise this number').toBe(46);
+  expect(queueVersion, 'Check prisma/queue against pg-boss’s new migrations, then raise this number').toBe(48);
   expect(await boss.schemaVersion()).toBe(queueVersion);
   for (const { name } of queues) expect(await boss.getQueue(name)).toMatchObject({ name });
 });

@@ -20,7 +20,10 @@ export const queueingJob = (job: Job, given: Prisma.Sql): Prisma.Sql => Prisma.s
   from ${given} left join pgboss.queue on queue.name = ${jobQueue}
   returning pg_notify(${jobChannel}, ${JSON.stringify(job)})::text`;
 
-/** Locks a waiting job and returns its `id`, unless another worker has it. `fetch` cannot be told which job to take. */
+/**
+ * Locks a waiting job and returns its `id`, unless another worker has it. `fetch` cannot be told which job to take.
+ * Unlike `fetch`, this ignores `pauseQueue`, which nothing here calls.
+ */
 export const lockingJob = (id: Prisma.Sql): Prisma.Sql => Prisma.sql`
   select id from pgboss.job
   where name = ${queue} and id = ${id} and state < 'active' and start_after <= now()
