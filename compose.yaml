@@ -35,6 +35,20 @@ services:
       AUTH_SECRET: ${AUTH_SECRET:?set it in .env}
       HOST: 0.0.0.0
       PORT: 3000
+      # Earlier releases took these from the shell too. A new setting needs no line here.
+      PUBLIC_URL: ${PUBLIC_URL:-}
+      TRUST_PROXY: ${TRUST_PROXY:-}
+      SIGN_UP: ${SIGN_UP:-}
+      SIGN_ON_ISSUER: ${SIGN_ON_ISSUER:-}
+      SIGN_ON_CLIENT_ID: ${SIGN_ON_CLIENT_ID:-}
+      SIGN_ON_CLIENT_SECRET: ${SIGN_ON_CLIENT_SECRET:-}
+      SIGN_ON_NAME: ${SIGN_ON_NAME:-}
+      SIGN_ON_DOMAINS: ${SIGN_ON_DOMAINS:-}
+      SIGN_ON_HOURS: ${SIGN_ON_HOURS:-}
+      SIGN_ON_ONLY: ${SIGN_ON_ONLY:-}
+      METRICS_TOKEN: ${METRICS_TOKEN:-}
+      DAILY_BACKUPS: ${DAILY_BACKUPS:-}
+      SMTP_URL: ${SMTP_URL:-}
     # Only a proxy on this machine can reach it.
     ports: ['127.0.0.1:3000:3000']
     networks: [outside, inside]

@@ -37,6 +37,12 @@ test('the site’s container gets all of .env, except what its port, volume and 
   });
 });
 
+test('the site’s container still takes the released settings from the shell', () => {
+  const released = `PUBLIC_URL TRUST_PROXY SIGN_UP SIGN_ON_ISSUER SIGN_ON_CLIENT_ID SIGN_ON_CLIENT_SECRET SIGN_ON_NAME
+    SIGN_ON_DOMAINS SIGN_ON_HOURS SIGN_ON_ONLY METRICS_TOKEN DAILY_BACKUPS SMTP_URL`.split(/\s+/);
+  expect(environmentOf('site')).toMatchObject(Object.fromEntries(released.map((name) => [name, `\${${name}:-}`])));
+});
+
 test('a worker’s container gets its own settings, and none of the site’s secrets', () => {
   expect(read('compose.yaml').match(/env_file/g)).toHaveLength(1);
   const taken = captures(Object.values(environmentOf('worker')).join(), /\$\{(\w+)/g);
