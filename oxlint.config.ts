@@ -121,6 +121,7 @@ export default {
       rules: replayable,
     },
     { files: ['prisma/queue/**', 'ops/checks/lint-rules.ts'], rules: { 'dojo/queue-tables': 'off' } },
+    { files: ['ops/**/*.ts'], excludeFiles: ['**/*.test.ts', '**/testing/**'], rules: errors('dojo/one-flag-parser') },
     { files: ['contract/time-units.ts'], rules: { 'dojo/shared-time-units': 'off' } },
     {
       // Must be readable by a Node of any age.

@@ -41,6 +41,12 @@ const queueTables = refusing({
     'Only prisma/queue may name pg-boss’s schema. Use pg-boss’s API, or add the statement there with its reason.',
 });
 
+const useTheParser = 'Read flags with contract/command/flags.ts.';
+const oneFlagParser = refusing({
+  'ImportSpecifier[imported.name="parseArgs"], MemberExpression[property.name="parseArgs"]': useTheParser,
+  'CallExpression[callee.property.name=/^(includes|indexOf)$/] > Literal[value=/^--[a-z]/]': useTheParser,
+});
+
 export default {
   meta: { name: 'dojo' },
   rules: {
@@ -48,5 +54,6 @@ export default {
     'no-packing': noPacking,
     'shared-time-units': sharedTimeUnits,
     'queue-tables': queueTables,
+    'one-flag-parser': oneFlagParser,
   },
 };
