@@ -11,7 +11,7 @@ export interface Machine {
 export const plannedBytes = { base: 2e9, slot: 0.6e9, pageProcess: 0.5e9 };
 
 /**
- * With more, the front would be the bottleneck. Each process of the site may also open 11 connections to PostgreSQL,
+ * With more, the front would be the bottleneck. Each process of the site may also open 10 connections to PostgreSQL,
  * whose default of 100 must leave room for workers and commands.
  */
 export const pageProcessesMax = 4;
