@@ -127,6 +127,8 @@ describe('the sweep', () => {
     const { id } = await timed();
     await database().attempt.update({ where: { id }, data: { deadlineAt: new Date('2098-01-01') } });
     await sweepDeadlines(expiring(new Date('2099-01-01')));
+    // A sweep may have listed the attempt just before a grant.
+    expect(await expireAt(new Date('2099-01-01'), id)).toMatchObject({ kind: 'not-yet' });
     expect(await endOf({ id })).toBeNull();
   });
 

@@ -29,14 +29,14 @@ export async function expire(id: string, { database, now, log }: Expiring): Prom
   return database.$transaction(
     async (transaction): Promise<Expiry> => {
       // Without waiting, so that workers share a hall's deadlines, and a frozen one holds up only the attempt it has.
-      const locked = await transaction.$queryRaw<unknown[]>`
-        select id from "Attempt" where id = ${id}::uuid for update skip locked`;
+      const [locked] = await transaction.$queryRaw<{ at: Date }[]>`
+        select now() as at from "Attempt" where id = ${id}::uuid for update skip locked`;
       const attempt = await transaction.attempt.findUnique({ where: { id } });
       const upTo = closesAt(attempt?.deadlineAt ?? null);
       if (attempt === null || attempt.endedAt !== null || attempt.deadlineAt === null || upTo === null)
         return { kind: 'nothing-to-do' };
-      if (locked.length === 0) return { kind: 'busy' };
-      if (now() <= upTo) return { kind: 'not-yet', closesAt: upTo };
+      if (locked === undefined) return { kind: 'busy' };
+      if (now() <= upTo || locked.at <= upTo) return { kind: 'not-yet', closesAt: upTo };
       const { deadlineAt } = attempt;
       const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: queueJob });
       if (rest.kind === 'incomplete')
