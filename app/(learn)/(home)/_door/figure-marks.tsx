@@ -10,7 +10,7 @@ export const partition = 55.5;
 export const firstMs = 159;
 export const lastMs = 189;
 
-/** Classes for what shows only if the figure has room, or only if it has none. */
+// These classes show an element depending on whether the figure has room.
 export const ifRoomy = '@max-[44rem]:hidden';
 export const ifTight = '@min-[44rem]:hidden';
 

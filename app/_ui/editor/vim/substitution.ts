@@ -71,8 +71,9 @@ export function changesFor(text: string, first: number, last: number, substituti
 const characters: Readonly<Partial<Record<string, string>>> = { r: '\n', n: '\n', t: '\t' };
 
 function expanded(replacement: string, match: RegExpExecArray): string {
-  /** The letters of `\U` or `\L`, and of `\u` or `\l`, while they are in force. */
+  /** The letter of `\U` or `\L`, while it is in force. */
   let all = '';
+  /** The same for `\u` or `\l`. */
   let next = '';
   let result = '';
   for (const token of replacement.match(/\\.|./gu) ?? []) {

@@ -37,7 +37,8 @@ export class Candidate {
 
   /** Lasts from `connect` to the first trouble, or to `stop`. */
   private async trySession(): Promise<void> {
-    const [connected, over] = [signal(), signal()];
+    const connected = signal();
+    const over = signal();
     this.giveUp = over.fire;
     const zk = this.environment.connect((state) => (state === 'CONNECTED' ? connected.fire() : over.fire()));
     try {

@@ -7,7 +7,7 @@ import type { Answer, ErrorCode, Granted, Routine, Value } from './calls.ts';
 import { Connection, type Host } from './connection.ts';
 import { Watchers } from './watchers.ts';
 
-/** The wait before a reconnection doubles with each failure, from the first to the second. */
+/** The wait before a reconnection doubles with each failure, up to `backOffMsMax`. */
 const backOffMsMin = 100;
 const backOffMsMax = 500;
 /** A call that cannot be sent takes this long to fail, so that time passes in a loop that retries without a pause. */

@@ -8,7 +8,7 @@ import type { Call, Server, Session, Znode, ZooKeeperTypes } from './calls.ts';
 import { create, type Done, parentOf, read, remove, rush, without } from './tree.ts';
 import { type Change, setAgain, withoutWatches } from './watches.ts';
 
-/** The least and the most that the recorded server grants. */
+// The recorded server grants timeouts in this range.
 const timeoutMsMin = 400;
 const timeoutMsMax = minuteMs;
 const lateMsMax = 1_000;

@@ -25,9 +25,9 @@ export class Node {
     this.waitForLeader();
   }
 
-  next(milliseconds: number, deed: () => void) {
+  next(milliseconds: number, callback: () => void) {
     if (this.timer) this.env.clearTimer(this.timer);
-    this.timer = this.env.setTimer(milliseconds, deed);
+    this.timer = this.env.setTimer(milliseconds, callback);
   }
 
   waitForLeader() {

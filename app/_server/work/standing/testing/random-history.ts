@@ -1,5 +1,5 @@
 /** Seeded random work for a cohort's learners. */
-import { hourMs, minuteMs } from '#contract/time-units.ts';
+import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -39,7 +39,7 @@ function someVerdict(): object | null {
 export async function someAttempt(accountId: string, kata: string, number: number, reviewerId: string): Promise<void> {
   const prose = kata === 'outage-postmortem';
   const mode = random.pick(['practice', 'timed', 'from_memory'] as const);
-  const startedAt = new Date(now.getTime() - (40 - number * 4) * 24 * 60 * minuteMs);
+  const startedAt = new Date(now.getTime() - (40 - number * 4) * dayMs);
   const at = () => new Date(startedAt.getTime() + random.below(70) * minuteMs);
   const attempt: Prisma.AttemptUncheckedCreateInput = {
     accountId,

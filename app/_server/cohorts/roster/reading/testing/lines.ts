@@ -14,7 +14,7 @@ export function linesOf(read: Read): string[] {
   return [...asked, ...lines];
 }
 
-/** The addresses of the invented people, and the people as they should be read. */
+// The addresses of the invented people, and the people as they should be read.
 export const n = 'nokafor@campus.example';
 export const t = 'truiz@campus.example';
 export const d = 'dwhitlock@campus.example';
