@@ -14,8 +14,18 @@ const textOf = ({ children }: Element): string =>
 
 const components: Components = {
   ...untranslated,
-  h2: ({ node, children }) => <h2 id={anchorOf(textOf(node!))}>{children}</h2>,
+  h2: ({ node, children }) => (
+    <h2 id={anchorOf(textOf(node!))} className="text-17">
+      {children}
+    </h2>
+  ),
   h3: ({ node, children }) => <h3 id={anchorOf(textOf(node!))}>{children}</h3>,
+  // On a phone a wide table scrolls, so that no name breaks in the middle.
+  table: ({ children }) => (
+    <div tabIndex={0} className="overflow-x-auto">
+      <table>{children}</table>
+    </div>
+  ),
   a: ({ href = '', children }) => {
     const file = downloadTarget(href);
     if (file !== undefined)

@@ -24,7 +24,7 @@ export async function HelpPage({ name }: { name: string }) {
         className="page grid max-w-[1104px] grid-cols-[13rem_minmax(0,1fr)] items-start gap-12 outline-none max-wide:grid-cols-1 max-wide:gap-4"
       >
         <HelpMenu parts={await readManual()} current={name} />
-        <article className="prose prose-close max-w-none wrap-break-word max-wide:[&_td]:wrap-anywhere">
+        <article className="prose prose-close max-w-none wrap-break-word">
           {hiding && guide.quotesRules ? (
             <>
               <h1>{guide.title}</h1>
