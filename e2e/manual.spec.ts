@@ -92,7 +92,7 @@ test('an operator restores an account, imports a report and finds both again in 
     expect(await follow(terminal, [accounts, helping])).toContain('/password/');
   });
 
-  expect(await follow(terminal, [backups, upgrading])).toMatch(/is an intact backup from .*: 1 account, 1 submission,/);
+  expect(await follow(terminal, [backups])).toMatch(/is an intact backup from .*: 1 account, 1 submission,/);
   expect(existsSync(join(terminal.dataDir, 'postgres-before-restore'))).toBe(true);
 
   await inDatabase(terminal, async (database) => {
@@ -103,6 +103,9 @@ test('an operator restores an account, imports a report and finds both again in 
     const source = 'export class Node {} // try 1\n';
     expect(rows.flat()).toContainEqual({ email, kata: 'raft-election', outcome: 'failed', source });
   });
+
+  // Last, because regrading replaces that verdict, which has no stages.
+  await follow(terminal, [upgrading]);
 });
 
 // e2e/stopping.spec.ts runs `npm start`, and the first test runs `grade`.

@@ -15,7 +15,11 @@ async function stepThrough(page: Page, kata: string, mutant: string, name: strin
   const failed = await workbench.judge(source, 'failed');
   await takeScreenshots(page, `payments-${name}-verdict`);
   await failed.getByRole('link', { name: 'Step through' }).first().click();
-  await expect(page.locator('.calls [aria-current=step]')).toBeVisible();
+  // The viewer lists all events if the step at which it opens is not a call. A click before it is ready does nothing.
+  await expect(async () => {
+    await page.getByRole('button', { name: 'Calls', exact: true }).click();
+    await expect(page.locator('.calls [aria-current=step]')).toBeVisible({ timeout: 1000 });
+  }).toPass();
   await page.keyboard.press('v');
   await takeScreenshots(page, `payments-${name}`, expectAccessible);
   return workbench;
