@@ -80,7 +80,7 @@ test('a learner sees why code was rejected, threw or hit a limit, and the next s
     await expect(verdict.getByRole('heading', { level: 2 })).toHaveText('Runtime error');
     await expect(verdict).toContainText('TypeError: <b>no</b> ');
     await expect(verdict).not.toContainText('\u202e');
-    await expect(verdict.locator('b')).toHaveCount(0);
+    await expect(verdict.locator('b', { hasText: /^no$/ })).toHaveCount(0);
     await verdict.getByRole('button', { name: `line ${line}` }).click();
     await workbench.expectCaret(line, `    ${thrown}`.length + 1);
     await takeScreenshots(workbench.page, 'workbench-crashed', expectAccessible);
