@@ -101,8 +101,8 @@ describe('the grade command', () => {
       const verdict = await verdictFor(kata, wrong, '--seed', '7', ...byDepth(['--schedules', '30'], []));
       const saved = await file(`${kata}.json`, JSON.stringify(verdict));
 
-      const again = await verdictFor('--replay', saved, wrong);
       const { stage: _stage, lead: _lead, ...found } = leadOf(verdict)!;
+      const again = await verdictFor('--replay', saved, wrong, '--rule', found.invariant);
       expect(again.kind).toBe('failed');
       expect(violationsOf(again).find(({ invariant }) => invariant === found.invariant)).toMatchObject({
         ...found,
