@@ -3,9 +3,12 @@ import pg from 'pg';
 import { tellingPages } from '#contract/job/queue.ts';
 import { configuring } from '../configured-client.ts';
 
-/** Whether a connection opens just now is chance, and so is a batch of news about earlier saves. */
+/** Whether a connection opens just now is chance, as are news about earlier saves and the rate limiter's sweep. */
 const comesByChance = (text: string): boolean =>
-  text === configuring || text.startsWith('listen ') || text === tellingPages;
+  text === configuring ||
+  text.startsWith('listen ') ||
+  text === tellingPages ||
+  text.startsWith('DELETE FROM "RateLimit" WHERE expire');
 
 /** The text of every statement that this process sends while `work` runs, BEGIN and COMMIT included. */
 export async function statementsOf(work: () => Promise<unknown>): Promise<string[]> {
