@@ -73,9 +73,9 @@ it('the deadline submits an analysis of an instructor’s own incident, even a w
   const learner = await someActor();
   const place = await own.someCohort(learner);
   const { id, slug } = await own.added(place);
-  const attempt = await own.drafted(learner, slug);
+  const attempt = await withClock(startedAt, () => own.drafted(learner, slug));
   await database().ownIncident.update({ where: { id }, data: { withdrawnAt: now() } });
-  await expireAt(after(now(), 61 * 60_000), attempt);
+  await expireAt(after(startedAt, 61 * 60_000), attempt);
   expect(await listWaiting(place.instructor)).toMatchObject([{ incident: slug }]);
 });
 
