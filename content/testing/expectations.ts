@@ -70,14 +70,17 @@ const expectTrueMarks = (verdict: Verdict): void =>
   expect(violationsOf(verdict).flatMap((violation) => wrongMarks(verdict.kata, violation))).toEqual([]);
 
 /**
- * A cluster's nodes keep the environment's random numbers when shrinking renumbers them, but not their language's own.
- * With other timeouts a race may vanish, so such a mutant may keep its whole cluster, and need only lose half its events.
+ * Shrinking cannot hold a program's own randomness still, so two kinds of mutant need only lose half their events:
+ *
+ * - One that draws timeouts from its language's generator. Renumbering its nodes changes them, and the race may vanish.
+ * - One whose bug is that two runs differ. A shorter schedule shows that only by chance.
  */
 function isShortForOwnRandomness({ source }: Mutant, violation: Violation): boolean {
   const { schedule, shrunkFrom } = violation.counterexample;
   const isWholeCluster = schedule.some((entry) => entry.kind === 'world' && entry.scripted === false);
   const hasOwnRandomness = /Math\.random\(|"math\/rand|^(import|from) random\b/m.test(source);
-  return isWholeCluster && hasOwnRandomness && lengthOf(violation) <= shrunkFrom / 2;
+  const failsByChance = (isWholeCluster && hasOwnRandomness) || violation.invariant === 'same-sequence-same-trace';
+  return failsByChance && lengthOf(violation) <= shrunkFrom / 2;
 }
 
 const bytesOf = (verdict: Verdict) => JSON.stringify({ ...verdict, elapsedMs: 0 });
