@@ -1,10 +1,10 @@
 /**
  * The map of docs/develop/architecture.md as rules: an import that no line allows is refused. Rules name folders and
- * kinds of file, never a single file. If two callers need one function, move it to a floor that both stand on.
+ * kinds of file, never a single file. If two callers need one function, move it to a layer below both.
  */
 const kata = '^content/(katas|families|examples)/[^/]+/';
 
-// The floors, from the ground up.
+// The layers, lowest first.
 const contract = '^contract/';
 const prisma = '^prisma/';
 const sim = '^grader/sim/';

@@ -12,7 +12,7 @@ const judge = [
 ];
 /** The judge tests that take minutes. Their files are tiny, so vitest, which goes by size, would start them last. */
 const content = 'content/katas/*/content.test.ts';
-/** Unit tests that mock or reload a module of the lower floors, so vitest must load all that they import. */
+/** Unit tests that mock or reload a module of the lower layers, so vitest must load all that they import. */
 const mocking = [
   'app/_server/cohorts/assignment/added-kata.test.ts',
   'content/standing/required-katas.test.ts',

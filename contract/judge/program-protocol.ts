@@ -1,5 +1,5 @@
 /**
- * The program protocol (docs/develop/engines.md): how the judge talks to a program that is not JavaScript. A kata's
+ * The program protocol (docs/reference/protocol.md): how the judge talks to a program that is not JavaScript. A kata's
  * facade knows no language, an engine's transport knows no kata, and this file is all that they share.
  */
 import type { Blocked, ExportKind, Program, LocatedRemark, Missed } from './judge-session.ts';

@@ -1,6 +1,6 @@
 /**
  * Vitest runs this before each judge and database test file. These files share a process, so that packages and our
- * lower floors load only once (vitest.config.ts). Each file still gets its own copy of the site's, the worker's and the
+ * lower layers load only once (vitest.config.ts). Each file still gets its own copy of the site's, the worker's and the
  * commands' modules, and none of the previous file's settings.
  */
 import { afterAll, vi } from 'vitest';

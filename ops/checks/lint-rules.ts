@@ -4,7 +4,7 @@ interface Context {
   report(problem: { node: unknown; message: string }): void;
 }
 
-/** A rule that refuses whatever one of the selectors matches, with that selector's message. */
+/** A rule that reports code matching a selector, with that selector's message. */
 const refusing = (messages: Record<string, string>) => ({
   create: (context: Context) =>
     Object.fromEntries(
