@@ -182,6 +182,8 @@ await runCommand(async () => {
   const choice = chooseTests(process.argv.slice(2), files);
   if (choice.isFull) process.env.TEST_DEPTH = 'full';
   process.env.TEST_RUN = choice.run ?? '';
+  // Tests start many short-lived processes, and huge pages spare them page faults. Only glibc reads this.
+  process.env.GLIBC_TUNABLES ??= 'glibc.malloc.hugetlb=1';
   rmSync(reports, { recursive: true, force: true });
   mkdirSync(reports, { recursive: true });
   if (await holds(() => ensureGenerated(log, signal))) await runChoice(choice);
