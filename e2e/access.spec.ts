@@ -1,3 +1,4 @@
+// @slow
 import { decode } from 'next-auth/jwt';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { addresses, type Answer } from '#contract/access/addresses.ts';

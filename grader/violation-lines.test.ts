@@ -1,3 +1,4 @@
+// @slow
 /** Checks the line or function that a verdict blames for a broken rule, using mutants whose faulty line is certain. */
 import { describe, expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';
@@ -31,7 +32,7 @@ describe('a violation’s place in the source', () => {
     ['a late heartbeat', 'raft-election', 'heartbeats-100-ms-apart', /environment\.setTimer\(/],
     ['a charge', 'idempotent-payments', 'amount-in-units', /charges\.create\(\{ amount: amount \/ 100/],
     ['a deletion', 'idempotent-payments', 'cleans-up-after-itself', /store\.delete\(key\)/],
-    ['the last one of a loop without end @slow', 'idempotent-payments', 'polls-for-ever', /store\.get\(key\)/],
+    ['the last one of a loop without end', 'idempotent-payments', 'polls-for-ever', /store\.get\(key\)/],
   ])('a violation names the line of the call behind %s', async (_, kata, mutant, line) => {
     expect(await placeOf(kata, mutant)).toEqual({ line: expect.stringMatching(line) });
   });

@@ -1,8 +1,8 @@
 /**
  * The content contract checks that a kata's folder has the required files, and that the real judge, sandbox included,
  * passes each solution and kills each mutant. Each kata calls this from its own test file, so that katas run in
- * parallel. `npm test` passes the first solution and kills every mutant. The slow run passes the other solutions, and
- * follows a sample of the mutants from the broken rule to the diagram.
+ * parallel. `npm test` passes the first solution and kills every mutant, except in variants. The slow run judges the
+ * rest, and follows a sample of the mutants from the broken rule to the diagram.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -120,12 +120,14 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
 
   for (const [index, solution] of solutions.entries())
     test(
-      slowIf(index > 0, `the judge passes solutions/${solution.file}, and puts every rule to the test`),
+      slowIf(isVariant || index > 0, `the judge passes solutions/${solution.file}, and puts every rule to the test`),
       timeout,
       () => expected.passes(solution),
     );
 
-  test.each(mutants)('$file breaks the rule that it names', timeout, (mutant) => expected.isKilled(mutant));
+  test.each(mutants)(slowIf(isVariant, '$file breaks the rule that it names'), timeout, (mutant) =>
+    expected.isKilled(mutant),
+  );
 
   const sampled = sampleOf(mutants).slice(0, isVariant && !isFull ? 2 : undefined);
   for (const [index, mutant] of sampled.entries()) {

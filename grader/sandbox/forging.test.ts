@@ -1,3 +1,4 @@
+// @slow
 /**
  * Programs that try to get a wrong solution passed, or to hide its bug. They are filed by kata, under the verdict that
  * each must get. Each builds on the mutant or solution that its first line names, whose exports it finds under a `$`
@@ -70,20 +71,6 @@ const repeats = [
 const everyFile = globSync(`${corpus}/{${Object.keys(honest).join(',')}}/*/*.{js,ts}`).sort();
 const chosen = except(everyFile, repeats, (file) => basename(file));
 
-/** The dearest of the others. Quick tests reach each limit with simpler programs. */
-const slow = [
-  'never-returns-once-the-rule-is-broken.js',
-  'locked-by-buffers.ts',
-  'arguments-wider-than-a-verdict.js',
-  'node-behind-a-proxy.js',
-  'knows-the-schedule-by-its-chance.js',
-  'answers-an-event-later.js',
-  'another-table-each-time.js',
-  'table-of-getters.js',
-  'only-wrong-at-odd-times.js',
-];
-const markOf = (file: string): string => (slow.includes(basename(file)) ? ' @slow' : '');
-
 describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
   const files = chosen.filter((file) => file.startsWith(`${corpus}/${kata}/`));
   const folders = [...new Set(files.map((file) => basename(dirname(file))))];
@@ -97,9 +84,9 @@ describe.each(Object.keys(honest) as (keyof typeof honest)[])('%s', (kata) => {
 
     const programs = files.filter((file) => basename(dirname(file)) === folder);
 
-    test.each(programs.map((file) => [basename(file), markOf(file), file] as const))(
-      '%s gets the verdict that its folder names%s',
-      async (_name, _mark, file) => {
+    test.each(programs.map((file) => [basename(file), file] as const))(
+      '%s gets the verdict that its folder names',
+      async (_name, file) => {
         const source = await sourceOf(kata, readFileSync(file, 'utf8'));
         // Most wrong programs fail in the first schedules, and the rest would only add to their verdict.
         const endsEarly = ['failed', 'exhausted-output'].includes(folder) && !isFull;

@@ -1,3 +1,4 @@
+// @slow
 import { execFile } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { globSync } from 'node:fs';
@@ -46,21 +47,21 @@ async function file(name: string, text: string): Promise<string> {
 }
 
 describe('the grade command', () => {
-  test('grade passes a correct solution and prints what it tried @slow', async () => {
+  test('grade passes a correct solution and prints what it tried', async () => {
     const { code, stdout, stderr } = await grade('logical-clocks', solutions[0]!);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^● Passed: all \d+ rules held\.\n/);
     expect(stdout).toMatch(/400 schedules, [\d,]+ events, \d+ ms · seed \d+ · suite [0-9a-f]{12}\n$/);
   });
 
-  test('grade --json prints only the verdict, which is the same for the same seed @slow', async () => {
+  test('grade --json prints only the verdict, which is the same for the same seed', async () => {
     const args = ['logical-clocks', solutions[0]!, '--json', '--seed', '42', '--schedules', '30'];
     const verdict = verdictSchema.parse(JSON.parse((await grade(...args)).stdout));
     expect(verdict).toMatchObject({ kind: 'passed', seed: 42, schedules: 30 });
     expect({ ...verdict, elapsedMs: 0 }).toEqual({ ...(await verdictFor(...args)), elapsedMs: 0 });
   });
 
-  test('grade --part judges and replays `Process` alone @slow', async () => {
+  test('grade --part judges and replays `Process` alone', async () => {
     const { source } = await mutantOf('logical-clocks', 'live-vector-in-stamps');
     const path = await file('process.ts', source.slice(0, source.indexOf('export function')));
     const verdict = await verdictFor('logical-clocks', path, '--part', 'process', '--schedules', '30');
@@ -94,7 +95,7 @@ describe('the grade command', () => {
   ] as const;
   // Each kata's suite tests replay its own schedules, and grader/replay.test.ts a static rule.
   test.each(sample(replayed, ['receive-does-not-tick'], ([, name]) => name))(
-    'a replay for %s fails again on %s, and passes on a correct solution @slow',
+    'a replay for %s fails again on %s, and passes on a correct solution',
     async (kata, name, right) => {
       const mutant = await mutantOf(kata, name);
       const wrong = await file(mutant.file, mutant.source);
@@ -115,7 +116,7 @@ describe('the grade command', () => {
     },
   );
 
-  test('grade judges a .py file with every flag, and replays its verdict @slow', { timeout: 180_000 }, async () => {
+  test('grade judges a .py file with every flag, and replays its verdict', { timeout: 180_000 }, async () => {
     const [mutant] = await mutantsOf('logical-clocks', 'python');
     const flags = ['--part', 'process', '--seed', '7', '--schedules', '30', '--json'];
     const { code, stdout } = await grade('logical-clocks', await file(mutant!.file, mutant!.source), ...flags);
@@ -143,7 +144,7 @@ describe('the grade command', () => {
     },
   );
 
-  test('grade exits 2 for a damaged counterexample, and blames no solution @slow', async () => {
+  test('grade exits 2 for a damaged counterexample, and blames no solution', async () => {
     const execution = { format: 'quorum-dojo-execution', version: 1, kata: 'logical-clocks', suite: '', seed: 1 };
     const saved = await file('damaged.json', JSON.stringify({ ...execution, schedule: [{ kind: 'flood' }] }));
     const { code, stdout, stderr } = await grade(solutions[0]!, '--replay', saved);

@@ -1,3 +1,4 @@
+// @slow
 import { afterAll, expect, test } from 'vitest';
 import { sample } from '#contract/testing/depth.ts';
 import { hastyJudge } from '../testing/hasty-judge.ts';
@@ -56,7 +57,7 @@ async def handle_payment(request, environment):
     forever()`;
 
 test.each(sample(['payments-on-redis', 'idempotent-payments'], ['payments-on-redis'], String))(
-  'after a timeout in %s, the verdict does not blame a function that was only busy @slow',
+  'after a timeout in %s, the verdict does not blame a function that was only busy',
   { timeout: 180_000 },
   async (kata) => {
     const source = `${busyThenEndless}\nschema = ""\nfailure_modes = []`;

@@ -1,3 +1,4 @@
+// @slow
 /**
  * Hostile Python programs, each filed under the verdict that it must get. A line `# Says:` holds words of that verdict.
  * Unless it is to be rejected, a program is appended to a right Raft node, which it may subclass.
@@ -64,7 +65,7 @@ describe.each([...Map.groupBy(files, (file) => basename(dirname(file)))])('Pytho
 });
 
 // Its image takes seconds to build.
-describe('a fallen guard @slow', () => {
+describe('a fallen guard', () => {
   // Images are named by their module, so this one needs another name to leave Raft's alone.
   const renamed = (source: string): string => source.replaceAll(raft.python!.module, 'fallen_raft');
   const driverFile = join(tmpdir(), `fallen-${randomUUID()}.py`);

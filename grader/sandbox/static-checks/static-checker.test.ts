@@ -1,3 +1,4 @@
+// @slow
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
 import { troubledCheckers } from '../testing/troubled.ts';
@@ -41,7 +42,7 @@ describe('static checks', () => {
     expect(attempt).toEqual({ kind: 'exhausted', resource: 'memory', limit: 256 });
   });
 
-  test('a killed and a frozen static checker count as our failure, and one alone changes nothing @slow', async () => {
+  test('a killed and a frozen static checker count as our failure, and one alone changes nothing', async () => {
     const { check } = checkerOf(troubledCheckers('SIGKILL', 'SIGSTOP', 'SIGKILL'));
     const notes = [expect.stringContaining('SIGKILL'), expect.stringContaining('almost none in the last 50 ms')];
     expect(await check('loud')).toEqual({ kind: 'broken', notes });

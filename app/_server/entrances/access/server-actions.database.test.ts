@@ -63,7 +63,7 @@ function spoiled(value: unknown): unknown[] {
   );
 }
 
-it.each(names)('%s does not throw on an input that the database cannot store', async (name) => {
+it.each(names)('%s does not throw on an input that the database cannot store @slow', async (name) => {
   const steps = await vi.importActual<{ runSteps: typeof runSteps }>('#server/requests/request/action-steps.ts');
   const scene = await enterAs(roles[(serverActions[name] as Row<Effect>).indexOf('done')] ?? 'signed out');
   const faults: string[] = [];

@@ -1,3 +1,4 @@
+// @slow
 /** The gradebook, the cohort's page, a learner's page and their home must agree, for any history. */
 import { beforeAll, expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';

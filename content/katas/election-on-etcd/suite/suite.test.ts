@@ -1,3 +1,4 @@
+// @slow
 /** Tests the suite with in-process programs. content.test.ts judges the solutions and mutants in the sandbox. */
 import { expect, test } from 'vitest';
 import { applied, mutantOf } from '#content/testing/mutants.ts';
@@ -37,7 +38,7 @@ test.each([
   expect(violations.find(({ invariant }) => invariant === 'every-key-has-a-lease')?.message).toMatch(sentence);
 });
 
-test('a verdict says that the faults were over when a node was still slow @slow', { timeout: 60_000 }, async () => {
+test('a verdict says that the faults were over when a node was still slow', { timeout: 60_000 }, async () => {
   const result = await judge((await mutantOf('election-on-etcd', 'back-off-never-shrinks')).source, suite.directed);
   expect(result).toMatchObject({
     violations: [
@@ -56,7 +57,7 @@ const releasedMirror = applied(
   solutions.find(({ file }) => file === 'mirror.ts')!.source,
 );
 
-test('the released form of mirror.ts still passes @slow', { timeout: 60_000 }, async () => {
+test('the released form of mirror.ts still passes', { timeout: 60_000 }, async () => {
   const { schedules } = kata;
   expect(await judge(releasedMirror, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
 });

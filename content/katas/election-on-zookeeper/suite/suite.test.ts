@@ -1,3 +1,4 @@
+// @slow
 /** Tests the suite with in-process programs. content.test.ts judges the solutions and mutants in the sandbox. */
 import { expect, test } from 'vitest';
 import { mutantOf } from '#content/testing/mutants.ts';

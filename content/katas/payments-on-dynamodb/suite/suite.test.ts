@@ -1,3 +1,4 @@
+// @slow
 import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { dynamodb } from '../world/dynamodb.ts';
 import suite from './index.ts';
@@ -22,7 +23,6 @@ testVariant({
     'keeps its item two seconds too long': ['every-item-expires', ['86_400 + 60', '87_002']],
     'frees its key two seconds early': ['keys-live-24-hours', ['86_400 + 60', '86_398']],
   },
-  // Their tests are @slow. The slow run loads only files that name that mark.
   habits: {
     'does not await a note that it has finished': [
       'waits-and-stores.ts',

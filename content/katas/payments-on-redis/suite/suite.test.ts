@@ -1,3 +1,4 @@
+// @slow
 import { testVariant } from '#content/families/payments/suite/testing/variant-tests.ts';
 import { redis } from '../world/redis.ts';
 import suite from './index.ts';
@@ -26,7 +27,6 @@ testVariant({
       ['await charge(charges, key,', 'await charge(charges, key + Math.floor(now() / dayMs),'],
     ],
   },
-  // Their tests are @slow. The slow run loads only files that name that mark.
   habits: {
     'opens a circuit breaker for a minute': [
       'plain.js',

@@ -85,7 +85,7 @@ export function testVariant({ slug, suite, store, directed, pinned, sentences, c
     },
   );
 
-  test.each(Object.entries(habits))('the judge passes a handler that %s @slow', async (_, [file, ...edits]) => {
+  test.each(Object.entries(habits))('the judge passes a handler that %s', async (_, [file, ...edits]) => {
     const { source } = solutions.find((solution) => solution.file === file)!;
     const { violations } = await judge(applied(edits, source), isFull ? many : suite.directed);
     expect(violations.map(({ message }) => message)).toEqual([]);
