@@ -22,7 +22,7 @@ const args = ['--disable-lcd-text', '--font-render-hinting=none', '--disable-bac
 const look = { viewport: { width: 1360, height: 800 }, locale: 'en-GB', reducedMotion: 'reduce' } as const;
 const permissions = ['clipboard-read', 'clipboard-write'];
 /** In pixels, for a picture of a part of a page. */
-const margin = 12;
+const partMargin = 12;
 const partHeightMax = 519;
 
 export const takePictures = (order: Order): Promise<void> =>
@@ -58,6 +58,8 @@ async function save(page: Page, part: Locator | void, file: string): Promise<str
     document.fonts.ready.then(() => new Promise((idle) => requestIdleCallback(idle, { timeout: 2000 }))),
   );
   const box = part && (await part.boundingBox());
+  // A panel has its own padding, and a margin would show slivers of its neighbours.
+  const margin = part && (await part.getAttribute('role')) === 'tabpanel' ? 0 : partMargin;
   const clip = box
     ? {
         x: box.x - margin,
