@@ -1,4 +1,4 @@
-// @slow
+// @full In CI, go.spec.ts passes this kata, and executions.spec.ts steps through it.
 import { readFileSync } from 'node:fs';
 import { mutantsOf } from '#content/testing/mutants.ts';
 import { isFull } from '#contract/testing/depth.ts';

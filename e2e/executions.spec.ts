@@ -240,6 +240,7 @@ execution(
     await expect(current(page)).toContainText('lease B3 begins');
     await page.goto(address);
     await expect(current(page)).toContainText(/Node A.*leads with token/);
+    await expect(page.locator('[data-bar^=lease]').first()).toBeAttached();
     await story.getByRole('button', { name: 'B: 4 more rounds of grant, txn' }).click();
     await expect(story).toContainText('lease B2 begins');
 

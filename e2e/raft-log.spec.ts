@@ -1,4 +1,4 @@
-// @slow
+// @full In CI, break-it.spec.ts shows Figure 8 and the logs.
 import { readFileSync } from 'node:fs';
 import { mutantOf } from '#content/testing/mutants.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -61,7 +61,7 @@ test('a learner fails on Figure 8, steps through the logs to the lost entry, and
   await takeScreenshots(page, 'raft-log-passed');
 });
 
-test('a learner finds Raft’s log under the election, and passes it in every mode @full', async ({ signedIn: page }) => {
+test('a learner finds Raft’s log under the election, and passes it in every mode', async ({ signedIn: page }) => {
   test.slow();
   const workbench = new Workbench(page);
   await page.goto('/');

@@ -6,7 +6,7 @@ import { playLevel } from '#content/levels/play.ts';
 import { wrongProgram } from '#content/levels/texts.ts';
 import type { Program } from '#content/testing/solutions.ts';
 import type { Game } from '#contract/game/steering.ts';
-import { sample } from '#contract/testing/depth.ts';
+import { isFull, sample } from '#contract/testing/depth.ts';
 import type { RunReport } from '#contract/verdict/run-report.ts';
 import { corners, oddPrograms, rejections, uncertain, usualPrograms } from '#grader/browser/testing/programs.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
@@ -33,12 +33,16 @@ async function compare(runner: JSHandle<InPage>, programs: Program[], kata: stri
   return left;
 }
 
-test('browser and judge give the same report for every solution and starter', async ({ browser, baseURL }) => {
+/** CI plays the starters and two solutions. */
+const programsOf = (kata: string): Program[] =>
+  usualPrograms(kata).filter(({ file }, index) => isFull || index < 2 || /^(starter|memory)\./.test(file));
+
+test('browser and judge give the same report for each kata’s solutions and starters', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ baseURL, locale: 'de-DE', timezoneId: 'Asia/Kathmandu' });
   const runner = await runnerIn(await context.newPage());
   for (const { slug, fromMemory } of judgedKatas) {
     // A part's starters lack the other exports of the whole kata.
-    expect(await compare(runner, usualPrograms(slug), slug)).toEqual(fromMemory ? ['memory.js', 'memory.ts'] : []);
+    expect(await compare(runner, programsOf(slug), slug)).toEqual(fromMemory ? ['memory.js', 'memory.ts'] : []);
     if (!fromMemory) continue;
     const some = sample(usualPrograms(slug), ['memory.ts', 'class-and-loops.ts'], ({ file }) => file);
     expect(await compare(runner, some, slug, fromMemory.part)).toEqual([]);

@@ -8,7 +8,7 @@ import { passedVerdict, storeJudged } from './harness/data/stored-work.ts';
 import { expectMarkable } from './harness/pages/analysis-desk.ts';
 import { expect, test } from './harness/test.ts';
 
-test('the page counts sentences as the server does', async ({ signedIn: page }) => {
+test('the page counts sentences as the server does @full', async ({ signedIn: page }) => {
   await page.goto('/explanations/raft-election');
   const field = page.getByRole('textbox', { name: 'Your sentence' });
   await expect(field).toBeEditable();

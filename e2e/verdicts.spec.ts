@@ -187,7 +187,7 @@ export function ${name}() { throw new Error('${name} is not written yet'); }`,
   await expect(workbench.verdict.getByRole('listitem')).toHaveText(/^Right so far.*verify are not started/);
 });
 
-test('a learner mends one mistake in Raft, and sees the stages rise and the next mistake @slow', async ({
+test('a learner mends one mistake in Raft, and sees the stages rise and the next mistake @full', async ({
   signedIn: page,
 }) => {
   const workbench = new Workbench(page);
