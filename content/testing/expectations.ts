@@ -20,7 +20,7 @@ import { killsEarly, readKnownKills } from './known-kills.ts';
 import { troubleSeeing, troubleSeeingSample } from './legible.ts';
 import { wrongMarks } from './marks.ts';
 import type { Mutant } from './mutants.ts';
-import { furtherLanguagesOf, isFurtherLanguage, type Program } from './solutions.ts';
+import { furtherLanguagesOf, isFurtherLanguage, type Program, solutionsOf } from './solutions.ts';
 
 export const timeout = { timeout: 300_000 };
 const otherSeed = 7301;
@@ -101,15 +101,20 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
 
   const loadSuite = async (): Promise<KitSuite> => ((await import(judged.suiteFile)) as { default: KitSuite }).default;
 
-  /** A further language plays at least all the directed schedules, which come first, and a few seeded ones. */
-  async function schedulesIn(language: Language): Promise<number> {
-    if (!isFurtherLanguage(language) || isFull) return kata.schedules;
+  /** In CI, a brief verdict plays all the directed schedules, which come first, and a few seeded ones. */
+  async function schedulesFor(isBrief: boolean): Promise<number> {
+    if (!isBrief || isFull) return kata.schedules;
     return Math.max(Math.ceil((2 * kata.schedules) / 5), (await loadSuite()).directed + 20);
   }
 
   /** Judges with the submission's default seed and, at full depth, with `seeds`. */
-  async function judgeWith({ language, source }: Program, seeds: readonly number[], compared: boolean) {
-    const request = { kata: slug, language, source, schedules: await schedulesIn(language) };
+  async function judgeWith(
+    { language, source }: Program,
+    seeds: readonly number[],
+    compared: boolean,
+    schedules: number,
+  ) {
+    const request = { kata: slug, language, source, schedules };
     const verdicts = [await judge.grade(request)];
     if (isFull && compared) expect(bytesOf(await elsewhere.grade(request))).toBe(bytesOf(verdicts[0]!));
     for (const seed of byDepth([], seeds)) verdicts.push(await judge.grade({ ...request, seed }));
@@ -157,7 +162,8 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
   }
 
   async function passes(solution: Program, original?: Program): Promise<void> {
-    const verdicts = await judgeWith(solution, [2, otherSeed], true);
+    const schedules = await schedulesFor(solution.file !== solutionsOf(slug)[0]!.file);
+    const verdicts = await judgeWith(solution, [2, otherSeed], true, schedules);
     for (const verdict of verdicts) {
       expect(outcomeOf(verdict)).toBe('passed');
       // Otherwise the suite has a rule that no schedule puts to the test.
@@ -169,7 +175,6 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     }
     if (!original) return;
     const { language, source, file } = original;
-    const schedules = await schedulesIn(solution.language);
     for (const { seed, traceHash } of verdicts) {
       const same = await judge.grade({ kata: slug, language, source, seed, schedules });
       expect(traceHash, `the trace hash of ${file}`).toBe(same.traceHash);
@@ -181,7 +186,8 @@ export function expectationsFor(kata: Kata, expectTypical?: ExpectTypical): Expe
     // A kata has so many mutants in JavaScript that a third seed would take too long.
     const isVariant = kata.variantOf !== undefined;
     const seeds = isFurtherLanguage(language) || isVariant ? [2, otherSeed] : [otherSeed];
-    for (const verdict of await judgeWith(mutant, seeds, compared || isVariant)) {
+    const schedules = await schedulesFor(isFurtherLanguage(language));
+    for (const verdict of await judgeWith(mutant, seeds, compared || isVariant, schedules)) {
       expect(outcomeOf(verdict)).toMatch(/^failed/);
       const killing = verdict.kind === 'failed' && verdict.violations.find(({ invariant }) => invariant === named);
       if (!killing) throw new Error(`not killed for ${named}: ${outcomeOf(verdict)}`);

@@ -5,6 +5,7 @@ import { readSheet } from 'read-excel-file/node';
 import { expect, test } from 'vitest';
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import { now, withClock } from '#domain/clock.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -117,6 +118,9 @@ async function expectChangeToBeAllowed(act: Act, before: Entry, after: Entry): P
 const gistOf = ({ grade, left, archived }: Entry): string =>
   [grade.points, grade.state, grade.adjusted, left, archived].join();
 
+const kindOf = ({ grade, left, archived }: Entry): string =>
+  [grade.points > 0, grade.state, grade.lateness, grade.adjusted, left, archived].join();
+
 /** Returns what changed the grades. */
 async function playTerm(seed: number): Promise<string[]> {
   const random = randomOf(seed);
@@ -124,6 +128,7 @@ async function playTerm(seed: number): Promise<string[]> {
   const { learners, cohorts } = await withClock(timeOf(0), () => openTerm(kata, due));
   const read = async () => (await Promise.all(cohorts.map((cohort) => entriesOf(cohort, learners, kata)))).flat();
   const seen: string[] = [];
+  const compared = new Set<string>();
   let entries = await withClock(timeOf(0), read);
   for (let turn = 1; turn <= turns; turn += 1)
     await withClock(timeOf(turn), async () => {
@@ -135,10 +140,13 @@ async function playTerm(seed: number): Promise<string[]> {
         const before = earlier[index]!;
         await expectChangeToBeAllowed(act, before, after);
         if (gistOf(before) === gistOf(after) && turn < turns) continue;
-        await expectFilesToAgree(after);
-        await expectPagesToAgree(after);
         const move = ['lowers', 'keeps', 'raises'][Math.sign(after.grade.points - before.grade.points) + 1];
         seen.push(`${act} ${move}`, `${kata} ${after.grade.state}`);
+        // Reading every view is costly, so CI does it once for each kind of grade in a term.
+        if (!isFull && compared.has(kindOf(after))) continue;
+        compared.add(kindOf(after));
+        await expectFilesToAgree(after);
+        await expectPagesToAgree(after);
       }
     }).catch((cause: unknown) => {
       throw new Error(`Seed ${seed} failed in turn ${turn}.`, { cause });

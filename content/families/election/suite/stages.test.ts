@@ -1,12 +1,16 @@
 // @slow
 import { expect, test } from 'vitest';
+import { sample } from '#contract/testing/depth.ts';
 import { judge } from '#grader/sandbox/testing/shared-judge.ts';
 import { onEtcd, onZooKeeper } from '../testing/from-the-starter.ts';
 
-test.each([
+const steps = [
   ['election-on-etcd', onEtcd],
   ['election-on-zookeeper', onZooKeeper],
-])(
+] as const;
+
+// The two katas share their stages.
+test.each(sample(steps, ['election-on-etcd'], ([kata]) => kata))(
   'each step from the starter of %s holds one more stage, and the last passes',
   { timeout: 300_000 },
   async (kata, programs) => {
