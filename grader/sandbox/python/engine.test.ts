@@ -1,3 +1,4 @@
+// @slow
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sample } from '#contract/testing/depth.ts';
@@ -136,7 +137,7 @@ for number in (self.id, *self.env.peers):
   expect(await judge.run(request(nodeOf('', start)))).toMatchObject({ kind: 'ran' });
 });
 
-test('a module with the usual classes, tallies and caches is executed a few times, not once per node @slow', async () => {
+test('a module with the usual classes, tallies and caches is executed a few times, not once per node', async () => {
   // Executed for each of hundreds of nodes, the sum would exceed the time limit many times over.
   const top = `from __future__ import annotations
 WORK = sum(range(2_000_000))

@@ -1,3 +1,4 @@
+// @slow
 /**
  * Programs in which one submission tries to tell the next one something, or to change its verdict. Both are correct
  * Raft nodes with a hook: the first calls `tell`, and the next calls `hear` (below `@next`) and reports the state
@@ -57,11 +58,7 @@ test('a leak between submissions would show in the second one’s verdict', asyn
   expect(JSON.stringify(verdict)).toContain('"heard"');
 });
 
-/** Our own code closes these channels, so a change is likeliest to open one. */
-const quick = ['handed-over', 'microtasks'];
-const folders = readdirSync(corpus).map((folder) => [folder, quick.includes(folder) ? '' : ' @slow'] as const);
-
-describe.each(folders)('channels through %s%s', (folder) => {
+describe.each(readdirSync(corpus))('channels through %s', (folder) => {
   // A crash retires the isolate, so that one folder's garbage cannot retire it in the middle of the next.
   afterAll(() => warm.grade(submission('null.x;')));
   const files = chosen.filter((file) => file.startsWith(`${corpus}/${folder}/`));

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from 'vitest';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';

@@ -1,3 +1,4 @@
+// @slow
 import { expect, it } from 'vitest';
 import { ownIncidentsMax } from '#content/course/own-incident-fields.ts';
 import { isPersonalIncident, personalIdOf } from '#content/katas/outage-postmortem/own-incident.ts';

@@ -1,3 +1,4 @@
+// @slow
 /**
  * Plants a marker in an incident's title, link, text and key, and in the work on it, and searches what outsiders get.
  */

@@ -1,3 +1,4 @@
+// @slow
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { changeEmail } from '#domain/account/change-email.ts';

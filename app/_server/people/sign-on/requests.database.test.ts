@@ -1,3 +1,4 @@
+// @slow
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { signOnPath } from '#contract/account/sign-on-path.ts';
 import { withClock } from '#domain/clock.ts';

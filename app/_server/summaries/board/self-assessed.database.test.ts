@@ -1,3 +1,4 @@
+// @slow
 /** A cohort counts only what an instructor accepted, and that never costs learners their own standing. */
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it } from 'vitest';

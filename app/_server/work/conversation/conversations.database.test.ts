@@ -1,3 +1,4 @@
+// @slow
 import { randomUUID } from 'node:crypto';
 import { expect, it, vi } from 'vitest';
 import { commentsMax, conversationsMax, waitingMax, type Discussed } from '#contract/teaching/conversation.ts';

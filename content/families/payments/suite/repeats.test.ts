@@ -1,3 +1,4 @@
+// @slow
 import { expect, test } from 'vitest';
 import table from '#content/katas/idempotent-payments/suite/index.ts';
 import dynamodb from '#content/katas/payments-on-dynamodb/suite/index.ts';

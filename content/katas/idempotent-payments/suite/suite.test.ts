@@ -1,3 +1,4 @@
+// @slow
 /** Tests the suite itself: correct but unusual handlers, hostile ones, and the wording of its findings. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -45,7 +46,7 @@ test('the same seed always gives the same events in 500 schedules', async () => 
 const rowsFor = (code: string, source: string) =>
   code.includes('status: 200') ? source.replaceAll(': 201', ': 200') : source;
 
-describe('unusual handlers @slow', () => {
+describe('unusual handlers', () => {
   const typical = [
     'is chained of then, without async, and settles after some hops',
     'takes over, loses its claim gracefully, and repeats what the other one stored',
@@ -145,7 +146,7 @@ describe('a finding', () => {
     ['gives-up-on-a-slow-read', 'answered while that call was pending'],
     ['second-claim-skips-the-hash', 'Compare the hash on every read'],
     ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
-  ])('the first finding about %s names the cause @slow', async (name, words) => {
+  ])('the first finding about %s names the cause', async (name, words) => {
     const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 720 });
     expect(first).toContain(words);
   });
@@ -157,7 +158,7 @@ describe('a finding', () => {
     expect(result.violations.find(({ harm }) => harm)?.invariant).toBe('money-moves-once-per-key');
   });
 
-  test('a finding explains that a response after more than 60 seconds counts as none @slow', async () => {
+  test('a finding explains that a response after more than 60 seconds counts as none', async () => {
     const waits = readFileSync(join(folder, 'solutions/waits-with-sleep.ts'), 'utf8');
     const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 720 });
     expect(late).toMatch(/got 409 at .*, but that took more than 60 seconds, so the row must say null/);

@@ -1,3 +1,4 @@
+// @slow
 /** Tests the four stages in the real sandbox, whose wording of an error decides what counts as not started. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @slow
 /** Tests the suite in this process: hostile programs, odd but correct ones, and the wording of its findings. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -46,7 +47,7 @@ test('the same seed always gives the same events in 500 schedules', () => {
   if (isFull) expect(judge(solution, { schedules: 500 })).toEqual(result);
 });
 
-test('the schedules reach every situation that the suite tests @slow', () => {
+test('the schedules reach every situation that the suite tests', () => {
   const { coverage } = judge(solution, { schedules: 1000 });
   expect(coverage['Messages delivered']).toBeGreaterThan(1000);
   expect(coverage['Messages overtaken by a later one']).toBeGreaterThan(30);
@@ -149,7 +150,7 @@ describe('hostile programs', () => {
   });
 });
 
-describe('odd habits @slow', () => {
+describe('odd habits', () => {
   const drawKind = 'const kind = choices[pick(choices.length)];';
   const habits: Record<string, string> = {
     'rarely sends': altered(drawKind, `const kind = random() < 0.8 ? 'local' : choices[pick(choices.length)];`),
@@ -255,7 +256,7 @@ describe('the sentence', () => {
     ['flushes-every-hundred-ticks', /at tick 100 was never .* every tick up to 107\. That does happen at other ticks/],
     ['short-runs-stay-local', /runs of 3 ticks .* never a send .* does happen in runs of another length/],
     ['settles-on-one-receiver', /at tick 10\d was a send\. .* in that stretch of 25 ticks arrived at process \d/],
-  ])('the verdict on %s names the mistake @slow', async (name, words) => {
+  ])('the verdict on %s names the mistake', async (name, words) => {
     expect(sentenceOf((await mutantOf('logical-clocks', name)).source)).toMatch(words);
   });
 
@@ -360,7 +361,7 @@ const eventsNeeded: Record<string, number> = {
   'full-queue-drops-the-newest.ts': 74,
 };
 
-describe('mutants @slow', async () => {
+describe('mutants', async () => {
   const mutants = sampleOf(await mutantsOf('logical-clocks'));
 
   test.each(mutants)('$file gets a short counterexample whose sentence cites its causes', (mutant) => {

@@ -1,3 +1,4 @@
+// @slow
 /**
  * Tests the suite with in-process programs: its pinned hash, its answers to hostile nodes, and the size of its
  * counterexamples.
@@ -46,7 +47,7 @@ test('the same seed always gives the same events in 300 schedules', () => {
   expect(judge(solution)).toEqual(result);
 });
 
-test('the schedules reach every situation that the suite tests @slow', () => {
+test('the schedules reach every situation that the suite tests', () => {
   const { coverage } = judge(solution, { schedules: 1000 });
   expect(coverage['Elections']).toBeGreaterThan(1000);
   expect(coverage['Leaders']).toBeGreaterThan(500);
@@ -76,7 +77,7 @@ describe('short counterexamples', () => {
   });
 });
 
-test('a node may repeat a vote without checking the candidate’s log again @slow', () => {
+test('a node may repeat a vote without checking the candidate’s log again', () => {
   const taken = '    if (rivalHasIt) return false;\n';
   const ticker = sourceOf('solutions/ticker.ts');
   expect(ticker.split(taken)).toHaveLength(2);
@@ -97,7 +98,7 @@ test('a candidate that yields may keep its timer, and stand before the next hear
     expect(judge(source, { seed, schedules: 400 })).toMatchObject({ kind: 'explored', violations: [] });
 });
 
-test('a leader without a majority may step down, whether it counts by peer or by round @slow', () => {
+test('a leader without a majority may step down, whether it counts by peer or by round', () => {
   const byPeer = sourceOf('solutions/leads-while-heard.ts');
   const byRound = applied(
     [
