@@ -12,12 +12,15 @@ export type Versions = ReadonlyMap<string, string>;
 /**
  * `xmin` names the transaction that last wrote a row, so no writer has to remember to raise a version. Submissions are
  * too many for that, but a judged one changes only with its `Regrade`, so their number and the unjudged ones will do.
- * An internal error counts as unjudged while it has a try left.
+ * An internal error counts as unjudged while it has a try left. A late verdict may replace it even after that, so internal
+ * errors have a count of their own.
  */
 export async function readVersions(reading: Reading, ids: readonly string[]): Promise<Versions> {
   const [{ versions }] = await reading.$queryRaw<[{ versions: string | null }]>`
     with learner as materialized (select unnest(${uuids(ids)}) as id)
-    select json_object_agg(id, concat((select count(*) from "Submission" where "accountId" = learner.id), written))::text as versions
+    select json_object_agg(id, concat((
+      select concat(count(*), '/', count(*) filter (where outcome = 'internal-error'))
+      from "Submission" where "accountId" = learner.id), written))::text as versions
     from learner left join (
       select "accountId", concat('/', count(*), '/', sum(writer::text::bigint)) as written from (
         select "accountId", xmin as writer from "Attempt"

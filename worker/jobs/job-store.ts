@@ -35,8 +35,8 @@ export interface JobStore {
   /** Records a job's progress. Does nothing once the submission is done or another worker has it. */
   progress(job: Job, schedules: number, of: number): Promise<void>;
   /**
-   * Writes the outcome unless there already is one, and returns whether it did. Only then is the CPU time charged to
-   * the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
+   * Writes the outcome unless there already is a real one, and returns whether it did. Only then is the CPU time
+   * charged to the job's owner. Our own failures cost them nothing. Either way, the job leaves the queue.
    */
   finish(finished: Finished, cpuMs?: number): Promise<boolean>;
   /** Requeues the jobs that `workerId` holds, or only `job` if it is given. Returns the requeued jobs. */
@@ -184,11 +184,17 @@ const outcomeColumns = (finished: Finished): Prisma.Sql =>
     : Prisma.sql`verdict = ${JSON.stringify(finished.verdict)}::jsonb, "rejudgeAt" = ${rejudgeAt(finished.verdict)},
         "schedulesExplored" = ${finished.verdict.schedules}::int, "judgedAt" = ${new Date()}::timestamptz`;
 
+/** The queue may give up on a job whose worker is only waiting for the database, with a real outcome in hand. */
+const replacesOurError = (finished: Finished): Prisma.Sql =>
+  finished.kind === 'run'
+    ? Prisma.sql`report->>'kind' = 'internal-error' and ${finished.report.kind}::text <> 'internal-error'`
+    : Prisma.sql`outcome = 'internal-error' and ${finished.verdict.kind}::text <> 'internal-error'`;
+
 /** `charged` adds to the owner's CPU time for the current minute, or starts a new minute. */
 const finishing = (finished: Finished, cpuMs: number): Prisma.Sql => Prisma.sql`
   with done as (
     update ${tables[finished.kind]} set state = 'done', "workerId" = null, ${outcomeColumns(finished)}
-    where id = ${finished.id}::uuid and state <> 'done' returning "accountId"
+    where id = ${finished.id}::uuid and (state <> 'done' or ${replacesOurError(finished)}) returning "accountId"
   ), charged as (
     insert into "JudgingShare" as share ("accountId", "begunAt", "usedMs", "minuteFrom")
     select "accountId", now(), ${cpuMs}::int, now() from done where ${cpuMs}::int > 0

@@ -93,3 +93,20 @@ it('a learner can end an attempt whose submission may still pass, but not give i
   expect(await endAs('abandoned')).toMatchObject({ kind: 'refused' });
   expect(await endAs('handed-in')).toMatchObject({ kind: 'ended' });
 });
+
+it.each([0, 7])('a late verdict replaces an internal error after %i further tries, and then stands', async (tries) => {
+  const { actor, row } = await withInternalError();
+  const { id } = await row();
+  if (tries > 0) await database().submission.update({ where: { id }, data: { rejudgings: tries, rejudgeAt: null } });
+  const cohortsPasses = async () =>
+    (await readPasses(database(), await readVersions(database(), [actor.id]))).get(actor.id);
+  expect(await cohortsPasses()).toMatchObject([{ outcome: 'internal-error' }]);
+  const finishAs = (kind: string) =>
+    store().finish({ kind: 'submission', id, verdict: { ...internalErrorVerdict({ id, kata }), kind } as Verdict });
+
+  expect(await finishAs('internal-error')).toBe(false);
+  expect(await finishAs('passed')).toBe(true);
+  expect([await finishAs('internal-error'), await finishAs('crashed')]).toEqual([false, false]);
+  expect(await row()).toMatchObject({ outcome: 'passed', rejudgeAt: null });
+  expect(await cohortsPasses()).toMatchObject([{ outcome: 'passed' }]);
+});
