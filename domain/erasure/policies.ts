@@ -100,6 +100,7 @@ export function policiesFor({ id, addresses, spellings, invitations }: Person): 
     under('Review.writingId', their('Writing'), 'Reviews of their written work'),
     own('Writing', 'Written work'),
     under('Draft.attemptId', their('Attempt')),
+    under('SpareDraft.attemptId', their('Attempt')),
     under('HintUse.attemptId', their('Attempt')),
     under('Grant.attemptId', their('Attempt')),
     under('ExamBrowser.attemptId', their('Attempt')),

@@ -89,6 +89,7 @@ async function work(learner: Actor, teacher: Actor, cohortId: string, marker: st
   const { id: submissionId } = await submitted(learner, at, { source: `// ${marker}` });
   const text = Buffer.from(JSON.stringify({ sentence: marker }));
   await database().writing.updateMany({ where: { accountId: learner.id }, data: { text, attemptId } });
+  await database().spareDraft.create({ data: { attemptId, language: 'go', slot: 0, source: text, savedAt: at } });
   await database().hintUse.create({ data: { attemptId, hint: 1, openedAt: at } });
   await database().grant.create({ data: { attemptId, minutes: 3, grantedById: teacher.id, grantedAt: after(at, 1) } });
   const comments = {
