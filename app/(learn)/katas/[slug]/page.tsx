@@ -8,6 +8,7 @@ import { now } from '#domain/clock.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { compareCopy, endAttempt, openHint, postStart, startAttempt } from '#server/work/attempt/actions.ts';
 import { selectOpenAttempt, selectPracticeWork } from '#server/work/attempt/queries.ts';
+import { startClock } from '#server/work/attempt/start-clock.ts';
 import { selectLastLanguage } from '#server/work/attempt/work.ts';
 import { selectDueMark } from '#server/work/exam/due.ts';
 import { requestRun, submitSolution } from '#server/work/submission/actions.ts';
@@ -68,8 +69,6 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const { terms, attempts } = context;
   if (answer.kind === 'unknown') notFound();
   const asked = readAsked(query, terms.offered);
-  const pageAttempt = attempt && pageAttemptOf(kata, attempt);
-  const about = asksAbout(query, pageAttempt);
   const work = attempt?.work ?? (await selectPracticeWork(actor, kata.slug));
   const language = attempt?.draft
     ? null
@@ -79,6 +78,8 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const languages = [first.language, cookieStore.get(textsCookie)?.value];
   const carried = renderTexts(kata, texts, { languages, fromMemory: attempt?.mode === 'from-memory' });
   const starters = first.language && carried[first.language]?.starters;
+  const pageAttempt = attempt && pageAttemptOf(kata, await startClock(attempt));
+  const about = asksAbout(query, pageAttempt);
   // An expired attempt also opens on the start page, until the learner asks for overtime.
   const mayStart = pageAttempt === null || about || (pageAttempt.state.kind === 'ended' && !asked.overtime);
   const opening = shown && mayStart && !attempt?.exam ? await renderOpening(actor, kata) : null;

@@ -55,6 +55,8 @@ export type AttemptDetail = AttemptSummary & {
   /** Null for an ordinary attempt. */
   exam: ExamDetail | null;
   limitSeconds: number | null;
+  /** No page has shown its task yet, so its times may still move (start-clock.ts). */
+  awaitsTask: boolean;
   minutesGranted: MinutesGranted[];
   /** The prompt, contract or starters have changed since this attempt began. */
   contentChanged: boolean;
@@ -88,6 +90,7 @@ export async function attemptDetail(row: Attempt): Promise<AttemptDetail> {
     ...attemptSummary(row, serverNow),
     exam: cohort === null ? null : { cohort, isTrial: sitting === null, hintsOff, languages },
     limitSeconds,
+    awaitsTask: row.leewayMs !== null,
     minutesGranted: grants.map(({ at, ...grant }) => ({ ...grant, at: new Date(at) })),
     // An empty hash means that the attempt began before hashes were recorded.
     contentChanged: texts !== undefined && row.contentHash !== '' && row.contentHash !== contentHash(texts),

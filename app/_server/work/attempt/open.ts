@@ -18,7 +18,7 @@ export interface Opening {
   kata: Kata;
   mode: Mode;
   incident: string | null;
-  /** The time of the request, which is when the clock starts. */
+  /** The time of the request, from which the clock runs until start-clock.ts starts it anew. */
   at: Date;
 }
 
@@ -43,6 +43,7 @@ export async function openAttempt(
   }
   const limitSeconds = mode === 'practice' ? null : kata.limitMinutes * 60;
   const extra = limitSeconds === null ? null : await findExtraMinutes(transaction, memberships, kata.limitMinutes);
+  const deadlineAt = deadlineOf(at, limitSeconds, extra === null ? [] : [extra.minutes]);
   const row = {
     accountId,
     kata: kata.slug,
@@ -51,7 +52,8 @@ export async function openAttempt(
     number: (newest?.number ?? 0) + 1,
     startedAt: at,
     limitSeconds,
-    deadlineAt: deadlineOf(at, limitSeconds, extra === null ? [] : [extra.minutes]),
+    deadlineAt,
+    leewayMs: deadlineAt && deadlineAt.getTime() - at.getTime(),
   };
   return { kind: 'open', attempt: await createAttempt(transaction, row, extra) };
 }

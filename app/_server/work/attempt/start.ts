@@ -68,7 +68,6 @@ async function mayStartWith(actor: Actor, kata: Kata, { mode, language, incident
 async function startOrResume(actor: Actor, { mode, incident }: Start, kata: Kata): Promise<Started> {
   const open = async (transaction: Prisma.TransactionClient) => {
     const newest = await lockNewest(transaction, actor.id, kata.slug);
-    // The clock starts once we hold the lock, so waiting for another start costs the learner no time.
     const at = now();
     const isSamePractice = mode === 'practice' && newest?.incident === (incident ?? null);
     if (newest !== null && newest.endedAt === null && (newest.mode !== 'practice' || isSamePractice))

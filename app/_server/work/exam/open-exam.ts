@@ -15,7 +15,7 @@ type Transaction = Prisma.TransactionClient;
 export async function openExam(
   transaction: Transaction,
   { actor, memberships, cohort, kata, at }: Starting,
-  { exam, sitting, deadlineMs }: Terms,
+  { exam, sitting, deadlineMs, closesMs }: Terms,
   newest: Attempt | null,
 ): Promise<Attempt> {
   if (newest?.endedAt === null) await makeWay(transaction, newest, at);
@@ -31,6 +31,7 @@ export async function openExam(
     limitSeconds: exam.minutes * 60,
     deadlineAt: new Date(deadlineMs),
     standardDeadlineAt: new Date(Math.min(deadlineMs, usualDeadlineAt.getTime())),
+    leewayMs: Math.min(closesMs - deadlineMs, deadlineMs - at.getTime()),
     examCohortId: cohort,
     sitting,
     sessionId: sitting === null ? null : actor.sessionId,

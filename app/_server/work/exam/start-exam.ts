@@ -70,7 +70,6 @@ async function startOrResume(
   if (running !== null) return resume(actor, running, input);
   const newest = await lockNewest(transaction, actor.id, kata.slug);
   const memberships = await readMemberships(transaction, actor.id);
-  // The clock starts once we hold the locks, so waiting for them costs the learner no time.
   const starting = { actor, memberships, cohort: input.cohort, kata, at: now() };
   const terms = await readTerms(transaction, starting);
   if (terms.kind === 'refused') return terms;

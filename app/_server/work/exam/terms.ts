@@ -31,6 +31,8 @@ export interface Terms {
   /** Null for a trial. */
   sitting: number | null;
   deadlineMs: number;
+  /** The learner's own close. A trial has none, and so infinity. */
+  closesMs: number;
 }
 
 const noExam = ({ title }: Kata): Refused => refused(`“${title}” isn’t an exam in this cohort. Reload the page.`);
@@ -48,7 +50,8 @@ export async function readTerms(transaction: Prisma.TransactionClient, starting:
   const { katas, languages } = await readCourse(transaction, cohort);
   const exam = katas.find((set) => set.kata === kata.slug)?.exam;
   if (exam === undefined) return noExam(kata);
-  return { kind: 'terms', exam, languages, sitting: null, deadlineMs: at.getTime() + exam.minutes * minuteMs };
+  const deadlineMs = at.getTime() + exam.minutes * minuteMs;
+  return { kind: 'terms', exam, languages, sitting: null, deadlineMs, closesMs: Infinity };
 }
 
 function sittingTerms(membership: OwnMembership, kata: Kata, nowMs: number): Terms | Refused {
@@ -57,7 +60,14 @@ function sittingTerms(membership: OwnMembership, kata: Kata, nowMs: number): Ter
   const { zone, languages } = exam.course;
   switch (exam.state.kind) {
     case 'due':
-      return { kind: 'terms', exam, languages, sitting: exam.state.number, deadlineMs: examDeadlineMs(exam, nowMs) };
+      return {
+        kind: 'terms',
+        exam,
+        languages,
+        sitting: exam.state.number,
+        deadlineMs: examDeadlineMs(exam, nowMs),
+        closesMs: exam.closesMs,
+      };
     case 'upcoming':
       return refused(`This exam doesn’t open until ${zonedWords(exam.opensMs, zone, nowMs)}.`);
     case 'missed':

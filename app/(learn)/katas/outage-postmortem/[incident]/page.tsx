@@ -17,6 +17,7 @@ import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireActor } from '#server/requests/session/session.ts';
 import { listAttempts } from '#server/summaries/history/attempts.ts';
 import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
+import { startClock } from '#server/work/attempt/start-clock.ts';
 import { isStored } from '#server/work/publication/queries.ts';
 import { selectNextStep } from '#server/work/standing/progress.ts';
 import { listWritings } from '#server/work/writing/queries.ts';
@@ -71,9 +72,9 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const attemptsHere = attempts.filter(({ state, incident: of }) => of === incident && state.kind === 'ended');
   const [last] = attemptsHere;
   const step = last && attempt?.state.kind !== 'open' ? await selectNextStep(actor) : null;
-  const pageAttempt = here && pageAttemptOf(kata, here);
-  const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
   const cohorts = await listOwnCohorts(actor.id);
+  const pageAttempt = here && pageAttemptOf(kata, await startClock(here));
+  const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
   const starting = mayAnalyse(shown);
   return (
     <AnalysisDesk
