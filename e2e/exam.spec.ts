@@ -157,6 +157,13 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await startWith(page, 'QUORUM');
     await laptop.untilReady();
     await laptop.type(withoutKeepTtl);
+    const noted = page.waitForResponse('**/api/drafts/*/run');
+    await press(page, /^Run/);
+    expect((await noted).status()).toBe(200);
+    // Time runs out in the middle of a line, after a stray key in another language.
+    await laptop.typeLine('const half =');
+    await laptop.choose('typescript');
+    await laptop.typeLine('=');
     await laptop.expectSaved('saved');
 
     await expect(room.getByRole('region', { name: 'Writing 1' })).toContainText('Ben');
@@ -178,6 +185,8 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await passMinutes(database, id, 51);
     await tellOf(database, id);
     await expect(points(page)).toContainText('Exam: 32 of 40 points.', { timeout: 120_000 });
+    await expect(page.locator('[data-verdict]')).toHaveAttribute('data-verdict', 'failed');
+    await takeScreenshots(page, 'exam-result');
   });
 
   await test.step('Cleo stays away, and passes afterwards', async () => {

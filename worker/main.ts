@@ -154,7 +154,7 @@ async function start(): Promise<void> {
     boss,
     async judge(job) {
       await estimatePasting(database, job, log);
-      await judgeJob(job, { judge, store, workerId, log, tell });
+      await judgeJob(job, { judge, database, store, workerId, log, tell });
     },
     onIdle: inspections.resume,
     log,

@@ -43,6 +43,8 @@ export interface Sitting {
   startedMs: number;
   deadlineMs: number;
   endedMs: number | null;
+  /** True for a resit whose submissions add no code to the starter. */
+  onlyStarter?: boolean | null;
 }
 
 export interface Enrolment extends Stay {

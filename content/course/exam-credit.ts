@@ -83,9 +83,9 @@ export function examCreditOf(
   };
 }
 
-/** A resit that submitted nothing has no verdict, so it replaces no grade: its browser may never have worked. */
+/** A resit that submitted nothing, or only its starter, replaces no grade: its browser may never have worked. */
 const isJudged = ({ sitting, best, awaited }: Result): boolean =>
-  sitting.endedMs !== null && best !== undefined && awaited === undefined;
+  sitting.endedMs !== null && !sitting.onlyStarter && best !== undefined && awaited === undefined;
 
 function resultOf(sitting: Sitting, work: readonly WorkItem[]): Result {
   const deadlineAt = new Date(sitting.deadlineMs);

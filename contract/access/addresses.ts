@@ -113,6 +113,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   // Only the learner sees their runs and standalone drafts, and only the learner saves.
   'GET /api/runs/[id]/events': partOfExam(api(['owner'])),
   'PUT /api/drafts/[attempt]': partOfExam(api(['owner'])),
+  'PUT /api/drafts/[attempt]/run': partOfExam(api(['owner'])),
   'GET /api/drafts/leisure/[kind]/[of]': api(['owner']),
   'PUT /api/drafts/leisure/[kind]/[of]': api(['owner']),
 

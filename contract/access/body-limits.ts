@@ -36,6 +36,7 @@ export const reportLimit = { kind: 'file', bytes: 50 * mebibyte } as const satis
 export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   'POST /api/auth/[...nextauth]': usualLimit,
   'PUT /api/drafts/[attempt]': draftLimit,
+  'PUT /api/drafts/[attempt]/run': sourceLimit,
   'PUT /api/drafts/leisure/[kind]/[of]': draftLimit,
   'POST /api/submissions': workLimit,
   'POST /api/v1/submissions': workLimit,

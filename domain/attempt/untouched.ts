@@ -1,8 +1,11 @@
 import { createHash } from 'node:crypto';
+import { addsNoCode, addsNothing } from '#content/attempt/beyond-starter.ts';
 import { catalogue } from '#content/catalogue.ts';
-import type { KataTexts } from '#content/kata-files/read-kata.ts';
+import { readKataTexts, type KataTexts } from '#content/kata-files/read-kata.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import { modeOf } from './mode.ts';
 
 /** An editor's text before anyone has typed: only the signatures from memory, and the starter otherwise. */
 export const untouched = (mode: Mode, texts: KataTexts): Partial<Record<Language, string>> =>
@@ -14,5 +17,20 @@ const formerStarters = new Set(catalogue.flatMap((kata) => kata.formerStarters ?
  * Whether an earlier version shipped exactly this starter or from-memory signature. An attempt that began before an
  * upgrade may still hold one as its draft, and must not submit it as the learner's work.
  */
-export const isFormerStarter = (source: string): boolean =>
+const isFormerStarter = (source: string): boolean =>
   formerStarters.has(createHash('sha256').update(source).digest('hex').slice(0, 16));
+
+export const isResit = ({ sitting }: Pick<Attempt, 'sitting'>): boolean => sitting !== null && sitting > 1;
+
+/**
+ * Returns a test for whether a source is still the attempt's starter. A resit ignores comments as well as white space,
+ * because its verdict would replace a grade.
+ */
+export async function starterTest(
+  attempt: Pick<Attempt, 'kata' | 'mode' | 'sitting'>,
+  language: Language,
+): Promise<(source: string) => boolean> {
+  const starter = untouched(modeOf(attempt.mode), await readKataTexts(attempt.kata))[language] ?? '';
+  const isSame = isResit(attempt) ? addsNoCode : addsNothing;
+  return (source) => isSame(source, starter, language) || isFormerStarter(source);
+}

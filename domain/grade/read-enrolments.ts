@@ -44,7 +44,9 @@ const windowItems = sql`jsonb_build_object('kata', kata, 'opens', opens, 'closes
 const sittings = sql`(select "examCohortId" as "cohortId", * from "Attempt" where sitting is not null) as sittings`;
 
 const sittingItems = sql`jsonb_build_object('kata', kata, 'number', sitting, 'attempt', id,
-  'startedMs', ${ms('"startedAt"')}, 'deadlineMs', ${ms('"deadlineAt"')}, 'endedMs', ${ms('"endedAt"')}) order by sitting`;
+  'startedMs', ${ms('"startedAt"')}, 'deadlineMs', ${ms('"deadlineAt"')}, 'endedMs', ${ms('"endedAt"')},
+  'onlyStarter', case when sitting > 1 then (select bool_and("isStarter") from "Submission" where "attemptId" = sittings.id) end
+  ) order by sitting`;
 
 const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
   select jsonb_object_agg("accountId", granted) from (

@@ -59,10 +59,10 @@ it('a reopened exam takes saves and submissions, and expires a second time', asy
   expect(await expire(40)).toMatchObject({ kind: 'not-yet' });
   await ada.save(41, id, 1, 'second');
   await ada.submit(42, id, 'second');
-  await ada.save(43, id, 2, 'first');
+  await ada.save(43, id, 2, 'third');
   await expire(46);
   await ada.save(44.9, id, 3, 'slow');
-  expect(await submitted()).toEqual(['first', 'second', 'first', 'slow']);
+  expect(await submitted()).toEqual(['first', 'second', 'third', 'slow']);
 });
 
 it('a reopening lets a late draft count, and submits no code twice', async () => {

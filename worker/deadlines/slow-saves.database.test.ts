@@ -144,7 +144,7 @@ it('an undo is judged, in whichever order the database takes it, the undone save
     await lock(-20_000, 0, 'right');
     const arrivals = { undone: -13_000, right: -500 };
     for (const step of order) await (step === 'deadline' ? expire() : lock(arrivals[step], 1, step));
-    expect((await submitted()).join(), order.join()).toMatch(/^((right,)?undone,)?right$/);
+    expect((await submitted()).join(), order.join()).toMatch(/^(right|undone,right|right,undone)$/);
   }
 });
 

@@ -10,6 +10,7 @@ import { decodeText } from '#contract/text/codec.ts';
 import { hourMs } from '#contract/time-units.ts';
 import type { RunOutcome } from '#contract/verdict/run-report.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
+import { sweepSpareDrafts } from '#domain/attempt/spare-drafts.ts';
 import { tell } from '#domain/queue.ts';
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
 import { lineSql, unfinishedJobs } from '#prisma/queue/reads.ts';
@@ -46,7 +47,7 @@ export interface JobStore {
    * wait, workers wake, and `sendLost` replaces a job that is missing.
    */
   handBackAbandoned(): Promise<void>;
-  /** Deletes runs and worker rows that are an hour old. */
+  /** Deletes runs and worker rows that are an hour old, and spare drafts that no attempt needs. */
   sweep(): Promise<void>;
 }
 
@@ -254,6 +255,7 @@ export function createJobStore(database: PrismaClient, ownId: string): JobStore 
       const hourAgo = new Date(Date.now() - hourMs);
       await database.run.deleteMany({ where: { createdAt: { lt: hourAgo } } });
       await database.worker.deleteMany({ where: { seenAt: { lt: hourAgo } } });
+      await sweepSpareDrafts(database);
     },
   };
 }

@@ -103,7 +103,7 @@ describe('an outcome', () => {
     const { id: workerId, store } = someWorker();
     const job = await submitted();
     const grade = vi.fn(async () => verdict({ kind: 'crashed', error: 'boom \u0000 \ud800' } as Partial<Verdict>));
-    await judgeJob((await store.take(job))!, { judge: judgeThat(grade), store, workerId, log: () => {} });
+    await judgeJob((await store.take(job))!, { judge: judgeThat(grade), database, store, workerId, log: () => {} });
     expect(grade).toHaveBeenCalledWith(
       { kata: 'logical-clocks', language: 'typescript', source: '\ufeffx\u0000' },
       expect.any(Function),
@@ -119,7 +119,7 @@ describe('an outcome', () => {
     const { id: workerId, store } = someWorker();
     const job = await submitted();
     await expect(
-      judgeJob((await store.take(job))!, { judge: judgeThat(grade), store, workerId, log: () => {} }),
+      judgeJob((await store.take(job))!, { judge: judgeThat(grade), database, store, workerId, log: () => {} }),
     ).rejects.toThrow();
     expect(await row(job)).toMatchObject({ state: 'queued', verdict: null, workerId: null });
   });

@@ -9,12 +9,15 @@ import { replayOrderSchema } from '#contract/verdict/replay.ts';
 import { runOutcomeSchema } from '#contract/verdict/run-report.ts';
 import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { billed, type Judge } from '#grader/judge.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { backoff } from '../outage/backoff.ts';
+import { fallBack } from './fall-back.ts';
 import type { Finished, JobInput, JobStore } from './job-store.ts';
 import { playAgain } from './play-again.ts';
 
 export interface JobRunner {
   judge: Pick<Judge, 'grade' | 'run'>;
+  database: PrismaClient;
   store: JobStore;
   workerId: string;
   /** Logs problems. */
@@ -37,10 +40,15 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
     const { kata, part, source } = job;
     const request = { kata, part, language: languageSchema.parse(job.language), source };
     const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, store));
-    const written = await pRetry(() => store.finish(finished, cpuMs), {
+    const judged = finished.kind === 'submission' && { ...finished, request };
+    // Before the verdict, so that the grade never looks final in between, and a worker's death loses nothing.
+    const searchMs = judged ? await fallBack(judged, runner) : 0;
+    const written = await pRetry(() => store.finish(finished, cpuMs + searchMs), {
       ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
       maxRetryTime: databaseAwayMs,
     });
+    // The attempt may have ended while the verdict was being written.
+    if (judged) await fallBack(judged, runner);
     const outcome = finished.kind === 'submission' ? finished.verdict.kind : finished.report.kind;
     tell(
       written

@@ -121,7 +121,7 @@ it('a replay stays a replay after a failed try and the loss of its job', async (
     await sendLost({ database, boss, now: () => new Date(3_600_000) });
     const turn = await takeTurn('anybody', { database, workerId });
     const judge = { grade, run: () => Promise.reject(new Error('not asked for')) };
-    await judgeJob(turn!.input!, { judge, store, workerId, log: () => {} });
+    await judgeJob(turn!.input!, { judge, database, store, workerId, log: () => {} });
   };
   await expect(tryWith(() => Promise.reject(new Error('ours')))).rejects.toThrow('ours');
   await tryWith((request) => {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { follow, isUnderWay, type Job, type JobEvent, type JobState } from './job.ts';
 
-const subject = (id: string) => ({ id, language: 'typescript', source: 'const a = 1;', createdAt: 0 }) as const;
+const subject = (id: string) =>
+  ({ id, language: 'typescript', source: 'const a = 1;', createdAt: id.charCodeAt(0) }) as const;
 const noJob = { followed: null, sending: { kind: 'idle' } } as const;
 const after = (...events: JobEvent<JobState>[]): Job<JobState> => events.reduce<Job<JobState>>(follow, noJob);
 const accepted = (id: string) => ({ kind: 'accepted', subject: subject(id), state: { kind: 'queued' } }) as const;
@@ -74,6 +75,12 @@ describe('the job in view', () => {
     expect(follow(judging, late)).toBe(judging);
     const over = follow(judging, done('b'));
     expect(follow(over, late)).toBe(over);
+  });
+
+  it('the page follows the server among the submissions of an attempt’s end', () => {
+    const sibling = judged('a1');
+    const shown = { kind: 'shown', followed: sibling, named: false } as const;
+    expect(after(accepted('a2'), done('a2'), shown).followed).toBe(sibling);
   });
 
   it('the page shows the newest submission again once its address names none', () => {

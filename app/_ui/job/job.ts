@@ -89,7 +89,11 @@ export function follow<State extends JobState>(job: Job<State>, event: JobEvent<
 
 /** An unnamed answer may be stale: another job may have been sent since, and may even be done. */
 function takesPlace(job: Job<JobState>, shown: Extract<JobEvent<JobState>, { kind: 'shown' }>): boolean {
-  const id = shown.followed.subject.id;
-  const inView = job.followed?.subject.id;
-  return shown.named ? id !== inView : !isUnderWay(job) && (inView === undefined || id > inView);
+  const { id, createdAt } = shown.followed.subject;
+  const inView = job.followed?.subject;
+  if (id === inView?.id) return false;
+  // An attempt's end gives all its submissions one time, and the server picks among them.
+  return (
+    shown.named || (!isUnderWay(job) && (inView === undefined || id > inView.id || createdAt === inView.createdAt))
+  );
 }

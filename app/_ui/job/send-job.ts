@@ -18,10 +18,11 @@ export interface JobRequest {
 
 export type Answer = SubmitAnswer | { kind: 'unreachable' };
 
+const headers = { 'Content-Type': 'application/json' };
+
 /** Never rejects, and never sends twice: a job whose answer was lost may have been accepted. */
 export async function sendJob(address: string, request: JobRequest): Promise<Answer> {
   try {
-    const headers = { 'Content-Type': 'application/json' };
     const response = await fetch(address, { method: 'POST', headers, body: JSON.stringify(request) });
     // The server or a proxy may have refused it, each in its own words.
     if (response.status === 413) return { kind: 'refused', message: bodyTooLarge };
@@ -29,4 +30,10 @@ export async function sendJob(address: string, request: JobRequest): Promise<Ans
   } catch {
     return { kind: 'unreachable' };
   }
+}
+
+/** Tells the site which code ran in this browser. Never rejects, because a run must also work offline. */
+export async function noteRun({ attempt, language, source }: JobRequest): Promise<void> {
+  const body = JSON.stringify({ language, source });
+  await fetch(`/api/drafts/${attempt}/run`, { method: 'PUT', headers, body }).catch(() => undefined);
 }

@@ -14,6 +14,7 @@ import { answerHealth, answerMetrics } from '#server/summaries/installation/moni
 import { answerInstructorNotes } from '#server/work/announcement/instructor-notes.ts';
 import { attemptEvents, attemptNow } from '#server/work/attempt/events.ts';
 import { discussionEvents } from '#server/work/conversation/discussion.ts';
+import { answerLastRun } from '#server/work/draft/last-run.ts';
 import { answerDraftText, answerStandaloneDraft, answerDraftSave } from '#server/work/draft/requests.ts';
 import { answerDue } from '#server/work/exam/due.ts';
 import { answerInspection } from '#server/work/inspection/request.ts';
@@ -35,6 +36,7 @@ export const hotRoutes: Readonly<Record<string, HotRoute>> = {
   // Not server actions, which run one at a time, break on deployment and cannot outlive their page.
   'PUT /api/drafts/[attempt]': signed(answerDraftSave),
   'GET /api/drafts/[attempt]': signed((session, { attempt }, request) => answerDraftText(session, attempt, request)),
+  'PUT /api/drafts/[attempt]/run': signed((session, { attempt }, request) => answerLastRun(session, attempt, request)),
   'PUT /api/drafts/leisure/[kind]/[of]': signed(answerDraftSave),
   'GET /api/drafts/leisure/[kind]/[of]': signed(answerStandaloneDraft),
 

@@ -58,6 +58,8 @@ export const limits = {
   rosters: createLocalLimiter('roster', 60, minuteSeconds),
   /** Enough for one learner typing non-stop in twenty tabs. */
   drafts: createLocalLimiter('draft', 600, minuteSeconds),
+  /** Runs that played in a browser under a clock, and whose code the site keeps. */
+  browserRuns: createLocalLimiter('browser-run', 60, minuteSeconds),
   /** Drafts from a learner who has used up their daily quota. */
   draftsOverQuota: createLocalLimiter('draft-over-quota', 1, minuteSeconds),
   /** Prose submitted outside an attempt. */

@@ -7,7 +7,7 @@ import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { submitRest, leavesCode } from '#domain/attempt/submit-rest.ts';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { tell, queueJob as enqueue } from '#domain/queue.ts';
+import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
@@ -58,7 +58,7 @@ async function endNow(actor: Actor, request: EndRequest): Promise<Ended> {
     }
     // An exam can't be repeated, so its learner must shorten code that is too large.
     const despite = attempt.examCohortId === null ? request.despite : undefined;
-    const rest = await submitRest(transaction, attempt, { by: 'learner', despite, at, upTo: at, enqueue });
+    const rest = await submitRest(transaction, attempt, { by: 'learner', despite, at, upTo: at });
     if (rest.kind === 'incomplete') return refused(rest.message);
     if (
       findKata(attempt.kata)?.prose === 'analysis' &&

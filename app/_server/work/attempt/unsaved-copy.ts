@@ -49,7 +49,7 @@ async function compare(actor: Actor, copy: UnsavedCopy): Promise<CopyKnown> {
     database().submission.count({ where: same }),
     database().draft.findFirst({ where: { attemptId: attempt }, orderBy: { revision: 'desc' } }),
     database().submission.findFirst({
-      where: { attemptId: attempt },
+      where: { attemptId: attempt, atEnd: false },
       orderBy: { createdAt: 'desc' },
       select: { source: true, createdAt: true },
     }),

@@ -40,7 +40,7 @@ export async function selectWork(
   // One row per language, and one without a language for the prose. Of a draft and a submission from the same moment,
   // the draft wins. An analysis continues only from its own incident, so a private one never reaches other readers.
   // Code from the API was written elsewhere, and must not replace the editor's. Nor must an exam's, which began from
-  // the starter: practice continues from it only if there is nothing else.
+  // the starter: practice continues from it only if there is nothing else. An attempt's end may submit older drafts.
   const rows = await database().$select<{ language: Language | null; text: Uint8Array<ArrayBuffer> }[]>`
     with among as (
       select id, "examCohortId" is not null as exam from "Attempt"
@@ -51,7 +51,7 @@ export async function selectWork(
       (select distinct on (language) language, source as text, exam, at from (
           select language, source, exam, "savedAt" as at, revision from "Draft" join among on among.id = "attemptId"
           union all select language, source, exam, "createdAt", 0 from "Submission" join among on among.id = "attemptId"
-            where "requestKey" is null
+            where "requestKey" is null and not "atEnd"
         ) as work
         where language = any(${[...kata.languages]}::text[]) order by language, exam, at desc, revision desc)
       union all
@@ -77,7 +77,7 @@ export async function selectLastLanguage(actor: Actor, kata: Kata): Promise<Lang
     select work.language from "Attempt" attempt, lateral (
       (select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id order by revision desc limit 1)
       union all
-      (select language, "createdAt" from "Submission" where "attemptId" = attempt.id and "requestKey" is null
+      (select language, "createdAt" from "Submission" where "attemptId" = attempt.id and "requestKey" is null and not "atEnd"
         order by "createdAt" desc limit 1)
     ) as work
     where attempt."accountId" = ${actor.id}::uuid and work.language = any(${[...kata.languages]}::text[])

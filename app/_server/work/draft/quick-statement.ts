@@ -1,5 +1,6 @@
 /** The statement behind quick saves. It writes each one that is still the usual case, and leaves the others out. */
 import { graceMs } from '#contract/attempt/attempt.ts';
+import { keepingReplaced } from '#domain/attempt/spare-drafts.ts';
 import { sizeOf } from '#domain/attempt/stored-draft.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -109,6 +110,8 @@ const statement = (saves: readonly QuickSave[]): Prisma.Sql => Prisma.sql`
     returning "accountId"
   ), written as (
     select * from usual where "accountId" = any(array(select * from counted))
+  ), spared as (
+    ${keepingReplaced(Prisma.sql`select "attemptId", revision - 1 from written where replaced`)}
   ), replacing as (
     update "Draft" as draft set (revision, tab, language, source, prose, "savedAt", "unsavedMs") = (
       written.revision, written.tab, written.language, decode(written.source, 'base64'),

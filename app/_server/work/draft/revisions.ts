@@ -10,9 +10,10 @@ import { decodeText } from '#contract/text/codec.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
 import { mayHaveArrivedAtOnce } from '#domain/attempt/pasted-percent.ts';
+import { keepingReplaced } from '#domain/attempt/spare-drafts.ts';
 import { sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { untouched } from '#domain/attempt/untouched.ts';
-import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
+import { Prisma, type Attempt, type Draft } from '#prisma/generated/client.ts';
 import { siteNews } from '#server/requests/event-stream/news.ts';
 
 type Transaction = Prisma.TransactionClient;
@@ -36,13 +37,14 @@ export async function keepRevision(
   const merged = last && (await mergeInto(transaction, attempt, last, before, next, newestAlone));
   // Without this, the database would send the whole text back.
   const select = { revision: true };
-  if (last && merged)
+  if (last && merged) {
+    await transaction.$executeRaw(keepingReplaced(Prisma.sql`select ${attempt.id}::uuid, ${last.revision}::int`));
     await transaction.draft.update({
       where: { attemptId_revision: { attemptId: attempt.id, revision: last.revision } },
       data: { ...row, ...merged },
       select,
     });
-  else await transaction.draft.create({ data: row, select });
+  } else await transaction.draft.create({ data: row, select });
 }
 
 /** Notifies the attempt's pages of its highest revision, which must be committed. */

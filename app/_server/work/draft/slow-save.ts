@@ -7,7 +7,7 @@ import { inTime } from '#domain/attempt/state.ts';
 import type { NewDraft } from '#domain/attempt/stored-draft.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { now } from '#domain/clock.ts';
-import { queueJob, tell } from '#domain/queue.ts';
+import { tell } from '#domain/queue.ts';
 import type { Attempt, Draft, Prisma } from '#prisma/generated/client.ts';
 import { holdsSame } from './table.ts';
 
@@ -21,7 +21,7 @@ export const missedExpiry = (attempt: Attempt, savedAt: Date): boolean =>
 export async function submitIfMissed(transaction: Transaction, attempt: Attempt, savedAt: Date): Promise<void> {
   if (!missedExpiry(attempt, savedAt)) return;
   const at = attempt.deadlineAt!;
-  await submitRest(transaction, attempt, { by: 'deadline', at, upTo: closesAt(at)!, enqueue: queueJob });
+  await submitRest(transaction, attempt, { by: 'deadline', at, upTo: closesAt(at)! });
   await tell(transaction, { kind: 'attempt', id: attempt.id });
 }
 

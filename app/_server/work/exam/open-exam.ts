@@ -3,7 +3,7 @@ import { closesAt } from '#contract/attempt/attempt.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf, inTime } from '#domain/attempt/state.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
-import { queueJob, tell } from '#domain/queue.ts';
+import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { findExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
 import { createAttempt } from '../attempt/open.ts';
@@ -51,12 +51,7 @@ export async function makeWay(transaction: Transaction, open: Attempt, at: Date)
   } else {
     const end = inTime(open, at) ? 'handed_in' : 'expired';
     const endedAt = end === 'expired' ? deadlineAt : at;
-    await submitRest(transaction, open, {
-      by: 'deadline',
-      at: endedAt,
-      upTo: closesAt(deadlineAt)!,
-      enqueue: queueJob,
-    });
+    await submitRest(transaction, open, { by: 'deadline', at: endedAt, upTo: closesAt(deadlineAt)! });
     await transaction.attempt.update({ where: { id }, data: { endedAt, end } });
   }
   await tell(transaction, { kind: 'attempt', id });

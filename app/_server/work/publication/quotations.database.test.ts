@@ -69,7 +69,6 @@ it('the deadline submits an analysis as finished even if its quotation is not fo
       by: 'deadline',
       at: deadlineAt,
       upTo: deadlineAt,
-      enqueue: () => Promise.reject(new Error('an analysis has no code')),
     }),
   );
   expect(rest).toMatchObject({ kind: 'handed-in', writing: expect.any(String) });

@@ -3,6 +3,7 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import type { SubmitAnswer } from '#contract/job/submit.ts';
 import { readLanguages } from '#domain/attempt/exam-languages.ts';
 import { inTime } from '#domain/attempt/state.ts';
+import { isResit, starterTest } from '#domain/attempt/untouched.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
@@ -48,7 +49,10 @@ export async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?:
       ? await lockExam(transaction, actor, kata, job, exam.id)
       : await lockOrdinary(transaction, kata, job, believed);
     if (opened.kind === 'refused') return opened;
-    return (await writeJob(transaction, job, Prisma.sql`select ${opened.attempt.id}::uuid as id`))!;
+    const { attempt } = opened;
+    const isStarter = isResit(attempt) && (await starterTest(attempt, language))(job.source);
+    const placed = job.kind === 'submission' ? { ...job, isStarter } : job;
+    return (await writeJob(transaction, placed, Prisma.sql`select ${attempt.id}::uuid as id`))!;
   };
   return database().$transaction(write, { timeout: 10_000 });
 }

@@ -4,6 +4,7 @@ import type { SubmitAnswer } from '#contract/job/submit.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { encodeText } from '#contract/text/codec.ts';
 import type { ReplayOrder } from '#contract/verdict/replay.ts';
+import { keepingRun } from '#domain/attempt/spare-drafts.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { queueingJob } from '#prisma/queue/writes.ts';
 import { hasQuotaLeft } from '#server/requests/limit/quota.ts';
@@ -18,7 +19,10 @@ export interface Work {
 }
 
 export type NewJob = Work &
-  ({ kind: 'run'; order?: ReplayOrder } | { kind: 'submission'; unsavedMs: number; requestKey?: string });
+  (
+    | { kind: 'run'; order?: ReplayOrder }
+    | { kind: 'submission'; unsavedMs: number; requestKey?: string; isStarter?: boolean }
+  );
 
 /**
  * A query for the learner's open attempt, which finds nothing if it is an exam's or not the `believed` one, or if the
@@ -42,9 +46,12 @@ export async function writeJob(
   counting: Prisma.Sql = Prisma.sql`select`,
 ): Promise<Extract<SubmitAnswer, { kind: 'accepted' }> | null> {
   const id = timeOrderedId();
+  // A replay follows a run of the same code.
+  const isOwnRun = job.kind === 'run' && !job.order;
   const [row] = await database.$queryRaw<{ id: string }[]>`
     with attempt as (${attempt}), counted as (${counting}),
       made as (${inserting(id, job)} from attempt, counted returning id),
+      kept as (${isOwnRun ? keepingRun(Prisma.sql`select attempt.id from attempt, made`, job) : Prisma.sql`select`}),
       sent as (${queueingJob({ kind: job.kind, id }, Prisma.sql`made`)})
     select attempt.id from attempt, sent`;
   return row === undefined ? null : { kind: 'accepted', id, attempt: row.id };
@@ -56,8 +63,9 @@ function inserting(id: string, job: NewJob): Prisma.Sql {
     ${encodeText(job.source)}::bytea, ${job.createdAt}::timestamptz`;
   return job.kind === 'run'
     ? Prisma.sql`insert into "Run" (${columns}, report) select ${values}, ${job.order ? JSON.stringify(job.order) : null}::jsonb`
-    : Prisma.sql`insert into "Submission" (${columns}, "attemptId", "unsavedMs", "requestKey")
-        select ${values}, attempt.id, ${job.unsavedMs}::int, ${job.requestKey ?? null}::uuid`;
+    : Prisma.sql`insert into "Submission" (${columns}, "attemptId", "unsavedMs", "requestKey", "isStarter")
+        select ${values}, attempt.id, ${job.unsavedMs}::int, ${job.requestKey ?? null}::uuid,
+          ${job.isStarter ?? false}::boolean`;
 }
 
 /** A version 7 UUID (RFC 9562), as Prisma gives other rows. Node.js 24 has its own only in later releases. */

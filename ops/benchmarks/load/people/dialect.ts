@@ -10,6 +10,8 @@ export interface Dialect {
   jobs: 'routes' | 'actions';
   /** Whether the editor downloads a runner, and plays TypeScript's and JavaScript's runs in it. */
   hasRunner: boolean;
+  /** Whether Run saves the draft, and a run in the browser sends its code to the site. */
+  keepsRuns: boolean;
 }
 
 const manifestSchema = z.object({ node: z.record(z.string(), z.object({ exportedName: z.string() })) });
@@ -23,6 +25,7 @@ export function readDialect(root: string): Dialect {
     actionIds: new Map(Object.entries(node).map(([id, { exportedName }]) => [exportedName, id])),
     jobs: read('contract/access/addresses.ts').includes(`'POST /api/submissions'`) ? 'routes' : 'actions',
     hasRunner: existsSync(join(root, 'grader/browser')),
+    keepsRuns: read('contract/access/addresses.ts').includes('/api/drafts/[attempt]/run'),
   };
 }
 

@@ -71,6 +71,10 @@ export function createJobs(seat: Seat, attempt: string, saver: Saver, timeUp: Ab
     runOnServer,
     async run(work, where) {
       const wanted = replay && { ...work, replay };
+      const { language, source } = work;
+      if (dialect.keepsRuns) void saver.flush();
+      if (dialect.keepsRuns && where === 'browser')
+        await browser.json({ method: 'PUT', path: `/api/drafts/${attempt}/run`, body: { language, source } });
       const hasPlayed =
         where === 'server' ? isPlayed(await runOnServer(work)) : !work.source.includes('not written yet');
       if (wanted && hasPlayed && !timeUp.aborted) await timed(ledger, 'replay', () => judge('runs', wanted));

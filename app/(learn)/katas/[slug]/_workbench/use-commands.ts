@@ -57,6 +57,8 @@ export function useCommands(kata: string, workbench: WorkbenchState, front: Fron
   };
   const run = () => {
     if (!canRun) return;
+    // A busy site spaces out automatic saves, and the attempt's end may need this version.
+    if (workbench.underClock) void draft.flush();
     jobs.run(work());
     showResult('run');
   };

@@ -10,6 +10,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { sessionFor, someActor } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser, storeExam } from '#server/testing/exam.ts';
 import { end } from '../../attempt/end.ts';
+import { answerLastRun } from '../../draft/last-run.ts';
 import { answerDraftSave } from '../../draft/requests.ts';
 import { answerSubmit } from '../../submission/requests.ts';
 import { startExam } from '../start-exam.ts';
@@ -60,6 +61,8 @@ export function browserOf(actor: Actor, cohort: string, kata = examKata) {
       send(minute, { ...usual, base, source, ...over }, (request) => answerDraftSave(session, { attempt }, request)),
     submit: sending('submission'),
     run: sending('run'),
+    runHere: (minute: number, attempt: string, source: string, over = {}) =>
+      send(minute, { ...usual, source, ...over }, (request) => answerLastRun(session, attempt, request)),
     finish: (minute: number, attempt: string, as = 'handed-in') => at(minute, (who) => end(who, { attempt, as })),
   };
 }

@@ -6,7 +6,7 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import type { RunState } from '#contract/job/progress.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { savesData } from '#ui/editor/files/fetch-ahead.ts';
-import type { JobRequest } from '#ui/job/send-job.ts';
+import { noteRun, type JobRequest } from '#ui/job/send-job.ts';
 import { openRuns, type Runs } from '#ui/runner/runs.ts';
 import type { Solution } from '../editor/use-solution.ts';
 
@@ -38,6 +38,7 @@ export function useRunHere(
     // A worker has no memory limit, so a program could crash the tab. The browser's copy of the draft survives that.
     if (!isWanted || !draft.current().inBrowser) return null;
     const report = await (runs.current ??= openRuns(kata, part)).play(request);
+    if (report && mode !== 'practice') void noteRun(request);
     return report && { kind: 'done', report };
   };
 }

@@ -4,6 +4,7 @@ import { listedMax } from '#contract/job/submit.ts';
 import type { Actor } from '#server/requests/session/session.ts';
 import type { AttemptDetail } from '#server/work/attempt/queries.ts';
 import { listSubmissions, selectOptionalSubmission, type SubmissionRow } from '#server/work/submission/queries.ts';
+import { lastToShow } from '#server/work/submission/last-to-show.ts';
 import type { Followed } from '#ui/job/job.ts';
 
 export type ShownSubmission = Followed<SubmissionState>;
@@ -45,7 +46,7 @@ async function showAmong(
   submissions: SubmissionRow[],
   named: string | undefined,
 ): Promise<Shown> {
-  const id = named ?? submissions[0]?.id;
+  const id = named ?? lastToShow(submissions)?.id;
   if (id === undefined) return { kind: 'known', shown: null, named: false, submissions };
   const found = await selectOptionalSubmission(actor, id);
   // The workbench shows only the actor's own work. Other learners' submissions have their own page.

@@ -1,0 +1,42 @@
+/** Takes the code of a run that played in the learner's browser, because the attempt's end may fall back on it. */
+import { z } from 'zod';
+import { sourceLimitBytes } from '#contract/judge/request.ts';
+import { languageSchema } from '#contract/language/languages.ts';
+import { byteLength } from '#contract/text/codec.ts';
+import { keepingRun } from '#domain/attempt/spare-drafts.ts';
+import { now } from '#domain/clock.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { missing } from '#server/refusal.ts';
+import { limits } from '#server/requests/limit/limits.ts';
+import { json, plain, turnAway } from '#server/requests/request/answers.ts';
+import { isSameOrigin } from '#server/requests/request/same-origin.ts';
+import { callerOf, isActor } from '#server/requests/session/caller.ts';
+import type { Session } from '#server/requests/session/session-token.ts';
+import { isUuid } from '#server/uuid.ts';
+import { seatRefusal } from '../attempt/exam-refusals.ts';
+import { readAttempt } from '../attempt/rows.ts';
+
+const runSchema = z.object({
+  language: languageSchema,
+  source: z.string().refine((source) => byteLength(source) <= sourceLimitBytes),
+});
+
+/** Answers PUT /api/drafts/:attempt/run. An attempt without a running clock keeps nothing. */
+export async function answerLastRun(session: Session | null, id: string, request: Request): Promise<Response> {
+  const createdAt = now();
+  if (!isSameOrigin(request)) return plain(403, 'Code can only be sent from this site.');
+  const actor = await callerOf(session, 'seated');
+  if (!isActor(actor)) return turnAway(actor);
+  if ((await limits.browserRuns.take(actor.id)).kind === 'exceeded')
+    return plain(429, 'Too many runs. Try again in a minute.');
+  const attempt = isUuid(id) ? await readAttempt(id) : null;
+  if (attempt?.accountId !== actor.id) return plain(404, missing.attempt);
+  const refusal = seatRefusal(actor, attempt);
+  if (refusal !== null) return plain(403, refusal.message);
+  const run = runSchema.safeParse(await request.json().catch(() => undefined)).data;
+  if (run === undefined) return plain(400, `Send a language, and a source of at most ${sourceLimitBytes / 1024} KiB.`);
+  if (attempt.end === null || attempt.end === 'expired')
+    await database().$executeRaw(keepingRun(Prisma.sql`select ${id}::uuid as id`, { ...run, createdAt }));
+  return json(200, {});
+}

@@ -1,0 +1,21 @@
+/** Says whether a learner has added anything to a starter. Pure. */
+import { languageTraits, type Language } from '#contract/language/languages.ts';
+
+// Strings are tokens too, so that the slashes in "https://" begin no comment. No token needs its closing mark, which
+// keeps the scan linear on hostile text.
+const slashTokens = /\/\/.*|\/\*[^]*?(?:\*\/|$)|("(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`[^`]*`?)/g;
+/** A triple-quoted string counts as a comment, because in a starter it can only be a docstring. */
+const pythonTokens = /#.*|"{3}[^]*?(?:"{3}|$)|'{3}[^]*?(?:'{3}|$)|("(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?)/g;
+
+const withoutComments = (source: string, language: Language): string =>
+  source.replace(languageTraits[language].comments.block ? slashTokens : pythonTokens, '$1');
+
+const withoutSpace = (source: string): string => source.replaceAll(/\s+/g, '');
+
+/** Whether `source` is blank, or differs from `starter` only in white space. */
+export const addsNothing = (source: string, starter: string): boolean =>
+  ['', withoutSpace(starter)].includes(withoutSpace(source));
+
+/** As `addsNothing`, but comments do not count either. */
+export const addsNoCode = (source: string, starter: string, language: Language): boolean =>
+  addsNothing(withoutComments(source, language), withoutComments(starter, language));
