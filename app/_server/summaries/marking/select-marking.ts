@@ -6,9 +6,11 @@ import { readGrades } from '#domain/grade/read-grades.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { lastToShow } from '#server/work/submission/last-to-show.ts';
 import { selectOptionalSubmission, type SubmissionDetail } from '#server/work/submission/queries.ts';
 import { listHidings } from '#server/work/visibility/hiding.ts';
 import { hidingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
+import { listUnsubmitted, type Unsubmitted } from './unsubmitted.ts';
 
 export interface Examinee {
   id: string;
@@ -34,6 +36,7 @@ export interface Marking {
   /** The learner's latest sitting. An earlier one may still give the grade. */
   attempt: { id: string; sitting: number; submissions: number; hints: number };
   code: LastCode;
+  unsubmitted: Unsubmitted[];
   /** The last draft's revision, if it arrived after the deadline, as it does after a lost network. */
   lateDraft: number | null;
 }
@@ -70,7 +73,10 @@ export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): 
       where: { examCohortId: cohort.id, accountId: learner.id, kata, sitting: { not: null } },
       orderBy: { sitting: 'desc' },
       include: {
-        submissions: { orderBy: [{ createdAt: 'desc' }, { id: 'desc' }], select: { id: true } },
+        submissions: {
+          orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
+          select: { id: true, createdAt: true, outcome: true },
+        },
         drafts: { orderBy: { revision: 'desc' }, take: 1, select: { revision: true, savedAt: true } },
         hintUses: { select: { hint: true } },
       },
@@ -79,10 +85,12 @@ export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): 
   const grade = learners.get(learner.id)?.grades.find((one) => one.kata === kata);
   if (row === null || !grade?.exam) return null;
   const [draft] = row.drafts;
+  const code = await selectCode(actor, { kata, attempt: row.id }, lastToShow(row.submissions)?.id);
   return {
     grade,
     attempt: { id: row.id, sitting: row.sitting!, submissions: row.submissions.length, hints: row.hintUses.length },
-    code: await selectCode(actor, { kata, attempt: row.id }, row.submissions[0]?.id),
+    code,
+    unsubmitted: code.kind === 'hidden' ? [] : await listUnsubmitted(row),
     lateDraft: draft && !inTime(row, draft.savedAt) ? draft.revision : null,
   };
 }

@@ -74,3 +74,26 @@ test('an absentee’s exam leads to their own page, and another cohort’s instr
   await expect(read(await term.member('Eve'))).rejects.toMatchObject({ digest: expect.stringContaining('/learners/') });
   await expect(read(ada, (await someTerm()).instructor)).rejects.toThrow(/404/);
 });
+
+test('an instructor reads the code that was saved in time but never submitted', async () => {
+  const fay = await term.member('Fay');
+  const sitting = await sat(fay);
+  const { language, source } = await judged(sitting, 30, pass).then(() =>
+    database().submission.findFirstOrThrow({ where: { attemptId: sitting.id } }),
+  );
+  await judged(sitting, 30, failure);
+  const drafts = [
+    { language: 'python', source: Buffer.from('superseded') },
+    { language: 'python', source: Buffer.from('unsent') },
+    { language, source },
+  ];
+  const saved = { attemptId: sitting.id, tab: fay.id, savedAt: examMinute(29) };
+  await database().draft.createMany({
+    data: drafts.map((draft, index) => ({ ...saved, ...draft, revision: index + 1 })),
+  });
+  const { text } = await read(fay);
+  expect(text.match(/Saved in \w+, but not submitted/g)).toEqual(['Saved in Python, but not submitted']);
+  expect(text).toContain('unsent');
+  // The end made both submissions at once, so the page shows the better one.
+  expect(text).not.toContain('An earlier submission');
+});

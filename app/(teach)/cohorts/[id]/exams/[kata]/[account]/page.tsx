@@ -1,6 +1,7 @@
 /** One learner's exam, for an instructor who goes through them all. */
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { languageTraits } from '#contract/language/languages.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectOptionalMarking, selectOptionalMarkingPlace } from '#server/summaries/marking/select-marking.ts';
 import { selectRuleGuide } from '#server/work/attempt/queries.ts';
@@ -11,6 +12,7 @@ import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
 import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { CodeAndVerdict } from './_marking/code-and-verdict.tsx';
+import { CodeSection } from './_marking/code-section.tsx';
 import { MarkingFacts } from './_marking/marking-facts.tsx';
 import { MarkingHead } from './_marking/marking-head.tsx';
 
@@ -32,14 +34,14 @@ export default async function MarkingPage({ params }: MarkingPageProps) {
     if ((await selectOptionalPlace(actor, asked.id, asked.account)) === null) notFound();
     redirect(`/cohorts/${asked.id}/learners/${asked.account}`);
   }
-  const { code } = marking;
+  const { code, attempt, unsubmitted } = marking;
   return (
     <>
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page outline-none">
         <MarkingHead place={place} />
         <MarkingFacts marking={marking} />
-        <div className="mt-8">
+        <div className="mt-8 grid grid-cols-1 gap-8">
           {code.kind === 'none' && <p className="text-ink-2">No code has been submitted in this attempt.</p>}
           {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} />}
           {code.kind === 'submitted' && (
@@ -56,6 +58,14 @@ export default async function MarkingPage({ params }: MarkingPageProps) {
               />
             </RuleGuideProvider>
           )}
+          {unsubmitted.map(({ revision, language, source }) => (
+            <CodeSection
+              key={revision}
+              title={`Saved in ${languageTraits[language].name}, but not submitted`}
+              code={{ language, source: shownSource(source).text }}
+              page={{ of: 'draft', href: `/attempts/${attempt.id}/drafts/${revision}` }}
+            />
+          ))}
         </div>
       </main>
     </>

@@ -1,18 +1,14 @@
 'use client';
 /** The last code beside its verdict, or beside the judge's progress until the verdict arrives. */
 import { useRouter } from 'next/navigation';
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { SubmissionState } from '#contract/job/progress.ts';
-import { Link } from '#ui/controls/link.tsx';
 import type { Subject } from '#ui/job/job.ts';
 import { useSubmission } from '#ui/job/use-job.ts';
-import { Listing } from '#ui/listing/listing.tsx';
 import { JobProgress } from '#ui/verdict/job-progress.tsx';
 import { useStepThroughKey } from '#ui/verdict/step-through.tsx';
 import { VerdictView } from '#ui/verdict/verdict-view.tsx';
-
-/** Far more than a solution has. A source of nothing but line breaks would otherwise stall the page. */
-const linesMax = 2000;
+import { CodeSection } from './code-section.tsx';
 
 export function CodeAndVerdict({ subject, state: stateAtRender }: { subject: Subject; state: SubmissionState }) {
   const { state, connection } = useSubmission(subject, stateAtRender);
@@ -24,7 +20,6 @@ export function CodeAndVerdict({ subject, state: stateAtRender }: { subject: Sub
     if (pointsAreStale) router.refresh();
   }, [pointsAreStale, router]);
 
-  const lines = useMemo(() => subject.source.split(/\r\n|\r|\n/), [subject.source]);
   const listing = useRef<HTMLElement>(null);
   const [marked, mark] = useState<number[]>([]);
   const reveal = (line: number): void => {
@@ -50,23 +45,13 @@ export function CodeAndVerdict({ subject, state: stateAtRender }: { subject: Sub
           <JobProgress progress={state} connection={connection} />
         )}
       </section>
-      <section aria-label="Last code" className="min-w-0">
-        <div className="mb-2 flex items-baseline justify-between gap-4">
-          <h2>Last code</h2>
-          <Link href={`/submissions/${subject.id}`} className="text-13">
-            {lines.length > linesMax ? 'Open the whole submission' : 'Open the submission'}
-          </Link>
-        </div>
-        <div className="border border-line bg-panel py-2">
-          <Listing
-            ref={listing}
-            lines={lines}
-            language={subject.language}
-            marked={marked}
-            excerpt={{ first: 1, last: linesMax }}
-          />
-        </div>
-      </section>
+      <CodeSection
+        ref={listing}
+        title="Last code"
+        code={subject}
+        page={{ of: 'submission', href: `/submissions/${subject.id}` }}
+        marked={marked}
+      />
     </div>
   );
 }
