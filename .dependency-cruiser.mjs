@@ -149,7 +149,7 @@ export default {
     packages('^app/_server/requests/session/', 'bowser'),
     packages('^app/_server/people/sign-on/', 'openid-client'),
     packages('^app/_server/work/(attempt|draft)/', 'dataloader'),
-    packages('^app/_server/summaries/installation/', 'prom-client'),
+    packages('^app/_server/summaries/installation/', '@prometheus-io/client'),
     packages('^app/_server/cohorts/roster/reading/', 'iconv-lite', 'parse5', 'read-excel-file', 'fflate'),
     packages('^app/_server/summaries/gradebook/', 'write-excel-file'),
     core(server),

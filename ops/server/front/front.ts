@@ -8,7 +8,7 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { resolve } from 'node:path';
-import { collectDefaultMetrics, Registry } from 'prom-client';
+import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { OperatorError } from '#contract/command/failure.ts';
 import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
 import { root } from '#ops/build/root.ts';

@@ -1,5 +1,5 @@
 import { Agent } from 'node:http';
-import { Counter, Gauge, Registry } from 'prom-client';
+import { Counter, Gauge, Registry, Summary } from '@prometheus-io/client';
 import { expect, test } from 'vitest';
 import type { PageProcess } from '../pages/page-processes.ts';
 import { siteMetrics } from './site-metrics.ts';
@@ -11,6 +11,7 @@ function figures(value: number): Registry {
   new Counter({ name: 'cpu', ...common }).inc(value);
   new Gauge({ name: 'memory', ...common }).set(value);
   new Gauge({ name: 'start', aggregator: 'omit', ...common }).set(value);
+  new Summary({ name: 'quantiles', ...common }).observe(value);
   return registry;
 }
 

@@ -1,7 +1,7 @@
 /** Reports the front and its page processes to Prometheus as one site. */
 import { request } from 'node:http';
 import { json } from 'node:stream/consumers';
-import { AggregatorRegistry, type MetricObjectWithValues, type MetricValue, type Registry } from 'prom-client';
+import { type MetricObjectWithValues, type MetricValue, Registry } from '@prometheus-io/client';
 import type { PageProcess, PageProcesses } from '../pages/page-processes.ts';
 import { metricsMethod } from '../pages/page-socket.ts';
 
@@ -10,7 +10,7 @@ type Metrics = MetricObjectWithValues<MetricValue<string>>[];
 /** A page process that is too busy to answer within this time counts with its previous figures. */
 const timeoutMs = 1000;
 
-/** Adds up memory and CPU time, and combines the event loops' delays as prom-client does for a cluster. */
+/** Adds up memory and CPU time, and combines the event loops' delays as the library does for a cluster. */
 export function siteMetrics(
   own: Registry,
   pages: Pick<PageProcesses, 'running'>,
@@ -27,10 +27,13 @@ export function siteMetrics(
       past = [...past, ...metrics.filter(({ type }) => String(type) !== 'gauge')];
     }
     const ofFront = await own.getMetricsAsJSON();
-    const all = [ofFront, past, ...latest.values()].map((metrics) => metrics.map(keepingStartTime));
-    return AggregatorRegistry.aggregate(all).metrics();
+    const all = [ofFront, past, ...latest.values()].map((metrics) => metrics.filter(addsUp).map(keepingStartTime));
+    return Registry.aggregate(all).metrics();
   };
 }
+
+/** The library would sum a summary's quantiles, and report an event loop that is busy for more than all of its time. */
+const addsUp = ({ type }: Metrics[number]): boolean => String(type) !== 'summary';
 
 /** A cluster has no start time, but the site has the front's. */
 const keepingStartTime = (metric: Metrics[number]): Metrics[number] =>

@@ -5,7 +5,7 @@
 import { createServer } from 'node:http';
 import { resolve } from 'node:path';
 import next from 'next';
-import { collectDefaultMetrics, Registry } from 'prom-client';
+import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { runCommand } from '#contract/command/failure.ts';
 import { root } from '#ops/build/root.ts';
 import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';

@@ -1,5 +1,5 @@
 /** The figures in Prometheus' text format. docs/operate/monitoring.md lists them. */
-import { Counter, Gauge, Registry } from 'prom-client';
+import { Counter, Gauge, Registry } from '@prometheus-io/client';
 import type { Figures } from './figures.ts';
 import { readinessOf } from './readiness.ts';
 import { backupAgeSeconds, warningsOf, worstFirst } from './warnings.ts';
