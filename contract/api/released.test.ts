@@ -4,19 +4,34 @@ import { openApiFile } from './openapi.ts';
 import { breaksBetween } from './testing/breaks.ts';
 
 /** What that release served. Never regenerate it. */
-const released = readFileSync(new URL('testing/openapi-0bcd02d5.json', import.meta.url), 'utf8');
+const fileOf = (release: string): string =>
+  readFileSync(new URL(`testing/openapi-${release}.json`, import.meta.url), 'utf8');
 
-test('the API drops and narrows nothing that 0bcd02d5 described', () => {
-  expect(breaksBetween(released, JSON.stringify(openApiFile('https://dojo.example.org')))).toEqual([]);
-});
-
-function breaksAfter(path: string, value: unknown): string[] {
-  const file = JSON.parse(released);
+function edited(text: string, path: string, value: unknown): string {
+  const file = JSON.parse(text);
   const keys = path.split('.');
   const last = keys.pop()!;
   keys.reduce((part, key) => part[key], file)[last] = value;
-  return breaksBetween(released, JSON.stringify(file));
+  return JSON.stringify(file);
 }
+
+const ungraded = 'components.schemas.GradebookRow.properties.ungraded.anyOf.0.enum';
+
+const promises = {
+  // 92a27e30 released this value, so it has to stay. Make no further exception.
+  '0bcd02d5': edited(fileOf('0bcd02d5'), `${ungraded}.3`, 'pending'),
+  '92a27e30': fileOf('92a27e30'),
+};
+
+test.for(Object.entries(promises))(
+  'the API keeps what %s described, and adds to no answer’s closed list',
+  ([, file]) => {
+    expect(breaksBetween(file, JSON.stringify(openApiFile('https://dojo.example.org')))).toEqual([]);
+  },
+);
+
+const released = fileOf('0bcd02d5');
+const breaksAfter = (path: string, value: unknown): string[] => breaksBetween(released, edited(released, path, value));
 
 const list = 'paths./submissions.get';
 const me = 'components.schemas.Me';
@@ -38,6 +53,10 @@ test.for<[string, string, unknown]>([
   ['a field that an answer may now lack', `${me}.required`, ['id']],
   ['a field that may now be null', `${me}.properties.name.type`, ['string', 'null']],
   ['a dropped alternative', 'components.schemas.Kata.properties.lockedUntil.anyOf', [{ type: 'null' }]],
+  ['a new alternative in an answer', 'components.schemas.Kata.properties.lockedUntil.anyOf.2', { type: 'number' }],
+  ['a new value in an answer', `${me}.properties.token.properties.scope.enum.2`, 'write'],
+  ['a new value in an answer’s nullable field', `${ungraded}.3`, 'pending'],
+  ['an answer’s list that is no longer closed', ungraded, undefined],
 ])('the comparison with a release notices %s', ([, path, value]) => {
   expect(breaksAfter(path, value)).not.toEqual([]);
 });
@@ -47,6 +66,7 @@ test.for<[string, string, unknown]>([
   ['a new optional parameter', `${list}.parameters.4`, { name: 'term', required: false }],
   ['a higher maximum', `${list}.parameters.0.schema.maximum`, 500],
   ['a new field', `${me}.properties.term`, { type: 'string' }],
+  ['a new value in a request', `${practice}.properties.language.enum.4`, 'rust'],
   ['new wording', `${list}.summary`, 'Submissions'],
 ])('the comparison with a release allows %s', ([, path, value]) => {
   expect(breaksAfter(path, value)).toEqual([]);

@@ -18,7 +18,7 @@ const isSame = (one: Json, other: Json): boolean => JSON.stringify(one) === JSON
 const includesAll = (all: Json, some: Json): boolean =>
   listOf(some).every((one) => listOf(all).some((other) => isSame(one, other)));
 
-/** What `today` drops or narrows, each as its path in `released`. Both are JSON. */
+/** What `today` drops, narrows in a request or widens in an answer, each as its path in `released`. Both are JSON. */
 export function breaksBetween(released: string, today: string): string[] {
   return compareNamed(promisesOf(released), promisesOf(today), '', 'request');
 }
@@ -64,15 +64,19 @@ function compareKeyword(key: string, was: Json, is: Json, path: string, side: Si
       return compareParameters(listOf(was) as Fields[], listOf(is) as Fields[], path);
     case 'required':
       return unless(side === 'request' ? is === false || includesAll(was, is) : includesAll(is, was));
-    case 'enum':
     case 'security':
       return unless(was !== undefined && includesAll(is, was));
+    case 'enum':
     case 'type':
       return unless(was !== undefined && includesAll(is, was) && (side === 'request' || includesAll(was, is)));
     case 'anyOf':
     case 'oneOf': {
-      const isKept = (one: Json) => listOf(is).some((other) => compare(one, other, path, side).length === 0);
-      return unless(was !== undefined && listOf(was).every(isKept));
+      const fits = (one: Json, other: Json) => compare(one, other, path, side).length === 0;
+      const isKept = (one: Json) => listOf(is).some((other) => fits(one, other));
+      const isKnown = (other: Json) => listOf(was).some((one) => fits(one, other));
+      return unless(
+        was !== undefined && listOf(was).every(isKept) && (side === 'request' || listOf(is).every(isKnown)),
+      );
     }
     default:
       return compare(was, is, path, side);
