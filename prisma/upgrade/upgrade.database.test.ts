@@ -12,6 +12,7 @@ import { queueVersionTable } from '../queue/schema.ts';
 import { addingJob, shiftingVersion, waitingJobs } from '../queue/testing/jobs.ts';
 import { releasedDatabase } from '../testing/released-database.ts';
 import third from '../testing/released/0bcd02d5.json' with { type: 'json' };
+import fourth from '../testing/released/92a27e30.json' with { type: 'json' };
 import second from '../testing/released/418128f.json' with { type: 'json' };
 import first from '../testing/released/db15bef.json' with { type: 'json' };
 import { runModule, scratchDatabase, scratchFolder } from '../testing/scratch.ts';
@@ -88,26 +89,29 @@ test('the backup that 418128f wrote is intact, and every table keeps its rows th
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
 });
 
-test('the backup that 0bcd02d5 wrote is intact, and every table keeps its rows through a restore and an upgrade', async () => {
-  expect(await verifyBackup(backupOfRelease('0bcd02d5'))).toMatchObject({ accounts: 29, checked: true });
-  expect(Object.values(third).filter(({ rows }) => rows > 0)).toHaveLength(43);
-  const url = await releasedDatabase('0bcd02d5');
+test.for([
+  ['0bcd02d5', third, 43],
+  ['92a27e30', fourth, 46],
+] as const)('%s’s backup is intact, and keeps every row through an upgrade', async ([release, tables, count]) => {
+  expect(await verifyBackup(backupOfRelease(release))).toMatchObject({ accounts: tables.Account.rows, checked: true });
+  expect(Object.values(tables).filter(({ rows }) => rows > 0)).toHaveLength(count);
+  const url = await releasedDatabase(release);
   await query(url, addingJob);
   const waiting = (await query<{ name: string }>(url, waitingJobs)).filter(({ name }) => name !== 'deadlines');
   await applyMigrations(url, null);
 
   // The worker's heartbeat changed these between the hashes and the backup.
   const beating = { Worker: expect.objectContaining({ rows: 1 }), AddedLanguage: expect.objectContaining({ rows: 1 }) };
-  expect(await fingerprints(url, third)).toEqual({ ...third, ...beating });
+  expect(await fingerprints(url, tables)).toEqual({ ...tables, ...beating });
   expect(waiting).not.toEqual([]);
   expect(await query(url, waitingJobs)).toEqual(waiting);
   expect(await definitions(url)).toEqual(await definitions(await scratchDatabase('migrated')));
 });
 
 test('no released migration has been edited', async () => {
-  const url = await releasedDatabase('0bcd02d5');
+  const url = await releasedDatabase('92a27e30');
   const applied = await query<{ migration_name: string; checksum: string }>(url, 'select * from _prisma_migrations');
-  expect(applied).toHaveLength(third._prisma_migrations.rows);
+  expect(applied).toHaveLength(fourth._prisma_migrations.rows);
   for (const { migration_name, checksum } of applied)
     expect(sha256(await readMigrationSql(migration_name))).toBe(checksum);
 });

@@ -20,7 +20,7 @@ import CohortPage from './[id]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
 
-const releases = ['db15bef', '418128f', '0bcd02d5'];
+const releases = ['db15bef', '418128f', '0bcd02d5', '92a27e30'];
 
 async function upgrade(release: string): Promise<void> {
   const url = await releasedDatabase(release);
@@ -39,7 +39,8 @@ async function upgrade(release: string): Promise<void> {
 function expectedStage(verdict: Verdict): string | undefined {
   if (verdict.kind === 'passed') return verdict.part && 'simulate';
   const stage = stagesOf(verdict).find(({ outcome }) => outcome === 'broken' || outcome === 'not-started');
-  if (stage?.id !== 'handler') return stage?.id;
+  const isSplit = stagesOf(verdict).some(({ id }) => id === 'one-payment');
+  if (stage?.id !== 'handler' || isSplit) return stage?.id;
   return stage.outcome === 'broken' ? undefined : 'one-payment';
 }
 
@@ -74,8 +75,8 @@ it.for(releases)('the cohorts of %s open, with their learners’ pages', async (
   for (const { id } of cohorts) {
     const { rows } = (await selectOptionalBoard(operator, id))!;
     const page = await readPage(CohortPage, operator, { params: { id } });
-    // Raft had no stages then.
-    expect(page.text).not.toContain('A calm election');
+    // Raft had no stages before that release.
+    if (release !== '92a27e30') expect(page.text).not.toContain('A calm election');
     for (const row of rows.slice(0, 3)) {
       expect(page.text).toContain(row.name);
       expect((await readPage(LearnerPage, operator, { params: { id, account: row.id } })).each('h1')).toEqual([

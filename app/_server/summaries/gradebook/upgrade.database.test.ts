@@ -1,5 +1,5 @@
 // @slow
-/** An upgrade from 0bcd02d5 lowers nobody's points, and makes nobody late. */
+/** An upgrade lowers nobody's points, and makes nobody late. */
 import { readFile } from 'node:fs/promises';
 import Papa from 'papaparse';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -18,8 +18,8 @@ const ada = `(select "accountId" from "Invitation" where "studentId" = '007101' 
 const rowsIn = (csv: string) => Papa.parse<Record<string, string>>(csv.trim(), { header: true }).data;
 
 /** `statements` change the release's data first. */
-async function gradebookAfterUpgrade(...statements: string[]) {
-  const url = await releasedDatabase('0bcd02d5');
+async function upgrade(release: string, statements: readonly string[] = []): Promise<void> {
+  const url = await releasedDatabase(release);
   for (const statement of statements) await query(url, statement);
   await applyMigrations(url, null);
   const client = createPrisma(url, 'site');
@@ -28,13 +28,34 @@ async function gradebookAfterUpgrade(...statements: string[]) {
     vi.unstubAllGlobals();
     await client.$disconnect();
   });
+}
+
+async function gradebookOf(cohort: string) {
   const operator = await someActor(true);
-  const file = await withClock(new Date('2027-01-01'), () => selectGradebookFile(operator, cohortId, 'gradebook.csv'));
+  const file = await withClock(new Date('2027-01-01'), () => selectGradebookFile(operator, cohort, 'gradebook.csv'));
   if ('message' in file) throw new Error(file.message);
   return rowsIn(await new Response(file.body).text());
 }
 
-test('the gradebook stays as released, except that extra time is no longer late', async () => {
+async function gradebookAfterUpgrade(...statements: string[]) {
+  await upgrade('0bcd02d5', statements);
+  return gradebookOf(cohortId);
+}
+
+test('92a27e30’s gradebooks stay as released', async () => {
+  await upgrade('92a27e30');
+  const cohorts = {
+    homework: cohortId,
+    exam: '01a2cde9-a7e8-7235-91e3-7eada8d84a46',
+    archived: '01a2cdf3-5cff-779e-8a7b-c27344575322',
+  };
+  for (const [name, id] of Object.entries(cohorts)) {
+    const released = await readFile(`prisma/testing/released/92a27e30-gradebook-${name}.csv`, 'utf8');
+    expect(await gradebookOf(id), name).toEqual(rowsIn(released));
+  }
+});
+
+test('0bcd02d5’s gradebook stays as released, except that extra time is no longer late', async () => {
   const released = rowsIn(await readFile('prisma/testing/released/0bcd02d5-gradebook.csv', 'utf8'));
   released.find(({ name }) => name === 'Ivo Ivy')!['payments_on_redis_late'] = 'no';
   const rows = await gradebookAfterUpgrade();
