@@ -18,7 +18,7 @@ export const studentIdSchema = detailSchema('student ID', 64).refine(
 /** A username may be an address. */
 export const usernameSchema = detailSchema('username', 254);
 
-/** Canvas names all of a person's sections in one cell. */
+/** One cell may list several sections (sections.ts). */
 export const sectionSchema = detailSchema('section', 200);
 
 export interface Details {

@@ -3,7 +3,7 @@ import type { Adjustment, Enrolment, ExamWindow } from '#content/course/enrolmen
 import { Prisma } from '#prisma/generated/client.ts';
 import { ms, readBulk, uuids, type Reading } from '../bulk-sql.ts';
 import { momentOf } from '../cohort/moment-of.ts';
-import { learnersWindows, windowOf, type StoredWindow } from './exam-windows.ts';
+import { learnersWindows, windowOf, windowPrecedence, type StoredWindow } from './exam-windows.ts';
 
 const { sql, empty } = Prisma;
 
@@ -39,7 +39,7 @@ const adjustmentItems = sql`jsonb_build_object('id', id, 'kata', kata, 'points',
   'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
 
 const windowItems = sql`jsonb_build_object('kata', kata, 'opens', opens, 'closes', closes, 'sitting', sitting)
-  order by section nulls first`;
+  order by ${windowPrecedence}`;
 
 const sittings = sql`(select "examCohortId" as "cohortId", * from "Attempt" where sitting is not null) as sittings`;
 

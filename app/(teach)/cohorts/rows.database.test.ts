@@ -41,11 +41,11 @@ it('an instructor chooses a section, and stays in it from one learner to the nex
   await term.invite('Ada', '1', { accountId: ada.id, section: hostile });
   await term.invite('Ben', '2', { accountId: ben.id, section: 'B' });
   await term.invite('Ben', '3', { accountId: ben.id, section: hostile, invitedAt: leftAt, unlistedAt: leftAt });
-  await term.invite('Cy', '4', { accountId: cy.id, section: hostile, invitedAt: leftAt });
+  await term.invite('Cy', '4', { accountId: cy.id, section: `B, ${hostile}`, invitedAt: leftAt });
   await term.invite('Cy', '5', { accountId: cy.id, section: 'B' });
   const students = await listStudents((await selectOptionalCohort(instructor, id))!);
   for (const rows of [students, (await selectOptionalBoard(instructor, id))!.rows])
-    expect(rows.map(({ section }) => section)).toEqual([hostile, 'B', hostile, null]);
+    expect(rows.map(({ section }) => section)).toEqual([hostile, 'B', `B, ${hostile}`, null]);
 
   const query = `?section=${encodeURIComponent(hostile)}`;
   const page = await readThen(CohortPage, instructor, { params: { id }, href: `/${query}` });

@@ -123,7 +123,7 @@ it('a section narrows the queue and the page of explanations, whatever its name 
   const term = await someTerm();
   const section = `<b>A&kind=x#'%`;
   const ids: string[] = [];
-  for (const [index, own] of [section, 'B', section].entries()) {
+  for (const [index, own] of [section, 'B', `B, ${section}`].entries()) {
     const learner = await term.member(`Learner ${index}`);
     await term.invite('Listed', `${index}`, { accountId: learner.id, section: own });
     await term.invite('Dropped', `old${index}`, { accountId: learner.id, section: 'C', unlistedAt: new Date() });
@@ -133,7 +133,7 @@ it('a section narrows the queue and the page of explanations, whatever its name 
   const query = new URLSearchParams({ section }).toString();
   const href = `/?${query}`;
   const review = await readPage(ReviewPage, term.instructor, { params: { id: ids[0]! }, href });
-  expect(review.text).toContain(`All sections 4 ${section} 2 B 1 Kind of text`);
+  expect(review.text).toContain(`All sections 4 ${section} 2 B 2 Kind of text`);
   expect(await listWaitingIds(term.instructor, { section })).toEqual([ids[0], ids[2]]);
   expect(review.targetsOf('Review a page at once')).toEqual([`/reviews/explanations/${kata}?${query}`]);
   const page = await readPage(ExplanationsPage, term.instructor, { params: { kata }, href });

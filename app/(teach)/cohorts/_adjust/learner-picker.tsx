@@ -3,6 +3,7 @@
 import { ChevronDown } from 'lucide-react';
 import { useState, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
+import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { Choices, KataChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -18,14 +19,12 @@ interface LearnerPickerProps {
   onTick: (ticked: ReadonlySet<string>) => void;
 }
 
-const inOrder = new Intl.Collator('en-GB', { numeric: true });
-
 export function LearnerPicker({ choices: { learners, today }, kata, typed, onTick }: LearnerPickerProps) {
   const [find, setFind] = useState('');
   const [section, setSection] = useState('');
   const [focused, setFocused] = useState('');
-  const sections = [...new Set(learners.flatMap((one) => one.section ?? []))].toSorted(inOrder.compare);
-  const shown = learners.filter((one) => (section === '' || one.section === section) && matches(one, find));
+  const sections = sectionsAmong(learners.map((one) => one.section));
+  const shown = learners.filter((one) => (section === '' || listsSection(one.section, section)) && matches(one, find));
   const tabStop = shown.find(({ id }) => id === focused) ?? shown[0];
   const isTicked = ({ id }: LearnerChoice) => typed.ticked.has(id);
   const ticked = learners.filter(isTicked);

@@ -3,6 +3,7 @@
  * and in a link.
  */
 import { catalogue } from '#content/catalogue.ts';
+import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import type { BoardCell, BoardColumn, BoardRow, BoardTable } from '#server/summaries/board/board.ts';
 
 export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
@@ -48,15 +49,15 @@ export function queryOf({ show, section, find, sort: { by, reversed } }: BoardVi
   return text === '' ? '' : `?${text}`;
 }
 
-const inNaturalOrder = new Intl.Collator('en-GB', { numeric: true });
-
-/** The sections that have a row, with "Lab 2" before "Lab 10". */
-export const sectionsOf = (rows: readonly BoardRow[]): string[] =>
-  [...new Set(rows.map(({ section }) => section))].filter((one) => one !== null).sort(inNaturalOrder.compare);
+/** The sections that have a row. An address may have `chosen` one that would not otherwise be on offer. */
+export function sectionsOf(rows: readonly BoardRow[], chosen = ''): string[] {
+  const cells = rows.map(({ section }) => section);
+  return sectionsAmong(cells, cells.some((cell) => listsSection(cell, chosen)) ? [chosen] : []);
+}
 
 /** An address may name a section that the roster no longer has. It then gets everyone. */
 export function inSection(rows: readonly BoardRow[], section: string): readonly BoardRow[] {
-  const own = rows.filter((row) => row.section === section);
+  const own = rows.filter((row) => listsSection(row.section, section));
   return own.length > 0 ? own : rows;
 }
 

@@ -62,7 +62,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
       aria-label="Progress in the course"
     >
       <BoardFilters
-        sections={sectionsOf(rows)}
+        sections={sectionsOf(rows, view.section)}
         view={view}
         counts={countShown(table, view.section)}
         field={field}

@@ -1,10 +1,12 @@
 /** Sections and learners as the dialog lists them, with what another window would mean for each. Pure. */
 import { visibleText } from '#content/words/visible-text.ts';
+import { listsSection } from '#contract/roster/sections.ts';
 import { arrivalMinutes, type WindowKey } from '#contract/teaching/exam-window.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minutesAfter, timeOf, wallWords } from '#contract/text/wall-time.ts';
 import type { OtherWindow } from '#server/summaries/exam-window/read-holders.ts';
 import type { Windows } from '#server/summaries/exam-window/select-windows.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
 
 export type Span = Windows['usual'];
 
@@ -29,11 +31,14 @@ export const holdersOf = (windows: Windows): Holder[] => [
 ];
 
 function ofSection({ name, window }: Windows['sections'][number], { learners, usual }: Windows): Holder {
-  const members = learners.filter(({ section }) => section === name);
+  const members = learners.filter(({ section }) => listsSection(section, name));
+  const shared = members.filter(({ section }) => section !== name);
   const started = members.filter(({ sittings }) => sittings > 0).length;
   const apart = members.filter((one) => one.sittings === 0 && one.window !== null).length;
   const unplaced = learners.filter((one) => one.section === null && one.sittings === 0 && one.window === null).length;
   const notes = [
+    shared.length > 0 &&
+      `This includes ${counted(shared.length, 'learner')} in several sections, such as “${listedNames([shared[0]!.section!])}”. If more than one has a window, the latest applies.`,
     unplaced > 0 &&
       `The usual window applies to ${counted(unplaced, 'learner')} without a section. Match them to the roster under Invite people.`,
     started > 0 && `This changes nothing for ${counted(started, 'learner')} who already started the exam.`,
@@ -68,10 +73,17 @@ function ofLearner(learner: Windows['learners'][number], { sections, usual }: Wi
     name: visibleText(learner.name),
     detail: visibleText(learner.email),
     window: learner.window,
-    inherited: sections.find(({ name }) => name === learner.section)?.window ?? usual,
+    inherited: sectionWindowOf(learner.section, sections) ?? usual,
     next: learner.sittings + 1,
     notes: notes.filter((note) => note !== false),
   };
+}
+
+/** Follows `windowPrecedence` in domain/grade/exam-windows.ts. */
+function sectionWindowOf(cell: string | null, sections: Windows['sections']): Span | undefined {
+  const own = sections.flatMap(({ name, window }) => (window && listsSection(cell, name) ? { name, ...window } : []));
+  own.sort((one, other) => other.opens.localeCompare(one.opens) || other.closes.localeCompare(one.closes));
+  return own.find(({ name }) => name === cell) ?? own[0];
 }
 
 export const hasUnusedWindow = ({ window, next }: Holder): boolean => window?.sitting === next;

@@ -2,6 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import { queueAddress, type QueueFilter } from '#server/work/review/queue-filter.ts';
 import type { Tally } from '#server/work/review/waiting.ts';
 import { incidentName } from '#ui/prose/incident-name.ts';
@@ -30,7 +31,9 @@ export interface QueueFacts {
 export const countOf = (tallies: readonly Tally[], { cohort, section, kind, incident, kata }: QueueFilter): number =>
   tallies
     .filter(({ cohorts, sections }) =>
-      cohorts.some((id, at) => (cohort ?? id) === id && (section ?? sections[at]) === sections[at]),
+      cohorts.some(
+        (id, at) => (cohort ?? id) === id && (section === undefined || listsSection(sections[at]!, section)),
+      ),
     )
     .filter((tally) => (kind ?? tally.kind) === tally.kind && (kata ?? tally.kata) === tally.kata)
     .filter((tally) => (incident ?? tally.incident) === tally.incident)
@@ -64,16 +67,14 @@ export function filterMenus(facts: QueueFacts, filter: QueueFilter): FilterMenu[
   return [...(facts.cohorts.length > 1 ? [cohorts] : []), ...(sections.choices.length > 1 ? [sections] : []), kinds];
 }
 
-const byName = new Intl.Collator('en-GB', { numeric: true });
-
 function sectionOptions({ tallies }: QueueFacts, filter: QueueFilter): Option[] {
-  const names = new Set([...tallies.flatMap(({ sections }) => sections), filter.section ?? '']);
-  names.delete('');
+  const names = sectionsAmong(
+    tallies.flatMap(({ sections }) => sections),
+    [filter.section ?? ''],
+  );
   return [
     { name: 'All sections', filter: { ...filter, section: undefined } },
-    ...[...names]
-      .toSorted(byName.compare)
-      .map((section) => ({ name: visibleText(section), filter: { ...filter, section } })),
+    ...names.map((section) => ({ name: visibleText(section), filter: { ...filter, section } })),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Reads which section of the roster each learner is in. Checks no policy. */
+/** Reads each learner's cell in the roster's column of sections, which may list several. Checks no policy. */
 import { database } from '#server/database.ts';
 
 /**

@@ -23,14 +23,18 @@ const evening = { opens: '2026-03-01T18:00', closes: '2026-03-01T19:00' };
 const ended = { endedAt: examMinute(20), end: 'handed_in' } as const;
 const section = { section: 'Lab 2' };
 
-/** At noon, an hour after the usual window has closed. The learner is in Lab 2. */
-async function someExam() {
+/** At noon, an hour after the usual window has closed. `cell` is the learner's on the roster, and a classmate is in Lab 2. */
+async function someExam(cell = 'Lab 2') {
   const { cohort, instructor } = await someCohort();
   const learner = await someActor();
   const { id: accountId, name, email } = learner;
   await addLearner(database(), cohort, learner);
-  await database().invitation.create({
-    data: { ...section, cohortId: cohort, accountId, name, email, code: randomUUID(), invitedAt: noon, joinedAt: noon },
+  const entry = { cohortId: cohort, name, invitedAt: noon };
+  await database().invitation.createMany({
+    data: [
+      { ...entry, section: cell, accountId, email, code: randomUUID(), joinedAt: noon },
+      { ...entry, ...section, email: 'classmate@example.test', code: randomUUID() },
+    ],
   });
   await storeExam(cohort);
   const key = { cohort, kata, for: { account: accountId } };
@@ -61,6 +65,33 @@ it('a learner’s own window comes before their section’s, and removing each r
   await remove(section);
   expect(await state()).toEqual({ kind: 'missed' });
   expect(await logged()).toEqual(['window-set', 'window-removed']);
+});
+
+it.for([
+  ['Project team 1, Lab 2', 'upcoming'],
+  ['Lab 1, Lab 2, and Lecture', 'upcoming'],
+  ['Lecture and Lab 2', 'upcoming'],
+  ['Lab 20, Old Lab 2', 'missed'],
+] as const)('with a later window for Lab 2, a learner in “%s” finds the exam %s', async ([cell, kind]) => {
+  const { set, state } = await someExam(cell);
+  expect(await set({ for: section, ...evening })).toBe('done');
+  expect(await state()).toMatchObject({ kind });
+});
+
+it('a learner in two sections waits for the later window, unless their whole cell has one', async () => {
+  const { cohort, instructor, set, state } = await someExam('Design and Lab 2');
+  const holders = async () => holdersOf((await selectWindows(instructor, { cohort, kata })) as Windows);
+  await set({ for: { section: 'Design' } });
+  expect(await state()).toMatchObject({ kind: 'due' });
+  await set({ for: section, ...evening });
+  expect(await state()).toMatchObject({ kind: 'upcoming' });
+  expect((await holders()).slice(-2)).toMatchObject([
+    { for: section, detail: '1 learner', notes: [expect.stringContaining('Design and Lab 2')] },
+    { inherited: evening },
+  ]);
+  await set({ for: { section: 'Design and Lab 2' } });
+  expect(await state()).toMatchObject({ kind: 'due' });
+  expect((await holders()).at(-1)).toMatchObject({ inherited: span });
 });
 
 it('only a resit lets a learner sit again, and an instructor can move or withdraw it', async () => {

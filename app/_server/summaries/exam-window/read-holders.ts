@@ -1,4 +1,5 @@
 /** Reads who can have another window for an exam, and the one that they have. Checks no policy. */
+import { sectionsAmong } from '#contract/roster/sections.ts';
 import type { ExamKey } from '#contract/teaching/exam-window.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 
@@ -43,8 +44,6 @@ export const readLearnerHolders = (
     and (${id}::uuid is null or person.id = ${id}::uuid)
   order by person.name, person.id`;
 
-const inOrder = new Intl.Collator('en-GB', { numeric: true });
-
 /** The roster's sections, even before anyone has joined, and those that it has lost but that still have a window. */
 export async function readSectionHolders(
   reading: Prisma.TransactionClient,
@@ -55,8 +54,9 @@ export async function readSectionHolders(
     where: { cohortId, kata, accountId: null },
     select: { id: true, opens: true, closes: true, sitting: true, section: true },
   });
-  const names = new Set([...listed, ...windows].flatMap(({ section }) => section || []));
-  return [...names]
-    .toSorted(inOrder.compare)
-    .map((name) => ({ name, window: windows.find(({ section }) => section === name) ?? null }));
+  const names = sectionsAmong(
+    listed.map(({ section }) => section),
+    windows.map(({ section }) => section!),
+  );
+  return names.map((name) => ({ name, window: windows.find(({ section }) => section === name) ?? null }));
 }

@@ -1,4 +1,5 @@
 /** The texts that await an instructor's review. Each function is one statement, however long the queue is. */
+import { listsSectionSql } from '#domain/cohort/lists-section.ts';
 import type { WritingKind } from '#domain/writing/texts.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { reviewableIn } from '#server/cohorts/incident/policy.ts';
@@ -55,7 +56,7 @@ const waitingFor = (actor: Actor, { cohort, section, kind, incident, kata }: Que
       where r."writingId" = w.id and (r.outcome = 'returned' or r."selfAssessed") and (${settles} or ${isReplaced})
     )
     ${cohort === undefined ? empty : sql`and c.id = ${cohort}::uuid`}
-    ${section === undefined ? empty : sql`and ${sectionOfLearner(actor)} = ${section}`}
+    ${section === undefined ? empty : sql`and ${listsSectionSql(sectionOfLearner(actor), sql`${section}`)}`}
     ${kind === undefined ? empty : sql`and w.kind = ${kind}::"WritingKind"`}
     ${incident === undefined ? empty : sql`and w.incident = ${incident}`}
     ${kata === undefined ? empty : sql`and w.kata = ${kata}`}`;

@@ -47,3 +47,11 @@ it('the preview promises no email if the site or the instructor has turned it of
 it('the preview asks the instructor to fix a bad row first', () => {
   expect(preview(`${list}\nDi,di@,Enrolled`, []).text).toMatch(/2 ready, 1 row to fix.*Fix or skip 1 row first/);
 });
+
+it.for([', ', ' and ', '\n', ',\r\n'])('the preview names the sections in cells joined by %j', (separator) => {
+  const groups = ['Tue', 'Thu', `Team 1${separator}Tue`, `Team 1${separator}Thu`];
+  const rows = groups.map((cell, at) => `Ada King,ada${at}@uni.test,"${cell}"`);
+  const textFor = (some: string[]) => preview(['Name,Email address,Groups', ...some].join('\n'), []).text;
+  expect(textFor(rows).replaceAll(/\p{Cf}/gu, '')).toContain('exam windows for “Team 1”, “Thu” and “Tue”.');
+  expect(textFor(rows.slice(0, 2))).not.toContain('several sections');
+});

@@ -10,6 +10,7 @@ import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { AddressQuestion } from './address-question.tsx';
 import { ColumnChoice } from './column-choice.tsx';
+import { ListedSections } from './listed-sections.tsx';
 import { MissingPeople } from './missing-people.tsx';
 import { PreviewRows } from './preview-rows.tsx';
 import type { Review, Sheet } from './sheet.ts';
@@ -110,6 +111,7 @@ export function Preview({
       </div>
       <ColumnChoice reading={reading} {...choosing} />
       {asks && <AddressQuestion layout={reading.layout!} {...choosing} />}
+      <ListedSections rows={rows} />
       <PreviewRows
         sheet={sheet}
         review={review}

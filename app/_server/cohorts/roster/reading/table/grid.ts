@@ -8,6 +8,8 @@ export interface Grid {
   rows: string[][];
   /** Each row's number in the file, from 1. */
   numbers: number[];
+  /** The lines of each cell that had several, by its text in `rows`. */
+  lines: Map<string, string[]>;
   /** Null for a workbook or a web page. */
   separator: Separator | null;
 }
@@ -19,15 +21,22 @@ export interface NamedGrid extends Grid {
 }
 
 export function gridOf(all: readonly (readonly string[])[], separator: Separator | null = null): Grid {
-  const grid: Grid = { rows: [], numbers: [], separator };
+  const grid: Grid = { rows: [], numbers: [], lines: new Map(), separator };
   for (const [index, raw] of all.entries()) {
     const row = raw.map((cell) => (cell === '' ? '' : tidy(cell)));
     if (row.every(isBlank)) continue;
     grid.rows.push(row);
     grid.numbers.push(index + 1);
+    for (const cell of raw) if (cell.includes('\n')) grid.lines.set(tidy(cell), linesOf(cell));
   }
   return grid;
 }
+
+const linesOf = (cell: string): string[] =>
+  cell
+    .split(/[,;]?\r?\n/)
+    .map(tidy)
+    .filter(Boolean);
 
 /** A cell's text together with the address to which it links, unless the text shows an address itself. */
 export function withLink(text: string, target: string): string {

@@ -26,7 +26,7 @@ const setAside = (entries: readonly Entry[], aside: Aside | null): Found[] =>
   entries.map((entry) => (aside ? { ...entry, aside } : entry));
 
 /** Skips empty rows and repeated headings, but counts them in the row numbers. */
-export function readTable({ rows: given, numbers, separator }: Grid, choice: Choice): TableRead {
+export function readTable({ rows: given, numbers, lines, separator }: Grid, choice: Choice): TableRead {
   const cells = given.map(withoutExample);
   const { all, top, guessed } = findHeadings(cells);
   const titles = titlesAt(cells, numbers, top);
@@ -43,7 +43,7 @@ export function readTable({ rows: given, numbers, separator }: Grid, choice: Cho
   const asideOf = columns && asideInBody(body, titles, columns, all.length > 1 ? labelIn(rows[top - 1]) : null);
   const people = rows.map((row, index): Found[] => {
     if (places[index] === 'body') {
-      const entries = readRow(row, columns, mark);
+      const entries = readRow(row, columns, mark).map((entry) => withSectionsApart(entry, lines));
       const [first] = entries as [Entry];
       const labelled = entries.length === 1 && first.email !== '' ? asideByName(first.name) : null;
       return setAside(entries, asideOf?.(row, first) ?? labelled);
@@ -64,6 +64,12 @@ export function readTable({ rows: given, numbers, separator }: Grid, choice: Cho
     regular,
     headings,
   };
+}
+
+/** A cell may have a section on each line, and spaces alone would run them together. */
+function withSectionsApart(entry: Entry, lines: Grid['lines']): Entry {
+  const sections = entry.section && lines.get(entry.section);
+  return sections ? { ...entry, section: sections.join(', ') } : entry;
 }
 
 /** Says which rows belong to the table under row `top`. */

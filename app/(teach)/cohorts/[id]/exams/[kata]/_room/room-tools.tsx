@@ -2,6 +2,7 @@
 /** The search, the choice of a section, and what an instructor does for everyone in that section. */
 import { NoticeButton } from '#app/(teach)/cohorts/_announce/notice-button.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
+import { sectionsAmong } from '#contract/roster/sections.ts';
 import type { Room } from '#server/summaries/room/select-room.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Choice } from './choice.tsx';
@@ -16,12 +17,13 @@ interface RoomToolsProps {
   onAsk: (asked: Asked) => void;
 }
 
-const inNaturalOrder = new Intl.Collator('en-GB', { numeric: true });
-
 export function RoomTools({ room, notice, filter, onFilter, onAsk }: RoomToolsProps) {
   const { section, find } = filter;
   // The chosen section stays on offer even if a new roster has emptied it.
-  const sections = new Set([filter, ...room.rows, ...room.unjoined].flatMap((one) => one.section || []));
+  const sections = sectionsAmong(
+    [...room.rows, ...room.unjoined].map((one) => one.section),
+    [section],
+  );
   const everyone = matching(room.rows, { section, find: '' });
   const writing = everyone.filter(isWriting);
   const ranOut = everyone.filter(canReopen).filter(({ place }) => place.by === 'deadline');
@@ -37,10 +39,10 @@ export function RoomTools({ room, notice, filter, onFilter, onAsk }: RoomToolsPr
         )}
       </div>
       <div className="flex gap-2">
-        {sections.size > 0 && (
+        {sections.length > 0 && (
           <Choice aria-label="Section" value={section} onChoose={(chosen) => onFilter({ section: chosen, find })}>
             <option value="">All sections</option>
-            {[...sections].sort(inNaturalOrder.compare).map((one) => (
+            {sections.map((one) => (
               <option key={one} value={one}>
                 {visibleText(one)}
               </option>
