@@ -16,7 +16,9 @@ function wordsFor(some: Partial<Caveats>): string {
     overtaken: [],
     left: [],
     ungraded: 0,
-    withoutId: 0,
+    withoutId: [],
+    offRoster: [],
+    formulaLike: [],
     clashes: [],
     ...some,
   };
@@ -34,9 +36,10 @@ it('the export warns of each gap in the grades, even if it affects one learner',
   expect(wordsFor({ overtaken: ada })).toContain('more than their adjusted points: Ada');
   expect(wordsFor({ left: [{ name: 'Ada', katas: [] }] })).toMatch(/keep their grades: Ada$/);
   expect(wordsFor({ ungraded: 1 })).toContain('1 learner has no grades');
-  expect(wordsFor({ withoutId: 1 })).toBe('1 learner has no student ID.');
+  expect(wordsFor({ withoutId: ada })).toMatch(/no student ID.* Ada/);
+  for (const gap of ['offRoster', 'formulaLike']) expect(wordsFor({ [gap]: ada })).toMatch(/leave them out.* Ada/);
   expect(wordsFor({ clashes: [{ name: 'Ada', identifier: '12', rival: 'Ben' }] })).toMatch(
-    /leave out 1 learner\..* Ada shares 12 with Ben\.$/,
+    /leave out 1 learner .* Ada shares 12 with Ben\.$/,
   );
 });
 

@@ -8,25 +8,16 @@ import { AffectedNote } from './affected-note.tsx';
 
 const have = (count: number): string => `${counted(count, 'learner')} ${count === 1 ? 'has' : 'have'}`;
 
-const sentencesOf = ({ ungraded, withoutId }: Caveats) =>
-  [
-    ungraded > 0 && `${have(ungraded)} no grades: see the gradebook’s notes for the reason.`,
-    withoutId > 0 && `${have(withoutId)} no student ID.`,
-  ].filter((sentence) => sentence !== false);
+const ungradedWords = ({ ungraded }: Caveats): string | null =>
+  ungraded > 0 ? `${have(ungraded)} no grades: see the gradebook’s notes for the reason.` : null;
 
 /** `checked` is null until the server has answered. */
 export function GradebookCaveats({ checked }: { checked: Checked | null }) {
-  const sentences = checked === null ? [] : checked.kind === 'found' ? sentencesOf(checked.caveats) : [checked.message];
+  const sentence = checked?.kind === 'found' ? ungradedWords(checked.caveats) : checked?.message;
   return (
     <div aria-live="polite" className="grid gap-2 not-empty:mt-2">
       {checked?.kind === 'found' && <Named caveats={checked.caveats} />}
-      {sentences.length > 0 && (
-        <div className="note note-ochre flex-col gap-1! px-2! py-2!">
-          {sentences.map((sentence) => (
-            <p key={sentence}>{sentence}</p>
-          ))}
-        </div>
-      )}
+      {sentence && <p className="note note-ochre px-2! py-2!">{sentence}</p>}
     </div>
   );
 }
@@ -34,6 +25,18 @@ export function GradebookCaveats({ checked }: { checked: Checked | null }) {
 function Named({ caveats }: { caveats: Caveats }) {
   return (
     <>
+      <AffectedNote people={caveats.offRoster}>
+        They aren’t on the roster, so the platforms’ files leave them out. Add or match them under Invite people:
+      </AffectedNote>
+      <AffectedNote people={caveats.formulaLike}>
+        Their address, ID or username looks like a formula, so the platforms’ files leave them out. Correct it, or enter
+        their grades by hand:
+      </AffectedNote>
+      <Clashes clashes={caveats.clashes} />
+      <AffectedNote people={caveats.withoutId}>
+        They have no student ID, so an import by ID would fail. Add it under Invite people, or let Moodle match by email
+        address:
+      </AffectedNote>
       <AffectedNote people={caveats.hitByError}>
         The judge failed on their work, so their points are empty or may change. If that lasts, adjust the points or ask
         the operator to regrade:
@@ -48,7 +51,6 @@ function Named({ caveats }: { caveats: Caveats }) {
       <AffectedNote people={caveats.examsOnly}>
         They share only their exams, so their other points are empty:
       </AffectedNote>
-      <Clashes clashes={caveats.clashes} />
       <AffectedNote people={caveats.awaitingReview}>They lack only a review for more points:</AffectedNote>
       <AffectedNote people={caveats.lackingWriting}>They lack only a sentence or a revision:</AffectedNote>
       <AffectedNote people={caveats.overtaken}>Later work would earn more than their adjusted points:</AffectedNote>
@@ -57,7 +59,7 @@ function Named({ caveats }: { caveats: Caveats }) {
   );
 }
 
-/** A whole class may have joined by the code, and still await matching. */
+/** A wrong column may give a whole class the same identifier. */
 const shownMax = 5;
 
 function Clashes({ clashes }: { clashes: readonly Clash[] }) {
@@ -65,7 +67,8 @@ function Clashes({ clashes }: { clashes: readonly Clash[] }) {
   return (
     <div className="note note-ochre flex-col gap-1! px-2! py-2!">
       <p>
-        The platforms’ files leave out {counted(clashes.length, 'learner')}. Match or correct them under Invite people.
+        The platforms’ files leave out {counted(clashes.length, 'learner')} with a shared identifier. Match or correct
+        them under Invite people.
       </p>
       <ul className="list-disc pl-4 wrap-anywhere">
         {clashes.slice(0, shownMax).map(({ name, identifier, rival }, index) => (

@@ -1,8 +1,9 @@
 /** What an instructor should know before they hand the grades in. Pure. */
 import { titleOf, type Grade } from '#content/course/grade.ts';
-import { findClashes, type Clash } from './clashes.ts';
+import type { Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
 import { awaitsReview, isStillExamined, lacksOnlyWriting } from './marks.ts';
+import { platformRowsOf } from './platform-rows.ts';
 
 export interface Affected {
   name: string;
@@ -21,16 +22,19 @@ export interface Caveats {
   lackingWriting: Affected[];
   /** Their later work would earn more than their adjusted points. */
   overtaken: Affected[];
-  /** Former members with grades, whom a platform may no longer know. */
+  /** Former members in the platforms' files, whom a platform may no longer know. */
   left: Affected[];
   ungraded: number;
-  /** Among those with grades. Zero if the cohort uses no ids at all. */
-  withoutId: number;
-  /** One for each person whose grades the platforms' files leave out. */
+  /** Among those in the platforms' files. Empty if the cohort uses no ids at all. */
+  withoutId: Affected[];
+  /** The platforms' files leave out the people in these three lists. */
+  offRoster: Affected[];
+  formulaLike: Affected[];
   clashes: Clash[];
 }
 
 export function caveatsOf({ rows }: Gradebook): Caveats {
+  const { included, offRoster, formulaLike, clashes } = platformRowsOf(rows);
   const usesIds = rows.some(({ studentId }) => studentId !== null);
   const graded = rows.filter(isGraded);
   return {
@@ -42,10 +46,12 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
     awaitingReview: affectedAmong(graded, awaitsReview),
     lackingWriting: affectedAmong(graded, lacksOnlyWriting),
     overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),
-    left: graded.filter(({ left }) => left).map(onlyNamed),
+    left: included.filter(({ left }) => left).map(onlyNamed),
     ungraded: rows.length - graded.length,
-    withoutId: graded.filter(({ studentId }) => usesIds && studentId === null).length,
-    clashes: [...findClashes(rows)].flatMap(([row, clash]) => (isGraded(row) ? clash : [])),
+    withoutId: included.filter(({ studentId }) => usesIds && studentId === null).map(onlyNamed),
+    offRoster: offRoster.map(onlyNamed),
+    formulaLike: formulaLike.map(onlyNamed),
+    clashes,
   };
 }
 

@@ -33,20 +33,27 @@ test.each<[string, Partial<Student>]>([
   expect(filesOf(owner, other)).toEqual(filesOf(owner));
   expect(filesOf(other, owner)).toEqual(filesOf(owner));
   const gradebook = someGradebook({ rows: [other, owner] });
-  expect(caveatsOf(gradebook).clashes).toEqual([{ name: 'Max', identifier, rival: 'Zoë' }]);
+  expect(caveatsOf(gradebook)).toMatchObject({ offRoster: [{ name: 'Max' }], clashes: [] });
   expect(plainCsv(gradebook)).toContain(`not on the roster, shares ${identifier} with Zoë`);
 });
 
-test('someone whom the roster dropped keeps their address against a stranger', () => {
-  const dropped = { ...owner, offRoster: true };
-  expect(filesOf({ ...stranger, email: owner.email }, dropped)).toEqual(filesOf(dropped));
+test.each<[string, Partial<Student>]>([
+  ['offRoster', {}],
+  ['offRoster', { invited: true, studentId: 'S42', left: true }],
+  ['formulaLike', { offRoster: false, email: '=max@example.test' }],
+  ['formulaLike', { offRoster: false, email: "-cmd|'x'!a1@example.test" }],
+  ['formulaLike', { offRoster: false, studentId: '+SUM(A1)' }],
+  ['formulaLike', { offRoster: false, username: 'max;=A1' }],
+])('the platforms’ files leave out a learner whom the menu names as %s: %j', (reason, details) => {
+  const rows = [owner, { ...stranger, ...details }];
+  expect(filesOf(...rows)).toEqual(filesOf(owner));
+  expect(caveatsOf(someGradebook({ rows }))).toMatchObject({ [reason]: [{ name: 'Max' }], left: [], withoutId: [] });
 });
 
-test('removing a spare account ends its clash, but leaving gives a stranger no claim', () => {
-  const dropped = { ...owner, offRoster: true };
-  const former = { ...dropped, id: 'spare', left: true, grades: stranger.grades };
-  expect(filesOf(former, dropped)).toEqual(filesOf(dropped));
-  expect(filesOf(former, { ...stranger, email: owner.email })).toEqual(filesOf(former));
+test('a listed learner without an ID stays in the files, and the menu names them', () => {
+  const rows = [owner, { ...stranger, offRoster: false, invited: true }];
+  for (const file of filesOf(...rows)) expect(file).toContain(stranger.email);
+  expect(caveatsOf(someGradebook({ rows })).withoutId).toMatchObject([{ name: 'Max' }]);
 });
 
 test.each(['#', "'"])('without a roster, a learner keeps their address against a copy that starts with %s', (sign) => {
@@ -68,6 +75,6 @@ test('if the roster gives two people one ID, the export leaves out both and name
 });
 
 test('one person’s student ID may be another’s username', () => {
-  const rows = [owner, { ...stranger, username: 'S41', invited: true }];
+  const rows = [owner, { ...stranger, username: 'S41', offRoster: false, invited: true }];
   expect(caveatsOf(someGradebook({ rows })).clashes).toEqual([]);
 });

@@ -9,7 +9,6 @@ interface Claimant {
   username: string | null;
   offRoster: boolean;
   invited: boolean;
-  left: boolean;
 }
 
 export interface Clash {
@@ -27,14 +26,11 @@ const columns: readonly ((person: Claimant) => string)[] = [
   ({ username, email }) => username ?? email,
 ];
 
-/**
- * The latest roster outranks an earlier one, and that outranks an address which a learner typed. Off the roster, a
- * member outranks an equal who left: a spare account keeps its row, but removing it must still end the clash.
- */
-function claimOf({ offRoster, invited, left, email }: Claimant): number {
+/** The latest roster outranks an earlier one, and that outranks an address which a learner typed. */
+function claimOf({ offRoster, invited, email }: Claimant): number {
   // Without a roster, anyone could otherwise take a classmate out of the files by typing # before their address.
   if (!invited && plainIdentifier(email) !== email.toLowerCase()) return -1;
-  return offRoster ? (invited ? 2 : 0) + (left ? 0 : 1) : 4;
+  return offRoster ? Number(invited) : 2;
 }
 
 /**

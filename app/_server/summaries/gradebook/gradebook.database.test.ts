@@ -53,7 +53,9 @@ test('lateness goes by when the work was submitted, and points by what an instru
   expect(await caveats(term)).toMatchObject({
     awaitingReview: [{ name: 'Cy' }, { name: 'Di' }],
     ungraded: 0,
-    withoutId: 0,
+    withoutId: [],
+    offRoster: [],
+    formulaLike: [],
     clashes: [],
   });
 });
@@ -91,7 +93,7 @@ test('everyone on the roster has a row, and a row without grades says why', asyn
     '006|A|Gus Grissom|0|yes|',
   ]);
   expect((await exported(term, 'email'))[0]).toBe('s001@uni.test');
-  expect(await caveats(term)).toMatchObject({ awaitingReview: [], left: [], ungraded: 3, withoutId: 1, clashes: [] });
+  expect(await caveats(term)).toMatchObject({ awaitingReview: [], left: [], ungraded: 3, withoutId: [], clashes: [] });
 });
 
 test('a learner’s page shows their row, and nothing from another cohort', async () => {

@@ -15,6 +15,7 @@ const tableOf = (layout: Layout, more?: Partial<Gradebook>): string[][] =>
 const raft = 'Raft leader election';
 const etcd = 'Leader election on etcd';
 const withoutId = { ...zoe, studentId: null };
+const allListed = { rows: someGradebook().rows.map((row) => ({ ...row, offRoster: false })) };
 /** Zoë has passed one kata early, and has a day left for the other. */
 const dueMs = someGradebook().atMs + 86_400_000;
 const midTerm = { rows: [{ ...zoe, grades: [{ ...zoe.grades[0]!, dueMs }, grade('election-on-etcd', { dueMs })] }] };
@@ -41,7 +42,10 @@ describe.each(Object.entries({ canvasCsv, moodleCsv, brightspaceCsv }))('%s', (_
   });
 
   test('an LMS file starts no cell with a formula', () => {
-    const rows = [{ ...zoe, studentId: '=1+1', section: '@A1', name: '-1+1', email: '+1@example.test' }];
+    const rows = [
+      { ...zoe, section: '@A1', name: '-1+1' },
+      { ...zoe, studentId: '=1+1', email: '=1@example.test' },
+    ];
     expect(
       tableOf(layout, { rows })
         .flat()
@@ -79,7 +83,7 @@ describe('Canvas', () => {
 
 describe('Moodle', () => {
   test('Moodle gets the email in place of a missing student ID', () => {
-    expect(tableOf(moodleCsv)).toEqual([
+    expect(tableOf(moodleCsv, allListed)).toEqual([
       ['Email address', 'ID number', raft, etcd],
       [zoe.email, '0012345', '20', '5'],
       ['formula@example.test', 'formula@example.test', '-', '0'],
@@ -102,7 +106,7 @@ describe('Brightspace', () => {
   const items = [`${raft} Points Grade <Numeric MaxPoints:20>`, `${etcd} Points Grade <Numeric MaxPoints:5>`];
 
   test('Brightspace gets an id or a username first, then the grade items, and a mark at the end of each line', () => {
-    expect(tableOf(brightspaceCsv)).toEqual([
+    expect(tableOf(brightspaceCsv, allListed)).toEqual([
       ['OrgDefinedId', 'Username', ...items, 'End-of-Line Indicator'],
       ['#0012345', '', '20', '5', '#'],
       ['', '#formula@example.test', '', '0', '#'],

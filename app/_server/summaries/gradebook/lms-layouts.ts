@@ -2,10 +2,10 @@
  * The gradebook as Canvas, Moodle and Brightspace import it.
  *
  * They hold only points: an importer would take a total for one more assignment. People without grades are left out,
- * because an empty cell can erase a grade. So are people whose identifier may be another's. No file has a byte order
- * mark, which an importer may take for part of the first heading.
+ * because an empty cell can erase a grade. platform-rows.ts leaves out others, so that identifiers need no defusing.
+ * No file has a byte order mark, which an importer may take for part of the first heading.
  *
- * No layout has been tried on a running platform. They follow these sources:
+ * Only Moodle's layout has been tried on a running platform, version 5.0. The layouts follow these sources:
  * - Canvas's importer, and Ohio State's guide:
  *   https://github.com/instructure/canvas-lms/blob/01c4c24f77f95af2c76ca21f552e43d2d8ec98b6/lib/gradebook_importer.rb
  * https://teaching.resources.osu.edu/toolsets/carmencanvas/guides/calculating-final-grades/import-csv-file-carmen-grades
@@ -20,23 +20,18 @@
 import { titleOf } from '#content/course/grade.ts';
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
-import { findClashes } from './clashes.ts';
-import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
+import type { Gradebook, GradedRow } from './gradebook.ts';
 import { scoreOf } from './marks.ts';
+import { platformRowsOf } from './platform-rows.ts';
 
 type ScoredRow = GradedRow & { scores: (number | null)[] };
 
-function scoredRows({ rows, atMs }: Gradebook): ScoredRow[] {
-  const clashes = findClashes(rows);
-  return rows
-    .filter(isGraded)
-    .filter((row) => !clashes.has(row))
-    .map((row) => ({ ...row, scores: row.grades.map((grade) => scoreOf(grade, atMs)) }));
-}
+const scoredRows = ({ rows, atMs }: Gradebook): ScoredRow[] =>
+  platformRowsOf(rows).included.map((row) => ({ ...row, scores: row.grades.map((grade) => scoreOf(grade, atMs)) }));
 
 /** Canvas tries `ID`, `SIS User ID`, `SIS Login ID` and then the name. `ID` is its own number, so it stays empty. */
 export const canvasCsv = (gradebook: Gradebook): string =>
-  csvLines([
+  literalCsvLines([
     ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...gradebook.katas.map(titleOf)],
     ['Points Possible', null, null, null, null, ...gradebook.katas.map(({ points }) => points)],
     ...scoredRows(gradebook).map((row) => [
@@ -44,17 +39,14 @@ export const canvasCsv = (gradebook: Gradebook): string =>
       null,
       row.studentId,
       row.username ?? row.email,
-      row.section,
+      row.section && defuseFormulas(row.section),
       ...row.scores,
     ]),
   ]);
 
-/**
- * Learners choose their own names. Canvas would give a stranger's points to the student of the same name, and would set
- * each assignment's maximum from any row whose name contains "Points Possible".
- */
-const canvasName = ({ name, offRoster }: GradedRow): string =>
-  name.replaceAll('Points Possible', 'points possible') + (offRoster ? ' (not on the roster)' : '');
+/** Learners choose their own names, and Canvas sets each maximum from any row whose name contains "Points Possible". */
+const canvasName = ({ name }: GradedRow): string =>
+  defuseFormulas(name.replaceAll('Points Possible', 'points possible'));
 
 /**
  * The instructor tells Moodle which column identifies people. Moodle gives a row whose identifier is empty to the
@@ -66,7 +58,7 @@ export function moodleCsv(gradebook: Gradebook): string {
   return literalCsvLines([
     [...['Email address', 'ID number'].slice(0, keys), ...gradebook.katas.map(titleOf)],
     ...rows.map(({ email, studentId, scores }) => [
-      ...[email, studentId ?? email].slice(0, keys).map(defuseFormulas),
+      ...[email, studentId ?? email].slice(0, keys),
       // Moodle's sign for "no grade", which an apostrophe would spoil.
       ...scores.map((score) => score ?? '-'),
     ]),

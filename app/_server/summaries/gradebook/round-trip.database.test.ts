@@ -77,6 +77,18 @@ test('a second account with the roster’s address changes no platform’s file'
   expect(await exported()).toEqual(before);
 });
 
+test('a stranger who uses the join code changes no platform’s file', async () => {
+  const { term, exported } = await termFrom(plainList);
+  const before = await exported();
+  await pass(await term.member('Stranger'), etcd, '2020-10-01T10:00Z');
+  expect(await exported()).toEqual(before);
+});
+
+test('the platforms get back an address that starts with a dash', async () => {
+  const { exported } = await termFrom('Name,Email\nAda King,-ada@uni.test');
+  expect(await exported()).toEqual(['Ada King,,,-ada@uni.test,,0,5', '-ada@uni.test,0,5', '#-ada@uni.test,0,5,#']);
+});
+
 test('a learner downloads their username, and erasure removes it', async () => {
   const { ada } = await termFrom('Username,Email\nerase-me,king@uni.test');
   expect(await ownLists.rosterEntries!(ada.id)).toMatchObject([{ username: 'erase-me' }]);
