@@ -12,6 +12,10 @@ export const dateOf = (momentMs: number | null): Date | null => (momentMs === nu
 /** A `uuid[]` as one parameter. */
 export const uuids = (ids: readonly string[]): Prisma.Sql => Prisma.sql`${`{${ids.join()}}`}::uuid[]`;
 
+/** A condition that narrows a query to some ids, or holds for all if there is no list. `column` is SQL, never input. */
+export const isAmong = (column: string, ids: readonly string[] | undefined): Prisma.Sql =>
+  ids ? Prisma.sql`${Prisma.raw(column)} = any(${uuids(ids)})` : Prisma.sql`true`;
+
 /** A query's rows in its order, sent as one JSON text. Select timestamps with `ms`. */
 export async function readBulk<Row>(reading: Reading, query: Prisma.Sql): Promise<Row[]> {
   const [{ text }] = await reading.$queryRaw<[{ text: string }]>`

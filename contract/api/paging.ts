@@ -31,6 +31,12 @@ export const pageSchema = <Item extends z.ZodType>(item: Item) =>
     next: z.string().nullable().describe('The `cursor` for the next page. Null on the last.'),
   });
 
+/** A stretch of a list in the order of its ids, because a name may change between two pages. */
+export interface IdStretch {
+  after: string | undefined;
+  take: number;
+}
+
 /** `rest` holds the items after the cursor: all of them, or at least one more than `limit`. */
 export const pageOf = <Item>(rest: readonly Item[], limit: number, cursorOf: (item: Item) => string) => ({
   items: rest.slice(0, limit),

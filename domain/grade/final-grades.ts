@@ -2,8 +2,8 @@
 import { adjustmentsOf } from '#content/course/adjustments.ts';
 import type { SetKata } from '#content/course/course.ts';
 import { hiddenGrade } from '#content/course/grade.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
-import type { Reading } from '../bulk-sql.ts';
+import { Prisma } from '#prisma/generated/client.ts';
+import { isAmong, type Reading } from '../bulk-sql.ts';
 import { finalGradesSchema, type StoredGrades } from './final-format.ts';
 import { readEnrolments } from './read-enrolments.ts';
 import { readGrades, type GradedLearner } from './read-grades.ts';
@@ -41,16 +41,21 @@ export async function dropFinalGrades(transaction: Prisma.TransactionClient, coh
     update "Membership" set "finalGrades" = null where "cohortId" = ${cohortId}::uuid and "finalGrades" is not null`;
 }
 
-/** Null if the cohort has none: it is open, an earlier version archived it, or nobody's grades stay. */
-export async function readFinalGrades(reading: Reading, cohortId: string): Promise<FinalGrades | null> {
-  const rows = await reading.$queryRaw<{ id: string; text: string }[]>`
-    select "accountId" as id, "finalGrades"::text as text from "Membership"
-    where "cohortId" = ${cohortId}::uuid and "finalGrades" is not null`;
-  const stored = rows.map(({ id, text }) => ({ id, ...finalGradesSchema.parse(JSON.parse(text)) }));
-  const [first] = stored;
+/**
+ * Null if the cohort has none: it is open, an earlier version archived it, or nobody's grades stay. `among` narrows the
+ * learners to some accounts.
+ */
+export async function readFinalGrades(
+  reading: Reading,
+  cohortId: string,
+  among?: readonly string[],
+): Promise<FinalGrades | null> {
+  const stored = await readStored(reading, cohortId, Prisma.sql`and ${isAmong('"accountId"', among)}`);
+  // Any learner's grades describe the course, so another's will do if these accounts have none.
+  const [first] = stored.length > 0 ? stored : await readStored(reading, cohortId, Prisma.sql`limit 1`);
   if (first === undefined) return null;
   // Nobody can add or undo an adjustment while the cohort is archived.
-  const enrolments = await readEnrolments(reading, { id: cohortId, zone: first.zone });
+  const enrolments = await readEnrolments(reading, { id: cohortId, zone: first.zone }, among);
   const learners = stored.map(({ id, grades, leftMs }) => {
     const learner = enrolments.get(id);
     const whole = grades.map((grade) => ({
@@ -61,4 +66,11 @@ export async function readFinalGrades(reading: Reading, cohortId: string): Promi
   });
   const katas = first.grades.map(({ kata, outOf }) => ({ kata, points: outOf }));
   return { course: { katas, zone: first.zone }, atMs: first.atMs, learners: new Map(learners) };
+}
+
+async function readStored(reading: Reading, cohortId: string, narrowing: Prisma.Sql) {
+  const rows = await reading.$queryRaw<{ id: string; text: string }[]>`
+    select "accountId" as id, "finalGrades"::text as text from "Membership"
+    where "cohortId" = ${cohortId}::uuid and "finalGrades" is not null ${narrowing}`;
+  return rows.map(({ id, text }) => ({ id, ...finalGradesSchema.parse(JSON.parse(text)) }));
 }

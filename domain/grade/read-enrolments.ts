@@ -1,11 +1,11 @@
 /** Reads what cohorts hold about their learners. Checks no policy. */
 import type { Adjustment, Enrolment, ExamWindow } from '#content/course/enrolment.ts';
 import { Prisma } from '#prisma/generated/client.ts';
-import { ms, readBulk, uuids, type Reading } from '../bulk-sql.ts';
+import { isAmong, ms, readBulk, type Reading } from '../bulk-sql.ts';
 import { momentOf } from '../cohort/moment-of.ts';
 import { learnersWindows, windowOf, windowPrecedence, type StoredWindow } from './exam-windows.ts';
 
-const { sql, empty } = Prisma;
+const { sql } = Prisma;
 
 /** An empty list is null. */
 export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
@@ -22,8 +22,13 @@ export interface EnrolmentRow extends Pick<Enrolment, 'joinedMs' | 'leftMs'> {
  * Of the memberships `m`, all of which belong to this cohort or account. Each list comes from an object that PostgreSQL
  * builds once. With a join and outdated statistics, it would group a whole table again for each learner.
  */
-export function enrolmentColumns(of: { cohortId: string } | { accountId: string }): Prisma.Sql {
-  const scope = 'accountId' in of ? sql`"accountId" = ${of.accountId}::uuid` : sql`"cohortId" = ${of.cohortId}::uuid`;
+export function enrolmentColumns(
+  of: { cohortId: string; among?: readonly string[] } | { accountId: string },
+): Prisma.Sql {
+  const scope =
+    'accountId' in of
+      ? sql`"accountId" = ${of.accountId}::uuid`
+      : sql`"cohortId" = ${of.cohortId}::uuid and ${isAmong('"accountId"', of.among)}`;
   const key = 'accountId' in of ? sql`"cohortId"` : sql`"accountId"`;
   const listIn = (table: Prisma.Sql, items: Prisma.Sql): Prisma.Sql => sql`(
     select jsonb_object_agg(key, list)
@@ -91,9 +96,9 @@ export async function readEnrolments(
 ): Promise<Map<string, Enrolment>> {
   const rows = await readBulk<EnrolmentRow & { accountId: string; shares: boolean }>(
     reading,
-    sql`select m."accountId", ${sharesGrades} as shares, ${enrolmentColumns({ cohortId: id })} from "Membership" m
-      where m."cohortId" = ${id}::uuid and m.role = 'learner' and (${sharesGrades} or m."accountId" in (${examinedIn(id)}))
-        ${among ? sql`and m."accountId" = any(${uuids(among)})` : empty}`,
+    sql`select m."accountId", ${sharesGrades} as shares, ${enrolmentColumns({ cohortId: id, among })} from "Membership" m
+      where m."cohortId" = ${id}::uuid and m.role = 'learner' and ${isAmong('m."accountId"', among)}
+        and (${sharesGrades} or m."accountId" in (${examinedIn(id, among)}))`,
   );
   return new Map(
     enrolmentsOf(id, zone, rows).map((enrolment, index) => {
@@ -107,6 +112,6 @@ export async function readEnrolments(
 export const sharesGrades = sql`(m."sharesSince" is not null and (m."leftAt" is null or m."gradesStaySince" is not null))`;
 
 /** The ids of the accounts that have started one of the cohort's present exams. */
-export const examinedIn = (cohortId: string): Prisma.Sql => sql`
+export const examinedIn = (cohortId: string, among?: readonly string[]): Prisma.Sql => sql`
   select "accountId" from ${sittings} join "Assignment" using ("cohortId", kata)
-  where "cohortId" = ${cohortId}::uuid and "isSet" and "examMinutes" is not null`;
+  where "cohortId" = ${cohortId}::uuid and "isSet" and "examMinutes" is not null and ${isAmong('"accountId"', among)}`;

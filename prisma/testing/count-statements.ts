@@ -27,3 +27,20 @@ export async function statementsOf(work: () => Promise<unknown>): Promise<string
   }
   return statements;
 }
+
+/** How many bytes of rows PostgreSQL sends while `work` runs. A count of rows would miss lists that come as one value. */
+export async function bytesReadBy(work: () => Promise<unknown>): Promise<number> {
+  let bytes = 0;
+  const prototype = pg.Query.prototype as pg.Query & { handleDataRow: (row: { length: number }) => void };
+  const { handleDataRow } = prototype;
+  prototype.handleDataRow = function (this: pg.Query & { text: string }, row) {
+    if (!comesByChance(this.text)) bytes += row.length;
+    handleDataRow.call(this, row);
+  };
+  try {
+    await work();
+  } finally {
+    prototype.handleDataRow = handleDataRow;
+  }
+  return bytes;
+}

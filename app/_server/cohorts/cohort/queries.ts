@@ -1,6 +1,7 @@
 /** Cohort queries for pages. */
 import { cache } from 'react';
-import { ms, readBulk } from '#domain/bulk-sql.ts';
+import type { IdStretch } from '#contract/api/paging.ts';
+import { isAmong, ms, readBulk } from '#domain/bulk-sql.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { examinedIn, sharesGrades } from '#domain/grade/read-enrolments.ts';
 import { Prisma } from '#prisma/generated/client.ts';
@@ -21,7 +22,9 @@ export type CohortRow = {
   joinCode: string | null;
 };
 
-export type CohortDetail = CohortRow & {
+export type CohortDetail = CohortRow & Members;
+
+export type Members = {
   members: Member[];
   /** The learners who left or were dismissed, and whose grades or exams stay. */
   former: (Member & { leftAt: Date })[];
@@ -48,13 +51,16 @@ type MemberRow = Omit<Member, 'joinedAt'> & { joinedMs: number; leftMs: number |
 
 const present = { leftAt: null };
 
+const listedFor = (actor: Actor): Prisma.CohortWhereInput =>
+  actor.operator ? {} : { memberships: { some: { ...present, accountId: actor.id } } };
+
 /**
  * Lists the actor's cohorts, or all cohorts for an operator: open ones first, then by name. `id` restricts the list to
  * one.
  */
 export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[]> {
   const cohorts = await database().cohort.findMany({
-    where: { id, ...(actor.operator ? {} : { memberships: { some: { ...present, accountId: actor.id } } }) },
+    where: { id, ...listedFor(actor) },
     include: {
       memberships: { where: { ...present, accountId: actor.id }, select: { role: true } },
       _count: { select: { memberships: { where: { ...present, role: 'learner', account: { removedAt: null } } } } },
@@ -76,21 +82,46 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
   });
 }
 
+/** A page of the same list. It leaves out the learners, because Prisma would count those of every cohort. */
+export async function pageCohorts(
+  actor: Actor,
+  { after, take }: IdStretch,
+): Promise<Omit<CohortRow, 'learners' | 'joinCode'>[]> {
+  const cohorts = await database().cohort.findMany({
+    where: { id: { gt: after }, ...listedFor(actor) },
+    include: { memberships: { where: { ...present, accountId: actor.id }, select: { role: true } } },
+    orderBy: { id: 'asc' },
+    take,
+  });
+  return cohorts.map(({ id, name, archivedAt, timeZone, memberships }) => ({
+    id,
+    name,
+    role: memberships[0]?.role ?? null,
+    archived: archivedAt !== null,
+    timeZone: storedZone(timeZone),
+  }));
+}
+
 /** Returns a cohort with all its members, or null unless the actor manages it. Read once per page. */
 export const selectOptionalCohort = cache(async (actor: Actor, id: string): Promise<CohortDetail | null> => {
   if (!isUuid(id)) return null;
   const [cohort] = await listCohorts(actor, id);
   if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
+  return { ...cohort, ...(await readMembers(id)) };
+});
+
+/** `among` narrows them to some accounts. Checks no policy. */
+export async function readMembers(id: string, among?: readonly string[]): Promise<Members> {
   const query = Prisma.sql`
     select a.id, a.name, a.email, m.role::text, ${ms('m."joinedAt"')} as "joinedMs", a."removedAt" is not null as removed,
       m.role = 'learner' and ${sharesGrades} as shares, examined,
       m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", ${ms('m."leftAt"')} as "leftMs"
     from "Membership" m join "Account" a on a.id = m."accountId"
-    cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(id)}) as examined) as exams
-    where m."cohortId" = ${id}::uuid
+    cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(id, among)}) as examined) as exams
+    where m."cohortId" = ${id}::uuid and ${isAmong('m."accountId"', among)} and ${isAmong('a.id', among)}
       and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null or examined)
     order by m.role desc, m."joinedAt", a.id`;
-  const detail: CohortDetail = { ...cohort, members: [], former: [] };
+  const detail: Members = { members: [], former: [] };
   for (const row of await readBulk<MemberRow>(database(), query)) {
     const { name, email, role, removed, shares, gradesStay, examined, joinedMs, leftMs } = row;
     const member = {
@@ -108,6 +139,6 @@ export const selectOptionalCohort = cache(async (actor: Actor, id: string): Prom
     else detail.former.push({ ...member, leftAt: new Date(leftMs) });
   }
   return detail;
-});
+}
 
 export const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });

@@ -2,7 +2,7 @@
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { pageOf } from '#contract/api/paging.ts';
-import * as cohorts from '#server/cohorts/cohort/queries.ts';
+import { pageCohorts } from '#server/cohorts/cohort/queries.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { downloadOf } from '#server/summaries/export/exported-file.ts';
@@ -11,18 +11,14 @@ import { isWithheld } from '#server/summaries/gradebook/marks.ts';
 import { archived, selectCohortFile, selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { failure, failureOfLimit, type Handler, timeOf } from './handler.ts';
 
-/** In the order of their ids, because a name may change between two pages. */
-const after = <Item extends { id: string }>(items: readonly Item[], cursor = ''): Item[] =>
-  items.filter(({ id }) => id > cursor).toSorted((one, other) => (one.id < other.id ? -1 : 1));
-
 const failureOf = (refusal: Refused | null): Response =>
   refusal === archived ? failure('archived', archived.message) : failure('not-found', missing.cohort);
 
 export const listCohorts: Handler<'listCohorts'> = async ({ actor }, { cursor, limit }) =>
-  pageOf(after(await cohorts.listCohorts(actor), cursor), limit, ({ id }) => id);
+  pageOf(await pageCohorts(actor, { after: cursor, take: limit + 1 }), limit, ({ id }) => id);
 
 export const getGradebook: Handler<'getGradebook'> = async ({ actor }, { id, cursor, limit }) => {
-  const found = await selectGradebook(actor, id, (students) => after(students, cursor).slice(0, limit + 1));
+  const found = await selectGradebook(actor, id, { after: cursor, take: limit + 1 });
   if (found.kind === 'refused') return failureOf(found);
   const { items, next } = pageOf(found.gradebook.rows, limit, (row) => row.id);
   return { katas: [...found.gradebook.katas], items: items.map(rowOf), next };

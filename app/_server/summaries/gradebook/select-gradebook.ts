@@ -1,8 +1,10 @@
 /** Reads a cohort's gradebook in a fixed number of queries, and writes it as a file. For the cohort's managers. */
+import type { IdStretch } from '#contract/api/paging.ts';
 import { now } from '#domain/clock.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
-import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { readMembers } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -11,8 +13,9 @@ import { formats } from '../export/formats.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
+import { pageStudents } from './page-students.ts';
 import { plainCsv } from './plain.ts';
-import { listStudents, type Enrolled } from './students.ts';
+import { listStudents } from './students.ts';
 import { workbookOf, workbookType } from './workbook.ts';
 
 /** For an archived cohort without final grades. A file of empty cells could pass for them. */
@@ -20,18 +23,20 @@ export const archived = refused(
   'This cohort is archived, so its grades are hidden. Restore it to export its gradebook.',
 );
 
-/** `choose` picks and orders the rows, before anyone's work is read. */
+/** With a `page`, it reads only those rows, in the order of their ids. */
 export async function selectGradebook(
   actor: Actor,
   cohortId: string,
-  choose = (students: Enrolled[]): Enrolled[] => students,
+  page?: IdStretch,
 ): Promise<{ kind: 'found'; cohortName: string; gradebook: Gradebook } | Refused> {
-  const cohort = await selectOptionalCohort(actor, cohortId);
+  const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null) return refused(missing.cohort);
-  const final = cohort.archived ? await readFinalGrades(database(), cohortId) : null;
-  if (cohort.archived && final === null) return archived;
-  const students = choose(await listStudents(cohort));
+  const students = page
+    ? await pageStudents(cohortId, page)
+    : await listStudents({ id: cohortId, ...(await readMembers(cohortId)) });
   const ids = students.flatMap((one) => ('accountId' in one ? one.accountId : []));
+  const final = cohort.archived ? await readFinalGrades(database(), cohortId, ids) : null;
+  if (cohort.archived && final === null) return archived;
   const { course, learners } = final ?? (await readGrades(database(), cohortId, ids));
   const atMs = final?.atMs ?? now().getTime();
   const rows = students.map((one): GradebookRow => {

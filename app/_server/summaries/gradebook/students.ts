@@ -1,6 +1,6 @@
 /** Decides who has a row in a gradebook: learners, former learners whose grades stay, and the rest of the roster. */
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
-import type { CohortDetail } from '#server/cohorts/cohort/queries.ts';
+import type { Members } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import type { Student, Ungraded } from './gradebook.ts';
 
@@ -11,10 +11,18 @@ const inOrder = [{ unlistedAt: { sort: 'desc', nulls: 'first' } }, { invitedAt: 
 
 const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
-/** Lists them by name, without instructors and removed accounts. Checks no policy. */
-export async function listStudents({ id: cohortId, members, former }: CohortDetail): Promise<Enrolled[]> {
+/**
+ * Lists them by name, without instructors and removed accounts.
+ * `among` narrows the roster to some rows' ids. Checks no policy.
+ */
+export async function listStudents(
+  { id: cohortId, members, former }: Members & { id: string },
+  among?: string[],
+): Promise<Enrolled[]> {
+  const roster = { cohortId, OR: [{ accountId: null }, { account: { removedAt: null } }] };
+  const chosen = among && { OR: [{ accountId: { in: among } }, { accountId: null, id: { in: among } }] };
   const invitations = await database().invitation.findMany({
-    where: { cohortId, OR: [{ accountId: null }, { account: { removedAt: null } }] },
+    where: { ...roster, AND: chosen },
     select: {
       id: true,
       accountId: true,
@@ -27,6 +35,9 @@ export async function listStudents({ id: cohortId, members, former }: CohortDeta
     },
     orderBy: [...inOrder],
   });
+  const hasRoster =
+    invitations.length > 0 ||
+    (among !== undefined && (await database().invitation.count({ where: roster, take: 1 })) > 0);
   const byAccount = Map.groupBy(invitations, ({ accountId }) => accountId);
   const known = [...members, ...former];
   const formerIds = new Set(former.map(({ id }) => id));
@@ -42,7 +53,7 @@ export async function listStudents({ id: cohortId, members, former }: CohortDeta
         // A roster of bare addresses has only guessed the names.
         name: invited && invited.name !== nameFromAddress(invited.email) ? invited.name : name,
         email: invited?.email ?? email,
-        offRoster: invitations.length > 0 && invited?.unlistedAt !== null,
+        offRoster: hasRoster && invited?.unlistedAt !== null,
         invited: invited !== undefined,
         left: formerIds.has(id),
         ...(shares || examined ? { accountId: id } : { ungraded: 'not shared' }),
