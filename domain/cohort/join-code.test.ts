@@ -11,6 +11,8 @@ it('a join code works as shown and as people type it', () => {
 it.each([
   ...[...'‐‑‒–—−－ー_ .'].map((dash) => `7K3Q${dash}9XWZ`),
   '7K3Q – 9XWZ',
+  '7K3Q-9XWŻ',
+  '٧K٣Q-٩XWZ',
   '7K3Q-9XWZ.',
   '“7K3Q-9XWZ”,',
   '**7k3q9xwz**',
@@ -39,7 +41,7 @@ it('the site finds a personal code in its link, and never mistakes it for a join
   expect(readJoinCode('ABCD 7K3Q 9XWZ', 12)).toBe('ABCD7K3Q9XWZ');
 });
 
-it.each(['', '%', '/join/', '1234567', '123456789', '1234-567U', 'é2345678', '1'.repeat(101)])(
+it.each(['', '%', '/join/', '1234567', '123456789', '1234-567U', 'ж2345678', '1'.repeat(101)])(
   'the site does not mistake %j for a code',
   (typed) => {
     expect(readJoinCode(typed)).toBeNull();

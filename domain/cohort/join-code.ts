@@ -1,5 +1,6 @@
 /** Join codes are easy to read aloud and type, and hard to guess. */
 import { randomInt } from 'node:crypto';
+import { asHeard } from './heard-code.ts';
 import { codeIn, typedCodeLimit, usualLength } from './typed-code.ts';
 
 /** Crockford's base 32: no I, L, O or U, so that nothing is mistaken for 1 or 0. */
@@ -12,7 +13,7 @@ export const newJoinCode = (length = usualLength): string =>
 /** Reads a typed code, forgiving case and look-alike characters. Null if it cannot be a code. */
 export function readJoinCode(typed: string, length = usualLength): string | null {
   if (typed.length > typedCodeLimit) return null;
-  const code = codeIn(typed).replaceAll(/[IL]/g, '1').replaceAll('O', '0');
+  const code = asHeard(codeIn(typed));
   return code.length === length && [...code].every((letter) => alphabet.includes(letter)) ? code : null;
 }
 

@@ -1,5 +1,5 @@
 /** Finds a code in what a learner typed or pasted. */
-import { withoutInvisibleMarks } from '#contract/text/invisible-marks.ts';
+import { lettersOf, plainlySpelt } from './heard-code.ts';
 
 /** 40 random bits, which is enough for a code that instructors replace once it has spread too far. */
 export const usualLength = 8;
@@ -13,11 +13,7 @@ export const typedCodeLimit = 2000;
  * form a code.
  */
 export function codeIn(typed: string): string {
-  const text = withoutInvisibleMarks(unescaped(unescaped(typed)))
-    .normalize('NFKC')
-    .toUpperCase()
-    // A Japanese keyboard types ー for a hyphen, and Unicode counts it as a letter.
-    .replaceAll(/[\p{Pd}−ー]/gu, '-');
+  const text = plainlySpelt(unescaped(unescaped(typed)));
   const part = /\b(?:JOIN|INVITED)\/([^/?#&]*)/.exec(text)?.[1] ?? text;
   const shaped = part.match(codeShape) ?? [];
   // "Full-time" and "Fall-2026" have a code's shape too, so prefer a match that is neither.
@@ -38,8 +34,6 @@ const codeShape = /(?<![A-Z\d-])[A-Z\d]{4}(?:-?[A-Z\d]{4}){1,2}(?![A-Z\d-])/g;
 /** In a sentence, groups with spaces between them need a digit each, or any four-letter word would be one. */
 const spacedShape = /\b(?=[A-Z]{0,3}\d)[A-Z\d]{4}(?:[\s-]{1,3}(?=[A-Z]{0,3}\d)[A-Z\d]{4}){1,2}\b/;
 const onlyGroups = /^\W*[A-Z\d]{4}(?:[\s-]+[A-Z\d]{4})+\W*$/;
-
-const lettersOf = (text: string): string => text.replaceAll(/[^\p{L}\p{N}]/gu, '');
 
 /** A page's address arrives escaped, and a sign-in link or a mail filter escapes it again. */
 function unescaped(text: string): string {

@@ -1,4 +1,5 @@
 /** Checks the code that an instructor reads out in the room. Nothing here returns it. */
+import { asHeard } from '#domain/cohort/heard-code.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { refused, type Refused } from '#server/refusal.ts';
@@ -8,9 +9,6 @@ import { overLimit } from '#server/requests/limit/over-limit.ts';
 type Reading = Pick<Prisma.TransactionClient, 'assignment'>;
 
 const wrongCode = refused('That room code isn’t right. Check it with your instructor.');
-
-/** A listener hears neither case nor spaces, and some keyboards type full-width letters. */
-const asHeard = (code: string): string => code.normalize('NFKC').replaceAll(/\s/g, '').toUpperCase();
 
 /** Empty if the exam has none. */
 async function readCode(reading: Reading, cohortId: string, kata: string): Promise<string> {
