@@ -29,7 +29,7 @@ test('an instructor sets an incident of their own, and reviews a learner’s ana
 }) => {
   const cohort = await makeCohort(database, account, other);
 
-  await test.step('the instructor adds it, and a refusal keeps what they typed', async () => {
+  await test.step('the instructor adds it, and a refusal or a question keeps what they typed', async () => {
     await page.goto(`/cohorts/${cohort}/incidents`);
     await page.getByRole('link', { name: 'Add an incident' }).click();
     await page.getByLabel('Title', { exact: true }).fill(title);
@@ -104,9 +104,13 @@ test('a learner analyses an outage of their own choice, and their instructor rea
     await page.getByRole('button', { name: 'Add outage' }).click();
     await expect(link).toHaveAccessibleDescription(/worked example/);
     await expect(link).toBeFocused();
-    await takeScreenshots(page, 'personal-incident-form', expectAccessible);
-    await link.fill('https://wkii.example.test/42');
+    await link.fill('https://aws.amazon.com/de/message/41926/');
     await link.press('Enter');
+    await expect(page.getByText(/^This looks like “.*S3/)).toBeVisible();
+    await page.keyboard.press('Tab');
+    await expect(page.getByRole('link', { name: 'Yes, open it' })).toBeFocused();
+    await takeScreenshots(page, 'personal-incident-form', expectAccessible);
+    await page.getByRole('button', { name: 'No, add mine' }).press('Enter');
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
     await expect(page.getByText(/earns no points in/)).toBeVisible();
   });

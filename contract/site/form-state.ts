@@ -3,8 +3,11 @@ export type FormField = 'name' | 'email' | 'password' | 'current' | 'token' | 't
 
 export type FormState =
   | { kind: 'idle' }
-  /** `values` refills the form with what the user typed. It never holds a password or a token. */
-  | { kind: 'refused'; message: string; field?: FormField; values: Record<string, string> }
+  /**
+   * `values` refills the form with what the user typed. It never holds a password or a token. `resembles` names an
+   * existing item that the user may have meant.
+   */
+  | { kind: 'refused'; message: string; field?: FormField; values: Record<string, string>; resembles?: string }
   /** `link` is a newly created one-time link for the user to pass on, and `token` a new personal token. */
   | { kind: 'done'; message: string; link?: { path: string; expiresAtMs: number }; token?: string };
 

@@ -25,6 +25,8 @@ export const incidentSchema = z.strictObject({
   publisher: z.string().min(1),
   /** Where learners read it. */
   url: z.url({ protocol: /^https$/ }),
+  /** The report's other addresses, past or present, and the publisher's other posts on this outage. */
+  otherUrls: z.array(z.url()).optional(),
   /** In words, because some pages give only a month. */
   published: z.string().min(1),
   /** In words. */

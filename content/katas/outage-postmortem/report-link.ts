@@ -1,21 +1,10 @@
 /** Tells whether two links lead to one report, by their spelling alone: the site never fetches them. Pure. */
 import type { Incident } from './incident.ts';
-
-/** The Wayback Machine and archive.today put a date before the original address, whose scheme is optional. */
-const archived =
-  /^(?:(?:web\.|wayback\.)?archive\.org\/web|archive\.(?:today|ph|is))\/(?:(?:[\d*][\d*.-]*(?:[a-z]{2}_)?|newest|oldest)\/)?(?:https?:\/+)?([^/]+\..+)$/i;
+import { carriedBy, hostOf, unwrapped } from './wrapped-link.ts';
 
 /** Other parameters stay, because some sites name a page by one. */
 const tracking =
-  /^(?:utm_.*|mc_[ce]id|_hs.*|_g[al]|(?:fb|g|d|y|tw)clid|msclkid|igshid|mkt_tok|ref|ref_src|source|trk|usp)$/i;
-
-const hostOf = ({ host }: URL): string => host.replace(/^www\./, '').replace(/\.$/, '');
-
-function unwrapped(url: URL): URL {
-  const inner = archived.exec(`${hostOf(url)}${url.pathname}`)?.[1];
-  const original = inner && URL.parse(`https://${inner}${url.search}${url.hash}`);
-  return original ? unwrapped(original) : url;
-}
+  /^(?:utm_.*|mc_[ce]id|_hs.*|_x_tr_.*|_g[al]|(?:fb|g|d|y|tw)clid|msclkid|igshid|mkt_tok|ref|ref_src|source|trk|usp)$/i;
 
 /** An escaped letter is that letter, and an escape's case means nothing (RFC 3986, section 6.2.2). */
 const unescaped = (path: string): string =>
@@ -27,39 +16,88 @@ const unescaped = (path: string): string =>
 interface Address {
   host: string;
   path: string;
-  query: string;
+  /** Sorted, each as `name=value`. */
+  parameters: string[];
+  fragment: string;
 }
 
-function normalised(link: string): Address {
+function normalised(link: string | URL): Address {
   const url = unwrapped(new URL(link));
+  // A browser's link to highlighted text adds a directive after `:~:`.
+  const fragment = url.hash.slice(1).split(':~:')[0]!;
   // A single-page site names its pages in the fragment.
-  const route = /^#[/!]/.test(url.hash) ? url.hash.slice(2) : '';
-  const path = unescaped(`${url.pathname}/${route}`).split('/').filter(Boolean).join('/');
-  const query = new URLSearchParams([...url.searchParams].filter(([name]) => !tracking.test(name)));
-  query.sort();
-  // Archives often spell out the port of plain HTTP.
-  return { host: hostOf(url).replace(/:80$/, ''), path, query: query.toString() };
-}
-
-function isSame(one: Address, other: Address): boolean {
-  // If a path alone leads to a report, no parameter makes it another.
-  const pathSuffices = one.path !== '' && (one.query === '' || other.query === '');
-  return one.host === other.host && one.path === other.path && (pathSuffices || one.query === other.query);
+  const isRoute = /^[/!]/.test(fragment);
+  const path = unescaped(`${url.pathname}/${isRoute ? fragment.slice(1) : ''}`);
+  const parameters = [...url.searchParams].filter(([name]) => !tracking.test(name));
+  return {
+    // Archives often spell out the port of plain HTTP.
+    host: hostOf(url).replace(/:80$/, ''),
+    path: path.split('/').filter(Boolean).join('/'),
+    parameters: parameters.map((pair) => pair.join('=')).toSorted(),
+    fragment: isRoute ? '' : fragment,
+  };
 }
 
 /** An incident of any kind, with the addresses of its report. */
 export interface Linked {
   slug: string;
   links: readonly string[];
+  /** Set if we know that its pages tell of no other outage, so that a parameter or fragment cannot name one. */
+  fillsItsPages?: boolean;
 }
 
-export const linkedOf = ({ slug, url, sources }: Incident): Linked => ({
+export const linkedOf = ({ slug, url, otherUrls = [], sources }: Incident): Linked => ({
   slug,
-  links: [url, ...sources.flatMap((source) => source.url ?? [])],
+  links: [url, ...otherUrls, ...sources.flatMap((source) => source.url ?? [])],
+  fillsItsPages: true,
 });
 
-/** Matches the incidents that have this link. Throws unless all links are valid URLs. */
-export function hasLink(link: string): (incident: Pick<Linked, 'links'>) => boolean {
+type Matcher = (incident: Omit<Linked, 'slug'>) => boolean;
+
+/** Matches the incidents that surely have this link. Throws unless all links are valid URLs. */
+export function hasLink(link: string): Matcher {
   const wanted = normalised(link);
-  return ({ links }) => links.some((other) => isSame(normalised(other), wanted));
+  const isSamePage = ({ host, path }: Address) => host === wanted.host && path === wanted.path;
+  const isSamePlace = ({ parameters, fragment }: Address) =>
+    fragment === wanted.fragment && parameters.join('&') === wanted.parameters.join('&');
+  return ({ links, fillsItsPages }) =>
+    links.map(normalised).some((other) => isSamePage(other) && (fillsItsPages || isSamePlace(other)));
+}
+
+/** The page, without what usually marks a translation or a mobile edition. */
+function editionless({ host, path }: Address): string {
+  const edition = /^(?:[a-z]{2}(?:[-_][a-z]{2,4})?|m|amp|index\.\w+)$/;
+  const parts = [...host.split('.'), ...path.toLowerCase().split('/')];
+  return parts.filter((part) => !edition.test(part)).join('/');
+}
+
+/** A post that moves usually keeps its publisher's name in the host, and its title at the end of the path. */
+function mayHaveMoved(one: Address, other: Address): boolean {
+  const titleOf = ({ path }: Address) =>
+    path
+      .split('/')
+      .at(-1)!
+      .replace(/^[\d-]+/, '');
+  const publisherOf = ({ host }: Address) => host.split('.').at(-2);
+  const title = titleOf(one);
+  return title.split('-').length >= 3 && title === titleOf(other) && publisherOf(one) === publisherOf(other);
+}
+
+function isAlike(one: Address, other: Address): boolean {
+  const isWithin = (inner: Address, outer: Address) =>
+    inner.parameters.every((pair) => /^(?:hl|lang|language|locale)=/i.test(pair) || outer.parameters.includes(pair));
+  const isLikePage = editionless(one) === editionless(other) || mayHaveMoved(one, other);
+  return isLikePage && (isWithin(one, other) || isWithin(other, one));
+}
+
+/** The link's own address, and that of any link inside it. */
+function readingsOf(link: string): Address[] {
+  const carried = carriedBy(unwrapped(new URL(link)));
+  return (carried ? [link, carried] : [link]).map(normalised);
+}
+
+/** Matches the incidents that may have this link. That is a guess, so ask the person who gave it. */
+export function resemblesLink(link: string): Matcher {
+  const wanted = readingsOf(link);
+  return ({ links }) => links.flatMap(readingsOf).some((other) => wanted.some((one) => isAlike(one, other)));
 }

@@ -36,7 +36,10 @@ export async function withdrawIncidentByForm(_state: FormState, data: FormData):
 export async function savePersonalIncidentByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: personalFieldsSchema.extend({ edited: z.uuid(missing.incident).optional() }),
+      schema: personalFieldsSchema.extend({
+        edited: z.uuid(missing.incident).optional(),
+        separate: z.stringbool().optional(),
+      }),
       who: requireActor,
       limit: 'writings',
       async act(actor, fields) {

@@ -34,7 +34,8 @@ export async function pairIncident(
   const others = await readLinked(transaction, unpaired);
   for (const { id, url } of personal.filter((one) => unpaired.includes(personalSlug(one.id)))) {
     const twin = others.filter(({ slug }) => [personalSlug(id), slug].includes(incident)).find(hasLink(url!));
-    if (twin === undefined) continue;
+    // Two personal incidents with one twin would count as one.
+    if (twin === undefined || personal.some(({ sameAs }) => sameAs === twin.slug)) continue;
     await transaction.ownIncident.update({ where: { id }, data: { sameAs: twin.slug } });
     return;
   }

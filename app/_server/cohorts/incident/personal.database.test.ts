@@ -47,10 +47,25 @@ async function scoreOf(learner: Actor, cohort: string) {
 it('a known link leads to its incident, unless the learner may not know that', async () => {
   const learner = await someActor();
   const { slug } = await added(await someCohort(learner));
-  expect(await chosen(learner, `${fields.url}/#cause`)).toBe(slug);
+  expect(await chosen(learner, `${fields.url}/?utm_source=feed`)).toBe(slug);
   expect(await chosen(learner, s3.url)).toBe(s3.slug);
   expect(await listPersonal(learner)).toEqual([]);
   expect(await chosen(await someActor(true))).toSatisfy(isPersonalIncident);
+});
+
+it.each([
+  ['history#2026-03-04', 'history#2026-07-19'],
+  ['history/', 'history/?trackingId=AAAA-111'],
+  ['history', 'history'],
+])('a learner who has %s decides whether %s is another outage', async (first, second) => {
+  const learner = await someActor();
+  const resembles = await chosen(learner, link(first));
+  const given = { title: 'July', url: link(second) };
+  const message = `This looks like “${fields.title}”. Is it the same outage?`;
+  expect(await savePersonal(learner, given)).toMatchObject({ message, resembles });
+  expect(await listPersonal(learner)).toHaveLength(1);
+  await Promise.all([1, 2].map(() => savePersonal(learner, { ...given, separate: true })));
+  expect(await listPersonal(learner)).toHaveLength(2);
 });
 
 it('nobody can choose the worked example', async () => {
@@ -61,7 +76,7 @@ it('nobody can choose the worked example', async () => {
 
 it('simultaneous requests add one link once, and keep to the limit', async () => {
   const learner = await someActor();
-  const slugs = await Promise.all([1, 2, 3].map((part) => chosen(learner, link(`same#${part}`))));
+  const slugs = await Promise.all([1, 2, 3].map((part) => chosen(learner, link(`same?ref=${part}`))));
   expect(new Set(slugs).size).toBe(1);
   const row = { accountId: learner.id, title: 'Outage', key: '', createdAt: now() };
   await database().ownIncident.createMany({
@@ -79,6 +94,7 @@ it('only its learner corrects it, and the first attempt fixes the link', async (
     (await savePersonal(actor, { edited: personalIdOf(slug)!, title, url })).kind;
   expect(await edit('Theirs', link('typo'), await someActor(true))).toBe('refused');
   expect(await edit('Known', s3.url)).toBe('refused');
+  expect(await edit('Alike', s3.url.replace('/message', '/de/message'))).toBe('refused');
   expect(await edit('Mended', link('typo'))).toBe('saved');
   await drafted(learner, slug);
   expect(await edit('Mended', link('other'))).toBe('refused');
@@ -152,5 +168,23 @@ it('an instructor’s edit of a link takes nothing away, even at the next attemp
   await analyse(await chosen(learner));
   await database().ownIncident.update({ where: { id }, data: { url: fields.url } });
   await drafted(learner, slug);
+  expect(await score()).toEqual({ analyses: 2, points: 1 });
+});
+
+it('a learner’s outage counts apart from the cohort’s on the same page', async () => {
+  const { learner, place, analyse, score } = await setUp({ personal: true });
+  await analyse(await chosen(learner, link('history#july')));
+  await analyse((await added(place, { url: link('history#march') })).slug);
+  expect(await score()).toEqual({ analyses: 2, points: 1 });
+});
+
+it('a learner keeps two analyses whose links a later version recognises as a listed incident’s', async () => {
+  const { learner, analyse, score } = await setUp({ personal: true });
+  for (const [index, sameAs] of [null, s3.slug].entries()) {
+    const slug = await chosen(learner, link(index));
+    await analyse(slug);
+    await database().ownIncident.update({ where: { id: personalIdOf(slug)! }, data: { url: s3.url, sameAs } });
+  }
+  await drafted(learner, s3.slug);
   expect(await score()).toEqual({ analyses: 2, points: 1 });
 });

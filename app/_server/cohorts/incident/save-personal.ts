@@ -1,9 +1,10 @@
 /** Adds or corrects an outage of a learner's own choice. Nothing here or elsewhere fetches its link. */
 import { ownIncidentsMax, type PersonalFields } from '#content/course/own-incident-fields.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
-import { ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { hasLink, linkedOf, type Linked } from '#content/katas/outage-postmortem/report-link.ts';
+import { isPersonalIncident, ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { hasLink, linkedOf, resemblesLink, type Linked } from '#content/katas/outage-postmortem/report-link.ts';
 import { workedReport } from '#content/katas/outage-postmortem/worked-report.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -12,16 +13,18 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { offeredTo } from './policy.ts';
 
 /** `slug` names an incident that the learner already had, if that has the same link. */
-type Saved = { kind: 'saved'; slug: string } | (Refused & { field?: 'url' });
+type Saved = { kind: 'saved'; slug: string } | (Refused & { field?: 'url'; resembles?: string });
+
+/** `separate` is the learner's answer that this outage is not the one that it resembles. */
+type Given = PersonalFields & { separate?: boolean };
+
+type Choosable = Linked & { title: string };
 
 const badLink = (message: string): Saved => ({ ...refused(message), field: 'url' });
 
 /** `edited` is the id of the incident to correct. */
-export async function savePersonal(
-  actor: Actor,
-  { edited, ...fields }: PersonalFields & { edited?: string },
-): Promise<Saved> {
-  if (hasLink(fields.url)({ links: [workedReport.url, ...workedReport.otherUrls] }))
+export async function savePersonal(actor: Actor, { edited, ...fields }: Given & { edited?: string }): Promise<Saved> {
+  if (resemblesLink(fields.url)({ links: [workedReport.url, ...workedReport.otherUrls] }))
     return badLink('The worked example already analyses this outage. Choose another one.');
   return database().$transaction(async (transaction) => {
     await holdPersonal(transaction, actor.id);
@@ -34,9 +37,27 @@ export async function holdPersonal(transaction: Prisma.TransactionClient, accoun
   await transaction.$executeRaw`select pg_advisory_xact_lock(hashtextextended(${`incidents of ${accountId}`}, 0))`;
 }
 
-async function add(transaction: Prisma.TransactionClient, actor: Actor, fields: PersonalFields): Promise<Saved> {
-  const known = (await listChoosable(transaction, actor)).find(hasLink(fields.url));
+/** The incident that the learner surely means. Under a new title, their own link may mean another outage on that page. */
+const findKnown = (choosable: Choosable[], { title, url }: PersonalFields): Choosable | undefined =>
+  choosable.filter((one) => !isPersonalIncident(one.slug) || one.title === title).find(hasLink(url));
+
+/** The question to ask first, if the link resembles another incident's. */
+function questionAbout(choosable: Choosable[], url: string): Saved | undefined {
+  const alike = choosable.find(hasLink(url)) ?? choosable.find(resemblesLink(url));
+  if (alike === undefined) return undefined;
+  return { ...refused(`This looks like “${visibleText(alike.title)}”. Is it the same outage?`), resembles: alike.slug };
+}
+
+async function add(
+  transaction: Prisma.TransactionClient,
+  actor: Actor,
+  { separate, ...fields }: Given,
+): Promise<Saved> {
+  const choosable = await listChoosable(transaction, actor);
+  const known = findKnown(choosable, fields);
   if (known) return { kind: 'saved', slug: known.slug };
+  const question = questionAbout(choosable, fields.url);
+  if (question && !separate) return question;
   if ((await transaction.ownIncident.count({ where: { accountId: actor.id } })) >= ownIncidentsMax)
     return refused(
       `You can add up to ${ownIncidentsMax} outages. Choose one from the list, or edit one that you haven’t started.`,
@@ -51,7 +72,7 @@ async function edit(
   transaction: Prisma.TransactionClient,
   actor: Actor,
   id: string,
-  fields: PersonalFields,
+  { separate, ...fields }: Given,
 ): Promise<Saved> {
   const row = await transaction.ownIncident.findFirst({ where: { id, accountId: actor.id } });
   if (row === null) return refused(missing.incident);
@@ -60,26 +81,27 @@ async function edit(
     if ((await transaction.attempt.count({ where: { accountId: actor.id, incident: slug } })) > 0)
       return badLink('You’ve started an attempt, so this link is fixed. Add the other link as a new outage.');
     const others = (await listChoosable(transaction, actor)).filter((other) => other.slug !== slug);
-    if (others.some(hasLink(fields.url)))
-      return badLink('Another incident has this link. Choose that one from the list.');
+    if (findKnown(others, fields)) return badLink('Another incident has this link. Choose that one from the list.');
+    const question = questionAbout(others, fields.url);
+    if (question && !separate) return question;
   }
   await transaction.ownIncident.update({ where: { id }, data: fields });
   return { kind: 'saved', slug };
 }
 
 /** Those most likely to earn points come first. It reads no incident that the learner may not know. */
-async function listChoosable(transaction: Prisma.TransactionClient, actor: Actor): Promise<Linked[]> {
+async function listChoosable(transaction: Prisma.TransactionClient, actor: Actor): Promise<Choosable[]> {
   const read = async (where: Prisma.OwnIncidentWhereInput, slugOf: (id: string) => string) => {
     const rows = await transaction.ownIncident.findMany({
       where,
-      select: { id: true, url: true },
+      select: { id: true, title: true, url: true },
       orderBy: { id: 'asc' },
     });
-    return rows.map(({ id, url }) => ({ slug: slugOf(id), links: url === null ? [] : [url] }));
+    return rows.map(({ id, title, url }) => ({ slug: slugOf(id), title, links: url === null ? [] : [url] }));
   };
   return [
     ...(await read({ ...offeredTo(actor), withdrawnAt: null }, ownSlug)),
-    ...incidents.map(linkedOf),
+    ...incidents.map((incident) => ({ ...linkedOf(incident), title: incident.title })),
     ...(await read({ accountId: actor.id }, personalSlug)),
   ];
 }

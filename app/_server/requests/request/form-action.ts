@@ -10,7 +10,7 @@ export interface FormSteps<Input, Who, Subject = unknown> extends Steps<Input, W
 }
 
 /** The result of `act`. `answerForm` adds the typed values to a refusal. */
-export type Outcome = Extract<FormState, { kind: 'done' }> | (Refused & { field?: FormField });
+export type Outcome = Extract<FormState, { kind: 'done' }> | (Refused & { field?: FormField; resembles?: string });
 
 /** Fields that are never sent back to the page. */
 const secrets = new Set(['password', 'current', 'token']);

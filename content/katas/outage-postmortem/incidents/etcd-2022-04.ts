@@ -5,6 +5,9 @@ export const incident: Incident = {
   title: 'v3.5 data inconsistency postmortem',
   publisher: 'The etcd project',
   url: 'https://github.com/etcd-io/etcd/blob/main/Documentation/postmortems/v3.5-data-inconsistency.md',
+  otherUrls: [
+    'https://raw.githubusercontent.com/etcd-io/etcd/main/Documentation/postmortems/v3.5-data-inconsistency.md',
+  ],
   published: '20 April 2022',
   duration: 'no outage: a defect that was shipped for about ten months',
   began: '2021-06-16',

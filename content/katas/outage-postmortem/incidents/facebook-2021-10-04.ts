@@ -5,6 +5,7 @@ export const incident: Incident = {
   title: 'More details about the October 4 outage',
   publisher: 'Facebook',
   url: 'https://engineering.fb.com/2021/10/05/networking-traffic/outage-details/',
+  otherUrls: ['https://engineering.fb.com/2021/10/04/networking-traffic/outage/'],
   published: '5 October 2021',
   duration: 'not stated in the report',
   began: '2021-10-04',

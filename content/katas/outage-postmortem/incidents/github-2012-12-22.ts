@@ -5,6 +5,10 @@ export const incident: Incident = {
   title: 'Downtime last Saturday',
   publisher: 'GitHub',
   url: 'https://github.blog/2012-12-26-downtime-last-saturday/',
+  otherUrls: [
+    'https://github.com/blog/1364-downtime-last-saturday',
+    'https://github.blog/news-insights/the-library/downtime-last-saturday/',
+  ],
   published: '26 December 2012',
   duration: 'recovery alone took more than five hours',
   began: '2012-12-22',

@@ -5,6 +5,10 @@ export const incident: Incident = {
   title: 'October 21 post-incident analysis',
   publisher: 'GitHub',
   url: 'https://github.blog/news-insights/company-news/oct21-post-incident-analysis/',
+  otherUrls: [
+    'https://blog.github.com/2018-10-30-oct21-post-incident-analysis/',
+    'https://github.blog/2018-10-30-oct21-post-incident-analysis/',
+  ],
   published: '30 October 2018',
   duration: '24 hours and 11 minutes',
   began: '2018-10-21',

@@ -5,6 +5,11 @@ export const incident: Incident = {
   title: 'Postmortem of database outage of January 31',
   publisher: 'GitLab',
   url: 'https://about.gitlab.com/blog/2017/02/10/postmortem-of-database-outage-of-january-31/',
+  otherUrls: [
+    'https://about.gitlab.com/2017/02/10/postmortem-of-database-outage-of-january-31/',
+    'https://about.gitlab.com/blog/postmortem-of-database-outage-of-january-31/',
+    'https://about.gitlab.com/2017/02/01/gitlab-dot-com-database-incident/',
+  ],
   published: '10 February 2017',
   duration: 'about 18 hours; more than 6 hours of changes were lost',
   began: '2017-01-31',

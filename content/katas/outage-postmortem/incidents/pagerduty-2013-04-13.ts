@@ -5,6 +5,7 @@ export const incident: Incident = {
   title: 'Outage post-mortem, April 13, 2013',
   publisher: 'PagerDuty',
   url: 'https://www.pagerduty.com/blog/outage-post-mortem-april-13-2013/',
+  otherUrls: ['http://blog.pagerduty.com/2013/04/outage-post-mortem-april-13-2013/'],
   published: '24 April 2013',
   duration: '18 minutes without notifications, within about an hour and a half of trouble',
   began: '2013-04-13',

@@ -5,6 +5,10 @@ export const incident: Incident = {
   title: 'Roblox return to service 10/28–10/31 2021',
   publisher: 'Roblox',
   url: 'https://about.roblox.com/newsroom/2022/01/roblox-return-to-service-10-28-10-31-2021/',
+  otherUrls: [
+    'https://blog.roblox.com/2022/01/roblox-return-to-service-10-28-10-31-2021/',
+    'https://blog.roblox.com/2021/10/update-recent-service-outage/',
+  ],
   published: 'January 2022',
   duration: '73 hours',
   began: '2021-10-28',

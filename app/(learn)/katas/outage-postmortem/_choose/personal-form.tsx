@@ -6,8 +6,9 @@ import { personalFieldsSchema, type PersonalFields } from '#content/course/own-i
 import { idle } from '#contract/site/form-state.ts';
 import { savePersonalIncidentByForm } from '#server/cohorts/incident/actions.ts';
 import type { PersonalIncident } from '#server/cohorts/incident/select-personal.ts';
-import { Button } from '#ui/controls/button.tsx';
+import { Button, buttonClass } from '#ui/controls/button.tsx';
 import { Fold } from '#ui/controls/fold.tsx';
+import { Link } from '#ui/controls/link.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { OwnField } from '#ui/incident/own-field.tsx';
 import { Held } from '#ui/signs/status.tsx';
@@ -20,7 +21,7 @@ interface PersonalFormProps {
 }
 
 export function PersonalForm({ title, edited, children }: PersonalFormProps) {
-  const { form, field, refusal, answered, saved, pending } = usePersonalForm(edited);
+  const { form, field, refusal, question, answered, saved, pending } = usePersonalForm(edited);
   return (
     <Fold title={title} open={answered}>
       {children}
@@ -43,8 +44,28 @@ export function PersonalForm({ title, edited, children }: PersonalFormProps) {
           </Button>
           <span role="status">{saved && <Held small>Saved.</Held>}</span>
         </p>
+        {question && <Resemblance {...question} verb={edited ? 'save' : 'add'} />}
       </form>
     </Fold>
+  );
+}
+
+/** It follows the form's own button, because Enter in a field presses the first one. */
+function Resemblance({ message, slug, verb }: { message: string; slug: string; verb: 'add' | 'save' }) {
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => ref.current?.focus(), []);
+  return (
+    <div ref={ref} tabIndex={-1} className="note note-ochre flex-col wrap-anywhere outline-none">
+      <p role="alert">{message}</p>
+      <p className="flex flex-wrap gap-2">
+        <Link href={`/katas/outage-postmortem/${slug}`} className={buttonClass()}>
+          Yes, open it
+        </Link>
+        <Button type="submit" name="separate" value="yes">
+          No, {verb} mine
+        </Button>
+      </p>
+    </div>
   );
 }
 
@@ -60,6 +81,7 @@ function usePersonalForm({ title, url }: PersonalFields = { title: '', url: '' }
   const refusal = answer.kind === 'refused' ? answer : null;
   const problem = sent && issue ? { field: String(issue.path[0]), message: issue.message } : refusal;
   const wrongField = problem?.field;
+  const question = refusal?.resembles && !issue ? { message: refusal.message, slug: refusal.resembles } : null;
 
   useEffect(() => {
     if (state.kind === 'done') router.refresh();
@@ -85,7 +107,8 @@ function usePersonalForm({ title, url }: PersonalFields = { title: '', url: '' }
   return {
     form: { ref, action, onSubmit },
     field,
-    refusal: problem && !wrongField ? problem.message : null,
+    refusal: problem && !wrongField && !question ? problem.message : null,
+    question,
     answered: state.kind !== 'idle',
     saved: answer.kind === 'done' && !issue,
     pending,
