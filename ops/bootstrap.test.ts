@@ -1,5 +1,5 @@
 // @slow
-import { statSync } from 'node:fs';
+import { statSync, utimesSync } from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
 import { ToyClone, toyNpm } from './install/testing/toy-clone.ts';
 
@@ -26,11 +26,30 @@ it('the bootstrap prints a failed npm’s whole output through a pipe, then its 
   expect(stderr).toMatch(/quorum-dojo: npm install failed; see its output above\.\n$/);
 });
 
-it('the bootstrap uses the machine’s Node.js if its major version fits, and installs once', async () => {
-  await start(`${major}.999.0`);
-  const { stdout, stderr } = await start(`${major}.999.0`);
+it('the bootstrap uses the machine’s Node.js if it is at least the pinned release, and installs once', async () => {
+  expect((await start(`${major}.4.0`)).stderr).not.toContain('Node.js');
+  const { stdout, stderr } = await start(`${major}.4.0`);
   expect([stdout, stderr]).toEqual([`${process.execPath}\n`, '']);
   expect(clone.read('asked')).toBe('node\n');
+});
+
+const npmWithPinnedNode = toyNpm({
+  before: `
+    const name = process.argv[3].split('@')[0];
+    if (name.startsWith('node-')) return put('node_modules/' + name + '/bin/node', '#!/bin/sh\\necho v${major}.999.0');`,
+});
+
+it('the bootstrap prefers the pinned Node.js to an older release', async () => {
+  expect(await start(`${major}.999.0`, { npm: npmWithPinnedNode })).toMatchObject({ stdout: `v${major}.999.0\n` });
+});
+
+it('the bootstrap falls back on an older Node.js with a warning, and tries again a day later', async () => {
+  const stdout = `${process.execPath}\n`;
+  const online = { npm: npmWithPinnedNode };
+  expect(await start(`${major}.999.0`)).toMatchObject({ stdout, stderr: expect.stringContaining('security fixes') });
+  expect(await start(`${major}.999.0`, online)).toMatchObject({ stdout, stderr: '' });
+  utimesSync(clone.at('node_modules/node/fetch-failed'), 1, 1);
+  expect(await start(`${major}.999.0`, online)).toMatchObject({ stdout: `v${major}.999.0\n` });
 });
 
 it.each([

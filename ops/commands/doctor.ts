@@ -19,6 +19,7 @@ import { whyNoJudge } from '#grader/sandbox/why-no-judge.ts';
 import { goStateOf, goStateWords } from '../server/installation/added-go.ts';
 import { readSettings } from '../server/settings.ts';
 import { diagnose, exitCodeOf, inWords } from './doctor/diagnosis.ts';
+import { nodeRelease, nodeReleaseWords } from './doctor/node-release.ts';
 
 async function main(): Promise<void> {
   const args = process.argv.slice(2);
@@ -35,9 +36,9 @@ async function main(): Promise<void> {
   const walls = await tryWalls(isWritable(dataDir) ? dataDir : undefined, go.kind === 'ready');
   const { refusal } = await chooseStep();
   const diagnosis = diagnose(walls, { platform: process.platform, root: process.getuid?.() === 0, refusal });
-  console.log(
-    flags.json ? JSON.stringify({ ...diagnosis, go }, null, 2) : `${inWords(diagnosis)}\n\n${goStateWords(go)}`,
-  );
+  const node = nodeRelease(process.versions.node);
+  const paragraphs = [inWords(diagnosis), nodeReleaseWords(node), goStateWords(go)];
+  console.log(flags.json ? JSON.stringify({ ...diagnosis, go, node }, null, 2) : paragraphs.join('\n\n'));
   await exitWith(go.kind === 'not-built' ? 2 : exitCodeOf(diagnosis));
 }
 

@@ -9,9 +9,10 @@ const { join } = require('node:path');
 const { isDeepStrictEqual } = require('node:util');
 const { withStep } = require('../build/progress.cjs');
 const { missingPackages, nameOf, packagesFor } = require('./lockfile.cjs');
+const { tryNewerNode } = require('./newer-node.cjs');
 const { moveIn, readInstalled } = require('./node-modules.cjs');
 const { openNpm } = require('./npm.cjs');
-const { adoptNode, chooseNode, fetchNode, nodeRuns, pinnedNode } = require('./pinned-node.cjs');
+const { adoptNode, fetchNode, nodeRuns, pinnedNode, rateOwnNode } = require('./pinned-node.cjs');
 const { takeTurn } = require('./turn.cjs');
 const { inBatches, unpack } = require('./unpack.cjs');
 
@@ -32,15 +33,19 @@ async function install(root, needs, signal) {
   const locked = readLocked(root);
   const wanted = packagesFor(locked, needs, thisMachine());
   const pinned = locked['node_modules/node'].version;
-  const node = chooseNode(root, pinned);
+  const own = rateOwnNode(root, pinned);
   /** @returns {Missing | undefined} */
   const findMissing = () => {
     const packages = missingPackages({ locked, wanted, installed: readInstalled(root) });
-    const lacksNode = node === pinnedNode(root) && ('node_modules/node' in packages || !nodeRuns(node, pinned));
+    const lacksNode = own === 'unfit' && ('node_modules/node' in packages || !nodeRuns(pinnedNode(root), pinned));
     if (!lacksNode && Object.keys(packages).length === 0) return undefined;
     return { packages, nodeVersion: lacksNode ? pinned : undefined };
   };
-  if (!findMissing()) return node;
+  const chooseNode = async () => {
+    const usesPinned = own === 'unfit' || (own === 'older' && (await tryNewerNode(root, pinned, signal)));
+    return usesPinned ? pinnedNode(root) : process.execPath;
+  };
+  if (!findMissing()) return chooseNode();
 
   // On standard error, so that `npm run --silent grade -- --json` prints only the verdict.
   await withStep(`Installing packages for ${purposes[needs]}`, console.error, async () => {
@@ -55,7 +60,7 @@ async function install(root, needs, signal) {
   });
   for (const path of Object.keys(wanted).filter((one) => !fs.existsSync(join(root, one))))
     console.error(`Warning: npm could not fetch ${nameOf(path)}. The next command tries again.`);
-  return node;
+  return chooseNode();
 }
 
 /**
@@ -67,7 +72,7 @@ async function install(root, needs, signal) {
 async function add(root, { packages, nodeVersion }, turn, signal) {
   const npm = await openNpm(root, signal);
   const fetching = [
-    nodeVersion && fetchNode(nodeVersion, npm, turn.scratch),
+    nodeVersion && fetchNode({ pinned: nodeVersion }, npm, turn.scratch),
     ...inBatches(packages).map((batch) => unpack(batch, npm, turn.scratch)),
   ];
   // No npm may outlive the turn, even if another has failed.

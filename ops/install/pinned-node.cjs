@@ -20,14 +20,18 @@ const versionServes = (version, pinned) =>
   parseInt(version, 10) === parseInt(pinned, 10) && Number(version.split('.')[1]) >= leastMinor;
 
 /**
- * The machine's own Node stands in if it can, as the registry lacks the pinned one for some platforms. Some
+ * Whether the Node that runs this can stand in for the pinned one. An `older` one can, but may lack security fixes. Some
  * distributions build Node without TypeScript or without ICU's data.
  * @param {string} root
  * @param {string} pinned
+ * @returns {'current' | 'older' | 'unfit'}
  */
-function chooseNode(root, pinned) {
+function rateOwnNode(root, pinned) {
   const isWhole = Boolean(process.features.typescript) && process.config.variables.icu_small === false;
-  return isWhole && versionServes(process.versions.node, pinned) ? process.execPath : pinnedNode(root);
+  // npm puts a fetched Node first on the path, and an upgrade replaces that file.
+  const isFetched = fs.existsSync(pinnedNode(root)) && fs.realpathSync(pinnedNode(root)) === process.execPath;
+  if (isFetched || !isWhole || !versionServes(process.versions.node, pinned)) return 'unfit';
+  return process.versions.node.localeCompare(pinned, 'en', { numeric: true }) < 0 ? 'older' : 'current';
 }
 
 /**
@@ -43,11 +47,11 @@ function nodeRuns(file, pinned) {
 /**
  * Resolves to this platform's Node, inside `scratch`. Each platform is published separately, so a registry may lack
  * the pinned release for this one. An earlier release then serves.
- * @param {string} pinned
+ * @param {{ pinned: string, newerThan?: string }} wanted
  * @param {import('./npm.cjs').Npm} npm
  * @param {string} scratch
  */
-async function fetchNode(pinned, npm, scratch) {
+async function fetchNode({ pinned, newerThan }, npm, scratch) {
   const major = parseInt(pinned, 10);
   const platform = `${process.platform}-${process.arch}`;
   const name = platform === 'darwin-arm64' ? `node-bin-${platform}` : `node-${platform}`;
@@ -59,7 +63,8 @@ async function fetchNode(pinned, npm, scratch) {
   const file = await fetchRelease(pinned)
     .catch((error) => {
       if (!/\bcode (ETARGET|E404)\b/.test(error.output)) throw error;
-      return fetchRelease(`>=${major}.${leastMinor}.0 <${pinned}`);
+      const least = newerThan ? `>${newerThan}` : `>=${major}.${leastMinor}.0`;
+      return fetchRelease(`${least} <${pinned}`);
     })
     .catch((error) => {
       error.message += ` If the registry lacks Node.js for this machine, install the latest Node.js ${major} yourself.`;
@@ -81,4 +86,4 @@ function adoptNode(root, fetched) {
   fs.renameSync(fetched, pinnedNode(root));
 }
 
-module.exports = { adoptNode, chooseNode, fetchNode, nodeRuns, pinnedNode };
+module.exports = { adoptNode, fetchNode, nodeRuns, pinnedNode, rateOwnNode };

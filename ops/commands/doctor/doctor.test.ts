@@ -6,6 +6,7 @@ import { delimiter, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { root } from '#ops/build/root.ts';
 import { diagnose, exitCodeOf, inWords, type Diagnosis } from './diagnosis.ts';
+import { nodeRelease, nodeReleaseWords } from './node-release.ts';
 
 const run = (file: string, args: string[], env: Record<string, string> = {}) =>
   spawnSync(process.execPath, [join(root, file), ...args], {
@@ -76,4 +77,10 @@ test.each([
   const words = inWords(diagnose(open, { ...machine, ...differences }));
   expect(words).toContain('No signals, Network namespace:');
   expect(words).toContain(advice);
+});
+
+test('the doctor names a Node.js that is older than the pinned release', () => {
+  const old = nodeRelease('24.3.0');
+  expect(nodeReleaseWords(old)).toContain(`Node.js 24.3.0 is older than the pinned ${old.pinned}`);
+  expect(nodeRelease(old.pinned).older).toBe(false);
 });
