@@ -1,7 +1,7 @@
 /*
  * Every npm script runs this first, on the machine's own Node. It installs the packages that one of our modules needs,
  * if they are missing or outdated. Then it runs the module with the Node that package.json pins, or with the machine's
- * if that has the same major version.
+ * if that is the same release or a later one of its major version.
  *
  *     node ops/bootstrap.cjs ops/start.ts [arguments]
  *     node ops/bootstrap.cjs [--install judge|live|site|all]      only installs
@@ -21,9 +21,9 @@ var args = process.argv.slice(2);
 var onlyInstalls = args.length === 0 || args[0] === '--install';
 
 /** One line, no stack, a non-zero exit. */
-function fail(line) {
+function fail(line, exitCode) {
   console.error('quorum-dojo: ' + line);
-  process.exit(1);
+  process.exit(exitCode || 1);
 }
 
 /** Forwards a signal to the install, or to the module that we handed over to. */
@@ -136,15 +136,43 @@ function dropLineEnds() {
 /** Answers for every npm script, so that a question installs nothing, reads no setting and starts no work. */
 function answerHelp() {
   if (args.indexOf('--help') < 0 && args.indexOf('-h') < 0) return;
-  var help = require('./commands/help/help.cjs').scriptHelp(args);
+  var scripts = require('./commands/help/help.cjs');
+  var call = scripts.scriptCall(args);
+  var help = call && scripts.helpText(call);
   console.log(help || 'Usage: node ops/bootstrap.cjs [MODULE [ARGUMENTS]]\n\nInstalls packages, then runs the module.');
   process.exit(0);
+}
+
+/** Whether npm ran this very command. A command that another script starts inherits that script's variables. */
+function isNpmScript() {
+  return ('exec node ops/bootstrap.cjs ' + args.join(' ') + ' ').indexOf(process.env.npm_lifecycle_script + ' ') === 0;
+}
+
+/**
+ * npm keeps the flags before `--`, and leaves the user's folder for the project's. A learner's command goes back, as
+ * it may start the learner's program. The others stay, for the paths in settings, and use contract/command/user-path.ts.
+ */
+function undoNpm() {
+  var call = require('./commands/help/help.cjs').scriptCall(args);
+  if (!call) return;
+  var isForLearners = call.name in require('./commands/help/usages.cjs').forLearners;
+  var refusal = require('./commands/help/flag-refusal.cjs').flagRefusal(call, process.ppid);
+  // To a caller of grade, 1 would mean that the solution is wrong.
+  if (refusal) fail(refusal, isForLearners ? 2 : 1);
+  if (!isForLearners) return;
+  try {
+    process.chdir(process.env.INIT_CWD || '.');
+  } catch (error) {
+    fail('cannot enter ' + process.env.INIT_CWD + ' (' + error.code + '); run the command from another folder.', 2);
+  }
 }
 
 if (Number(process.versions.node.split('.')[0]) < leastNode)
   fail('Node.js ' + leastNode + ' or newer is required; found ' + process.versions.node + '.');
 answerHelp();
 dropLineEnds();
+if (isNpmScript()) undoNpm();
+else process.env.INIT_CWD = process.cwd();
 listenForStops();
 var needs = onlyInstalls ? args[1] || 'all' : require('./install/needs.cjs').needsOf(path.normalize(args[0]));
 install(needs).then(handOver, explainFailedInstall);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { violationsOf } from '#contract/verdict/verdict.ts';
-import { shellWord } from '#ops/commands/grade/exec.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { judge } from '../sandbox/testing/shared-judge.ts';
 import { kataFile } from './testing/commands.ts';
 import { grade, scratchFile } from './testing/grading.ts';

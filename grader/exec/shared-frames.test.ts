@@ -5,7 +5,7 @@ import { mutantOf } from '#content/testing/mutants.ts';
 import { solutionsOf } from '#content/testing/solutions.ts';
 import { byDepth, sample } from '#contract/testing/depth.ts';
 import { type Verdict, violationsOf } from '#contract/verdict/verdict.ts';
-import { shellWord } from '#ops/commands/grade/exec.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { judge } from '../sandbox/testing/shared-judge.ts';
 import { kataFile, wrapping } from './testing/commands.ts';
 import { grade, scratchFile } from './testing/grading.ts';

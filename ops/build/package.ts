@@ -5,15 +5,16 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { OperatorError, runCommand } from '#contract/command/failure.ts';
+import { userPath } from '#contract/command/user-path.ts';
 import { ensure, ensureGenerated, site } from './products.ts';
 import { root } from './root.ts';
 
 const log = (line: string): void => console.error(line);
 
 await runCommand(async () => {
-  const folder = resolve(process.env.INIT_CWD ?? '.', process.argv[2] ?? '.');
+  const folder = userPath(process.argv[2] ?? '.');
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) throw new OperatorError(`${folder} is no folder.`);
   await ensureGenerated(log);
   await ensure(site('.next'), log);

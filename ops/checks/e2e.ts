@@ -6,6 +6,7 @@ import { ensurePython } from '../build/build-python.ts';
 import { requireChromium } from '../build/chromium.ts';
 import { ensure, ensureGenerated, site } from '../build/products.ts';
 import { root } from '../build/root.ts';
+import { testFilter } from './test-filter.ts';
 import { whyMissing } from './test-needs.ts';
 import { distDirForTests } from './test-site.ts';
 
@@ -19,6 +20,6 @@ await runCommand(async () => {
   await ensure(site(), log);
   const playwright = join(root, 'node_modules/.bin/playwright');
   const env = { SCREENSHOTS: '1', ...process.env, CHROMIUM_PATH: await requireChromium(log) };
-  const ran = spawnSync(playwright, ['test', ...process.argv.slice(2)], { env, stdio: 'inherit' });
+  const ran = spawnSync(playwright, ['test', ...process.argv.slice(2).map(testFilter)], { env, stdio: 'inherit' });
   process.exit(ran.status ?? 1);
 });

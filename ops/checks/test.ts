@@ -24,6 +24,7 @@ import { stopSignal } from '../server/stop-signal.ts';
 import { canaries, findLeaks } from './bundle-secrets.ts';
 import { goCheck } from './static-checks.ts';
 import { type Choice, chooseTests } from './test-choice.ts';
+import { testFilter } from './test-filter.ts';
 import { inNeitherRun, leftOutLines } from './test-gaps.ts';
 import { isLeftOut, type Need, needs, type Skipped, skippedLines, whyMissing } from './test-needs.ts';
 import { type Flaky, readBrowserReport, readUnitReport, type Report } from './test-reports.ts';
@@ -179,7 +180,7 @@ function printEnd(choice: Choice, files: TestFile[]): void {
 
 await runCommand(async () => {
   const files = readTestFiles(root);
-  const choice = chooseTests(process.argv.slice(2), files);
+  const choice = chooseTests(process.argv.slice(2).map(testFilter), files);
   if (choice.isFull) process.env.TEST_DEPTH = 'full';
   process.env.TEST_RUN = choice.run ?? '';
   // Tests start many short-lived processes, and huge pages spare them page faults. Only glibc reads this.

@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { runCommand } from '#contract/command/failure.ts';
 import { ensureGenerated } from '../build/products.ts';
 import { root } from '../build/root.ts';
+import { testFilter } from './test-filter.ts';
 
 type Tool = [program: string, ...args: string[]];
 
@@ -14,7 +15,7 @@ const tools: Record<string, Tool[]> = {
   types: [['tsc', '-p', '.', '--noEmit'], python('--types'), go('--vet')],
   lint: [['oxlint'], python('--lint'), go('--vet')],
   format: [['oxfmt'], python('--write'), go('--write')],
-  unit: [['vitest', 'run', ...given]],
+  unit: [['vitest', 'run', ...given.map(testFilter)]],
 };
 
 await runCommand(async () => {

@@ -5,10 +5,11 @@
  *     node ops/commands/backup.ts verify FILE     checks a file, without a database
  *     node ops/commands/backup.ts restore FILE    fills an empty DATA_DIR or DATABASE_URL from it
  */
-import { dirname, resolve } from 'node:path';
+import { dirname } from 'node:path';
 import { commandLine } from '#contract/command/command-line.ts';
 import { exitWith, OperatorError, runCommand } from '#contract/command/failure.ts';
 import { takeSwitches } from '#contract/command/flags.ts';
+import { userPath } from '#contract/command/user-path.ts';
 import { counted } from '#contract/text/counted.ts';
 import { ledgerIn } from '#domain/erasure/ledger.ts';
 import { verifyBackup } from '#prisma/backup/read.ts';
@@ -84,11 +85,7 @@ async function main(): Promise<void> {
   const option = given.find((argument) => argument.startsWith('-'));
   if (option !== undefined) throw new OperatorError(`unknown option ${option}; use ${usage}`);
   if (given.length !== 1 || given[0] === '') throw new OperatorError(`name one file: ${usage}`);
-  await verb(
-    resolve(process.env.INIT_CWD ?? process.cwd(), given[0]!),
-    stopSignal(),
-    switches.includes('without-checksum'),
-  );
+  await verb(userPath(given[0]!), stopSignal(), switches.includes('without-checksum'));
 }
 
 await runCommand(main);

@@ -1,7 +1,7 @@
 /** Commands for tests and benchmarks to judge. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellWord } from '#ops/commands/grade/exec.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
 
 export const kataFile = (kata: string, file: string): string =>
   join(import.meta.dirname, '../../../content/katas', kata, file);

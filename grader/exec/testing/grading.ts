@@ -4,7 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { programRequestOf, shellWord } from '#ops/commands/grade/exec.ts';
+import { programRequestOf } from '#ops/commands/grade/exec.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import type { ExecRequest } from '#ops/commands/grade/read-command.ts';
 import { gradeProgram } from '../grade-program.ts';
 

@@ -9,7 +9,7 @@ import { verdictSchema } from '#contract/verdict/verdict.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { javaNode } from '#grader/exec/testing/java-node.ts';
 import { root } from '#ops/build/root.ts';
-import { shellWord } from '#ops/commands/grade/exec.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { atMost, type Figure, figuresOf, median, type Row } from './figures.ts';
 
 const kata = 'raft-election';

@@ -8,7 +8,8 @@ import { byDepth } from '#contract/testing/depth.ts';
 import { kataFile, wrapping } from '#grader/exec/testing/commands.ts';
 import { isAlive, scratchFile, withChild } from '#grader/exec/testing/grading.ts';
 import { root } from '#ops/build/root.ts';
-import { programRequestOf, shellWord } from './exec.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
+import { programRequestOf } from './exec.ts';
 import { UsageError } from './exit-code.ts';
 import { readCommand } from './read-command.ts';
 

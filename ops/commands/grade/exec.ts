@@ -7,6 +7,7 @@ import { gradeProgram, type ProgramRequest, type ProgramResult } from '#grader/e
 import { defaultTimeouts } from '#grader/exec/protocol.ts';
 import type { Progress } from '#grader/exec/task-runner.ts';
 import { root } from '#ops/build/root.ts';
+import { shellWord } from '#ops/commands/help/shell-word.cjs';
 import { stopSignal } from '#ops/server/stop-signal.ts';
 import { UsageError } from './exit-code.ts';
 import { shown } from './paint.ts';
@@ -50,10 +51,6 @@ function notesOn(
     `To repeat this run: ${gradeLine(again.map(shellWord).join(' '))}`,
   ];
 }
-
-/** As a POSIX shell must read it. */
-export const shellWord = (word: string): string =>
-  /^[\w./:,+@-][\w./:,+@=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
 function show(progress: Progress): void {
   switch (progress.kind) {

@@ -4,10 +4,15 @@ const { scripts } = require('../../../package.json');
 const { usages } = require('./usages.cjs');
 
 /**
- * @param {string} typed what stands before the arguments, such as `npm run grade --`
- * @param {import('./usages.cjs').Usage} usage
+ * @typedef {object} Call
+ * @property {string} name
+ * @property {string} typed what stands before the arguments, such as `npm run grade --`
+ * @property {import('./usages.cjs').Usage} usage
+ * @property {string[]} given the arguments
  */
-function helpText(typed, { takes, does, options = {}, exits }) {
+
+/** @param {Call} call */
+function helpText({ typed, usage: { takes, does, options = {}, exits } }) {
   const names = Object.keys(options);
   const width = Math.max(...names.map((name) => name.length));
   const words = [typed, takes, names.some((name) => name.startsWith('--')) && '[OPTIONS]'];
@@ -21,16 +26,24 @@ function helpText(typed, { takes, does, options = {}, exits }) {
 }
 
 /**
- * The help of the npm script that gives the bootstrap these arguments, or undefined if none does.
+ * The call of the npm script that gives the bootstrap these arguments, or undefined if none does.
  * @param {string[]} args
+ * @returns {Call | undefined}
  */
-function scriptHelp(args) {
-  const line = `exec node ops/bootstrap.cjs ${args.join(' ')} `;
+function scriptCall(args) {
+  const bootstrap = 'exec node ops/bootstrap.cjs ';
+  const line = `${bootstrap}${args.join(' ')} `;
   // The longest match, because `start:web` is `start` with an argument.
   const [name] = Object.keys(scripts)
     .filter((script) => line.startsWith(`${scripts[script]} `))
     .sort((one, other) => scripts[other].length - scripts[one].length);
-  return name && helpText(`npm ${['start', 'test'].includes(name) ? '' : 'run '}${name} --`, usages[name]);
+  if (name === undefined) return undefined;
+  return {
+    name,
+    typed: `npm ${['start', 'test'].includes(name) ? '' : 'run '}${name} --`,
+    usage: usages[name],
+    given: args.slice(scripts[name].slice(bootstrap.length).split(' ').length),
+  };
 }
 
-module.exports = { helpText, scriptHelp };
+module.exports = { helpText, scriptCall };

@@ -6,6 +6,7 @@
  * @property {string} [takes] the arguments
  * @property {string} does
  * @property {Record<string, string>} [options] what each option or action does
+ * @property {boolean} [takesAnyOption] whether it passes options on to another tool
  * @property {string} [exits] the exit codes, unless they are just 0 and 1
  */
 
@@ -127,11 +128,16 @@ const forContributors = {
   test: {
     takes: '[NAME…]',
     does: 'runs the quick checks and tests, or all tests of the files with NAME in their path',
+    options: { '--slow': 'runs test:slow instead', '--full': 'runs test:full instead' },
   },
   'test:slow': { takes: '[NAME…]', does: 'runs the checks and tests that npm test leaves out' },
   'test:full': { takes: '[NAME…]', does: 'runs the quick and the slow tests at full depth' },
-  unit: { takes: '[PATH…]', does: 'runs the unit tests, and passes any options to Vitest' },
-  e2e: { takes: '[NAME…]', does: 'builds the site, runs the browser tests, and passes any options to Playwright' },
+  unit: { takes: '[PATH…]', does: 'runs the unit tests, and passes any options to Vitest', takesAnyOption: true },
+  e2e: {
+    takes: '[NAME…]',
+    does: 'builds the site, runs the browser tests, and passes any options to Playwright',
+    takesAnyOption: true,
+  },
   lint: { does: 'lints TypeScript, Python and Go' },
   types: { does: 'checks the types of TypeScript, Python and Go' },
   format: { does: 'formats TypeScript, Python and Go' },
@@ -202,4 +208,4 @@ const forContributors = {
   },
 };
 
-module.exports = { usages: { ...forLearners, ...forOperators, ...forContributors } };
+module.exports = { forLearners, usages: { ...forLearners, ...forOperators, ...forContributors } };

@@ -2,6 +2,7 @@
 'use strict';
 const { join, resolve, sep } = require('node:path');
 const { needsOf } = require('../../install/needs.cjs');
+const { flagRefusal } = require('../help/flag-refusal.cjs');
 const { helpText } = require('../help/help.cjs');
 const { usages } = require('../help/usages.cjs');
 
@@ -52,14 +53,16 @@ For --exec, read ${resolve(__dirname, '../../../docs/reference/protocol.md')}.`;
 }
 
 /**
- * The npm script's help, plus the options that only the package has.
+ * A call with the npm script's usage, plus the options that only the package has.
  * @param {string} name
+ * @param {string[]} given
+ * @returns {import('../help/help.cjs').Call}
  */
-function commandHelp(name) {
+function commandCall(name, given = []) {
   const options = { ...usages[name].options };
   if (name === 'start') options['--port N'] = 'listens on this port, instead of PORT';
   if (needsOf(commands[name].runs[0]) === 'site') options['--data DIR'] = 'uses this folder, instead of DATA_DIR';
-  return helpText(`npx quorum-dojo ${name}`, { ...usages[name], options });
+  return { name, typed: `npx quorum-dojo ${name}`, usage: { ...usages[name], options }, given };
 }
 
 /**
@@ -93,11 +96,15 @@ function readCommand(argv, { env, cwd, home }) {
   const [name, ...given] = data.rest;
   if (name === undefined || name === 'help' || argv.includes('--help') || argv.includes('-h')) {
     const subject = data.rest.find((word) => Object.hasOwn(commands, word));
-    return subject ? { kind: 'usage', text: commandHelp(subject) } : { kind: 'help' };
+    return subject ? { kind: 'usage', text: helpText(commandCall(subject)) } : { kind: 'help' };
   }
   if (name === '--version' || name === '-v') return { kind: 'version' };
   if (!Object.hasOwn(commands, name))
     return mistake(`unknown command ${name}. Choose one of: ${Object.keys(commands).join(', ')}.`);
+  // npx keeps the flags before our name, and `npm exec` keeps them all.
+  const isFromNpx = env.npm_command === 'exec' && /^["']?quorum-dojo\b/.test(env.npm_lifecycle_script ?? '');
+  const refusal = isFromNpx && flagRefusal(commandCall(name, data.value ? [...given, `--data=${data.value}`] : given));
+  if (refusal) return mistake(refusal);
   if (data.value === '') return mistake('--data needs a folder.');
   const isOfThisMachine = ['start', 'doctor'].includes(name) || (name === 'operator' && /-language$/.test(given[0]));
   if (data.value && env.DATABASE_URL && !isOfThisMachine)
@@ -120,7 +127,7 @@ function readCommand(argv, { env, cwd, home }) {
   if (doomed) return mistake(`an upgrade would delete ${doomed}; keep your data in another folder.`);
 
   const { runs } = commands[name];
-  const ours = { INIT_CWD: cwd, QUORUM_DOJO_COMMAND: 'npx quorum-dojo', ...(port ? { PORT: port } : {}) };
+  const ours = { QUORUM_DOJO_COMMAND: 'npx quorum-dojo', ...(port ? { PORT: port } : {}) };
   return { kind: 'run', needs: needsOf(runs[0]), args: [...runs, ...rest], env: { ...folders, ...ours } };
 }
 
