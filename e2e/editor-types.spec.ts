@@ -55,6 +55,13 @@ test('TypeScript runs in its own worker, reports where the code misses the contr
     await expect(workbench.text).toContainText('const wrong');
     expect(await page.evaluate(() => (window as { same?: boolean }).same)).toBe(true);
   });
+
+  await test.step('JavaScript counts and marks a misspelt name, and nothing else', async () => {
+    await workbench.choose('javascript');
+    await workbench.paste('export const last = [1].at(-1) + 1;\nconsole.log(lsat);');
+    await workbench.untilTyped('JavaScript ready, 1 problem');
+    await expect(workbench.editor.locator('.squiggly-error')).toHaveCount(1);
+  });
   expect(complaints).toEqual([]);
 });
 

@@ -91,7 +91,7 @@ async function testJudgedContentOf(kata: Kata, expectTypical?: ExpectTypical): P
 
   test('kata.ts lists the stages of its suite, in order', timeout, () => expected.namesItsStages());
 
-  test('starters and solutions type-check against the contract, as in the editor @slow', timeout, async () => {
+  test('starters and solutions type-check against the contract @slow', timeout, async () => {
     // The compiler takes most of a second to load, which the quick run can save.
     const { typeProblems } = await import('./type-problems.ts');
     // `npm run types` checks the other languages.

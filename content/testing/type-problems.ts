@@ -1,4 +1,4 @@
-/** Type-checks learner code as the editor does: with its options, the contract importable as './<slug>', and no DOM. */
+/** Type-checks learner code strictly, with the contract importable as './<slug>', and no DOM. */
 import ts from 'typescript';
 import { sandboxGlobals } from '#contract/language/sandbox-globals.ts';
 

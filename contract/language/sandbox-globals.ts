@@ -1,3 +1,15 @@
+/**
+ * The files of the editor's TypeScript that describe the sandbox's ECMAScript. Its worker needs their full names, and
+ * would take a bare 'es2024' for JavaScript.
+ */
+export const sandboxLibraries = [
+  'es2024',
+  'esnext.array',
+  'esnext.collection',
+  'esnext.iterator',
+  'esnext.promise',
+].map((name) => `lib.${name}.d.ts`);
+
 /** The types of the sandbox's globals beyond ECMAScript. It has no DOM and no Node APIs. */
 export const sandboxGlobals = `interface Console {
   /** Printed next to the verdict or run, with its line number. */

@@ -1,19 +1,17 @@
 /** The language service's latest report on the solution. The editor claims nothing until the service has answered. */
 import type { LineCount } from '#content/source/line-count.ts';
+import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ContractProblem } from './contract.ts';
 import type { Hindrance } from './inspector.ts';
 
-/**
- * `checker` is the language's name, unless TypeScript checks it. `lines` is the limited function's length, if the
- * checker counts it instead of a worker.
- */
-export type TypeState = { checker?: string; lines?: LineCount } & (
+/** `lines` is the limited function's length, if the checker counts it instead of a worker. */
+export type TypeState = { lines?: LineCount } & (
   | { kind: 'starting' }
   /** The server has the checker, and has yet to answer about this text. */
   | { kind: 'checking' }
   | { kind: 'unchecked'; reason: Hindrance }
-  /** `problems` counts the solution's syntax and type errors. `contract` lists its missing or mistyped exports. */
+  /** `problems` counts the checker's marks. `contract` lists the solution's missing or mistyped exports. */
   | { kind: 'ready'; problems: number; contract: readonly ContractProblem[] }
   /** The worker failed to start or died. That is our failure, and the learner can still submit. */
   | { kind: 'unavailable' }
@@ -31,8 +29,8 @@ const hindrances: Record<Hindrance, string> = {
 };
 
 /** The status text in the editor's footer. */
-export function describeTypes(state: TypeState): string {
-  const checker = state.checker ?? 'TypeScript';
+export function describeTypes(language: Language, state: TypeState): string {
+  const checker = languageTraits[language].name;
   switch (state.kind) {
     case 'starting':
       return `${checker} starting`;
@@ -57,11 +55,11 @@ export function askedBy(starter: string, state: TypeState): TypeState {
 }
 
 /** One sentence about the exports, or null if they match the contract. */
-export function describeContract(state: TypeState): string | null {
+export function describeContract(language: Language, state: TypeState): string | null {
   if (state.kind !== 'ready' || state.contract.length === 0) return null;
   const missing = state.contract.filter(({ kind }) => kind === 'missing').map(({ name }) => name);
   const differing = state.contract.filter(({ kind }) => kind === 'differs').map(({ name }) => name);
-  const offered = state.checker ? 'defined' : 'exported';
+  const offered = language === 'python' ? 'defined' : 'exported';
   const sentences = [
     missing.length > 0 ? `${list(missing)} ${missing.length === 1 ? 'is' : 'are'} not ${offered} yet` : null,
     differing.length > 0 ? `${list(differing)} ${differing.length === 1 ? 'has' : 'have'} the wrong type` : null,

@@ -15,7 +15,7 @@ export function serveGo(monaco: Monaco, { slug, language, contract, counted, onS
     if (!model || model.isDisposed() || model.getValue() !== source) return;
     // Marks and the line count stay until the answer replaces them, but not if none can be had.
     state = finding ? stateOf(finding, counted) : { kind: 'checking', lines: state?.lines };
-    onState({ ...state, checker: 'Go' });
+    onState(state);
     if (!finding) return;
     const lines = model.getLinesContent();
     const marks = (finding.kind === 'inspected' ? finding.problems : []).map((problem) => markOf(problem, lines));

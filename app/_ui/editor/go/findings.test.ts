@@ -14,7 +14,7 @@ const unparsed = (message: string): Finding => ({
 const offline: Finding = { kind: 'hindered', reason: 'offline' };
 
 test('the editor’s status claims only what Go’s compiler has said', () => {
-  const foot = (finding: Finding) => describeTypes({ ...stateOf(finding, null), checker: 'Go' });
+  const foot = (finding: Finding) => describeTypes('go', stateOf(finding, null));
   expect(foot(clean)).toBe('Go ready, 0 problems');
   expect(foot(offline)).toBe('Go not checked: offline');
 });

@@ -23,6 +23,14 @@ declare module 'monaco-editor/editor/browser/config/tabFocus.js' {
   };
 }
 
+declare module 'monaco-editor/languages/features/typescript/tsWorker.js' {
+  import type { TypeScriptWorker as Service } from 'monaco-editor/languages/features/typescript/register.js';
+  export const TypeScriptWorker: new (
+    host: { getMirrorModels(): [] },
+    settings: { compilerOptions: object; extraLibs: object },
+  ) => Service & { updateExtraLibs(files: Record<string, { content: string; version: number }>): Promise<void> };
+}
+
 /** esbuild copies the file, and gives its address. */
 declare module '*/ruff_wasm_bg.wasm' {
   const address: string;

@@ -20,8 +20,7 @@ type Problem = monaco.IRange & { message: string };
 const startTimeoutMs = 20_000;
 
 export function servePython(monaco: Monaco, model: monaco.editor.ITextModel, task: CheckerTask): PythonService {
-  const { slug, language, contract, formatter: ruff } = task;
-  const onState = (state: TypeState) => task.onState({ ...state, checker: 'Python' });
+  const { slug, language, contract, formatter: ruff, onState } = task;
   const stub = { module: pythonModuleOf(slug), text: contract };
   const importable = importableModules(stub.module, contract);
   const required = requiredNames(contract);

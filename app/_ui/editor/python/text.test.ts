@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { pythonModuleOf } from '#content/kata-definition/kata.ts';
 import { importableModules, refusedImports, requiredNames, standardModules, tabbedLines } from './text.ts';
 
 const contractOf = (slug: string) => readFileSync(`content/katas/${slug}/api.pyi`, 'utf8');
@@ -41,6 +42,15 @@ if __name__ == "__main__":
     { line: 1, module: 'os.path' },
     { line: 2, module: 'uuid' },
   ]);
+});
+
+// `npm run types` gives the same files to basedpyright.
+test('the editor refuses no import of any starter or solution', () => {
+  for (const file of globSync('content/katas/*/{starter,memory,solutions/*}.py')) {
+    const slug = file.split('/')[2]!;
+    const importable = importableModules(pythonModuleOf(slug), contractOf(slug));
+    expect(refusedImports(readFileSync(file, 'utf8'), importable), file).toEqual([]);
+  }
 });
 
 test('tabs inside a string are not indentation', () => {

@@ -32,7 +32,7 @@ export function EditorFoot({ solution, kata, vimRef }: EditorFootProps) {
       {limit && <Lines limit={limit} count={types.lines ?? count} />}
       <span ref={vimRef} className="vim-status" translate="no" />
       <span className="flex-1 truncate text-right max-wide:invisible" data-types={types.kind}>
-        {describeTypes(types)}
+        {describeTypes(solution.language, types)}
       </span>
       <span className="tab-hint" role="status">
         {tab !== 'indents' && (

@@ -11,7 +11,7 @@ import { smallIcon } from '#ui/signs/icon.ts';
 import type { Solution } from './use-solution.ts';
 
 export function TypesLine({ solution }: { solution: Solution }) {
-  const contract = describeContract(solution.types);
+  const contract = describeContract(solution.language, solution.types);
   const differing = solution.types.kind === 'ready' ? solution.types.contract : [];
   const details = differing.flatMap((problem) =>
     problem.kind === 'differs' ? [`${problem.name}: ${problem.message}`] : [],
@@ -28,7 +28,7 @@ export function TypesLine({ solution }: { solution: Solution }) {
           <span className="text-ochre">{obstacle}</span>
         ) : (
           <>
-            <span className="wide:hidden">{describeTypes(solution.types)}. </span>
+            <span className="wide:hidden">{describeTypes(solution.language, solution.types)}. </span>
             {contract && <span className="text-ochre">{contract}</span>}
           </>
         )}

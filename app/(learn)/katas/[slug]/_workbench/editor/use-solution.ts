@@ -4,12 +4,11 @@ import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { lineLimitOf } from '#content/catalogue.ts';
 import { limitedFunctionIn } from '#content/source/line-limit.ts';
 import type { Prose } from '#contract/attempt/draft.ts';
-import { languageTraits, languages, type Language } from '#contract/language/languages.ts';
+import { languages, type Language } from '#contract/language/languages.ts';
 import type { SavedWork } from '#ui/draft/newest-known.ts';
 import type { EditorDraft } from '#ui/draft/use-draft.ts';
 import type { FormatReport } from '#ui/editor/checks/format-report.ts';
 import { askedBy, type TypeState } from '#ui/editor/checks/type-state.ts';
-import { filesOf } from '#ui/editor/files/editor-files.ts';
 import { knowsLanguage } from '#ui/editor/load-editor.ts';
 import { guardFields } from '#ui/editor/monaco/paste-guard.ts';
 import type { EditorSettings } from '#ui/editor/monaco/settings.ts';
@@ -39,7 +38,7 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, fro
   const language = draft.shown ?? first;
   const [cursor, setCursor] = useState({ line: 1, column: 1 });
   const [tab, setTab] = useState<TabState>('indents');
-  const [types, setTypes] = useState<TypeState>(filesOf[first].script ? startingIn(first) : { kind: 'starting' });
+  const [types, setTypes] = useState<TypeState>(starting);
   const [format, setFormat] = useState<FormatReport | null>(null);
   const copiedInExam = useContext(InExam);
   const copied = useCopiedTexts(copiedInExam ? null : fromMemory) ?? copiedInExam;
@@ -149,7 +148,7 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, fro
     draft,
     cursor,
     tab,
-    types: awaited ? startingIn(language) : askedBy(starter, types),
+    types: awaited ? starting : askedBy(starter, types),
     /** The result of formatting, until the next change. */
     format: format && format.source === sources[language] ? format.outcome : null,
     /** The only texts that may be pasted. Null if any may. */
@@ -160,7 +159,7 @@ export function useSolution(draft: EditorDraft, { kata, rendered, materials, fro
   };
 }
 
-const startingIn = (language: Language): TypeState => ({ kind: 'starting', checker: languageTraits[language].name });
+const starting: TypeState = { kind: 'starting' };
 
 /** The argument in a draft's prose; empty if there is none. */
 export function argumentOf(prose: Prose | null): string {
