@@ -83,6 +83,7 @@ test('an open page shows granted minutes, new points and the attempt’s end wit
   await tellOf(database, id);
   await expect(signedIn.getByRole('banner')).toContainText('10 min added by Ada Learner');
   await expect(signedIn.getByRole('timer')).toContainText('left of 30:00');
+  await expect(signedIn.locator('[data-said=grant]')).toHaveText('10 minutes added to your time.');
   await expect(signedIn).toHaveTitle(/^(30|29) min left · Lamport and vector clocks · Quorum Dojo$/);
   await expect(points.locator('time')).toHaveAttribute('datetime', '2098-03-08T12:10:00.000Z');
 

@@ -171,6 +171,7 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await room.getByLabel('Minutes to add').fill('5');
     await press(room, 'Grant minutes');
     await expect(page.getByRole('timer')).toContainText(/4[789]:\d\d/);
+    await expect(page.locator('[data-said=grant]')).toContainText('5 minutes added to your time');
     await press(room, /notice/i);
     await room.getByRole('textbox', { name: 'Notice for all learners' }).fill('Keys live for a day.');
     await press(room, /^Post/);

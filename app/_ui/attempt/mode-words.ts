@@ -75,6 +75,13 @@ export function grantedText(grants: PageAttempt['minutesGranted']): string | nul
   return `${minutes} min added by ${names.join(' and ')}`;
 }
 
+/** Announces a rise in the granted minutes. The total makes a second, equal grant change the live region's text. */
+export function grantNews(minutesBefore: number, minutes: number): string {
+  if (minutes <= minutesBefore) return '';
+  const total = minutesBefore > 0 ? `, ${minutes} in all` : '';
+  return `${counted(minutes - minutesBefore, 'minute')} added to your time${total}.`;
+}
+
 /** Ends a sentence about a kata's limit with the extra time granted to this learner in advance. */
 export const extraText = (minutes: number): string =>
   minutes === 0 ? '' : `, plus your ${counted(minutes, 'extra minute')}`;

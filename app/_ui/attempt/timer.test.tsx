@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { pageTextOf } from '#server/testing/page-text.ts';
+import { grantNews } from './mode-words.ts';
 import type { PageAttempt } from './page-attempt.ts';
 import { Timer } from './timer.tsx';
 
@@ -39,4 +40,9 @@ it('the timer says that the last draft was submitted only once it was', () => {
   expect(wordsOf({ serverNow })).toMatch(/submitting saved work$/);
   expect(wordsOf({ serverNow, state })).toMatch(/overtime, saved work submitted$/);
   expect(wordsOf({ serverNow, state }, false)).toMatch(/overtime$/);
+});
+
+it('the timer announces a second, equal grant in other words than the first', () => {
+  expect(grantNews(0, 10)).toBe('10 minutes added to your time.');
+  expect(grantNews(10, 20)).toBe('10 minutes added to your time, 20 in all.');
 });

@@ -2,7 +2,7 @@
 /** The time left, as digits in the bar and as a rule across it. */
 import { useEffect, useRef, useState } from 'react';
 import { clockText, saidAfter, spokenText, timerText, type Countdown } from './countdown.ts';
-import { grantedText } from './mode-words.ts';
+import { grantedText, grantNews } from './mode-words.ts';
 import { timingOf, type PageAttempt, type Timing } from './page-attempt.ts';
 import type { PageClock } from './server-clock.ts';
 import { useCountdown } from './use-countdown.ts';
@@ -43,6 +43,7 @@ function Figures({ timing, attempt, clock, drafted }: TimerProps & { timing: Tim
         </span>
       </span>
       <Announcer countdown={countdown} drafted={drafted} />
+      <GrantAnnouncer key={attempt.id} grants={attempt.minutesGranted} />
     </>
   );
 }
@@ -93,6 +94,18 @@ function Announcer({ countdown, drafted }: { countdown: Countdown; drafted: bool
   return (
     <span className="sr-only" aria-live="assertive" data-said="time">
       {said}
+    </span>
+  );
+}
+
+/** Has a region of its own, because a grant moves the clock, which empties the other. */
+function GrantAnnouncer({ grants }: { grants: PageAttempt['minutesGranted'] }) {
+  const minutes = grants.reduce((sum, grant) => sum + grant.minutes, 0);
+  const [last, setLast] = useState({ minutes, said: '' });
+  if (minutes !== last.minutes) setLast({ minutes, said: grantNews(last.minutes, minutes) });
+  return (
+    <span className="sr-only" aria-live="polite" aria-atomic="true" data-said="grant">
+      {last.said}
     </span>
   );
 }
