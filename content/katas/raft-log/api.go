@@ -31,7 +31,8 @@ type Replica interface {
 	Follow(term int)
 
 	// Lead says that you won this higher term. Save it, and lead. Add no entry
-	// of your own.
+	// of your own. Real leaders usually add a blank one, so that older
+	// entries can commit.
 	Lead(term int)
 
 	// Propose appends a client's command. The judge calls it only on a Leader.

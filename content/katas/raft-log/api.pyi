@@ -91,7 +91,8 @@ class Replica:
 
     def lead(self, term: int) -> None:
         """You won this higher term. Save it, and lead. Add no entry of your
-        own.
+        own. Real leaders usually add a blank one, so that older entries can
+        commit.
         """
 
     def propose(self, command: str) -> None:
