@@ -20,6 +20,8 @@ export default {
   // would be a full reload.
   generateBuildId: () => process.env.INPUTS_HASH?.slice(0, 20) ?? null,
   poweredByHeader: false,
+  // No page uses the optimiser, which would decode images for any visitor at /_next/image.
+  images: { unoptimized: true },
   // The front does it for less (ops/server/front/compress-answer.ts).
   compress: false,
   // The development badge would cover the viewer's first button.

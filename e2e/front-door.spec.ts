@@ -150,3 +150,7 @@ test('with demo data, sign-in says how to enter and keeps the password to itself
   await expect(page.getByLabel('Password', { exact: true })).toBeEmpty();
   await takeScreenshots(page, 'sign-in-demo', expectAccessible);
 });
+
+test('a visitor finds no image optimiser', async ({ request }) => {
+  expect((await request.get('/_next/image?url=/preview.png&w=64&q=75')).status()).toBe(404);
+});
