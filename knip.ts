@@ -25,6 +25,7 @@ export default {
     'grader/sandbox/python/{image/build-images,transport/index}.ts',
     'grader/sandbox/go/transport/index.ts',
     'grader/browser/runner.ts',
+    'app/_ui/upgrade/older-tab.ts',
     'app/_ui/runner/testing/in-page.ts',
     'content/{katas,examples}/*/world/{index,parts/*,steering/index}.ts',
     'content/katas/*/facade/index.ts',

@@ -18,7 +18,7 @@ export default {
   distDir,
   // Builds of the same sources share an id. If it differed between two machines, going from one's page to the other's
   // would be a full reload.
-  generateBuildId: () => process.env.INPUTS_HASH?.slice(0, 20) ?? null,
+  generateBuildId: () => process.env.NEXT_PUBLIC_BUILD_ID ?? null,
   poweredByHeader: false,
   // No page uses the optimiser, which would decode images for any visitor at /_next/image.
   images: { unoptimized: true },

@@ -1,12 +1,14 @@
 import './globals.css';
 import type { Metadata, Viewport } from 'next';
-import { cookies } from 'next/headers';
+import { cookies, headers } from 'next/headers';
 import type { ReactNode } from 'react';
 import { sessionCookie } from '#server/requests/session/session-cookie.ts';
 import { publicUrl } from '#server/settings.ts';
 import { NoScriptsBar } from '#ui/shell/no-scripts.tsx';
+import { OlderBrowserBar } from '#ui/shell/older-browser.tsx';
 import { fontVariables } from '#ui/theme/fonts.ts';
 import { readTheme, themeCookie } from '#ui/theme/theme.ts';
+import { KeptTexts } from '#ui/upgrade/kept-texts.tsx';
 
 /** Next adds each page's own title and description. A page that sets `openGraph` replaces all of this. */
 const preview: Metadata['openGraph'] = {
@@ -45,7 +47,9 @@ export default async function RootLayout({ children }: { children: ReactNode }) 
     <html lang="en" className={fontVariables} data-theme={theme === 'system' ? undefined : theme}>
       <body>
         <NoScriptsBar />
+        <OlderBrowserBar headers={await headers()} />
         {children}
+        <KeptTexts />
       </body>
     </html>
   );

@@ -59,3 +59,12 @@ test('without JavaScript, pages can be read and say what needs it', async ({
   });
   await context.close();
 });
+
+test('an older browser is told so by the page itself', async ({ request, account: _first }) => {
+  const barIn = async (version: number) => {
+    const answer = await request.get('/sign-in', { headers: { 'User-Agent': `Firefox/${version}.0` } });
+    return /<p id="older-browser".*?>/.exec(await answer.text())![0];
+  };
+  expect(await barIn(115)).not.toContain('hidden');
+  expect(await barIn(140)).toContain('hidden');
+});

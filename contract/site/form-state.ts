@@ -18,3 +18,12 @@ export const idle: FormState = { kind: 'idle' };
  * essay is still refused with the field's own reason, and never makes the form too large to send.
  */
 export const fieldLengthMax = 1000;
+
+/** Fields that are never sent back to the page, or stored in the browser. */
+export const secretFields: ReadonlySet<string> = new Set(['password', 'current', 'token']);
+
+/** The `values` of a refusal. */
+export function refillOf(fields: Record<string, string>): Record<string, string> {
+  const typed = Object.entries(fields).filter(([name]) => !secretFields.has(name));
+  return Object.fromEntries(typed.map(([name, text]) => [name, text.slice(0, fieldLengthMax)]));
+}

@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { build, context, stop, type BuildOptions, type OutputFile } from 'esbuild';
+import { leastVersions } from '#contract/site/browsers.ts';
 import { requireMonacoFile } from './monaco-file.ts';
 import { pyrightWorkerFile, readPyrightWorker } from './pyright-worker.ts';
 import { root } from './root.ts';
@@ -21,8 +22,7 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
   outdir: join(nextFolder, 'static/editor'),
   bundle: true,
   format: 'esm',
-  // The browsers that Next supports.
-  target: ['chrome111', 'firefox111', 'safari16.4'],
+  target: Object.entries(leastVersions).map(([browser, version]) => browser + version),
   // Escaped letters would hide a sentence from ops/checks/bundle-secrets.ts.
   charset: 'utf8',
   loader: { '.ttf': 'file', '.wasm': 'file' },
@@ -62,6 +62,8 @@ const optionsFor = (nextFolder: string): BuildOptions => ({
 });
 
 const scripts = ['bundle.ts', 'python/python.ts', 'go/go.ts'].map(source);
+/** Not the editor's, but it too must stand alone, because it runs in the pages of other builds. */
+const olderTabScript = join(root, 'app/_ui/upgrade/older-tab.ts');
 const workers = ['monaco/editor', 'typescript/prettier', 'python/ruff'].map((name) => source(`${name}.worker.ts`));
 
 /** The packages' type checkers are ready to run, so they are copied instead of bundled. */
@@ -101,7 +103,7 @@ export async function bundleEditor(distDir: string): Promise<{ files: OutputFile
   const copied = await build({ ...copyCheckers(options), write: false });
   const workerFiles = [...bundled.outputFiles, ...copied.outputFiles];
   const define = namesAre(namesOf(workerFiles));
-  const { outputFiles } = await build({ ...options, entryPoints: scripts, define });
+  const { outputFiles } = await build({ ...options, entryPoints: [...scripts, olderTabScript], define });
   const runner = await Promise.all(runnerBuilds(options).map((one) => build({ ...one, write: false })));
   const files = [...workerFiles, ...outputFiles, ...runner.flatMap((built) => built.outputFiles)];
   return { files, names: namesOf(files) };

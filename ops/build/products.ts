@@ -34,12 +34,12 @@ export const ruleWords: Product = {
 };
 
 /**
- * Next derives the id of a server action from this salt, the file and the function's name. With one salt for all, every
- * build of the same sources has the same ids, and a form from one machine can be submitted to another. The salt is no
- * secret: a running site encrypts with its installation's own key (ops/server/settings.ts), and a build encrypts
- * nothing. Next requires 32 bytes in base64.
+ * Next derives the id of a server action from this salt, the file and the function's name. Builds of the same sources
+ * share it, so a form from one machine can be submitted to another. Other sources get other ids, so an older tab cannot
+ * call an action whose fields or answer have changed. The salt is no secret: a running site encrypts with its
+ * installation's own key (ops/server/settings.ts), and a build encrypts nothing. Next requires 32 bytes in base64.
  */
-export const actionSalt = Buffer.from('the same for all, and no secret.').toString('base64');
+export const actionSaltOf = (inputsHash: string): string => Buffer.from(inputsHash, 'hex').toString('base64');
 
 /** `distDir` as next.config.mjs reads it. */
 export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product => ({
@@ -66,7 +66,6 @@ export const site = (distDir = process.env.NEXT_DIST_DIR ?? '.next'): Product =>
     NEXT_DIST_DIR: distDir,
     NEXT_TELEMETRY_DISABLED: '1',
     NODE_ENV: 'production',
-    NEXT_SERVER_ACTIONS_ENCRYPTION_KEY: actionSalt,
   },
 });
 

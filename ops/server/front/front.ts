@@ -10,6 +10,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { resolve } from 'node:path';
 import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { OperatorError } from '#contract/command/failure.ts';
+import { buildHeader } from '#contract/site/build.ts';
 import { fromThisMachineHeader, type Front } from '#contract/site/site-process.ts';
 import { root } from '#ops/build/root.ts';
 import { findRoute } from '#server/entrances/hot/find-route.ts';
@@ -20,13 +21,14 @@ import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
 import { watchRequests } from '../watch-requests.ts';
 import { answerFailure, answerHot } from './answer-hot.ts';
 import { isFromThisMachine } from './from-this-machine.ts';
+import { readBuild, refusalOfOlderTab } from './older-tabs.ts';
 import { passOn, passOnUpgrade } from './pass-on.ts';
 import { hasBody } from './read-up-to.ts';
 import { normaliseForwarding, pathOf, prepareForPage } from './request-headers.ts';
 import { contentSecurityPolicy, runnerPolicy, securityHeaders, webAssemblyPolicy } from './security-headers.ts';
 import { siteMetrics } from './site-metrics.ts';
 import { staticFiles } from './static-files.ts';
-import { turnAway } from './turn-away.ts';
+import { refuse, turnAway } from './turn-away.ts';
 
 /**
  * How long an idle connection stays open: longer than proxies keep theirs (nginx and AWS load balancers: 60 s). A form
@@ -68,10 +70,10 @@ export async function startFront(pages: PageProcesses): Promise<void> {
 function answerer(settings: Settings, pages: PageProcesses, registry: Registry) {
   const front: Front = { servesPages: () => pages.running().length > 0, processMetrics: siteMetrics(registry, pages) };
   const secure = securityHeaders(settings, isDevelopment);
+  const folder = resolve(root, process.env.NEXT_DIST_DIR ?? '.next');
   // In development the files change, and Next compiles them on demand.
-  const serveFile = isDevelopment
-    ? null
-    : staticFiles({ build: resolve(root, process.env.NEXT_DIST_DIR ?? '.next'), public: resolve(root, 'public') });
+  const serveFile = isDevelopment ? null : staticFiles({ build: folder, public: resolve(root, 'public') });
+  const build = isDevelopment ? null : readBuild(folder);
 
   function sendFile(path: string, request: IncomingMessage, response: ServerResponse): Promise<boolean> | undefined {
     const forWorker = runnerPolicy(path) ?? webAssemblyPolicy(path);
@@ -86,12 +88,16 @@ function answerer(settings: Settings, pages: PageProcesses, registry: Registry) 
     normaliseForwarding(request, settings);
     const body = await turnAway(request, response);
     if (body === null) return;
+    if (build) response.setHeader(buildHeader, build.id);
     const exchange = { request, body, response };
 
     const path = pathOf(request.url!);
     const route = path === null ? null : findRoute(path);
     if (route !== null) return answerHot((asked) => route(asked, front), exchange);
     if (path !== null && (await sendFile(path, request, response))) return;
+
+    const outdated = build && body.kind === 'read' && (await refusalOfOlderTab(build, request.headers, body.bytes));
+    if (outdated) return void (await refuse(request, response, outdated));
 
     const policy = contentSecurityPolicy(randomBytes(16).toString('base64'), isDevelopment);
     // In development, Next serves the runner's frame.

@@ -3,7 +3,6 @@
  * headers, so it listens only on a socket that no other user of the machine can reach.
  */
 import { createServer } from 'node:http';
-import { resolve } from 'node:path';
 import next from 'next';
 import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { runCommand } from '#contract/command/failure.ts';
@@ -12,7 +11,6 @@ import { isDevelopment, openSiteLog, stopWhenTold } from '../site-process.ts';
 import { duringRequest } from '../watch-requests.ts';
 import { heldBytesMax, holdPieces } from './hold-pieces.ts';
 import { headerBytesMax, listenForFront, metricsMethod } from './page-socket.ts';
-import { actionIdUpdater } from './released-actions.ts';
 
 async function main(): Promise<void> {
   openSiteLog();
@@ -31,9 +29,7 @@ async function main(): Promise<void> {
   // Not earlier, because Next has only just emptied the folder that the editor goes into.
   if (isDevelopment) await (await import('#ops/build/editor-bundle.ts')).watchEditor();
   const handle = site.getRequestHandler();
-  const updateActionId = isDevelopment ? null : actionIdUpdater(resolve(root, process.env.NEXT_DIST_DIR ?? '.next'));
   server.on('request', (request, response) => {
-    updateActionId?.(request.headers);
     holdPieces(response);
     if (request.method === metricsMethod)
       void registry.getMetricsAsJSON().then((metrics) => response.end(JSON.stringify(metrics)));

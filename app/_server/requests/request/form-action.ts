@@ -1,5 +1,5 @@
 /** Answers a server action that an HTML form posts to, with or without JavaScript. */
-import { fieldLengthMax, type FormField, type FormState } from '#contract/site/form-state.ts';
+import { refillOf, type FormField, type FormState } from '#contract/site/form-state.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor, Visitor } from '../session/actor.ts';
 import { runSteps, type Steps } from './action-steps.ts';
@@ -11,9 +11,6 @@ export interface FormSteps<Input, Who, Subject = unknown> extends Steps<Input, W
 
 /** The result of `act`. `answerForm` adds the typed values to a refusal. */
 export type Outcome = Extract<FormState, { kind: 'done' }> | (Refused & { field?: FormField; resembles?: string });
-
-/** Fields that are never sent back to the page. */
-const secrets = new Set(['password', 'current', 'token']);
 
 /**
  * Runs `steps` on a form's fields. A refusal carries the typed values, except secrets, so the form can refill itself.
@@ -29,8 +26,7 @@ export async function answerForm<Input, Who extends Actor | Visitor, Subject>(
     invalid: ({ message, path }) => ({ ...refused(message), field: path[0] as FormField | undefined }),
   });
   if (outcome.kind === 'done') return outcome;
-  const typed = Object.entries(fields).filter(([name]) => !secrets.has(name));
-  return { ...outcome, values: Object.fromEntries(typed.map(([name, text]) => [name, text.slice(0, fieldLengthMax)])) };
+  return { ...outcome, values: refillOf(fields) };
 }
 
 /** Our forms send neither files nor repeated fields, so this drops both and the schema reports them as missing. */
