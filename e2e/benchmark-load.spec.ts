@@ -170,6 +170,7 @@ test('the load benchmark’s candidates send what a browser sends in an exam in 
   const result = simulated.sitOut();
   await database.$transaction(
     async (holding) => {
+      await holding.$executeRaw`set local idle_in_transaction_session_timeout = 0`;
       // No worker can take a job, so both pages show a submission that waits, as in a hall.
       await holding.$executeRaw`lock table "JudgingShare" in exclusive mode`;
       for (const { id } of await database.attempt.findMany({ where: { examCohortId: cohort.id } })) {

@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
 import { PrismaPg } from '@prisma/adapter-pg';
 import type pg from 'pg';
-import { poolMs, poolOptions, poolSize, type Program } from './connection.ts';
+import { poolMs, poolOptions, poolSize } from './connection.ts';
+import type { Program } from './time-limits.ts';
 import { Prisma, PrismaClient } from './generated/client.ts';
 
 export type Database = PrismaClient & {

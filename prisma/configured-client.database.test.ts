@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createPrisma } from './client.ts';
 import { requireDatabase } from './connect.ts';
-import type { Program } from './connection.ts';
+import type { Program } from './time-limits.ts';
 import { tryPort } from './free-port.ts';
 import { eventually } from './testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from './testing/scratch.ts';
@@ -25,6 +25,7 @@ const oddSettings = {
   default_transaction_isolation: 'serializable',
   idle_session_timeout: '10min',
   synchronous_commit: 'off',
+  statement_timeout: '1d',
 };
 
 async function oddDatabase(state: 'empty' | 'migrated'): Promise<string> {
@@ -45,7 +46,9 @@ async function expectUsualAnswers(url: string, program: Program): Promise<void> 
       select (extract(epoch from "createdAt") * 1000)::float8 as ms, to_timestamp(0) as epoch, length(name),
         length('\\n') as escaped, '{NULL}'::text[] = array[null] as nulls, 'a'::bytea::text as bytes,
         current_setting('transaction_isolation') as isolation, current_setting('idle_session_timeout') as idle,
-        current_setting('synchronous_commit') as commits
+        current_setting('synchronous_commit') as commits, current_setting('statement_timeout') as statement,
+        current_setting('idle_in_transaction_session_timeout') as stall, current_setting('transaction_timeout') as whole,
+        current_setting('client_connection_check_interval') as watch
       from "Account" where email = ${email}`;
     expect(answers).toEqual([
       {
@@ -58,6 +61,10 @@ async function expectUsualAnswers(url: string, program: Program): Promise<void> 
         isolation: 'read committed',
         idle: '0',
         commits: 'local',
+        statement: { site: '19s', worker: '59s', command: '3599s' }[program],
+        stall: '10s',
+        whole: { site: '2min', worker: '1min', command: '1h' }[program],
+        watch: '2s',
       },
     ]);
   } finally {
@@ -111,4 +118,6 @@ test('our settings hold behind PgBouncer’s session mode, also on a reused conn
   url.port = String(port);
   await eventually(() => requireDatabase(url.href));
   for (const program of ['site', 'worker'] as const) await expectUsualAnswers(url.href, program);
+  // A backup or a migration must not inherit the worker's limits.
+  expect(await query(url.href, 'show transaction_timeout')).toEqual([{ transaction_timeout: '0' }]);
 });

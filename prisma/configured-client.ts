@@ -23,6 +23,13 @@ const settings = {
 
 const rows = Object.entries(settings).map(([name, value]) => `('${name}', '${value}')`);
 
+/** Ends a backend whose client has gone, even while it waits for a lock. Old servers and those on Windows cannot. */
+const watchingClient = `
+  do $$ begin
+    set client_connection_check_interval = '2s';
+  exception when invalid_parameter_value or undefined_object then null;
+  end $$`;
+
 /**
  * A statement, because PgBouncer refuses or drops most settings in a connection's `options`. It skips a setting that an
  * older server lacks. An acknowledged save must survive a crash, which every `synchronous_commit` but `off` ensures.
@@ -30,12 +37,21 @@ const rows = Object.entries(settings).map(([name, value]) => `('${name}', '${val
 export const configuring = `
   select set_config(name, value, false) from (values ${rows.join(', ')}) as wanted (name, value)
   where current_setting(name, true) is not null
-  union all select set_config('synchronous_commit', 'local', false) where current_setting('synchronous_commit') = 'off'`;
+  union all select set_config('synchronous_commit', 'local', false) where current_setting('synchronous_commit') = 'off';
+  ${watchingClient}`;
 
 type Connected = (error: Error | null, client?: pg.Client) => void;
 
 /** Counts as connected only once it has our settings, so no query can run without them. */
 export class ConfiguredClient extends pg.Client {
+  readonly #limiting: string;
+
+  /** `limiting` is a statement that sets time limits. Backups, restores and migrations take as long as they need. */
+  constructor(config: pg.ClientConfig, limiting = '') {
+    super(config);
+    this.#limiting = limiting;
+  }
+
   override connect(): Promise<pg.Client>;
   override connect(callback: (error: never, client: never) => void): void;
   override connect(callback?: unknown): Promise<pg.Client> | void {
@@ -50,7 +66,7 @@ export class ConfiguredClient extends pg.Client {
     this.on('error', () => {});
     await super.connect();
     try {
-      await this.query(configuring);
+      await this.query(`${configuring}; ${this.#limiting}`);
       return this;
     } catch (error) {
       this.connection.stream.destroy();

@@ -3,7 +3,7 @@
  * neither answers nor hangs up, and pg waits for ever by default.
  */
 import type pg from 'pg';
-import { hourMs, minuteMs } from '#contract/time-units.ts';
+import { answerMs, limiting, type Program } from './time-limits.ts';
 import { ConfiguredClient } from './configured-client.ts';
 import { withIdleTimeout } from './idle-timeout.ts';
 
@@ -19,18 +19,6 @@ export const poolMs = 30_000;
 /** An idle connection sends TCP probes after this long. The system's default is two hours. */
 const probeMs = 10_000;
 
-/** How long each kind of program waits for the answer to one query. */
-const answerMs = {
-  /** A person is waiting. */
-  site: 20_000,
-  /** Longer than the 30 s that pg-boss allows its own maintenance. */
-  worker: minuteMs,
-  /** Seeding or removing a whole term is slow, and the operator can press Ctrl-C. */
-  command: hourMs,
-};
-
-export type Program = keyof typeof answerMs;
-
 /**
  * Drops its socket when an answer is overdue. pg's own `query_timeout` only rejects the query and keeps the connection,
  * which Prisma then returns to the pool with its transaction still open: later writes would join that transaction and
@@ -40,7 +28,10 @@ export class Connection extends ConfiguredClient {
   #overdue: NodeJS.Timeout | undefined;
 
   constructor(config: pg.ClientConfig, program: Program) {
-    super({ ...config, connectionTimeoutMillis: 0, keepAlive: true, keepAliveInitialDelayMillis: probeMs });
+    super(
+      { ...config, connectionTimeoutMillis: 0, keepAlive: true, keepAliveInitialDelayMillis: probeMs },
+      limiting(program),
+    );
     // Every caller connects at once, so the wait starts here.
     const settled = new Promise((resolve) => this.once('connect', resolve).once('end', resolve));
     withIdleTimeout(settled, connectMs, `the database did not accept a connection within ${connectMs / 1000} s`).catch(

@@ -5,7 +5,7 @@ import { configuring } from '../configured-client.ts';
 
 /** Whether a connection opens just now is chance, as are news about earlier saves and the rate limiter's sweep. */
 const comesByChance = (text: string): boolean =>
-  text === configuring ||
+  text.startsWith(configuring) ||
   text.startsWith('listen ') ||
   text === tellingPages ||
   text.startsWith('DELETE FROM "RateLimit" WHERE expire');

@@ -1,6 +1,7 @@
 /**
  * Brings a database up to prisma/migrations, as `prisma migrate deploy` does and with the same `_prisma_migrations`.
  */
+import { stallMs } from '../time-limits.ts';
 import { createHash, randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type pg from 'pg';
@@ -75,7 +76,8 @@ async function applyMending(client: pg.Client, shift: Shift, precautions: Precau
 async function applyMigration(client: pg.Client, name: string, alsoDo?: () => Promise<void>): Promise<void> {
   const sql = await readMigrationSql(name);
   try {
-    await client.query('begin');
+    // A migration locks whole tables, which other machines' sites may be using.
+    await client.query(`begin; set local idle_in_transaction_session_timeout = ${stallMs}`);
     await client.query(sql);
     await alsoDo?.();
     await client.query(`delete from _prisma_migrations where migration_name = $1 and ${isRolledBack}`, [name]);
