@@ -3,6 +3,7 @@
  * every statement, and precedes the commit. A refusal therefore leaves no entry, and after a crash between the two,
  * ops/server/backup/keep-erased.ts finishes the erasure.
  */
+import { isBusy } from '#prisma/give-way.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import { isStillOperator } from '../account/operators.ts';
@@ -10,7 +11,7 @@ import { keepChange, keepChanges } from '../change/keep-change.ts';
 import { keepForCohorts } from '../change/keep-for-cohorts.ts';
 import { tellAll } from '../queue.ts';
 import { erasedName } from './erased-name.ts';
-import { holdAccount, isBusy } from './hold-account.ts';
+import { holdAccount } from './hold-account.ts';
 import { addToLedger, entriesOf, invitationsIn } from './ledger.ts';
 import { mayErase } from './may-erase.ts';
 import { type Person, selectPerson } from './person.ts';

@@ -4,14 +4,9 @@
  * well before PostgreSQL would choose a victim, and try again.
  */
 import { Prisma, type PrismaClient } from '#prisma/generated/client.ts';
+import { isBusy, patienceMs } from '#prisma/give-way.ts';
 
-const triesMax = 40;
-
-/** By PostgreSQL's codes for a lock that timed out and for a deadlock. */
-export const isBusy = (error: unknown): boolean =>
-  error instanceof Error && /"(55P03|40P01)"/.test(JSON.stringify([error, error.cause]));
-
-/** `work` may run several times. Throws an error that `isBusy` if others hold the account for about ten seconds. */
+/** `work` may run several times. Throws an error that `isBusy` if others hold the account for `patienceMs`. */
 export async function holdAccount<T>(
   database: PrismaClient,
   id: string,
@@ -25,11 +20,13 @@ export async function holdAccount<T>(
       await transaction.$executeRaw`select from ${Prisma.raw(table)} where "accountId" = ${id}::uuid for update`;
     return work(transaction);
   };
-  for (let tries = 1; ; tries++) {
+  const untilMs = performance.now() + patienceMs;
+  // Not `whenFree`: an erasure that was cut off may be in the ledger, and a second try could refuse it.
+  for (;;) {
     try {
       return await database.$transaction(held, { timeout: 120_000 });
     } catch (error) {
-      if (!isBusy(error) || tries === triesMax) throw error;
+      if (!isBusy(error) || performance.now() > untilMs) throw error;
     }
   }
 }

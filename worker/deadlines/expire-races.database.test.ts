@@ -1,10 +1,11 @@
+import { withConnection } from '#prisma/connect.ts';
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
 import { whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
-import { database } from '#server/database.ts';
+import { database, databaseUrl } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { grant } from '#server/work/attempt/grant.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
@@ -130,6 +131,22 @@ describe('the sweep', () => {
     // A sweep may have listed the attempt just before a grant.
     expect(await expireAt(new Date('2099-01-01'), id)).toMatchObject({ kind: 'not-yet' });
     expect(await endOf({ id })).toBeNull();
+  });
+
+  it('a locked account delays nobody else’s deadline', async () => {
+    const locked = await timed();
+    const attempts = [locked, await timed()];
+    await save(locked.actor, locked.id, after(startedAt, 1000), 'x');
+    const log = vi.fn();
+    await withConnection(databaseUrl(), async (holder) => {
+      await holder.query(`begin; select from "Account" where id = '${locked.actor.id}' for update`);
+      await sweepDeadlines(expiring(due, { log }));
+      await holder.query('commit');
+    });
+    expect(await Promise.all(attempts.map(endOf))).toEqual([null, 'expired']);
+    expect(log).not.toHaveBeenCalled();
+    await sweepDeadlines(expiring(due));
+    expect(await submissionsOf(locked.id)).toHaveLength(1);
   });
 
   it('an attempt that is locked or fails to end keeps no other open, and ends in the next sweep', async () => {

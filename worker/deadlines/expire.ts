@@ -1,15 +1,16 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
+import { givingWay, isBusy } from '#prisma/give-way.ts';
 import { closesAt, graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
 import { queueJob, tell } from '#domain/queue.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
 
 export type Expiry =
   /** `submission` and `writing` are the ids of what was submitted, or null if there was nothing left to submit. */
   | { kind: 'expired'; submission: string | null; writing: string | null }
   /** Extra time was granted meanwhile. */
   | { kind: 'not-yet'; closesAt: Date }
-  /** Another worker or a request holds the attempt's lock. The next sweep tries again. */
+  /** Another worker or a request holds the attempt, or a row that its end needs. The next sweep tries again. */
   | { kind: 'busy' }
   /** The attempt has already ended, is untimed, or does not exist. */
   | { kind: 'nothing-to-do' };
@@ -25,29 +26,36 @@ export interface Expiring {
  * Ends the attempt as of its deadline, however late this runs. It is one transaction under the attempt's row lock, so a
  * concurrent submission or grant is either seen here or sees that the attempt has ended. Idempotent.
  */
-export async function expire(id: string, { database, now, log }: Expiring): Promise<Expiry> {
-  return database.$transaction(
-    async (transaction): Promise<Expiry> => {
-      // Without waiting, so that workers share a hall's deadlines, and a frozen one holds up only the attempt it has.
-      const [locked] = await transaction.$queryRaw<{ at: Date }[]>`
+export async function expire(id: string, expiring: Expiring): Promise<Expiry> {
+  try {
+    return await expiring.database.$transaction(
+      (transaction) => givingWay(transaction, () => endIfDue(transaction, id, expiring)),
+      { maxWait: 10_000, timeout: 20_000 },
+    );
+  } catch (error) {
+    if (isBusy(error)) return { kind: 'busy' };
+    throw error;
+  }
+}
+
+async function endIfDue(transaction: Prisma.TransactionClient, id: string, { now, log }: Expiring): Promise<Expiry> {
+  // Without waiting, so that workers share a hall's deadlines, and a frozen one holds up only the attempt it has.
+  const [locked] = await transaction.$queryRaw<{ at: Date }[]>`
         select now() as at from "Attempt" where id = ${id}::uuid for update skip locked`;
-      const attempt = await transaction.attempt.findUnique({ where: { id } });
-      const upTo = closesAt(attempt?.deadlineAt ?? null);
-      if (attempt === null || attempt.endedAt !== null || attempt.deadlineAt === null || upTo === null)
-        return { kind: 'nothing-to-do' };
-      if (locked === undefined) return { kind: 'busy' };
-      if (now() <= upTo || locked.at <= upTo) return { kind: 'not-yet', closesAt: upTo };
-      const { deadlineAt } = attempt;
-      const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: queueJob });
-      if (rest.kind === 'incomplete')
-        throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
-      if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);
-      await transaction.attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
-      await tell(transaction, { kind: 'attempt', id });
-      return { kind: 'expired', submission: rest.submission, writing: rest.writing };
-    },
-    { maxWait: 10_000, timeout: 20_000 },
-  );
+  const attempt = await transaction.attempt.findUnique({ where: { id } });
+  const upTo = closesAt(attempt?.deadlineAt ?? null);
+  if (attempt === null || attempt.endedAt !== null || attempt.deadlineAt === null || upTo === null)
+    return { kind: 'nothing-to-do' };
+  if (locked === undefined) return { kind: 'busy' };
+  if (now() <= upTo || locked.at <= upTo) return { kind: 'not-yet', closesAt: upTo };
+  const { deadlineAt } = attempt;
+  const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: queueJob });
+  if (rest.kind === 'incomplete')
+    throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
+  if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);
+  await transaction.attempt.update({ where: { id }, data: { endedAt: deadlineAt, end: 'expired' } });
+  await tell(transaction, { kind: 'attempt', id });
+  return { kind: 'expired', submission: rest.submission, writing: rest.writing };
 }
 
 /**

@@ -2,6 +2,9 @@
  * Gives submissions the verdicts that today's suite found. Standing, grades, repetition and dashboards are all computed
  * from verdicts and submission times, so replacing the verdict is enough.
  */
+import { OperatorError } from '#contract/command/failure.ts';
+import { counted } from '#contract/text/counted.ts';
+import { eachWhenFree, givingWay } from '#prisma/give-way.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { keepChange, keepChanges } from '#domain/change/keep-change.ts';
@@ -23,11 +26,20 @@ const timeouts = { maxWait: 30_000, timeout: minuteMs };
 export async function applyVerdicts(database: PrismaClient, ids: readonly string[]): Promise<Record<Gain, number>> {
   const counts = { pass: 0, settled: 0, stages: 0 };
   const all = await readWaiting(database, ids);
-  for (const own of Map.groupBy(all, ({ accountId, submission }) => `${accountId} ${submission.kata}`).values()) {
+  const groups = Map.groupBy(all, ({ accountId, submission }) => `${accountId} ${submission.kata}`);
+  const apply = async (own: readonly Waiting[]): Promise<void> => {
     const graded = await readGraded(database, own);
-    const applied = await database.$transaction((transaction) => applyOwn(transaction, own, graded), timeouts);
+    const applied = await database.$transaction(
+      (transaction) => givingWay(transaction, () => applyOwn(transaction, own, graded)),
+      timeouts,
+    );
     for (const { gain } of applied) counts[gain] += 1;
-  }
+  };
+  const busy = (await eachWhenFree([...groups.values()], apply, minuteMs)).flat();
+  if (busy.length > 0)
+    throw new OperatorError(
+      `another process kept ${counted(busy.length, 'submission')} locked. All other verdicts are stored; run this command again for the rest.`,
+    );
   return counts;
 }
 

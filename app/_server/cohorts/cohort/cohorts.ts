@@ -34,10 +34,11 @@ export async function manage<Value>(
   actor: Actor,
   cohortId: string,
   change: (transaction: Prisma.TransactionClient, cohort: Cohort) => Promise<CohortDone<Value>>,
+  lock: 'whole' | 'grades' = 'whole',
 ): Promise<CohortDone<Value>> {
   const decision = mayManageCohort(actor, await roleIn(cohortId, actor.id));
   if (decision.kind === 'denied') return refused(decision.message);
-  return holdCohort(cohortId, 'whole', async (transaction) => {
+  return holdCohort(cohortId, lock, async (transaction) => {
     const cohort = await transaction.cohort.findUnique({ where: { id: cohortId } });
     return cohort === null ? refused(missing.cohort) : change(transaction, cohort);
   });

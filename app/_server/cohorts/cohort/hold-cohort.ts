@@ -1,4 +1,5 @@
 /** A transaction that locks a cohort before any of its rows. The opposite order would deadlock with archiving. */
+import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
@@ -6,7 +7,7 @@ import { database } from '#server/database.ts';
 const locks = {
   /** For archiving and the like. It keeps out all others. */
   whole: Prisma.sql`for update`,
-  /** For one change of the course or the grades at a time, while the class works on. */
+  /** For one change of the course, the roster or the grades at a time, while the class works on. */
   grades: Prisma.sql`for no key update`,
   /** For starting an exam, any number at a time. It keeps the course as it is. */
   course: Prisma.sql`for share`,
@@ -17,8 +18,11 @@ const locks = {
 /** The holder of a lock may read the grades of thousands, on a busy machine. */
 const patient = { timeout: minuteMs };
 
-/** `isOpen` is false if the cohort is archived or does not exist. Checks no policy. */
-export const holdCohort = <Answer>(
+/**
+ * `isOpen` is false if the cohort is archived or does not exist. While it holds the cohort, it gives way rather than wait
+ * for anybody's rows. Checks no policy.
+ */
+export const tryHoldingCohort = <Answer>(
   cohortId: string,
   lock: keyof typeof locks,
   change: (transaction: Prisma.TransactionClient, isOpen: boolean) => Promise<Answer>,
@@ -26,5 +30,9 @@ export const holdCohort = <Answer>(
   database().$transaction(async (transaction) => {
     const [cohort] = await transaction.$queryRaw<{ isOpen: boolean }[]>`
       select "closedAt" is null as "isOpen" from "Cohort" where id = ${cohortId}::uuid ${locks[lock]}`;
-    return change(transaction, cohort?.isOpen ?? false);
+    return givingWay(transaction, () => change(transaction, cohort?.isOpen ?? false));
   }, patient);
+
+/** The same, but it tries again, so `change` may run several times. */
+export const holdCohort: typeof tryHoldingCohort = (cohortId, lock, change) =>
+  whenFree(() => tryHoldingCohort(cohortId, lock, change));

@@ -139,9 +139,9 @@ export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone>
 
 /** Stops instructing a cohort. */
 export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
-  database().$transaction(async (transaction) => {
+  holdCohort(cohortId, 'whole', async (transaction) => {
     const role = await roleIn(cohortId, actor.id, transaction);
-    const decision = mayStepDown(role, await lockInstructors(transaction, cohortId, actor.id));
+    const decision = mayStepDown(role, await countInstructors(transaction, cohortId, actor.id));
     if (decision.kind === 'denied') return refused(decision.message);
     await end(transaction, cohortId, actor.id);
     const kept = { by: actor.id, cohort: cohortId, about: actor.id };
@@ -151,8 +151,8 @@ export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
 
 /** Dismisses a learner or another instructor. A learner's submitted work stays with the cohort, as if they had left. */
 export const dismissMember = (actor: Actor, cohortId: string, accountId: string): Promise<CohortDone> =>
-  database().$transaction(async (transaction) => {
-    const instructors = await lockInstructors(transaction, cohortId, accountId);
+  holdCohort(cohortId, 'whole', async (transaction) => {
+    const instructors = await countInstructors(transaction, cohortId, accountId);
     const role = await roleIn(cohortId, accountId, transaction);
     const own = await roleIn(cohortId, actor.id, transaction);
     const decision = mayDismiss(actor, own, { id: accountId, role }, instructors);
@@ -164,15 +164,10 @@ export const dismissMember = (actor: Actor, cohortId: string, accountId: string)
   });
 
 /**
- * Counts a cohort's instructors under a lock, so that two who step down at once cannot leave it with none. A removed
+ * Call it under the cohort's lock, so that two who step down at once cannot leave it without an instructor. A removed
  * account can replace nobody, so it counts only if it is the one `leaving`.
  */
-async function lockInstructors(
-  transaction: Prisma.TransactionClient,
-  cohortId: string,
-  leaving: string,
-): Promise<number> {
-  await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for update`;
+function countInstructors(transaction: Prisma.TransactionClient, cohortId: string, leaving: string): Promise<number> {
   const account = { OR: [{ removedAt: null }, { id: leaving }] };
   return transaction.membership.count({ where: { cohortId, role: 'instructor', leftAt: null, account } });
 }

@@ -31,7 +31,7 @@ async function issue(learner: Actor): Promise<RecordMade> {
   const standing = await selectStanding(learner);
   const snapshot = snapshotOf(standing, await selectTextHashes(learner.id, writingsIn(standing)));
   return database().$transaction(async (transaction) => {
-    await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for update`;
+    await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for no key update`;
     const valid = await transaction.completionRecord.findFirst({
       where: { accountId: learner.id, withdrawnAt: null },
       select: { token: true },

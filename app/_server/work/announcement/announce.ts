@@ -20,14 +20,19 @@ type Write = (
 
 /** The cohort's lock puts the news of two instructors in the order of their changes. */
 const announce = (actor: Actor, cohortId: string, write: Write): Promise<CohortDone> =>
-  manage(actor, cohortId, async (transaction, cohort) => {
-    if (cohort.archivedAt !== null) return refused('This cohort is archived. Restore it first.');
-    const written = await write(transaction, cohort);
-    if (written === null) return { kind: 'done' };
-    await keepChange(transaction, { ...written.change, by: actor.id, cohort: cohort.id });
-    await tell(transaction, { kind: 'cohort', id: cohort.id, announced: written.announced });
-    return { kind: 'done' };
-  });
+  manage(
+    actor,
+    cohortId,
+    async (transaction, cohort) => {
+      if (cohort.archivedAt !== null) return refused('This cohort is archived. Restore it first.');
+      const written = await write(transaction, cohort);
+      if (written === null) return { kind: 'done' };
+      await keepChange(transaction, { ...written.change, by: actor.id, cohort: cohort.id });
+      await tell(transaction, { kind: 'cohort', id: cohort.id, announced: written.announced });
+      return { kind: 'done' };
+    },
+    'grades',
+  );
 
 export const writeNotice = (actor: Actor, { cohort, text }: { cohort: string; text: string }): Promise<CohortDone> =>
   announce(actor, cohort, async (transaction, { notice: before }) => {

@@ -1,10 +1,11 @@
+import { withConnection } from '#prisma/connect.ts';
 import { describe, expect, it } from 'vitest';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { withClock } from '#domain/clock.ts';
 import { applyVerdicts } from '#ops/commands/regrade/apply.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { database } from '#server/database.ts';
+import { database, databaseUrl } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, saved, started, startedAt, submitted } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
@@ -33,6 +34,24 @@ async function waiting(kata = raft, mode = 'timed') {
   const { id: submission } = await submitted(actor, second(1), { kata });
   return { actor, attempt, submission };
 }
+
+it.each([0, 1])('a regrade serves the other learner first while attempt %i is locked', async (index) => {
+  const both = [await waiting(), await waiting()];
+  const ids = both.map(({ submission }) => submission);
+  for (const submissionId of ids) {
+    await judge(submissionId, 'failed');
+    await database().regrade.create({
+      data: { submissionId, suite: 'b', at: second(2), outcome: 'passed', pass: verdictOf('passed') },
+    });
+  }
+  await withConnection(databaseUrl(), async (holder) => {
+    await holder.query(`begin; select from "Attempt" where id = '${both[index]!.attempt}' for update`);
+    const adding = applyVerdicts(database(), ids);
+    await eventually(async () => expect(await met(both[1 - index]!.actor)).toBe(1));
+    await holder.query('commit');
+    expect(await adding).toMatchObject({ pass: 2 });
+  });
+});
 
 describe('giving up', () => {
   it.each(['timed', 'from-memory'])('a learner cannot give up a %s attempt after a pass', async (mode) => {

@@ -1,4 +1,5 @@
 /** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
+import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { z } from 'zod';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { now } from '#domain/clock.ts';
@@ -22,6 +23,7 @@ const schema = z.object({
     .min(1, 'Tick at least one explanation.')
     .max(explanationsPerPage, `You can accept up to ${explanationsPerPage} explanations at once.`),
 });
+type Page = z.infer<typeof schema>;
 
 /** A text that the reviewer ticked, but which stays as it was. `open` is the version to look at. */
 export type PassedOver = { writer: string; open: string } & (ChangeSince | { why: 'begun' });
@@ -34,17 +36,21 @@ export type PageAccepted =
 export const acceptExplanations = (actor: Caller, given: unknown): Promise<PageAccepted> =>
   answerJson({ schema, signedOutFirst: true, act: accept }, actor, given);
 
-const accept = (actor: Actor, { shown }: z.infer<typeof schema>): Promise<PageAccepted> =>
-  database().$transaction(async (transaction) => {
-    const seen = new Map(shown.map((each) => [each.writing, each.seen]));
-    const reviewable = await lockReviewable(transaction, actor, [...seen.keys()]);
-    if (reviewable.length === 0) return refused(missing.writing);
-    const obstacles = reviewable.map((text) => obstacleTo(text, seen.get(text.id) ?? null));
-    const accepted = reviewable.filter((_text, index) => obstacles[index] === null);
-    await record(transaction, actor, accepted);
-    const passedOver = obstacles.filter((obstacle) => obstacle !== null);
-    return { kind: 'done', accepted: accepted.length, passedOver, unavailable: seen.size - reviewable.length };
-  });
+const accept = (actor: Actor, page: Page): Promise<PageAccepted> =>
+  whenFree(() =>
+    database().$transaction((transaction) => givingWay(transaction, () => acceptShown(transaction, actor, page))),
+  );
+
+async function acceptShown(transaction: Transaction, actor: Actor, { shown }: Page): Promise<PageAccepted> {
+  const seen = new Map(shown.map((each) => [each.writing, each.seen]));
+  const reviewable = await lockReviewable(transaction, actor, [...seen.keys()]);
+  if (reviewable.length === 0) return refused(missing.writing);
+  const obstacles = reviewable.map((text) => obstacleTo(text, seen.get(text.id) ?? null));
+  const accepted = reviewable.filter((_text, index) => obstacles[index] === null);
+  await record(transaction, actor, accepted);
+  const passedOver = obstacles.filter((obstacle) => obstacle !== null);
+  return { kind: 'done', accepted: accepted.length, passedOver, unavailable: seen.size - reviewable.length };
+}
 
 /** Takes the same locks as a single review. Their order keeps two overlapping pages from waiting for each other. */
 async function lockReviewable(transaction: Transaction, actor: Actor, ids: string[]): Promise<Explanation[]> {

@@ -67,7 +67,7 @@ function mayPick({ concepts }: SpottingStory, picked: readonly ConceptId[]): Dec
 function recordAnswer(learner: Actor, story: SpottingStory, picked: ConceptId[]): Promise<Answered> {
   return database().$transaction(async (transaction) => {
     // The lock serialises two tabs that answer at once, so the second finds the first one's answer.
-    await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for update`;
+    await transaction.$queryRaw`select id from "Account" where id = ${learner.id}::uuid for no key update`;
     const answers = await listAnswers(learner, transaction);
     const at = now();
     if (!nextStories(answers, at.getTime()).some(({ id }) => id === story.id)) {

@@ -64,7 +64,7 @@ async function submitStandalone(
   if (refusal !== null) return refused(refusal);
   return database().$transaction(async (transaction) => {
     // The lock serialises two tabs that submit at once, so the second finds the first one's text awaiting review.
-    await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for update`;
+    await transaction.$queryRaw`select id from "Account" where id = ${actor.id}::uuid for no key update`;
     const latest = await selectLatest(transaction, about);
     if (
       when === 'after-return' &&
