@@ -7,7 +7,7 @@ import { isUnmatched } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
 import type { RosterRow } from '#contract/roster/row.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
-import { database } from '#server/database.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused } from '#server/refusal.ts';
 import type { Outcome } from '#server/requests/request/form-action.ts';
 import { isOpen, type Invitation } from './invitation.ts';
@@ -19,10 +19,9 @@ export const correctInvitation = (
   invitation: Invitation,
   typed: Omit<RosterRow, 'row'>,
 ): Promise<Outcome> =>
-  database().$transaction(async (transaction) => {
+  // Takes the same lock as an import, so that the two cannot assign one email twice.
+  holdCohort(invitation.cohortId, 'grades', async (transaction) => {
     const { id, cohortId } = invitation;
-    // Takes the same lock as an import, so that the two cannot assign one email twice.
-    await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for no key update`;
     const others = (await listPeople(cohortId, transaction)).filter((person) => person.invitation !== id);
     const [problem] = findProblems([{ row: 1, ...typed }], new Set());
     if (problem) return refused(problem.message);

@@ -7,14 +7,13 @@ import { nameFromAddress } from '#contract/roster/name-from-address.ts';
 import type { Person } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
 import { invitationsMax, type RosterRow } from '#contract/roster/row.ts';
-import { minuteMs } from '#contract/time-units.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
-import { database } from '#server/database.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { listPeople } from './queries.ts';
 import { insertInvitations, type Kept, linkMembers, type Made, updateInvitations } from './store.ts';
@@ -39,50 +38,44 @@ export type Imported = { kind: 'done'; added: number; updated: number; unlisted:
  * `by` is the importing account. The caller must have checked the policy. Concurrent imports run one after the other.
  */
 export const importRoster = (by: string, { cohortId, rows, gone, dropped = [], mail }: Roster): Promise<Imported> =>
-  database().$transaction(
-    async (transaction) => {
-      const [cohort] = await transaction.$queryRaw<{ archivedAt: Date | null }[]>`
-        select "closedAt" as "archivedAt" from "Cohort" where id = ${cohortId}::uuid for no key update`;
-      if (!cohort || cohort.archivedAt !== null)
-        return refused('This cohort is archived. Restore it to invite people.');
-      await linkMembers(transaction, cohortId);
-      const people = await listPeople(cohortId, transaction);
-      const problem = firstProblem(rows, people);
-      if (problem !== null) return refused(problem);
+  holdCohort(cohortId, 'grades', async (transaction, isOpen) => {
+    if (!isOpen) return refused('This cohort is archived. Restore it to invite people.');
+    await linkMembers(transaction, cohortId);
+    const people = await listPeople(cohortId, transaction);
+    const problem = firstProblem(rows, people);
+    if (problem !== null) return refused(problem);
 
-      const { known, missing } = compareRoster(rows, people);
-      const emails = new Set(rows.map(({ email }) => plainEmail(email)));
-      const changes = rows.flatMap((row, index) => changeOf(row, known[index] ?? null, emails));
-      const made = changes.flatMap((change) => (change.kind === 'make' ? change.data : []));
-      const find = byAddress(people);
-      const kept = new Set(known);
-      const leavers = [...new Set(dropped.map((email) => find({ email })))].filter((person) => mayDrop(person, kept));
-      // A member who was never on a list needs a row to carry the mark.
-      const marked = leavers.flatMap((person) =>
-        person.invitation === null ? { ...madeFor(person, person), unlistedAt: now() } : [],
-      );
-      const invitations = people.filter(({ invitation }) => invitation !== null).length + made.length + marked.length;
-      if (made.length + marked.length > 0 && invitations > invitationsMax) return refused(tooMany(invitations));
-      await insertInvitations(transaction, cohortId, [...made, ...marked]);
-      await updateInvitations(
-        transaction,
-        changes.filter((change) => change.kind === 'update'),
-      );
-      const shown = new Set(gone);
-      const absent = new Set([...missing.filter(({ invitation }) => shown.has(invitation!)), ...leavers]);
-      const unlisted = [...absent].flatMap(({ invitation }) => invitation ?? []);
-      await transaction.invitation.updateMany({ where: { id: { in: unlisted } }, data: { unlistedAt: now() } });
+    const { known, missing } = compareRoster(rows, people);
+    const emails = new Set(rows.map(({ email }) => plainEmail(email)));
+    const changes = rows.flatMap((row, index) => changeOf(row, known[index] ?? null, emails));
+    const made = changes.flatMap((change) => (change.kind === 'make' ? change.data : []));
+    const find = byAddress(people);
+    const kept = new Set(known);
+    const leavers = [...new Set(dropped.map((email) => find({ email })))].filter((person) => mayDrop(person, kept));
+    // A member who was never on a list needs a row to carry the mark.
+    const marked = leavers.flatMap((person) =>
+      person.invitation === null ? { ...madeFor(person, person), unlistedAt: now() } : [],
+    );
+    const invitations = people.filter(({ invitation }) => invitation !== null).length + made.length + marked.length;
+    if (made.length + marked.length > 0 && invitations > invitationsMax) return refused(tooMany(invitations));
+    await insertInvitations(transaction, cohortId, [...made, ...marked]);
+    await updateInvitations(
+      transaction,
+      changes.filter((change) => change.kind === 'update'),
+    );
+    const shown = new Set(gone);
+    const absent = new Set([...missing.filter(({ invitation }) => shown.has(invitation!)), ...leavers]);
+    const unlisted = [...absent].flatMap(({ invitation }) => invitation ?? []);
+    await transaction.invitation.updateMany({ where: { id: { in: unlisted } }, data: { unlistedAt: now() } });
 
-      const detail = { added: made.length, updated: changes.length - made.length, unlisted: absent.size };
-      if (changes.length + absent.size > 0)
-        await keepChange(transaction, { kind: 'roster-imported', detail, by, cohort: cohortId });
-      await tell(transaction, { kind: 'cohort', id: cohortId });
-      if (!mail) return { kind: 'done', ...detail };
-      const newcomers = made.map(({ email }) => email);
-      return { kind: 'done', ...detail, mailed: await queueInvitations(transaction, cohortId, newcomers) };
-    },
-    { timeout: minuteMs },
-  );
+    const detail = { added: made.length, updated: changes.length - made.length, unlisted: absent.size };
+    if (changes.length + absent.size > 0)
+      await keepChange(transaction, { kind: 'roster-imported', detail, by, cohort: cohortId });
+    await tell(transaction, { kind: 'cohort', id: cohortId });
+    if (!mail) return { kind: 'done', ...detail };
+    const newcomers = made.map(({ email }) => email);
+    return { kind: 'done', ...detail, mailed: await queueInvitations(transaction, cohortId, newcomers) };
+  });
 
 const tooMany = (invitations: number): string =>
   `No one was invited. This list would bring the cohort to ${invitations} invitations, and it can have at most ${invitationsMax}. Remove some, or create another cohort.`;

@@ -2,7 +2,7 @@
 import { isUnmatched } from '#contract/roster/person.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { tell } from '#domain/queue.ts';
-import { database } from '#server/database.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused } from '#server/refusal.ts';
 import type { Outcome } from '#server/requests/request/form-action.ts';
 import type { Invitation } from './invitation.ts';
@@ -17,9 +17,8 @@ export const matchLearner = (
   { id, cohortId, name, email }: Invitation,
   accountId: string,
 ): Promise<Outcome> =>
-  database().$transaction(async (transaction) => {
-    // Takes the same lock as an import, so that a learner cannot get two rows.
-    await transaction.$queryRaw`select id from "Cohort" where id = ${cohortId}::uuid for no key update`;
+  // Takes the same lock as an import, so that a learner cannot get two rows.
+  holdCohort(cohortId, 'grades', async (transaction) => {
     const people = await listPeople(cohortId, transaction);
     const learner = people.find((person) => isUnmatched(person) && person.account?.id === accountId);
     if (learner === undefined) return refused('This learner has left, or is already on the roster.');
