@@ -1,4 +1,6 @@
 /** What granting minutes and reopening share. Both name their attempts, so they reach only those that the page showed. */
+import { visibleText } from '#content/words/visible-text.ts';
+import { grouped } from '#contract/text/counted.ts';
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
@@ -6,7 +8,8 @@ import { missing, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { minutesSchema } from '#server/work/attempt/grant.ts';
 
-const attemptsMax = 5000;
+/** About as many as fit in a request (contract/access/body-limits.ts). */
+const attemptsMax = 20_000;
 
 export const moreTimeSchema = z.object({
   cohort: z.uuid(missing.cohort).toLowerCase(),
@@ -14,7 +17,7 @@ export const moreTimeSchema = z.object({
   attempts: z
     .array(z.uuid(missing.attempt))
     .min(1, 'Choose at least one learner.')
-    .max(attemptsMax, `Choose at most ${attemptsMax} learners at a time.`),
+    .max(attemptsMax, `One request can reach up to ${grouped(attemptsMax)} learners. Take one section at a time.`),
   minutes: minutesSchema,
 });
 export type MoreTime = z.infer<typeof moreTimeSchema>;
@@ -27,3 +30,6 @@ export const findCohort = {
 };
 
 export const archivedWords = 'This cohort is archived.';
+
+/** A learner's name in a message, where right-to-left text must not reorder the words around it. */
+export const isolated = (name: string): string => `\u2068${visibleText(name)}\u2069`;

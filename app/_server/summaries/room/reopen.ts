@@ -1,12 +1,12 @@
 /** Reopens sittings for some minutes from now. Each keeps its attempt, its browser, its work and its verdicts. */
-import { visibleText } from '#content/words/visible-text.ts';
+import { eachWhenFree } from '#prisma/give-way.ts';
 import { counted } from '#contract/text/counted.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { denied, type Decision } from '#domain/decision.ts';
 import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
-import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
+import { tryHoldingCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { database } from '#server/database.ts';
 import { missing, refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
@@ -14,10 +14,11 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { lockAttempt, lockNewest, takeExamTurn } from '#server/work/attempt/open.ts';
 import { makeWay } from '#server/work/exam/open-exam.ts';
-import { archivedWords, findCohort, moreTimeSchema, type MoreTime, type TimeGiven } from './more-time.ts';
+import { archivedWords, findCohort, isolated, moreTimeSchema, type MoreTime, type TimeGiven } from './more-time.ts';
 import { mayReopen, reopenedTimes } from './reopening.ts';
 
 const reasonsMax = 3;
+const busyWords = 'Their attempt is busy. Try again in a moment.';
 
 export const reopen = (caller: Caller, given: unknown): Promise<TimeGiven> =>
   answerJson({ schema: moreTimeSchema, find: findCohort, limit: 'grants', act: reopenEach }, caller, given);
@@ -31,15 +32,16 @@ async function reopenEach(actor: Actor, input: MoreTime): Promise<TimeGiven> {
     orderBy: { id: 'asc' },
   });
   if (sittings.length === 0) return refused(missing.attempt);
-  const reasons: string[] = [];
-  for (const sitting of sittings) {
-    const decision = await holdCohort(cohort, 'course', async (transaction, isOpen) =>
+  const denials: { name: string; message: string }[] = [];
+  const busy = await eachWhenFree(sittings, async (sitting) => {
+    const decision = await tryHoldingCohort(cohort, 'course', async (transaction, isOpen) =>
       isOpen ? reopenOne(transaction, actor, sitting, input) : denied(archivedWords),
     );
-    if (decision.kind === 'allowed') continue;
-    if (attempts.length === 1) return refused(decision.message);
-    reasons.push(`\u2068${visibleText(sitting.account.name)}\u2069: ${decision.message}`);
-  }
+    if (decision.kind === 'denied') denials.push({ name: sitting.account.name, message: decision.message });
+  });
+  denials.unshift(...busy.map(({ account }) => ({ name: account.name, message: busyWords })));
+  if (attempts.length === 1 && denials[0]) return refused(denials[0].message);
+  const reasons = denials.map(({ name, message }) => `${isolated(name)}: ${message}`);
   const skipped = reasons.length === 0 ? [] : [`Skipped ${reasons.length}.`, ...reasons.slice(0, reasonsMax)];
   if (reasons.length === sittings.length) return refused(skipped.join(' '));
   const reopened = `Reopened ${counted(sittings.length - reasons.length, 'attempt')} for ${counted(minutes, 'minute')}.`;
