@@ -29,13 +29,21 @@ export interface QuickSave {
 export type Written = AttemptFacts & { replaced: boolean };
 
 /**
- * Gives null for each save that it did not write. A single save waits for its locks. Of several, it leaves out any that
- * would make the others wait, and all but the first of each account.
+ * Gives null for each save that it did not write. Unless it `waits`, which is for a single save, it leaves out any whose
+ * rows are locked. It also leaves out all but the first of each account.
  */
-export async function writeSaves(saves: readonly QuickSave[]): Promise<(Written | null)[]> {
-  const rows = await database().$queryRaw<(Written & { place: number })[]>(statement(saves));
+export async function writeSaves(saves: readonly QuickSave[], waits: boolean): Promise<(Written | null)[]> {
+  const rows = await database().$queryRaw<(Written & { place: number })[]>(statement(saves, waits));
   const written = new Map(rows.map(({ place, ...row }) => [place, row]));
   return saves.map((_save, place) => written.get(place) ?? null);
+}
+
+/** Whether another transaction holds the save's attempt. */
+export async function isLocked({ attemptId, session }: QuickSave): Promise<boolean> {
+  const own = Prisma.sql`select from "Attempt" where id = ${attemptId}::uuid and "accountId" = ${session.accountId}::uuid`;
+  const [{ locked }] = await database().$select<[{ locked: boolean }]>`
+    select exists (${own}) and not exists (${own} for update skip locked) as locked`;
+  return locked;
 }
 
 const recordOf = ({ session, attemptId, head, next, merging }: QuickSave, place: number) => ({
@@ -71,7 +79,7 @@ const withoutWaiting = Prisma.sql`
  * for that. PostgreSQL checks the locked attempt again, so an end, a grant or an admission is seen. And every save,
  * quick or not, writes its account's "QuotaUse" row, so `counted` finds nothing if another save has come between.
  */
-const statement = (saves: readonly QuickSave[]): Prisma.Sql => Prisma.sql`
+const statement = (saves: readonly QuickSave[], waits: boolean): Prisma.Sql => Prisma.sql`
   with given as materialized (
     select distinct on ("accountId") * from json_to_recordset(${JSON.stringify(saves.map(recordOf))}::json) as save(
       place int, "attemptId" uuid, revision int, tab uuid, language text, source text, prose text, bytes int,
@@ -102,7 +110,7 @@ const statement = (saves: readonly QuickSave[]): Prisma.Sql => Prisma.sql`
         and ("endedAt" is null or "deadlineAt" < given."savedAt" - ${graceMs}::int * interval '1 ms')
         and ("endedAt" is null or "end" = 'expired' and not exists (
           select from "Attempt" where "accountId" = own."accountId" and kata = own.kata and number > own.number))
-        ${saves.length === 1 ? waiting : withoutWaiting}
+        ${waits ? waiting : withoutWaiting}
     ) as attempt
   ), counted as (
     ${countDrafts(Prisma.sql`select "accountId", "savedAt", bytes from usual`)}

@@ -1,3 +1,4 @@
+import { poolSize } from '#prisma/connection.ts';
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
@@ -59,4 +60,18 @@ it.each(['Attempt', 'QuotaUse'])('a save whose row in %s is locked delays no oth
     expect(await waiting).toMatchObject({ revision: 2 });
   });
   expect(await held.stored()).toBe('held');
+});
+
+it('saves to locked attempts leave connections for everybody else', async () => {
+  const held = await Promise.all(Array.from({ length: poolSize }, writer));
+  const free = await writer();
+  await withConnection(databaseUrl(), async (client) => {
+    await client.query(`begin; select from "Attempt" where id <> '${free.id}' for update`);
+    const waiting = Promise.all(held.map(({ save }) => save('held')));
+    for (const base of [1, 2, 3])
+      expect(await free.save(`free ${base}`, { base })).toMatchObject({ revision: base + 1 });
+    await client.query('commit');
+    await waiting;
+  });
+  for (const { stored } of held) expect(await stored()).toBe('held');
 });

@@ -2,16 +2,20 @@
  * Lets quick saves that arrive together share one statement, and so one commit and one flush of the disk. PostgreSQL
  * groups commits only while it waits for the disk, which a fast one hardly makes it do.
  */
+import { inRounds } from '#prisma/give-way.ts';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import DataLoader from 'dataloader';
-import { writeSaves, type QuickSave, type Written } from './quick-statement.ts';
+import { isLocked, writeSaves, type QuickSave, type Written } from './quick-statement.ts';
 
 /** The least time between two batches, and so the most that a save waits. On a quiet site it does not wait. */
 const spacingMs = 10;
 /** Keeps a statement near 20 MiB even if every draft has the largest size. */
 const batchSizeMax = 32;
+/** A save that waits for a lock occupies a connection, and one stalled site can hold a whole pool's worth of attempts. */
+const waitersMax = 3;
 
 let sentAt = -Infinity;
+let waiters = 0;
 
 async function sendWhenDue(send: () => void): Promise<void> {
   const leftMs = Math.min(spacingMs, sentAt + spacingMs - performance.now());
@@ -22,8 +26,15 @@ async function sendWhenDue(send: () => void): Promise<void> {
   send();
 }
 
-async function writeBatch(saves: readonly QuickSave[]): Promise<{ written: Written | null; wasAlone: boolean }[]> {
-  return (await writeSaves(saves)).map((written) => ({ written, wasAlone: saves.length === 1 }));
+async function writeAlone(save: QuickSave): Promise<Written | null> {
+  waiters += 1;
+  const [written] = await writeSaves([save], true).finally(() => (waiters -= 1));
+  return written ?? null;
+}
+
+async function writeBatch(saves: readonly QuickSave[]): Promise<{ written: Written | null; hasWaited: boolean }[]> {
+  if (saves.length === 1 && waiters < waitersMax) return [{ written: await writeAlone(saves[0]!), hasWaited: true }];
+  return (await writeSaves(saves, false)).map((written) => ({ written, hasWaited: false }));
 }
 
 const batches = new DataLoader(writeBatch, {
@@ -34,9 +45,14 @@ const batches = new DataLoader(writeBatch, {
 
 /** Resolves after the commit, or to null if the save is not the usual case. */
 export async function writeTogether(save: QuickSave): Promise<Written | null> {
-  const { written, wasAlone } = await batches.load(save);
-  if (written !== null || wasAlone) return written;
+  const { written, hasWaited } = await batches.load(save);
+  if (written !== null || hasWaited) return written;
   // It may only have met a lock, such as that of a run sent at the same moment.
-  const [alone] = await writeSaves([save]);
-  return alone ?? null;
+  if (waiters >= waitersMax) await waitOutsidePool(save);
+  return writeAlone(save);
+}
+
+async function waitOutsidePool(save: QuickSave): Promise<void> {
+  const left = await inRounds([save], async () => ((await isLocked(save)) ? [save] : []));
+  if (left.length > 0) throw new Error(`another transaction keeps attempt ${save.attemptId} locked`);
 }
