@@ -13,8 +13,8 @@ export const readMinutes = (text = ''): number =>
 
 /** It must be easy to read out. Learners need not type its spaces, so those add no length. */
 export const isRoomCode = (code: string): boolean =>
-  /^[\p{L}\p{M}\p{N} -]+$/u.test(code) &&
-  code.replaceAll(' ', '').length >= roomCodeLengthMin &&
+  /^[\p{L}\p{M}\p{N}\p{Pd}\p{Zs}−]+$/u.test(code) &&
+  code.replaceAll(/\s/g, '').length >= roomCodeLengthMin &&
   code.length <= roomCodeLengthMax;
 
 export const examFieldsOf = (kata: string, terms: ExamTerms): Fields => ({
