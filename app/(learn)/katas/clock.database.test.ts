@@ -2,12 +2,14 @@
 import { expect, it, vi } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
 import { withClock } from '#domain/clock.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { reopen } from '#server/summaries/room/reopen.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata, examMinute, inBrowser } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
-import { addMinutes } from '#server/work/attempt/grant.ts';
+import { addMinutes } from '#server/work/attempt/grant-statement.ts';
 import { noteHint } from '#server/work/attempt/open-hint.ts';
 import { start } from '#server/work/attempt/start.ts';
 import { saveDraft } from '#server/work/draft/save.ts';
@@ -50,7 +52,13 @@ it.each([
 it('minutes that were granted while the page loaded still run past the close', async () => {
   const ada = await pressStart(29);
   const { id } = await attemptOf(ada);
-  await addMinutes(database(), [id], { minutes: 10, by: ada.id, cohort: undefined, key: id });
+  await addMinutes(database(), Prisma.sql`select ${id}::uuid as id`, {
+    minutes: 10,
+    at: examMinute(30),
+    by: ada.id,
+    cohort: undefined,
+    key: id,
+  });
   await openAt(31, ada);
   expect(await attemptOf(ada)).toMatchObject(times(31, 70));
 });
@@ -88,4 +96,13 @@ it('a page that first loads after the deadline revives no attempt', async () => 
   const ada = await pressStart(0);
   await openAt(31, ada);
   expect(await attemptOf(ada)).toMatchObject(times(0, 30));
+});
+
+it('a reopened exam keeps its new deadline, even if its first page comes only then', async () => {
+  const ada = await pressStart(0);
+  const { id, examCohortId: cohort } = await attemptOf(ada);
+  const operator = { ...(await someActor()), operator: true };
+  await withClock(examMinute(35), () => reopen(operator, { cohort, kata: examKata, attempts: [id], minutes: 10 }));
+  await openAt(36, ada);
+  expect(await attemptOf(ada)).toMatchObject(times(0, 45));
 });

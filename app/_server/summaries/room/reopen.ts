@@ -1,11 +1,11 @@
 /** Reopens sittings for some minutes from now. Each keeps its attempt, its browser, its work and its verdicts. */
-import { eachWhenFree } from '#prisma/give-way.ts';
 import { counted } from '#contract/text/counted.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { denied, type Decision } from '#domain/decision.ts';
 import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import { eachWhenFree } from '#prisma/give-way.ts';
 import { tryHoldingCohort } from '#server/cohorts/cohort/hold-cohort.ts';
 import { database } from '#server/database.ts';
 import { missing, refused } from '#server/refusal.ts';
@@ -74,7 +74,8 @@ async function reopenOne(
   // This may be the sitting itself, if no worker has got to it. Its timely draft must not depend on that race.
   if (newest.endedAt === null) await makeWay(transaction, newest, at);
   const number = newest === sitting ? sitting.number : newest.number + 1;
-  const data = { ...reopenedTimes(sitting, minutes, at), number };
+  // This clock starts now, even if the learner never saw the task.
+  const data = { ...reopenedTimes(sitting, minutes, at), number, leewayMs: null };
   await transaction.attempt.update({ where: { id }, data });
   const detail = { kata, attempt: id, minutes };
   await keepChange(transaction, { kind: 'exam-reopened', detail, by: actor.id, cohort, about: accountId });
