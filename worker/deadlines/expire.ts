@@ -1,9 +1,9 @@
 /** Ends an attempt whose time is up. It submits the last draft that was saved in time, even if the browser is gone. */
-import { givingWay, isBusy } from '#prisma/give-way.ts';
 import { closesAt, graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { submitRest } from '#domain/attempt/submit-rest.ts';
-import { queueJob, tell } from '#domain/queue.ts';
+import { tell } from '#domain/queue.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import { givingWay, isBusy } from '#prisma/give-way.ts';
 
 export type Expiry =
   /** `submission` and `writing` are the ids of what was submitted, or null if there was nothing left to submit. */
@@ -41,7 +41,7 @@ export async function expire(id: string, expiring: Expiring): Promise<Expiry> {
 async function endIfDue(transaction: Prisma.TransactionClient, id: string, { now, log }: Expiring): Promise<Expiry> {
   // Without waiting, so that workers share a hall's deadlines, and a frozen one holds up only the attempt it has.
   const [locked] = await transaction.$queryRaw<{ at: Date }[]>`
-        select now() as at from "Attempt" where id = ${id}::uuid for update skip locked`;
+    select now() as at from "Attempt" where id = ${id}::uuid for update skip locked`;
   const attempt = await transaction.attempt.findUnique({ where: { id } });
   const upTo = closesAt(attempt?.deadlineAt ?? null);
   if (attempt === null || attempt.endedAt !== null || attempt.deadlineAt === null || upTo === null)
@@ -49,7 +49,7 @@ async function endIfDue(transaction: Prisma.TransactionClient, id: string, { now
   if (locked === undefined) return { kind: 'busy' };
   if (now() <= upTo || locked.at <= upTo) return { kind: 'not-yet', closesAt: upTo };
   const { deadlineAt } = attempt;
-  const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo, enqueue: queueJob });
+  const rest = await submitRest(transaction, attempt, { by: 'deadline', at: deadlineAt, upTo });
   if (rest.kind === 'incomplete')
     throw new Error(`written work should be accepted as is at the deadline, but was refused: ${rest.message}`);
   if (rest.refused !== null) log(`worker: attempt ${id}: written work left as a draft: ${rest.refused}`);

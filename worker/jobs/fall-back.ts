@@ -15,7 +15,8 @@ import type { Verdict } from '#contract/verdict/verdict.ts';
 import { readSavedCode } from '#domain/attempt/saved-code.ts';
 import { submitDraft } from '#domain/attempt/submit-code.ts';
 import { billed, type Judge } from '#grader/judge.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
+import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import { givingWay, whenFree } from '#prisma/give-way.ts';
 
 /** A search stops after this much CPU time, or after this many versions that crash: that is no half-written line. */
 const searchCpuMs = 30_000;
@@ -55,7 +56,7 @@ export async function fallBack(
     ...(lastRun ? [{ language, source: lastRun.source }] : []),
   ];
 
-  await database.$transaction(async (transaction) => {
+  const submit = async (transaction: Prisma.TransactionClient): Promise<void> => {
     await transaction.$executeRaw`select from "Attempt" where id = ${attempt.id}::uuid for update`;
     const { count } = await transaction.submission.updateMany({ where: isDue, data: { fallbackAt: null } });
     if (count === 0) return;
@@ -64,7 +65,8 @@ export async function fallBack(
       const where = { attemptId: attempt.id, language, source: encodeText(code.source), createdAt: { lte: upTo } };
       if ((await transaction.submission.count({ where })) === 0) await submitDraft(transaction, attempt, code, sender);
     }
-  });
+  };
+  await whenFree(() => database.$transaction((transaction) => givingWay(transaction, () => submit(transaction))));
   return usedMs;
 }
 
