@@ -1,5 +1,6 @@
 /** The load benchmark imitates the editor, and would go on measuring an old one unless a test compared the two. @slow */
 import { join } from 'node:path';
+import type { Page } from '@playwright/test';
 import { duePath } from '#contract/exam/due.ts';
 import { presencePath } from '#contract/exam/presence.ts';
 import { candidateOf, setExam } from '#ops/benchmarks/load/exam.ts';
@@ -13,7 +14,6 @@ import type { Tour } from '#ops/benchmarks/load/people/tour.ts';
 import { visit } from '#ops/benchmarks/load/people/visit.ts';
 import { openWorkbench } from '#ops/benchmarks/load/people/workbench.ts';
 import { enrol } from '#ops/benchmarks/load/rows.ts';
-import type { Page } from '@playwright/test';
 import { sessionCookie, signIn } from './harness/data/account.ts';
 import { correct, mutant } from './harness/data/sources.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';

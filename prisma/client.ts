@@ -2,8 +2,8 @@ import { hash } from 'node:crypto';
 import { PrismaPg } from '@prisma/adapter-pg';
 import type pg from 'pg';
 import { poolMs, poolOptions, poolSize } from './connection.ts';
-import type { Program } from './time-limits.ts';
 import { Prisma, PrismaClient } from './generated/client.ts';
+import type { Program } from './time-limits.ts';
 
 export type Database = PrismaClient & {
   /**

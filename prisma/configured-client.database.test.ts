@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { createPrisma } from './client.ts';
 import { requireDatabase } from './connect.ts';
-import type { Program } from './time-limits.ts';
 import { tryPort } from './free-port.ts';
 import { eventually } from './testing/eventually.ts';
 import { scratchDatabase, scratchFolder } from './testing/scratch.ts';
 import { query } from './testing/tables.ts';
+import type { Program } from './time-limits.ts';
 import { applyMigrations } from './upgrade/migrate.ts';
 
 const oddSettings = {

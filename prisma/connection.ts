@@ -3,9 +3,9 @@
  * neither answers nor hangs up, and pg waits for ever by default.
  */
 import type pg from 'pg';
-import { answerMs, limiting, type Program } from './time-limits.ts';
 import { ConfiguredClient } from './configured-client.ts';
 import { withIdleTimeout } from './idle-timeout.ts';
+import { answerMs, limiting, type Program } from './time-limits.ts';
 
 /**
  * Not counting this process's own work: a cold site under load can compute for longer than this between two packets.

@@ -3,9 +3,9 @@
  * every statement, and precedes the commit. A refusal therefore leaves no entry, and after a crash between the two,
  * ops/server/backup/keep-erased.ts finishes the erasure.
  */
-import { isBusy } from '#prisma/give-way.ts';
 import { reasonOf } from '#prisma/backup/reason.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import { isBusy } from '#prisma/give-way.ts';
 import { isStillOperator } from '../account/operators.ts';
 import { keepChange, keepChanges } from '../change/keep-change.ts';
 import { keepForCohorts } from '../change/keep-for-cohorts.ts';

@@ -1,7 +1,6 @@
 /**
  * Brings a database up to prisma/migrations, as `prisma migrate deploy` does and with the same `_prisma_migrations`.
  */
-import { stallMs } from '../time-limits.ts';
 import { createHash, randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type pg from 'pg';
@@ -12,6 +11,7 @@ import { reasonOf } from '../backup/reason.ts';
 import { withConnection } from '../connect.ts';
 import { migrationNames, readMigrationSql } from '../migration-files.ts';
 import { isRolledBack, migrationLock, migrationsTable, readSchemaVersion } from '../schema-version.ts';
+import { stallMs } from '../time-limits.ts';
 import { beforeMigrating } from './before-migrating.ts';
 import { installQueues } from './install-queues.ts';
 import { requireDecision, type TimesChoice, timesMigration } from './times/gate.ts';

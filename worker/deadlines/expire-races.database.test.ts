@@ -1,8 +1,8 @@
-import { withConnection } from '#prisma/connect.ts';
 import { randomUUID } from 'node:crypto';
 import { describe, expect, it, vi } from 'vitest';
 import { graceMs, settleMs } from '#contract/attempt/attempt.ts';
 import { withClock } from '#domain/clock.ts';
+import { withConnection } from '#prisma/connect.ts';
 import { whileRefusingJobs } from '#prisma/queue/testing/jobs.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database, databaseUrl } from '#server/database.ts';

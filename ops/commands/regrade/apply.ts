@@ -4,12 +4,12 @@
  */
 import { OperatorError } from '#contract/command/failure.ts';
 import { counted } from '#contract/text/counted.ts';
-import { eachWhenFree, givingWay } from '#prisma/give-way.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { uuids } from '#domain/bulk-sql.ts';
 import { keepChange, keepChanges } from '#domain/change/keep-change.ts';
 import { tell } from '#domain/queue.ts';
 import type { Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import { eachWhenFree, givingWay } from '#prisma/give-way.ts';
 import type { Gain } from './gain.ts';
 import { type Graded, type PointEffect, pointEffects, readGraded } from './point-effects.ts';
 import { readWaiting, type Waiting } from './waiting.ts';

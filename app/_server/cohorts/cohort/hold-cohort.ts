@@ -1,7 +1,7 @@
 /** A transaction that locks a cohort before any of its rows. The opposite order would deadlock with archiving. */
-import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
 
 const locks = {

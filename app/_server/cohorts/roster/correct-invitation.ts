@@ -7,9 +7,9 @@ import { isUnmatched } from '#contract/roster/person.ts';
 import { findProblems } from '#contract/roster/problems.ts';
 import type { RosterRow } from '#contract/roster/row.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
-import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused } from '#server/refusal.ts';
 import type { Outcome } from '#server/requests/request/form-action.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { isOpen, type Invitation } from './invitation.ts';
 import { listPeople } from './queries.ts';
 

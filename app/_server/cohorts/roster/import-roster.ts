@@ -13,8 +13,8 @@ import { newJoinCode } from '#domain/cohort/join-code.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
-import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused, type Refused } from '#server/refusal.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import { listPeople } from './queries.ts';
 import { insertInvitations, type Kept, linkMembers, type Made, updateInvitations } from './store.ts';
 

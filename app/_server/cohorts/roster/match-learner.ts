@@ -2,9 +2,9 @@
 import { isUnmatched } from '#contract/roster/person.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { tell } from '#domain/queue.ts';
-import { holdCohort } from '../cohort/hold-cohort.ts';
 import { refused } from '#server/refusal.ts';
 import type { Outcome } from '#server/requests/request/form-action.ts';
+import { holdCohort } from '../cohort/hold-cohort.ts';
 import type { Invitation } from './invitation.ts';
 import { listPeople } from './queries.ts';
 

@@ -1,12 +1,12 @@
 /** Grants minutes to any number of an exam's running sittings. The window's close is no limit. */
-import { inRounds } from '#prisma/give-way.ts';
 import { z } from 'zod';
 import { counted } from '#contract/text/counted.ts';
 import { uuids } from '#domain/bulk-sql.ts';
-import { database } from '#server/database.ts';
 import { now } from '#domain/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
+import { inRounds } from '#prisma/give-way.ts';
 import type { ManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { database } from '#server/database.ts';
 import { refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

@@ -1,8 +1,8 @@
 /** What granting minutes and reopening share. Both name their attempts, so they reach only those that the page showed. */
-import { visibleText } from '#content/words/visible-text.ts';
-import { grouped } from '#contract/text/counted.ts';
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
+import { visibleText } from '#content/words/visible-text.ts';
+import { grouped } from '#contract/text/counted.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

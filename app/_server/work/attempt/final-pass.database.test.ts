@@ -1,9 +1,9 @@
-import { withConnection } from '#prisma/connect.ts';
 import { describe, expect, it } from 'vitest';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { withClock } from '#domain/clock.ts';
 import { applyVerdicts } from '#ops/commands/regrade/apply.ts';
+import { withConnection } from '#prisma/connect.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
 import { database, databaseUrl } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';

@@ -1,11 +1,10 @@
 /** Grants extra minutes during an attempt. */
-import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { addMinutes } from './grant-statement.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { cohortBetween, instructsLearner } from '#server/cohorts/cohort/roles.ts';
 import { database } from '#server/database.ts';
@@ -13,6 +12,7 @@ import { refused, missing, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
+import { addMinutes } from './grant-statement.ts';
 import { lockAttempt } from './open.ts';
 import { mayGrant } from './policy.ts';
 

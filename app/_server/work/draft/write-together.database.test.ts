@@ -1,9 +1,9 @@
-import { poolSize } from '#prisma/connection.ts';
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { withConnection } from '#prisma/connect.ts';
+import { poolSize } from '#prisma/connection.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database, databaseUrl } from '#server/database.ts';

@@ -2,9 +2,9 @@
  * Lets quick saves that arrive together share one statement, and so one commit and one flush of the disk. PostgreSQL
  * groups commits only while it waits for the disk, which a fast one hardly makes it do.
  */
-import { inRounds } from '#prisma/give-way.ts';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import DataLoader from 'dataloader';
+import { inRounds } from '#prisma/give-way.ts';
 import { isLocked, writeSaves, type QuickSave, type Written } from './quick-statement.ts';
 
 /** The least time between two batches, and so the most that a save waits. On a quiet site it does not wait. */

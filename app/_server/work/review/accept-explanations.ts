@@ -1,9 +1,9 @@
 /** Accepts a page of explanations in one transaction, with the same number of statements for one as for a full page. */
-import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { z } from 'zod';
 import { explanationsPerPage } from '#contract/teaching/review-limits.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
