@@ -3,6 +3,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { givingWay, whenFree } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
+import { waitingFor } from '#server/lock-waiters.ts';
 
 const locks = {
   /** For archiving and the like. It keeps out all others. */
@@ -34,5 +35,9 @@ export const tryHoldingCohort = <Answer>(
   }, patient);
 
 /** The same, but it tries again, so `change` may run several times. */
-export const holdCohort: typeof tryHoldingCohort = (cohortId, lock, change) =>
-  whenFree(() => tryHoldingCohort(cohortId, lock, change));
+export const holdCohort: typeof tryHoldingCohort = (cohortId, lock, change) => {
+  const hold = () => whenFree(() => tryHoldingCohort(cohortId, lock, change));
+  // Only instructors take these two, and they need their place in PostgreSQL's line to get past a busy class.
+  if (lock === 'whole' || lock === 'grades') return hold();
+  return waitingFor({ row: Prisma.sql`select from "Cohort" where id = ${cohortId}::uuid`, lock: locks[lock] }, hold);
+};

@@ -7,6 +7,7 @@ import { keepingRun } from '#domain/attempt/spare-drafts.ts';
 import { now } from '#domain/clock.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
@@ -36,7 +37,8 @@ export async function answerLastRun(session: Session | null, id: string, request
   if (refusal !== null) return plain(403, refusal.message);
   const run = runSchema.safeParse(await request.json().catch(() => undefined)).data;
   if (run === undefined) return plain(400, `Send a language, and a source of at most ${sourceLimitBytes / 1024} KiB.`);
+  const keeping = keepingRun(Prisma.sql`select ${id}::uuid as id`, { ...run, createdAt });
   if (attempt.end === null || attempt.end === 'expired')
-    await database().$executeRaw(keepingRun(Prisma.sql`select ${id}::uuid as id`, { ...run, createdAt }));
+    await waitingFor(attemptLock(actor.id, id), () => database().$executeRaw(keeping));
   return json(200, {});
 }

@@ -38,14 +38,6 @@ export async function writeSaves(saves: readonly QuickSave[], waits: boolean): P
   return saves.map((_save, place) => written.get(place) ?? null);
 }
 
-/** Whether another transaction holds the save's attempt. */
-export async function isLocked({ attemptId, session }: QuickSave): Promise<boolean> {
-  const own = Prisma.sql`select from "Attempt" where id = ${attemptId}::uuid and "accountId" = ${session.accountId}::uuid`;
-  const [{ locked }] = await database().$select<[{ locked: boolean }]>`
-    select exists (${own}) and not exists (${own} for update skip locked) as locked`;
-  return locked;
-}
-
 const recordOf = ({ session, attemptId, head, next, merging }: QuickSave, place: number) => ({
   ...next,
   place,

@@ -7,7 +7,9 @@ import { draftLimitBytes, draftTooLarge, type StandaloneText } from '#contract/a
 import { decodeDraft, sizeOf, type NewDraft, type StoredDraft } from '#domain/attempt/stored-draft.ts';
 import { now } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { patienceMs } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
+import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { inWords } from '#server/requests/limit/in-words.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { admitDraft } from '#server/requests/limit/quota.ts';
@@ -77,7 +79,8 @@ export async function saveDraft(
     written = { attempt, highest: row };
     return saved(draft, row);
   };
-  const outcome = await database().$transaction(save, { timeout: 10_000 });
+  const wanted = attemptLock(actor.id, 'attempt' in target ? target.attempt : undefined);
+  const outcome = await waitingFor(wanted, () => database().$transaction(save, { timeout: patienceMs }));
   // No stream follows a standalone draft.
   if (written?.attempt) tellOfDraft(written.attempt, written.highest);
   return unlessHidden(actor, outcome);

@@ -4,18 +4,15 @@
  */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import DataLoader from 'dataloader';
-import { inRounds } from '#prisma/give-way.ts';
-import { isLocked, writeSaves, type QuickSave, type Written } from './quick-statement.ts';
+import { attemptLock, mayWaitInDatabase, waitingFor } from '#server/lock-waiters.ts';
+import { writeSaves, type QuickSave, type Written } from './quick-statement.ts';
 
 /** The least time between two batches, and so the most that a save waits. On a quiet site it does not wait. */
 const spacingMs = 10;
 /** Keeps a statement near 20 MiB even if every draft has the largest size. */
 const batchSizeMax = 32;
-/** A save that waits for a lock occupies a connection, and one stalled site can hold a whole pool's worth of attempts. */
-const waitersMax = 3;
 
 let sentAt = -Infinity;
-let waiters = 0;
 
 async function sendWhenDue(send: () => void): Promise<void> {
   const leftMs = Math.min(spacingMs, sentAt + spacingMs - performance.now());
@@ -27,13 +24,13 @@ async function sendWhenDue(send: () => void): Promise<void> {
 }
 
 async function writeAlone(save: QuickSave): Promise<Written | null> {
-  waiters += 1;
-  const [written] = await writeSaves([save], true).finally(() => (waiters -= 1));
+  const lock = attemptLock(save.session.accountId, save.attemptId);
+  const [written] = await waitingFor(lock, () => writeSaves([save], true));
   return written ?? null;
 }
 
 async function writeBatch(saves: readonly QuickSave[]): Promise<{ written: Written | null; hasWaited: boolean }[]> {
-  if (saves.length === 1 && waiters < waitersMax) return [{ written: await writeAlone(saves[0]!), hasWaited: true }];
+  if (saves.length === 1 && mayWaitInDatabase()) return [{ written: await writeAlone(saves[0]!), hasWaited: true }];
   return (await writeSaves(saves, false)).map((written) => ({ written, hasWaited: false }));
 }
 
@@ -48,11 +45,5 @@ export async function writeTogether(save: QuickSave): Promise<Written | null> {
   const { written, hasWaited } = await batches.load(save);
   if (written !== null || hasWaited) return written;
   // It may only have met a lock, such as that of a run sent at the same moment.
-  if (waiters >= waitersMax) await waitOutsidePool(save);
   return writeAlone(save);
-}
-
-async function waitOutsidePool(save: QuickSave): Promise<void> {
-  const left = await inRounds([save], async () => ((await isLocked(save)) ? [save] : []));
-  if (left.length > 0) throw new Error(`another transaction keeps attempt ${save.attemptId} locked`);
 }

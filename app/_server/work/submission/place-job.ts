@@ -5,7 +5,9 @@ import { readLanguages } from '#domain/attempt/exam-languages.ts';
 import { inTime } from '#domain/attempt/state.ts';
 import { isResit, starterTest } from '#domain/attempt/untouched.ts';
 import { Prisma, type Attempt } from '#prisma/generated/client.ts';
+import { patienceMs } from '#prisma/give-way.ts';
 import { database } from '#server/database.ts';
+import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { isOffered, notOfferedWords } from '#server/people/account/offered-languages.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { quotaRefusal } from '#server/requests/limit/quota.ts';
@@ -36,9 +38,10 @@ export async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?:
   // A running clock cannot wait for the language to come back, so that submission is dated now and judged then.
   if (!isOffered(actor, language) && !(job.kind === 'submission' && (exam ?? open)?.deadlineAt))
     return stillInEditor(notOfferedWords(language));
+  const lock = attemptLock(actor.id, meant?.id);
   // Nearly all work goes into the open attempt that its page knows, which needs no transaction.
   if (open !== null && exam === null && !isNearDeadline(open, createdAt)) {
-    const accepted = await writeJob(database(), job, openAttemptFor(job, open.id));
+    const accepted = await waitingFor(lock, () => writeJob(database(), job, openAttemptFor(job, open.id)));
     if (accepted !== null) return accepted;
   }
 
@@ -54,7 +57,7 @@ export async function placeJob(actor: Actor, kata: Kata, job: NewJob, believed?:
     const placed = job.kind === 'submission' ? { ...job, isStarter } : job;
     return (await writeJob(transaction, placed, Prisma.sql`select ${attempt.id}::uuid as id`))!;
   };
-  return database().$transaction(write, { timeout: 10_000 });
+  return waitingFor(lock, () => database().$transaction(write, { timeout: patienceMs }));
 }
 
 /** The `believed` attempt, or else the newest. The same statement finds out whether an exam may be due. */

@@ -13,6 +13,7 @@ import { now } from '#domain/clock.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { attemptLock, waitingFor } from '#server/lock-waiters.ts';
 import { refused, missing } from '#server/refusal.ts';
 import { countingTry } from '#server/requests/limit/limiter.ts';
 import { runsLimit } from '#server/requests/limit/limits.ts';
@@ -94,7 +95,8 @@ async function quickRun(session: Session, given: unknown, createdAt: Date): Prom
   const may = languageTraits[language].optional
     ? Prisma.sql`${isUsual} and exists (select from "AddedLanguage" where language = ${language})`
     : isUsual;
-  return writeJob(database(), run, openAttemptFor(run, input.attempt, may), counting);
+  const attempt = openAttemptFor(run, input.attempt, may);
+  return waitingFor(attemptLock(accountId, input.attempt), () => writeJob(database(), run, attempt, counting));
 }
 
 function maySubmitSource(kata: Kata, { language, source }: Solution): Decision {
