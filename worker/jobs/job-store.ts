@@ -144,6 +144,8 @@ const takingTurn = (whose: Whose, workerId: string, own: readonly Language[]): P
     select job.id, line.account from (select * from line order by ahead) as line,
       lateral (${lockingJob(Prisma.sql`line.id`)}) as job
     where ${admits[whose]}
+      -- An attempt's end locks its waiting submissions, and its process may stall.
+      and (line."isRun" or exists (select from "Submission" where id = job.id for no key update skip locked))
     order by line.ahead limit 1
   ), fetched as (${startingJob(Prisma.sql`(select id from chosen)`)}
   ), submission as (${takingRow('submission', fetchedId, workerId)}

@@ -220,3 +220,13 @@ describe('a learner’s CPU budget', () => {
     expect(await database.jobShare.count({ where: { accountId: x.accountId } })).toBe(0);
   });
 });
+
+it('a worker takes the next job while a stalled process holds a submission', async () => {
+  const held = await send(await learner('Ada'));
+  const next = await send(await learner('Ben'));
+  await database.$transaction(async (stalled) => {
+    await stalled.$executeRaw`select from "Submission" where id = ${held}::uuid for no key update`;
+    expect(await take()).toMatchObject({ id: next });
+  });
+  expect(await take()).toMatchObject({ id: held });
+});
