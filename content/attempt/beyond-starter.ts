@@ -2,8 +2,8 @@
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 
 // Strings are tokens too, so that the slashes in "https://" begin no comment. No token needs its closing mark, which
-// keeps the scan linear on hostile text.
-const slashTokens = /\/\/.*|\/\*[^]*?(?:\*\/|$)|("(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`[^`]*`?)/g;
+// keeps the scan linear on hostile text. A slash that ends its line is a comment's first key.
+const slashTokens = /\/\/.*|\/(?!.)|\/\*[^]*?(?:\*\/|$)|("(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`[^`]*`?)/g;
 /** A triple-quoted string counts as a comment, because in a starter it can only be a docstring. */
 const pythonTokens = /#.*|"{3}[^]*?(?:"{3}|$)|'{3}[^]*?(?:'{3}|$)|("(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?)/g;
 

@@ -5,6 +5,7 @@ import { isUnfinished } from '#contract/verdict/stages.ts';
 interface Result {
   kind: string;
   unfinished?: true | undefined;
+  violations?: readonly { message: string }[];
 }
 
 /** One state of the learner's code. */
@@ -29,9 +30,18 @@ export interface CodeLeft {
   awaited?: string;
 }
 
+/**
+ * Some suites report an error that escapes as a broken rule, and quote it. These are the errors of half a name or call.
+ * A store's error that escapes is an ordinary failure.
+ */
+const slip = /\b(?:Reference|Type|Name|UnboundLocal|Attribute)Error\b/;
+
 /** What half a line does to a program. A stage that is not started throws too, but on purpose. */
-export const isBroken = (result: Result): boolean =>
-  ['rejected', 'crashed', 'exhausted'].includes(result.kind) && !isUnfinished(result);
+export function isBroken(result: Result): boolean {
+  if (isUnfinished(result)) return false;
+  const { kind, violations = [] } = result;
+  return ['rejected', 'crashed', 'exhausted'].includes(kind) || violations.some(({ message }) => slip.test(message));
+}
 
 export const isKnownBroken = ({ submission }: Version): boolean =>
   submission?.result != null && isBroken(submission.result);

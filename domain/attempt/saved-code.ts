@@ -1,4 +1,5 @@
 /** Reads the versions of an attempt's code in one language, each with what the judge has said about it. */
+import { addsNoCode } from '#content/attempt/beyond-starter.ts';
 import type { SavedCode, Version } from '#content/attempt/code-left.ts';
 import { sourceLimitBytes } from '#contract/judge/request.ts';
 import type { Language } from '#contract/language/languages.ts';
@@ -18,6 +19,7 @@ interface Row {
   atEnd: boolean;
   outcome: string | null;
   unfinished: boolean | null;
+  messages: string[] | null;
 }
 
 /** Reads the last `count` drafts that were saved by `upTo`, and can be submitted. Spare drafts are always timely. */
@@ -48,20 +50,24 @@ export async function readSavedCode(
     )
     select "isRun", source, same.* from versions left join lateral (
       select id, "atEnd", nullif(outcome, 'internal-error') as outcome,
-        case when outcome = 'crashed' then verdict ? 'unfinished' end as unfinished
+        case when outcome = 'crashed' then verdict ? 'unfinished' end as unfinished,
+        case when outcome = 'failed' then jsonb_path_query_array(verdict, '$.violations[*].message') end as messages
       from submitted where source = versions.source order by "createdAt" desc limit 1
     ) as same on true
     order by revision desc nulls first`;
   const isStarter = await starterTest(attempt, language);
   const versions = rows.filter(({ isRun }) => !isRun).map(versionOf);
-  // Work that the learner took back can only add to a grade, except in a resit, where it would replace one.
-  if (isResit(attempt) && versions[0] && isStarter(versions[0].source)) return { versions: [], lastRun: null };
+  // Work before a reset can only add to a grade, except in a resit, where it would replace one. An empty editor or an
+  // open comment is no reset.
+  const last = isResit(attempt) && versions.find(({ source }) => !addsNoCode(source, '', language));
+  if (last && isStarter(last.source)) return { versions: [], lastRun: null };
   const isWork = ({ source }: Version): boolean => !isStarter(source);
   const runs = rows.filter(({ isRun }) => isRun).map(versionOf);
   return { versions: versions.filter(isWork), lastRun: runs.find(isWork) ?? null };
 }
 
-function versionOf({ source, id, atEnd, outcome, unfinished }: Row): Version {
-  const result = outcome === null ? null : { kind: outcome, unfinished: unfinished || undefined };
+function versionOf({ source, id, atEnd, outcome, unfinished, messages }: Row): Version {
+  const violations = messages?.map((message) => ({ message }));
+  const result = outcome === null ? null : { kind: outcome, unfinished: unfinished || undefined, violations };
   return { source: decodeText(source), submission: id === null ? null : { id, atEnd, result } };
 }

@@ -42,5 +42,6 @@ export async function sweepSpareDrafts(database: Prisma.TransactionClient): Prom
   await database.$executeRaw`
     delete from "SpareDraft" using "Attempt" as attempt
     where attempt.id = "attemptId" and "endedAt" < now() - interval '1 day' and not exists (
-      select from "Submission" where "attemptId" = attempt.id and (state <> 'done' or "rejudgeAt" is not null))`;
+      select from "Submission" where "attemptId" = attempt.id and (
+        state <> 'done' or outcome = 'internal-error' or "rejudgeAt" is not null))`;
 }

@@ -31,3 +31,20 @@ for (const { slug: kata, languages } of catalogue)
       expect(await ada.grade()).toMatchObject({ points: 40 });
     });
   }
+
+it.each([
+  ['payments-on-redis', 'javascript', 'plain.js', /^( +)const response = await/m],
+  ['payments-on-redis', 'python', 'claim-or-withdraw.py', /^( +)response = await/m],
+  ['election-on-zookeeper', 'javascript', 'polls-one-lock.js', /^( +)(?:const \w+ = )?await /m],
+] as const)(
+  'a solution of %s in %s earns its points after half a name in a function',
+  async (kata, language, file, line) => {
+    const right = readFileSync(new URL(`../../content/katas/${kata}/solutions/${file}`, import.meta.url), 'utf8');
+    const half = right.replace(line, '$1cons\n$&');
+    const ada = await sit(await dueExam({ kata }), judge);
+    await ada.type(language, right, half);
+    await ada.end('deadline');
+    expect(await ada.judgeAll()).toEqual([half, right]);
+    expect(await ada.grade()).toMatchObject({ points: 40 });
+  },
+);

@@ -4,16 +4,19 @@ import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { spareSavesMax } from '#domain/attempt/spare-drafts.ts';
+import { applyVerdicts } from '#ops/commands/regrade/apply.ts';
+import { findGains } from '#ops/commands/regrade/regrade.ts';
 import { database } from '#server/database.ts';
 import { holding } from '#server/summaries/gradebook/testing/exam-term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata } from '#server/testing/exam.ts';
-import { pass } from '#server/testing/stored-work.ts';
+import { failure, pass } from '#server/testing/stored-work.ts';
 import { selectOptionalAttempt } from '#server/work/attempt/queries.ts';
 import { dueExam } from '#server/work/exam/testing/candidate.ts';
 import type { JobRunner } from '../jobs/judge-job.ts';
+import { bury, rejudgeDue } from '../jobs/lost-jobs.ts';
 import { sit } from '../testing/examinee.ts';
-import { after, closed, expireAt, save, startedAt, timed } from '../testing/timed-attempts.ts';
+import { after, closed, expireAt, queue, save, startedAt, submissionsOf, timed } from '../testing/timed-attempts.ts';
 
 withServerDatabase();
 
@@ -27,6 +30,7 @@ const verdicts: Record<string, Verdict> = {
   crash: { ...ours, kind: 'crashed', error: 'ReferenceError' },
   begun: { ...ours, kind: 'crashed', error: 'Not written yet', unfinished: true },
   loop: { ...ours, kind: 'exhausted', resource: 'time', limit: 5000 },
+  slip: { ...failure, violations: [{ ...failure.violations[0]!, message: 'It rejected with NameError: cons.' }] },
   ours,
 };
 const grade = async ({ source }: { source: string }) => ({ ...(verdicts[source.split(' ')[0]!] ?? holding(0)), kata });
@@ -127,6 +131,28 @@ it.each(['before', 'during', 'after'])(
   },
 );
 
+it('half a name that was submitted, and broke a rule, falls back too', async () => {
+  const ada = await examinee();
+  await ada.type('python', 'right', 'slip');
+  await ada.send('submit', 'python', 'slip');
+  await ada.judgeNext();
+  await ada.end('finish');
+  expect(await ada.judgeAll()).toEqual(['slip', 'right']);
+});
+
+it('a regrade that settles half a line leaves its fallback to a worker', async () => {
+  const ada = await examinee();
+  await ada.type('typescript', 'right', 'half');
+  await ada.end('deadline');
+  const { id } = (await submissionsOf(ada.id))[0]!;
+  await bury({ kind: 'submission', id }, ada.runner.store, () => {});
+  const scope = { katas: [kata], since: null, signal: new AbortController().signal };
+  await findGains({ ...ada.runner, ...scope });
+  expect(await applyVerdicts(database(), [id])).toMatchObject({ settled: 1 });
+  await rejudgeDue({ database: database(), boss: await queue(), now: () => new Date('2100-01-01') });
+  expect(await ada.judgeAll()).toEqual(['half', 'right']);
+});
+
 it('a solution survives so many changes of language that the timeline drops it', async () => {
   const ada = await examinee();
   for (const source of many('wrong', 6))
@@ -141,7 +167,8 @@ it('our failure to try an earlier draft leaves the grade open', async () => {
   const ada = await examinee();
   await ada.type('typescript', 'ours', 'half');
   await ada.end('deadline');
-  await expect(ada.judgeNext()).rejects.toThrow('earlier draft');
+  await ada.judgeNext();
+  await expect(ada.judgeNext()).rejects.toThrow('the judge failed');
   expect(await ada.grade()).toMatchObject({ pending: 'verdict' });
 });
 
@@ -162,6 +189,9 @@ it.each([
   ['saves a comment', [`// no idea\n${starter}`], false, 32],
   ['submits a comment', [`/* no idea */${starter}`], true, 32],
   ['takes a key back', [`${starter}x`, starter], false, 32],
+  ['begins a comment', [`${starter}/`], false, 32],
+  ['empties its editor at last', ['right', ''], false, 40],
+  ['opens a comment above its solution', ['right', '/* my\nright'], false, 40],
   ['saves wrong code', ['wrong'], false, 0],
   ['submits wrong code', ['wrong'], true, 0],
 ])('after 32 points, a resit that %s gets the right grade', async (_what, saves, submits, points) => {

@@ -88,9 +88,8 @@ async function searchBack(
     tried.add(source);
     const { result, cpuMs } = await billed(async () => submission?.result ?? judge[trial]({ ...request, source }));
     usedMs += cpuMs;
-    // The queue then repeats the job, so that our failure costs the learner no version.
-    if (result.kind === 'internal-error') throw new Error('the judge failed to try an earlier draft');
     if (result.kind === 'rejected') continue;
+    // After an internal error, the version is submitted too, so that the queue tries it again.
     if (trial === 'run' || !isBroken(result)) return { found: [...crashing.slice(0, 1), source], usedMs };
     crashing.push(source);
   }

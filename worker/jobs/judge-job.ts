@@ -41,14 +41,16 @@ export async function judgeJob(job: JobInput, runner: JobRunner): Promise<void> 
     const request = { kata, part, language: languageSchema.parse(job.language), source };
     const { result: finished, cpuMs } = await billed(() => outcomeOf(job, request, judge, store));
     const judged = finished.kind === 'submission' && { ...finished, request };
+    const patiently = <T>(write: () => Promise<T>): Promise<T> =>
+      pRetry(write, {
+        ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
+        maxRetryTime: databaseAwayMs,
+      });
     // Before the verdict, so that the grade never looks final in between, and a worker's death loses nothing.
-    const searchMs = judged ? await fallBack(judged, runner) : 0;
-    const written = await pRetry(() => store.finish(finished, cpuMs + searchMs), {
-      ...backoff((error) => log(`worker: ${nameOf(job)} judged, waiting for the database: ${error.message}`)),
-      maxRetryTime: databaseAwayMs,
-    });
+    const searchMs = judged ? await patiently(() => fallBack(judged, runner)) : 0;
+    const written = await patiently(() => store.finish(finished, cpuMs + searchMs));
     // The attempt may have ended while the verdict was being written.
-    if (judged) await fallBack(judged, runner);
+    if (judged) await patiently(() => fallBack(judged, runner));
     const outcome = finished.kind === 'submission' ? finished.verdict.kind : finished.report.kind;
     tell(
       written

@@ -85,7 +85,10 @@ async function replaceVerdict(transaction: Transaction, id: string): Promise<voi
       "earlierVerdict" = case when r."earlierVerdict"->>'kind' <> 'internal-error' then r."earlierVerdict" else s.verdict end
     from "Submission" s where s.id = ${id}::uuid and r."submissionId" = s.id`;
   await transaction.$executeRaw`
-    update "Submission" s set verdict = r.pass, "schedulesExplored" = (r.pass->>'schedules')::int, "rejudgeAt" = null
+    update "Submission" s set verdict = r.pass, "schedulesExplored" = (r.pass->>'schedules')::int,
+      -- Only a worker can fall back on an attempt's earlier drafts, so it must see the last one once more.
+      "rejudgeAt" = case when "fallbackAt" is not null and s.outcome = 'internal-error' and r.pass->>'kind' <> 'passed'
+        then now() end
     from "Regrade" r where s.id = ${id}::uuid and r."submissionId" = s.id`;
   await transaction.$executeRaw`update "Regrade" set pass = null where "submissionId" = ${id}::uuid`;
   await tell(transaction, { kind: 'submission', id });
