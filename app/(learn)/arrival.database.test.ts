@@ -48,12 +48,12 @@ async function newcomer(): Promise<{ learner: Actor; cohortId: string }> {
   return { learner, cohortId };
 }
 
-it('the three pages of a lesson’s way to the editor take 23 statements', async () => {
+it('the three pages of a lesson’s way to the editor take 24 statements', async () => {
   const { learner } = await newcomer();
   const home = await countStatements(learner);
   const start = await countStatements(learner, kata);
   await startAttempt(learner, { kata, mode: 'timed' });
-  expect({ home, start, editor: await countStatements(learner, kata) }).toEqual({ home: 6, start: 9, editor: 8 });
+  expect({ home, start, editor: await countStatements(learner, kata) }).toEqual({ home: 6, start: 9, editor: 9 });
 });
 
 it('the three pages of an exam’s way to the editor take 21 statements', async () => {

@@ -72,7 +72,8 @@ it.each(['timed', 'from-memory'])('a %s attempt’s clock runs from its first pa
 
 it('an analysis’s clock runs from its first page', async () => {
   const ada = await someActor();
-  const [kata, incident] = ['outage-postmortem', 'github-2018-10-21'];
+  const kata = 'outage-postmortem';
+  const incident = 'github-2018-10-21';
   await withClock(examMinute(0), () => start(ada, { kata, incident, mode: 'timed' }));
   await withClock(examMinute(2), () => readPage(AnalysisPage, ada, { params: { incident } }));
   expect(await attemptOf(ada)).toMatchObject(times(2, 2 + findKata(kata)!.limitMinutes));
