@@ -51,6 +51,11 @@ test.each([
   `Object.assign(this, { match: [] }); this.match.push(0);`,
   `try { const error = new Error(); error.status = 409; throw error; } catch (error) { return error.status; }`,
   `let best = 0; best = { rank: 1 }; return best.rank;`,
+  `for (const [a, b] of [[1, 'a']]) b.toUpperCase();`,
+  `let t = 0; t = new Set(); t.add(1);`,
+  `let t = 0; t = { run(a) {} }; t.run(1);`,
+  `Object.assign(this, { logs: [] }); this.logs.push(0);`,
+  `this.log.push({ term: 1, command: '', from }); return this.log[0].from;`,
   `new Promise((resolve) => resolve()); this.save() || this.tick(1);`,
 ])('the editor marks nothing in right JavaScript: %s', async (body) => {
   expect(await markedIn(body)).toEqual([]);
@@ -61,9 +66,20 @@ test.each([
   [`if (mesage.term > this.curentTerm) this.sav();`, ['mesage', 'curentTerm', 'sav']],
   [`this.send(from, { term: this.term, index });`, ['send', 'term', 'index']],
   [`const { trem } = message; currentTerm = Math.mx(this.log.lenght);`, ['trem', 'currentTerm', 'mx', 'lenght']],
+  [`const { uiud } = this.environment; uiud();`, ['uiud']],
+  [`const { flor, biggest } = Math; flor(biggest(1), biggest, 2);`, ['flor', 'biggest']],
+  [`for (const peer of this.environment.peer) this.environment.send(peer, {});`, ['peer']],
+  [`this.environment.save({}); return this.log[0].success;`, ['save', 'success']],
+  [`const acks = new Set(); acks.push(this.log.size);`, ['push', 'size']],
   [`const count = 0; count++; setTimeout(() => await count);`, ['count', 'setTimeout', 'await']],
 ])('the editor marks the mistakes in JavaScript: %s', async (body, marked) => {
   expect(await markedIn(body)).toEqual(marked);
+});
+
+test('the editor marks a field that belongs to another of the contract’s types', async () => {
+  const payments = readFileSync('content/katas/idempotent-payments/starter.js', 'utf8');
+  const source = payments.replace('const key', 'hash([request.body.cardToken, request.amount]); const key');
+  expect((await check.javascript(source, 'idempotent-payments')).marked).toEqual(['cardToken', 'amount']);
 });
 
 test.each(both)('%s knows the sandbox’s newer built-ins, and misses a misspelt export', async (language) => {

@@ -19,7 +19,8 @@ const codes = {
   assignedConstant: [2588],
 };
 const certain = new Set(Object.values(codes).flat());
-const unknownProperty = new Set([2339, 2551]);
+const nearlyKnownProperty = 2551;
+const unknownProperty = new Set([2339, nearlyKnownProperty]);
 
 /** TypeScript numbers its errors of grammar, such as a misplaced `await`, below 2000. A few of those concern types. */
 const isGrammar = ({ code, message }: CheckerError): boolean => code < 2000 && !/\btype\b/i.test(message);
@@ -30,16 +31,41 @@ export const isJavaScriptMistake = (error: CheckerError, source: string, contrac
 /** Ways to give `this` a property that the checker cannot follow. */
 const extendsThis = /Object\.(assign|definePropert\w+)\(\s*this\b|\.prototype\b|\bthis\[|\bextends (?!Error\b)/;
 
+const builtIns = [String, Number, Array, Set, Map, Promise];
+
+/** Whether the variable before the dot at `start` gets a second value. The checker keeps the type of its first. */
+function isReassigned(source: string, start: number): boolean {
+  const variable = /(?<![\w.])(\w+)\??\.$/.exec(source.slice(0, start))?.[1];
+  return (
+    variable !== undefined && new RegExp(String.raw`(?<![\w.]|(let|const|var) )${variable}\s*=(?![=>])`).test(source)
+  );
+}
+
 /** A property that the checker misses may still exist, if the program or the contract defines that name somewhere. */
-function isMisspelt({ start, end, message }: CheckerError, source: string, contract: string): boolean {
+function isMisspelt({ code, start, end, message }: CheckerError, source: string, contract: string): boolean {
   const name = source.slice(start, end).replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
   if (name.startsWith('#')) return true;
   if (/on type '(unknown|never|object|\{\})'/.test(message)) return false;
   // As in `a.name = 1`, `a.name ??= 1` and `[a.name, b] = pair`.
   const assigned = new RegExp(String.raw`\.${name}\s*(\?\?|\|\||(,[\w\s.,:#]*)?[\]}]\s*)?=(?![=>])`);
   if (assigned.test(source)) return false;
-  if (source.endsWith('this.', start) && !extendsThis.test(source)) return true;
-  // As a key, a field or a method.
-  const defined = new RegExp(String.raw`(?<![\w$.])${name}(['"]|\??\s*[:,}(=])`);
-  return ![source.slice(0, start), source.slice(end), contract].some((text) => defined.test(text));
+  const isOnThis = source.endsWith('this.', start);
+  if (isOnThis && !extendsThis.test(source)) return true;
+
+  // For a union, a second line names the member that lacks the property.
+  const mayHaveOtherType = message.includes('\n') || isReassigned(source, start);
+  if (mayHaveOtherType && builtIns.some(({ prototype }) => name in prototype)) return false;
+  // The starters list fields in comments, which define nothing.
+  const rest = (source.slice(0, start) + source.slice(end)).replaceAll(/\s\/\/.*/g, '');
+  const word = String.raw`(?<![\w$.])${name}`;
+  const outsideArguments = String.raw`${word}(?<!\((?:[^(){}]|\([^()]*\))*)`;
+  const isKey = new RegExp(String.raw`${word}['"]|${outsideArguments}\s*[:,}=]`).test(rest);
+  if (!mayHaveOtherType && !isOnThis) {
+    const type = /on type '(\w+)'/.exec(message)?.[1];
+    // Only the judge makes these two. A program may add a key to the contract's other types, such as a log's entry.
+    if (code === nearlyKnownProperty || type === 'Environment' || type === 'Request') return true;
+    if (type !== undefined && contract.includes(`interface ${type} `)) return !isKey;
+  }
+  const isMethod = new RegExp(String.raw`${outsideArguments}\s*\((?:[^()]|\([^()]*\))*\)\s*\{`).test(rest);
+  return !isKey && !isMethod && !new RegExp(String.raw`${word}(['"]|\??[:(])`).test(contract);
 }
