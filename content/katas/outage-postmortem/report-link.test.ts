@@ -33,6 +33,8 @@ test.each([
   ['/history', '/history#2026-07-19', 'alike'],
   ['/history/', '/history/?trackingId=AAAA-111', 'alike'],
   ['/outage', '/de-de/outage', 'alike'],
+  ['/our-outage/', '/de-de/our-outage-de-de/', 'alike'],
+  ['/outage-in-us', '/outage-in-eu', 'unlike'],
   ['/outage?id=7&hl=en', '/outage?id=7&hl=ja', 'alike'],
   ['/2020-01-02-our-long-night', '/news/our-long-night', 'alike'],
   ['/outage', '//filter.test/go?to=https%3A%2F%2Fexample.test%2Foutage', 'alike'],

@@ -64,11 +64,25 @@ export function hasLink(link: string): Matcher {
     links.map(normalised).some((other) => isSamePage(other) && (fillsItsPages || isSamePlace(other)));
 }
 
+/** Matches the incidents whose link differs from this one only in a fragment or query that one of the two lacks. */
+export function overlapsLink(link: string): Matcher {
+  const wanted = normalised(link);
+  const covers = (whole: Address, part: Address) =>
+    whole.host === part.host &&
+    whole.path === part.path &&
+    ['', part.fragment].includes(whole.fragment) &&
+    ['', part.parameters.join('&')].includes(whole.parameters.join('&'));
+  return ({ links }) => links.map(normalised).some((other) => covers(other, wanted) || covers(wanted, other));
+}
+
 /** The page, without what usually marks a translation or a mobile edition. */
 function editionless({ host, path }: Address): string {
   const edition = /^(?:[a-z]{2}(?:[-_][a-z]{2,4})?|m|amp|index\.\w+)$/;
   const parts = [...host.split('.'), ...path.toLowerCase().split('/')];
-  return parts.filter((part) => !edition.test(part)).join('/');
+  const page = parts.filter((part) => !edition.test(part)).join('/');
+  // A translation may repeat its locale after the title, as in /de-de/our-outage-de-de.
+  const repeated = parts.find((part) => edition.test(part) && page.endsWith(`-${part}`));
+  return repeated === undefined ? page : page.slice(0, -`-${repeated}`.length);
 }
 
 /** A post that moves usually keeps its publisher's name in the host, and its title at the end of the path. */

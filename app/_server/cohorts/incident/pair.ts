@@ -4,11 +4,12 @@
  *
  * A pair is made only when an attempt starts on an incident without an analysis, and is final once the other incident has
  * one. So neither a pair nor an instructor's edit moves anybody's standing or points. Each incident joins at most one
- * pair, because a cohort may set several outages from one page.
+ * pair, because a cohort may set several outages from one page. A personal incident that is the same as itself joins
+ * none: its learner has said that it is another outage than the cohort's at that link.
  */
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { ownIdOf, ownSlug, personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
-import { hasLink, linkedOf, type Linked } from '#content/katas/outage-postmortem/report-link.ts';
+import { hasLink, linkedOf, overlapsLink, type Linked } from '#content/katas/outage-postmortem/report-link.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { holdPersonal } from './save-personal.ts';
 
@@ -32,24 +33,33 @@ export async function pairIncident(
   );
   const unpaired = attempts.flatMap((attempt) => attempt.incident ?? []).filter((slug) => !paired.has(slug));
   const others = await readLinked(transaction, unpaired);
-  for (const { id, url } of personal.filter((one) => unpaired.includes(personalSlug(one.id)))) {
-    const twin = others.filter(({ slug }) => [personalSlug(id), slug].includes(incident)).find(hasLink(url!));
-    // Two personal incidents with one twin would count as one.
-    if (twin === undefined || personal.some(({ sameAs }) => sameAs === twin.slug)) continue;
-    await transaction.ownIncident.update({ where: { id }, data: { sameAs: twin.slug } });
-    return;
-  }
+  // Two personal incidents with one twin would count as one.
+  const free = others.filter(({ slug }) => !personal.some(({ sameAs }) => sameAs === slug));
+  const candidates = personal
+    .filter(({ id, sameAs }) => unpaired.includes(personalSlug(id)) && sameAs !== personalSlug(id))
+    .flatMap((own) => free.map((twin) => ({ own, twin })))
+    .filter(({ own, twin }) => [personalSlug(own.id), twin.slug].includes(incident));
+  const pair =
+    candidates.find(({ own, twin }) => hasLink(own.url!)(twin)) ??
+    // Nobody could ask the learner about an incident that their cohort set later.
+    candidates.find(
+      ({ own, twin }) => twin.createdAt && own.createdAt < twin.createdAt && overlapsLink(own.url!)(twin),
+    );
+  if (pair) await transaction.ownIncident.update({ where: { id: pair.own.id }, data: { sameAs: pair.twin.slug } });
 }
 
 /** Those of the slugs that belong to a cohort or to the catalogue, which a later version may extend. */
-async function readLinked(transaction: Prisma.TransactionClient, slugs: readonly string[]): Promise<Linked[]> {
+async function readLinked(
+  transaction: Prisma.TransactionClient,
+  slugs: readonly string[],
+): Promise<(Linked & { createdAt?: Date })[]> {
   const own = await transaction.ownIncident.findMany({
     where: { id: { in: slugs.flatMap((slug) => ownIdOf(slug) ?? []) }, url: { not: null } },
-    select: { id: true, url: true },
+    select: { id: true, url: true, createdAt: true },
     orderBy: { id: 'asc' },
   });
   return [
-    ...own.map(({ id, url }) => ({ slug: ownSlug(id), links: [url!] })),
+    ...own.map(({ id, url, createdAt }) => ({ slug: ownSlug(id), links: [url!], createdAt })),
     ...incidents.filter(({ slug }) => slugs.includes(slug)).map(linkedOf),
   ];
 }

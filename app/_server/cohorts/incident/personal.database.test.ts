@@ -188,3 +188,38 @@ it('a learner keeps two analyses whose links a later version recognises as a lis
   await drafted(learner, s3.slug);
   expect(await score()).toEqual({ analyses: 2, points: 1 });
 });
+
+it.each([
+  ['post#root-cause', 'post'],
+  ['post', 'post?share=1'],
+  ['post?id=7#root-cause', 'post?id=7'],
+])('a learner’s %s counts once with the %s that their cohort sets later', async (first, second) => {
+  const { learner, place, analyse, score } = await setUp({ personal: true });
+  await analyse(await chosen(learner, link(first)));
+  await analyse((await added(place, { url: link(second) })).slug);
+  expect(await score()).toEqual({ analyses: 1, points: 0 });
+});
+
+it.each([
+  ['adds', 'history'],
+  ['adds', 'history#july'],
+  ['corrects a link to', 'history'],
+  ['corrects a link to', 'history#july'],
+])('a learner who %s %s decides that it is not the cohort’s outage on that page', async (verb, path) => {
+  const { learner, place, analyse, score } = await setUp({ personal: true });
+  const edited = verb === 'adds' ? undefined : personalIdOf(await chosen(learner))!;
+  const { slug } = await added(place, { url: link('history') });
+  const given = { edited, title: 'July', url: link(path) };
+  expect(await savePersonal(learner, given)).toMatchObject({ resembles: slug });
+  const saved = await savePersonal(learner, { ...given, separate: true });
+  if (saved.kind === 'refused') throw new Error(saved.message);
+  await analyse(slug);
+  await analyse(saved.slug);
+  expect(await score()).toEqual({ analyses: 2, points: 1 });
+});
+
+it('a listed report leads to the cohort’s copy of it under any title', async () => {
+  const learner = await someActor();
+  const { slug } = await added(await someCohort(learner), { title: 'Week 3', url: s3.url });
+  expect(await chosen(learner, s3.url)).toBe(slug);
+});

@@ -37,9 +37,15 @@ export async function holdPersonal(transaction: Prisma.TransactionClient, accoun
   await transaction.$executeRaw`select pg_advisory_xact_lock(hashtextextended(${`incidents of ${accountId}`}, 0))`;
 }
 
-/** The incident that the learner surely means. Under a new title, their own link may mean another outage on that page. */
-const findKnown = (choosable: Choosable[], { title, url }: PersonalFields): Choosable | undefined =>
-  choosable.filter((one) => !isPersonalIncident(one.slug) || one.title === title).find(hasLink(url));
+/** The incident that the learner surely means. Under a new title, an unlisted link may mean another outage on that page. */
+function findKnown(choosable: Choosable[], { title, url }: PersonalFields): Choosable | undefined {
+  const linked = choosable.filter(hasLink(url));
+  return linked.some((one) => one.fillsItsPages) ? linked[0] : linked.find((one) => one.title === title);
+}
+
+/** If so, the learner's No must be stored, or pair.ts would count the two incidents once. */
+const isCohortsLink = (choosable: Choosable[], url: string): boolean =>
+  choosable.filter(({ slug }) => !isPersonalIncident(slug)).some(hasLink(url));
 
 /** The question to ask first, if the link resembles another incident's. */
 function questionAbout(choosable: Choosable[], url: string): Saved | undefined {
@@ -65,7 +71,10 @@ async function add(
   const { id } = await transaction.ownIncident.create({
     data: { accountId: actor.id, ...fields, key: '', createdAt: now() },
   });
-  return { kind: 'saved', slug: personalSlug(id) };
+  const slug = personalSlug(id);
+  if (isCohortsLink(choosable, fields.url))
+    await transaction.ownIncident.update({ where: { id }, data: { sameAs: slug } });
+  return { kind: 'saved', slug };
 }
 
 async function edit(
@@ -84,6 +93,9 @@ async function edit(
     if (findKnown(others, fields)) return badLink('Another incident has this link. Choose that one from the list.');
     const question = questionAbout(others, fields.url);
     if (question && !separate) return question;
+    // pair.ts tells by the date which incidents the learner was asked about.
+    const data = { createdAt: now(), sameAs: isCohortsLink(others, fields.url) ? slug : null };
+    await transaction.ownIncident.update({ where: { id }, data });
   }
   await transaction.ownIncident.update({ where: { id }, data: fields });
   return { kind: 'saved', slug };
