@@ -28,6 +28,9 @@ const usual = new Set([
   'userconfig',
 ]);
 
+/** npm no longer lists these settings, but old service files still pass them. */
+const retired = new Set(['always-auth', 'scripts-prepend-node-path', 'unsafe-perm']);
+
 /** npm has these settings too, but they neither change how it runs a script nor how we fetch packages. */
 const meantForUs = new Set([
   'all',
@@ -37,6 +40,7 @@ const meantForUs = new Set([
   'diff',
   'dry-run',
   'force',
+  'global',
   'json',
   'long',
   'message',
@@ -112,7 +116,8 @@ function keptFlags(options, npmPid) {
   const inherited = npmPid && readOptional(`/proc/${npmPid}/environ`);
   const standing = standingSettings(inherited ?? '');
   const isTyped = ([name, value]) => {
-    if (usual.has(name) || (meantForUs.has(name) && isOff(value))) return false;
+    if (name === 'yes' && value === '') return !isOff(standing.get(name));
+    if (usual.has(name) || retired.has(name) || (meantForUs.has(name) && isOff(value))) return false;
     if (standing.has(name)) return value === 'true' && isOff(standing.get(name));
     if (inherited || options.includes(name) || meantForUs.has(name)) return true;
     // Only Linux shows npm's environment. Elsewhere, let pass what may be exported for an add-on: build-from-source, say.
@@ -130,6 +135,12 @@ function keptFlags(options, npmPid) {
   if (ofApply.some((name) => kept.has(name)) && ofApply.every((name) => process.env[variableOf(name)] === 'true')) {
     for (const name of ofApply) kept.delete(name);
     kept.set('apply', 'true');
+  }
+  // npm reads -g as --global, and -n as --no-yes.
+  if (kept.delete('global')) kept.set('g', 'true');
+  if (kept.get('yes') === '' && process.env.npm_command !== 'exec') {
+    kept.delete('yes');
+    kept.set('n', 'true');
   }
   // A command that asks no question honours --yes already, and npx has a question of its own.
   if (!options.includes('yes') || process.env.npm_command === 'exec') kept.delete('yes');

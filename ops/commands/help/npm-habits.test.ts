@@ -33,9 +33,18 @@ it.each([
   ['grade x a.js --part process', 2, 'Run: npm run grade -- … --part NAME'],
   ['restore a.gz --dry-run', 1, 'has no --dry-run. Usage: npm run restore -- FILE [--without-checksum]'],
   ['mend-times --no-backup', 1, 'has no --no-backup.'],
+  ['e2e -g foo', 1, 'npm run e2e -- … -g'],
   ['seed:demo --remvoe', 1, 'has no --remvoe.'],
 ])('the bootstrap refuses npm run %s, and says what to type', async (line, code, advice) => {
   expect(await type(`npm run -s ${line}`)).toMatchObject({ code, stderr: expect.stringContaining(advice) });
+});
+
+it('the bootstrap refuses -n, which people type for a dry run', async () => {
+  clone.write('home/.npmrc', 'update-notifier=false\noffline=true');
+  expect(await type('npm run -s seed:demo -n')).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('has no -n.'),
+  });
 });
 
 it('the package refuses a flag that npm exec kept', async () => {
@@ -49,7 +58,9 @@ it('a command finds the user’s folder, and takes no setting for a flag', async
   await clone.run('start');
   const ran = { code: 0, stdout: `${clone.at('home')}\n` };
   const settings = { npm_config_target_arch: 'x64' };
-  expect(await type('npm --prefix .. run -s --no-audit --omit=dev grade -- --json', settings)).toMatchObject(ran);
+  expect(
+    await type('npm --prefix .. run -s --no-audit --unsafe-perm --omit=dev grade -- --json', settings),
+  ).toMatchObject(ran);
   expect(await type('npm run -s import-text')).toMatchObject(ran);
   const outerScript = { npm_lifecycle_script: 'make', npm_config_remove: 'true', INIT_CWD: '/' };
   expect(await type('node ../ops/bootstrap.cjs ops/commands/import-text.ts', outerScript)).toMatchObject(ran);

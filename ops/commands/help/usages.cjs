@@ -157,7 +157,7 @@ const forContributors = {
     does: 'measures the judge, and prints each figure beside its target',
     options: {
       '--kata SLUG': 'measures only this kata; repeat it for several',
-      '--only PART': 'measures only languages, python, go, variants, tickers, seeded or mix',
+      '--only PART': 'measures only languages, python, go, variants, tickers, seeded or mix; put it after --',
       '--against COMMIT': 'compares only a verdict’s cost, here and at that commit',
       '--each': 'adds a row for each verdict’s first counterexample',
       '--shortest': 'searches for shorter counterexamples instead, and keeps them',
@@ -181,7 +181,7 @@ const forContributors = {
       '--language NAME': 'lets them write javascript, python or go, instead of typescript',
       '--kata SLUG': 'gives them all this kata',
       '--machines 1|2': 'starts this many sites and workers, with one database',
-      '--only costs|lesson': 'runs only this phase',
+      '--only costs|lesson': 'runs only this phase; npm drops it unless it follows --',
       '--against COMMIT': 'compares the costs with that commit’s',
       '--kill': 'kills processes during the lesson',
       ...json,
