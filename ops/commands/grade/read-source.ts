@@ -2,9 +2,11 @@
 import { isUtf8 } from 'node:buffer';
 import { readFile, stat } from 'node:fs/promises';
 import iconv from 'iconv-lite';
+import { inputPath } from './input-path.ts';
 
 /** Rejects a pipe or a device, which may never end. */
-export async function readSource(file: string): Promise<string> {
+export async function readSource(typed: string): Promise<string> {
+  const file = inputPath(typed);
   const stats = await stat(file);
   if (!stats.isFile() && !stats.isDirectory()) throw new Error('not a regular file');
   return decodeSource(await readFile(file));

@@ -6,6 +6,7 @@ import { userPath } from '#contract/command/user-path.ts';
 import { fileLimitBytes, type Report } from '#contract/text/saved-report.ts';
 import { readApart } from '#domain/publication/reading/read-apart.ts';
 import { root } from '#ops/build/root.ts';
+import { inputPath } from '../grade/input-path.ts';
 
 const reasons: Partial<Record<string, string>> = {
   ENOENT: 'there is no such file',
@@ -15,7 +16,7 @@ const reasons: Partial<Record<string, string>> = {
 
 /** Throws an OperatorError if the file holds no report. */
 export async function readReport(path: string): Promise<Report> {
-  const file = userPath(path);
+  const file = inputPath(path, userPath('.'));
   // Stops one byte past the limit, even in a pipe or a file of gigabytes.
   const bytes = await buffer(createReadStream(file, { end: fileLimitBytes })).catch((error: NodeJS.ErrnoException) => {
     throw new OperatorError(`cannot read ${file}: ${reasons[error.code ?? ''] ?? error.message}.`);
