@@ -13,9 +13,14 @@ export const nameMark = '\n';
 /** Finds the mark as a whole item of a list. PostgreSQL reads this pattern too. */
 export const markedItem = new RegExp(`(?:^|${separator})${nameMark}(?:$|${separator})`);
 
+/** The slash in "Lab 1/2" separates nothing. The mark would hide a digit beside it, so we mask that slash first. */
+export const numberSlash = /(?<=[0-9])[/](?=[0-9])/g;
+export const slashMask = '\r';
+const masked = (text: string): string => text.replaceAll(numberSlash, slashMask);
+
 /** Whether the cell is this name or lists it. It depends on no other row, so a classmate's change moves nobody. */
 export const listsSection = (cell: string | null, name: string): boolean =>
-  cell !== null && name !== '' && markedItem.test(cell.replaceAll(name, nameMark));
+  cell !== null && name !== '' && markedItem.test(masked(cell).replaceAll(masked(name), nameMark));
 
 /** Leaves "Lab (Mon, Wed)" and "2026/27" in one piece. */
 const boundary = new RegExp(String.raw`(?<!\([^)]*)(?!(?<=\d)/\d)(${separator})`);

@@ -26,3 +26,8 @@ test('pages and queries take no fragment of a name for a section', async () => {
     await expectListed(cell, 'Lab 1', false);
   await expectListed('Lab 1, ', '', false);
 });
+
+test('pages and queries take no slash between digits for a separator', async () => {
+  for (const name of ['2', 'Lab 1']) await expectListed('Lab 1/2', name, false);
+  for (const name of ['Lab 1/2', 'Lab 3']) await expectListed('Lab 1/2/Lab 3', name, true);
+});
