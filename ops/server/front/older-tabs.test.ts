@@ -26,7 +26,7 @@ test('an older form gets its text back, but no password', async () => {
   expect(refusal?.text).toContain(`{"kind":"refused","message":"${reloadFirst}","values":{"name":"$$1 Zoë"}}`);
 });
 
-test('an older call is told to reload, whatever its body', async () => {
+test('an older call with any body is told to reload', async () => {
   for (const type of ['text/plain', 'multipart/form-data; boundary=x'])
     expect((await call('40bb', '[{', type))?.text).toContain(`"message":"${reloadFirst}"`);
 });

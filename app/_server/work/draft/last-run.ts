@@ -12,7 +12,7 @@ import { missing } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { json, plain, turnAway } from '#server/requests/request/answers.ts';
 import { isSameOrigin } from '#server/requests/request/same-origin.ts';
-import { callerOf, isActor } from '#server/requests/session/caller.ts';
+import { callerOf, closedByExam, isActor } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { isUuid } from '#server/uuid.ts';
 import { seatRefusal } from '../attempt/exam-refusals.ts';
@@ -29,6 +29,7 @@ export async function answerLastRun(session: Session | null, id: string, request
   if (!isSameOrigin(request)) return plain(403, 'Code can only be sent from this site.');
   const actor = await callerOf(session, 'seated');
   if (!isActor(actor)) return turnAway(actor);
+  if (actor.seat && actor.seat.attempt !== id.toLowerCase()) return turnAway(closedByExam);
   if ((await limits.browserRuns.take(actor.id)).kind === 'exceeded')
     return plain(429, 'Too many runs. Try again in a minute.');
   const attempt = isUuid(id) ? await readAttempt(id) : null;
@@ -37,8 +38,8 @@ export async function answerLastRun(session: Session | null, id: string, request
   if (refusal !== null) return plain(403, refusal.message);
   const run = runSchema.safeParse(await request.json().catch(() => undefined)).data;
   if (run === undefined) return plain(400, `Send a language, and a source of at most ${sourceLimitBytes / 1024} KiB.`);
-  const keeping = keepingRun(Prisma.sql`select ${id}::uuid as id`, { ...run, createdAt });
-  if (attempt.end === null || attempt.end === 'expired')
-    await waitingFor(attemptLock(actor.id, id), () => database().$executeRaw(keeping));
+  // A run on the server locks the attempt before it writes the same row, so the other order would deadlock.
+  const locked = Prisma.sql`select id from "Attempt" where id = ${id}::uuid and ("end" is null or "end" = 'expired') for update`;
+  await waitingFor(attemptLock(actor.id, id), () => database().$executeRaw(keepingRun(locked, { ...run, createdAt })));
   return json(200, {});
 }

@@ -1,8 +1,10 @@
 /** Requests that wait for a stalled process leave connections for everybody else. */
 import { expect, it } from 'vitest';
+import { keepingRun } from '#domain/attempt/spare-drafts.ts';
 import { withConnection } from '#prisma/connect.ts';
+import { Prisma } from '#prisma/generated/client.ts';
 import { eventually } from '#prisma/testing/eventually.ts';
-import { databaseUrl } from '#server/database.ts';
+import { database, databaseUrl } from '#server/database.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { dueExam } from './testing/candidate.ts';
 
@@ -30,3 +32,18 @@ it.each(['submit', 'runHere', 'start'] as const)(
     });
   },
 );
+
+it('a browser’s run waits for a run on the server without a deadlock', async () => {
+  const { ada } = await dueExam();
+  const { id, startedAt: createdAt } = await ada.sit(0);
+  const race = async (transaction: Prisma.TransactionClient) => {
+    const locked = Prisma.sql`select id from "Attempt" where id = ${id}::uuid for update`;
+    await transaction.$executeRaw(locked);
+    const answer = ada.runHere(1, id, 'later');
+    const blocked = Prisma.sql`select from pg_locks where not granted and pg_backend_pid() = any(pg_blocking_pids(pid))`;
+    await eventually(async () => expect(await transaction.$queryRaw(blocked)).toHaveLength(1));
+    await transaction.$executeRaw(keepingRun(locked, { language: 'typescript', source: 'earlier', createdAt }));
+    return { answer };
+  };
+  expect(await (await database().$transaction(race, { timeout: 30_000 })).answer).toMatchObject({ status: 200 });
+});
