@@ -44,6 +44,9 @@ export interface SetOptions {
  * A failover may silently undo the writes of the last second, even
  * acknowledged ones: values, deletions and times to live. It happens at most
  * once per payment.
+ *
+ * Unlike this client, many real ones send a write again by themselves if they
+ * lose the connection, so there your own write can fail your condition.
  */
 export interface Redis {
   /** Returns 'OK', or null if the condition did not hold. But see GET. */

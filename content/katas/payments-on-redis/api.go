@@ -108,6 +108,9 @@ const KeepTTL time.Duration = -1
 // A failover may silently undo the writes of the last second, even acknowledged
 // ones: values, deletions and times to live. It happens at most once per
 // payment.
+//
+// Unlike this client, go-redis sends a write again by itself if it loses the
+// connection, so there your own write can fail your condition.
 type Client interface {
 	// Set sets the key, which is gone after ttl. With a ttl of 0, it never
 	// expires.

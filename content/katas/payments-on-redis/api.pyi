@@ -52,6 +52,9 @@ class Redis:
     """One Redis 8.4 primary, which evicts nothing. Its client follows
     redis.asyncio, with `decode_responses`: keys and values are `str`.
 
+    Unlike this one, the real client sends a write again by itself if it loses
+    the connection, so there your own write can fail your condition.
+
     Every call is atomic. Calls in flight keep no order, as with a pool of
     connections: a later one may take effect first.
 

@@ -12,7 +12,7 @@ export default mutants({
     of: 'waits-and-stores.ts',
     killedBy: 'first-request-is-charged',
     bug: 'It claims with GET, and still expects OK if it won.',
-    edits: [['{ NX: true, PX', '{ NX: true, GET: true, PX']],
+    edits: [['[null, claim]', "['OK', claim]"]],
   },
   'stores-an-object': {
     of: 'plain.js',

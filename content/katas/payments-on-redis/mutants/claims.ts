@@ -19,7 +19,7 @@ export default mutants({
     bug: 'It assumes that `set` with NX rejects if the key exists.',
     edits: [
       [
-        "return (await redis.set(key, claim, { NX: true, PX: dayMs })) === 'OK';",
+        'return [null, claim].includes(await redis.set(key, claim, { NX: true, GET: true, PX: dayMs }));',
         ['await redis.set(key, claim, { NX: true, PX: dayMs });', 'return true;'],
       ],
     ],
@@ -40,7 +40,10 @@ export default mutants({
     of: 'takes-over.ts',
     killedBy: 'one-create-at-a-time',
     bug: 'It takes over with XX, so two retries can both succeed.',
-    edits: [['IFEQ: found, KEEPTTL', 'XX: true, KEEPTTL']],
+    edits: [
+      ['IFEQ: found, KEEPTTL', 'XX: true, KEEPTTL'],
+      ['replaced === found || replaced === takeover', 'replaced'],
+    ],
   },
   'claim-without-a-time': {
     of: 'takes-over.ts',
@@ -70,8 +73,8 @@ export default mutants({
     edits: [
       ['redis.delex(key, { IFEQ: claim })', "redis.set(key, 'free', { IFEQ: claim, KEEPTTL: true })"],
       [
-        'if (found !== null)',
-        "if (found === 'free') await redis.set(key, claim, { PX: dayMs }); else if (found !== null)",
+        'if (found !== null',
+        "if (found === 'free') await redis.set(key, claim, { PX: dayMs }); else if (found !== null",
       ],
     ],
   },
@@ -85,11 +88,6 @@ export default mutants({
     of: 'takes-over.ts',
     killedBy: 'charged-with-a-claim',
     bug: 'It charges if the claim that it wanted to take over has gone, although `IFEQ` then writes nothing.',
-    edits: [
-      [
-        '(await redis.set(key, takeover, { IFEQ: found, KEEPTTL: true }))',
-        '[found, null].includes(await redis.set(key, takeover, { IFEQ: found, KEEPTTL: true, GET: true }))',
-      ],
-    ],
+    edits: [['replaced === takeover', 'replaced === null']],
   },
 });

@@ -8,7 +8,7 @@ export default mutants({
     of,
     killedBy: 'first-request-is-charged',
     bug: 'Takes redis.Nil for a failure, although it says that the claim has won.',
-    edits: [['if !errors.Is(err, redis.Nil) {', 'if err != nil {']],
+    edits: [['if err != nil && !errors.Is(err, redis.Nil) {', 'if err != nil {']],
   },
   'ttl-in-nanoseconds': {
     of,

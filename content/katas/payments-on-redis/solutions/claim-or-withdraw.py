@@ -21,7 +21,8 @@ async def handle_payment(request: Request, environment: Environment) -> Response
     except RedisError:
         await release(redis, key, claim)  # The claim may have been written.
         return refusal(503, "Redis is unavailable")
-    if found is not None:
+    # redis.asyncio may resend the write, which then finds its own claim.
+    if found is not None and found != claim:
         return answer_from(json.loads(found), fingerprint)
 
     response = await charge(environment.charges, key, request)

@@ -28,7 +28,9 @@ export async function handlePayment(request: Request, environment: Environment):
 async function withLock({ redis, uuid }: Environment, lock: string, work: () => Promise<Response>): Promise<Response> {
   const token = uuid();
   try {
-    const locked = await redis.set(lock, token, { NX: true, PX: lockMs });
+    const holder = await redis.set(lock, token, { NX: true, GET: true, PX: lockMs });
+    // A real client may resend the write, which then finds its own token.
+    const locked = holder === null || holder === token;
     return locked ? await work() : refusal(409, 'The payment is in progress');
   } finally {
     await redis.delex(lock, { IFEQ: token }).catch(() => {});

@@ -12,7 +12,8 @@ export async function handlePayment(request, { redis, charges, hash, uuid }) {
 
   try {
     const found = await redis.set(key, claim, { NX: true, GET: true, PX: dayMs });
-    if (found !== null) return answerFrom(JSON.parse(found), fingerprint);
+    // A real client may resend the write, which then finds its own claim.
+    if (found !== null && found !== claim) return answerFrom(JSON.parse(found), fingerprint);
   } catch {
     await release(); // The claim may have been written.
     return refusal(503, 'Redis is unavailable');

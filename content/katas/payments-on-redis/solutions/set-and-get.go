@@ -31,10 +31,11 @@ func HandlePayment(ctx context.Context, env redis.Env, req redis.Request) redis.
 	release := func() { _, _ = env.Redis.DelEx(ctx, key, claim) }
 
 	found, err := env.Redis.SetArgs(ctx, key, claim, redis.SetArgs{Mode: "NX", Get: true, TTL: redis.KeyTTL})
-	if err == nil {
+	// go-redis may resend the write, which then finds its own claim.
+	if err == nil && found != claim {
 		return answerFrom(found, fingerprint)
 	}
-	if !errors.Is(err, redis.Nil) {
+	if err != nil && !errors.Is(err, redis.Nil) {
 		release() // The claim may have been written.
 		return refusal(503, "Redis is unavailable")
 	}

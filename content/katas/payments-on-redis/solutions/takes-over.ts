@@ -47,7 +47,9 @@ async function claimKey(
 
   const abandoned = now() - entry.claimedAt > abandonedAfterMs;
   const takeover = JSON.stringify({ ...entry, owner, claimedAt: now() });
-  if (abandoned && (await redis.set(key, takeover, { IFEQ: found, KEEPTTL: true }))) return { claim: takeover };
+  const replaced = abandoned && (await redis.set(key, takeover, { IFEQ: found, KEEPTTL: true, GET: true }));
+  // A real client may resend the write, which then finds its own value.
+  if (replaced === found || replaced === takeover) return { claim: takeover };
   return { answer: refusal(409, 'The payment is in progress') };
 }
 

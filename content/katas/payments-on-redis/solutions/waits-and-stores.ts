@@ -32,7 +32,8 @@ export async function handlePayment(request: Request, environment: Environment):
 /** Whether this request holds the key. A failed write never arrives later, so one read tells what became of it. */
 async function claimKey({ redis }: Environment, key: string, claim: string): Promise<boolean> {
   try {
-    return (await redis.set(key, claim, { NX: true, PX: dayMs })) === 'OK';
+    // A real client may resend the write, which then finds its own claim.
+    return [null, claim].includes(await redis.set(key, claim, { NX: true, GET: true, PX: dayMs }));
   } catch (error) {
     if ((await redis.get(key)) === claim) return true;
     throw error;
