@@ -13,7 +13,7 @@ export const kata: Kata = {
   prose: 'argument',
   status: 'open',
   source: 'IETF draft 07, Idempotency-Key header',
-  schedules: 950,
+  schedules: 980,
   lineLimit: handlerLimit,
   steerable: true,
   concepts: ['failure-models', 'idempotency'],

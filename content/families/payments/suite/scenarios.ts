@@ -16,6 +16,7 @@ import { expiry } from './schedules/directed-expiry.ts';
 import { laterClaims } from './schedules/directed-later-claims.ts';
 import { neighbours } from './schedules/directed-neighbours.ts';
 import { recoveries } from './schedules/directed-recoveries.ts';
+import { interruptedTakeovers, lateAnswers } from './schedules/directed-takeovers.ts';
 import * as waiting from './schedules/directed-waits.ts';
 import { failedWrites, lateWrites } from './schedules/directed-writes.ts';
 import * as directed from './schedules/directed.ts';
@@ -50,6 +51,8 @@ export const everyStore: readonly Listed[] = [
   ['later-claims', 'Every ending, for a request that is not the first to claim', laterClaims],
   ['recoveries', 'One fault again and again, and then full service', recoveries],
   ['calendar', 'A retry in the next week, month or year', calendar],
+  ['takeovers', 'A takeover stops at every await, and another body follows', interruptedTakeovers],
+  ['late-answers', 'A retry hears of a claim after its holder has finished', lateAnswers],
 ];
 
 /** How a store's schedules differ from every store's. */

@@ -14,6 +14,8 @@ const stageOfTrouble: Record<Trouble['kind'], 'failures' | 'handler' | null> = {
   'charges-down': 'failures',
   'charges-unheard': 'failures',
   killed: 'handler',
+  // It differs from a slow call only for a handler that reads the clock, to take over or to finish in time.
+  'late-answer': 'handler',
   failover: 'handler',
   'sent-twice': 'handler',
   'stale-reads': 'handler',

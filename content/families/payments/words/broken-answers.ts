@@ -3,6 +3,7 @@ import { inLine, textIn } from '#content/words/reading.ts';
 import { spelt } from '#content/words/spelling.ts';
 import { breach, type Breach, type Breaches } from '#content/words/telling.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { yetCharges } from './broken-calls.ts';
 import { answerInWords, isError, resultOf } from './calls.ts';
 import { inMoney } from './money.ts';
 import { chargeAsked, chargesInWords, letterOf, orderedBy, type PaymentMoment } from './scene.ts';
@@ -123,5 +124,8 @@ export const brokenAnswers: Breaches<PaymentMoment> = {
   'transient-failure-stored-or-released': unlikeBefore,
   'never-rejects': ({ scene: { trace } }) =>
     breach(spelt(trace, 'rejects'), spelt(trace, 'rejects'), 'instead of answering'),
-  'stale-claim-recovered': (moment) => yetAnswers(moment, 'claim abandoned, yet', 'stale claim'),
+  'stale-claim-recovered': (moment) =>
+    chargeAsked(moment.event)
+      ? yetCharges(moment, 'after the final answer,', 'charges again')
+      : yetAnswers(moment, 'claim abandoned, yet', 'stale claim'),
 };

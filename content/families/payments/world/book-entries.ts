@@ -56,6 +56,7 @@ export function newCall(store: Store, id: number, run: Run, name: string, args: 
     faulted: false,
     answerLost: false,
     slowed: false,
+    isAnsweredLate: false,
     wrote: false,
     refused: false,
     before: null,

@@ -99,6 +99,8 @@ function readTrouble(entry: Entry, store: Store): Trouble {
     case 'charges-down':
     case 'charges-unheard':
       return { kind, until: entry.integer('until', index) };
+    case 'late-answer':
+      return { kind, ...call(), ms: entry.integer('ms', [0, callMsMax]) };
     case 'slow':
       return { kind, ...call(), on: entry.oneOf('on', ['store', 'charge']), ms: entry.integer('ms', [0, callMsMax]) };
     default:

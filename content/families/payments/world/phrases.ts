@@ -86,6 +86,8 @@ export const made = (call: Call, by = call): Citation => when(call.issuedIn, cal
 /** When a call took effect or, if it never did, when it was made. */
 export const done = (call: Call): Citation =>
   call.effectIn === null ? made(call) : when(call.effectIn, call.effectAt!, call);
+/** When a call's answer arrived. */
+export const heard = (call: Call): Citation => when(call.settledIn, call.settledAt!);
 
 /** "request A", for the middle of a sentence. */
 export const name = (run: Run): string => `request ${letter(run.index)}`;

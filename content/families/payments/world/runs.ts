@@ -39,6 +39,8 @@ export interface Call {
   answerLost: boolean;
   /** Whether the judge made it slow. */
   slowed: boolean;
+  /** Whether its answer is held up after it has taken effect. */
+  isAnsweredLate: boolean;
   /** Whether it created, changed or deleted the record under its key. */
   wrote: boolean;
   /** Whether its condition did not hold. */
@@ -60,7 +62,7 @@ export interface Call {
   rival: Call | null;
   /** For `create`: a final response that was already stored for the same Idempotency-Key. */
   known: FinalAnswer | null;
-  /** For `create`: whether its handler had already claimed the key, by inserting or taking over a record. */
+  /** For `create`: whether its handler had written an entry, and had not deleted it again. */
   claimed: boolean;
   /** Whether it completed or released the claim of its own handler. */
   settlesClaim: boolean;

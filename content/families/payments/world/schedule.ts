@@ -1,11 +1,13 @@
 /** A schedule of payments, as data: which requests arrive when, which handler moves next, and what goes wrong. */
-import { minuteMs } from '#contract/time-units.ts';
+import { dayMs, minuteMs } from '#contract/time-units.ts';
 import type { ScheduleEntry } from '#contract/verdict/verdict.ts';
 
 /** The usual start of virtual time. It differs from the time at which the realm's `Date` is frozen. */
 export const epochMs = 1_771_000_000_000;
 /** A key lives for a day. It may live this much longer in a real store, where handlers work out its time to live. */
 export const toleranceMs = 600_000;
+/** A key lives at least this long: a handler may count its day from the request's arrival, rounded down to a second. */
+export const keptMs = dayMs - 1_000;
 /** A claim older than this counts as abandoned. */
 export const staleMs = 120_000;
 /** Every store and charge call settles within this time. */
@@ -80,7 +82,9 @@ export type Trouble =
   | { kind: 'charges-down'; until: number }
   /** Every charge goes through but times out, until request number `until` arrives. */
   | { kind: 'charges-unheard'; until: number }
-  /** The call takes `ms` to settle. */
+  /** The store call takes effect as usual, but its answer then takes `ms`, as far as the call's time limit allows. */
+  | { kind: 'late-answer'; request: number; nth: number; ms: number }
+  /** The call takes `ms` to take effect. */
   | { kind: 'slow'; request: number; on: 'store' | 'charge'; nth: number; ms: number };
 
 /** A trouble that hits one call. */

@@ -126,7 +126,7 @@ export default mutants({
     of: 'polls-and-races.ts',
     killedBy: 'every-request-answered',
     bug: 'Polls until the record is completed, and never takes over or gives up.',
-    edits: [['createdAt - found.createdAt > LEFT_BEHIND_MS', 'createdAt - found.createdAt > LEFT_BEHIND_MS * 1e6']],
+    edits: [['askedAt - found.createdAt > LEFT_BEHIND_MS', 'askedAt - found.createdAt > LEFT_BEHIND_MS * 1e6']],
   },
   'waits-for-ever': {
     of: 'waits-with-sleep.ts',
@@ -150,7 +150,10 @@ export default mutants({
     of: 'polls-and-races.ts',
     killedBy: 'calls-as-agreed',
     bug: 'Takes createdAt from a clock that is not the store’s.',
-    edits: [['environment.now()', 'Date.UTC(2025, 0, 1)']],
+    edits: [
+      ['createdAt = environment.now()', 'createdAt = Date.UTC(2025, 0, 1)'],
+      ['? askedAt', '? createdAt'],
+    ],
   },
   'created-in-seconds': {
     of: 'small-steps.ts',

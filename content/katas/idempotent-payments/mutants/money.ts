@@ -55,7 +55,7 @@ export default mutants({
     killedBy: 'unknown-outcome-charged-once',
     bug: 'Makes a downstream key per request, so that a retry after a time-out charges again.',
     edits: [
-      ['now() - found.createdAt > stale', 'now() - found.createdAt > stale * 1e6'],
+      ['found.createdAt > stale', 'found.createdAt > stale * 1e6'],
       ['request, key', 'request, `${key}-${now()}`'],
     ],
   },

@@ -14,8 +14,8 @@ export default mutants({
     bug: 'Answers 503 to a duplicate in flight, as if something had failed.',
     edits: [
       [
-        "return c.environment.now() - c.seen.createdAt > 120_000 ? 'takeOver' : reply(409, 'in flight');",
-        "return c.environment.now() - c.seen.createdAt > 120_000 ? 'takeOver' : reply(503, 'in flight');",
+        "return askedAt - c.seen.createdAt > 120_000 ? 'takeOver' : reply(409, 'in flight');",
+        "return askedAt - c.seen.createdAt > 120_000 ? 'takeOver' : reply(503, 'in flight');",
       ],
     ],
   },

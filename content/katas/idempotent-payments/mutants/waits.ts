@@ -114,7 +114,6 @@ export default mutants({
         'const requestHash = environment.hash(request.body);',
         'const [requestHash, createdAt] = [environment.hash(request.body), environment.now()];',
       ],
-      ['? createdAt - found.createdAt', '? environment.now() - found.createdAt'],
     ],
   },
   'waits-eleven-minutes': {

@@ -61,7 +61,8 @@ func claim(
 		return nil, errOtherBody
 	case theirs.Status == payments.Completed:
 		return theirs.Response, nil
-	case time.Since(theirs.CreatedAt) <= abandonedAfter:
+	// Get may answer late, so the age counts only up to a time before it.
+	case mine.CreatedAt.Sub(theirs.CreatedAt) <= abandonedAfter:
 		return nil, errInFlight
 	}
 	swapped, err := store.CompareAndSwap(key, theirs.CreatedAt, mine)

@@ -33,7 +33,8 @@ async def handle_payment(request: Request, environment: Environment) -> Response
                 return refusal(422, "Key reused")
             if found.response is not None:
                 return found.response
-            taken = now() - found.created_at > STALE_MS and await store.update(
+            # The answer may be late, so the claim's age counts only up to a time before the get.
+            taken = record.created_at - found.created_at > STALE_MS and await store.update(
                 key, created_at=record.created_at, expected_created_at=found.created_at
             )
             if not taken:

@@ -11,13 +11,14 @@ export async function handlePayment(request: Request, environment: Environment):
   const requestHash = environment.hash(request.body);
   try {
     for (;;) {
+      const askedAt = environment.now();
       const found = await environment.store.get(key);
       if (found && found.requestHash !== requestHash) return refuse(422);
       if (found?.status === 'completed') return found.response!;
       const createdAt = environment.now();
       const record: IdempotencyRecord = { requestHash, status: 'in_progress', response: null, createdAt };
       const claimed = found
-        ? createdAt - found.createdAt > LEFT_BEHIND_MS &&
+        ? askedAt - found.createdAt > LEFT_BEHIND_MS &&
           (await environment.store.update(key, record, { createdAt: found.createdAt }))
         : await environment.store.insert(key, record, { ttlMs: KEPT_MS });
       if (claimed) return await process(key, record, request, environment);

@@ -23,8 +23,9 @@ export async function handlePayment(request: Request, environment: Environment):
       if (!found) return { status: 409, body: { error: 'Try again' } };
       if (found.requestHash !== record.requestHash) return { status: 422, body: { error: 'Key reused' } };
       if (found.response) return found.response;
+      // The answer may be late, so the claim's age counts only up to a time before the get.
       const taken =
-        now() - found.createdAt > stale && (await store.update(key, record, { createdAt: found.createdAt }));
+        record.createdAt - found.createdAt > stale && (await store.update(key, record, { createdAt: found.createdAt }));
       if (!taken) return { status: 409, body: { error: 'In progress' } };
     }
   } catch {

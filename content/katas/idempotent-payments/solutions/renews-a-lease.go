@@ -81,7 +81,8 @@ func (l *lease) acquire() (*payments.Response, error) {
 		return nil, errOtherBody
 	case held.Response != nil:
 		return held.Response, nil
-	case !found || time.Since(held.CreatedAt) <= leaseTerm:
+	// Get may answer late, so the age counts only up to a time before it.
+	case !found || claim.CreatedAt.Sub(held.CreatedAt) <= leaseTerm:
 		return nil, errLeased
 	}
 	l.token = held.CreatedAt

@@ -52,13 +52,14 @@ async function claim(key: string, fingerprint: Fingerprint, environment: Environ
   const fresh: IdempotencyRecord = { requestHash, status: 'in_progress', response: null, createdAt: since };
   if (await environment.store.insert(key, fresh, { ttlMs: LIFETIME })) return { held: true, since, bornAt: since };
   const record = await environment.store.get(key);
-  return record === null ? claim(key, fingerprint, environment) : reopen(key, fingerprint, record, environment);
+  return record === null ? claim(key, fingerprint, environment) : reopen(key, fingerprint, record, since, environment);
 }
 
 async function reopen(
   key: string,
   fingerprint: Fingerprint,
   record: IdempotencyRecord,
+  askedAt: Instant,
   environment: Environment,
 ): Promise<Claim> {
   const busy = refusal(409, 'A request with this key is being processed.');
@@ -66,7 +67,7 @@ async function reopen(
   if (sealed.fingerprint !== fingerprint) return refused(refusal(422, 'This key belongs to another request.'));
   if (record.status === 'completed') return refused(record.response ?? busy);
   const since = clock(environment);
-  const free = record.response !== null || since - record.createdAt > ABANDONED_AFTER;
+  const free = record.response !== null || askedAt - record.createdAt > ABANDONED_AFTER;
   const expiring = since - sealed.bornAt > LIFETIME - 2 * ABANDONED_AFTER;
   if (!free || expiring) return refused(record.response ?? busy);
   const won = await environment.store.update(

@@ -26,17 +26,17 @@ async function claimKey(key: string, { body }: Request, { store, hash, now }: En
   const found = await store.get(key);
   if (!found) return claimKey(key, { body, headers: {} }, { store, hash, now } as Environment);
   if (found.requestHash !== record.requestHash) return answered(answer(422, 'Key used for another request'));
-  if (!mayTakeOver(found, now())) return answered(found.response ?? answer(409, 'Being processed'));
+  if (!mayTakeOver(found, record.createdAt)) return answered(found.response ?? answer(409, 'Being processed'));
   const changes: Partial<IdempotencyRecord> = { status: 'in_progress', response: null, createdAt: now() + 0 };
   record.createdAt = changes.createdAt!;
   if (await store.update(key, changes, { createdAt: found.createdAt })) return { kind: 'mine', record };
   return answered(answer(409, 'Being processed'));
 }
 
-/** A request may retry a stored transient failure, or take over an abandoned claim. */
-function mayTakeOver(found: IdempotencyRecord, now: number): boolean {
-  if (found.status === 'completed') return found.response!.status >= 500 && found.createdAt < now;
-  return now - found.createdAt > 2 * 60 * 1000;
+/** A request may retry a stored transient failure, or take over a claim that was abandoned before it asked. */
+function mayTakeOver(found: IdempotencyRecord, askedAt: number): boolean {
+  if (found.status === 'completed') return found.response!.status >= 500 && found.createdAt < askedAt;
+  return askedAt - found.createdAt > 2 * 60 * 1000;
 }
 
 async function charge({ body }: Request, key: string, { charges, hash }: Environment): Promise<Response> {

@@ -17,11 +17,13 @@ const states = {
   },
   /** @param {Context} c */
   async look(c) {
+    // The answer may be late, and the claim's holder may finish meanwhile.
+    const askedAt = c.environment.now();
     c.seen = await c.environment.store.get(c.key);
     if (!c.seen) return 'claim';
     if (c.seen.requestHash !== c.record.requestHash) return reply(422, 'other body');
     if (c.seen.status === 'completed') return c.seen.response ?? reply(503, 'no answer');
-    return c.environment.now() - c.seen.createdAt > 120_000 ? 'takeOver' : reply(409, 'in flight');
+    return askedAt - c.seen.createdAt > 120_000 ? 'takeOver' : reply(409, 'in flight');
   },
   /** @param {Context} c */
   async takeOver(c) {

@@ -12,6 +12,7 @@ import { table } from '../world/table.ts';
 import { claims, failureModesHold, fourFailureModes } from './play.ts';
 import { noClaimLeftBehind } from './rules/claims.ts';
 import { completedIsTerminal } from './rules/completed.ts';
+import { givenLateTakeovers } from './rules/late-takeovers.ts';
 import * as takeovers from './rules/takeovers.ts';
 import * as times from './rules/times.ts';
 import { exactExpiry } from './schedules.ts';
@@ -29,7 +30,7 @@ const rules = rulesWith({ 'calls-as-agreed': [noClaimLeftBehind], 'one-create-at
 const laterRules = { retries: [completedIsTerminal.id], failures: [noClaimLeftBehind.id] };
 const bonus = takeovers.staleClaimRecovered;
 
-const handling = scenariosOn(table, [...rules, bonus], {
+const handling = scenariosOn(table, [...rules.map(givenLateTakeovers), bonus], {
   directed: [['last-second', 'A key expires to the millisecond', exactExpiry]],
   omits: {
     because: 'The contract knows one way for a store call to fail, and promises that it has no effect.',

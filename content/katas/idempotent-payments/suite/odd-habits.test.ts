@@ -31,7 +31,7 @@ test.each(sample(Object.keys(oddHabits), typical))(
   'the suite passes a handler that %s @slow',
   { timeout: 120_000 },
   async (habit) => {
-    expect(await brokenBy(oddHabits[habit]!, { schedules: 720 })).toEqual([]);
+    expect(await brokenBy(oddHabits[habit]!)).toEqual([]);
   },
 );
 
@@ -85,7 +85,7 @@ test('a claim, three charges and a last write take at most the prompt’s 117 se
       totalsMs.push(held.reduce((sum, { issuedAt, settledAt }) => sum + (settledAt ?? issuedAt) - issuedAt, 0));
     }
   }
-  expect(Math.max(...totalsMs)).toBe(116_008);
+  expect(Math.max(...totalsMs)).toBe(116_016);
 });
 
 test('the verdict mentions the limit of 25,000 calls if a late request exceeded it', async () => {

@@ -13,7 +13,7 @@ const noHandler = 'export const handlePayment = async () => ({ status: 503, body
 
 /** Those of the whole handler, the table and the failure modes. */
 const outcomesOf = async (source: string) =>
-  (await judge(source, { schedules: 720 })).stages?.slice(-3).map(({ outcome }) => outcome);
+  (await judge(source)).stages?.slice(-3).map(({ outcome }) => outcome);
 
 test.each(['starter.js', 'starter.ts', 'memory.js', 'memory.ts'])('%s has started no stage', async (file) => {
   expect(await outcomesOf(read(file))).toEqual(['not-started', 'not-started', 'not-started']);

@@ -35,8 +35,8 @@ test('the same seed always gives the same events in 500 schedules', async () => 
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "4be1e0c8c925f82f",
-      3444,
+      "dc2b043d65ba39bc",
+      3450,
     ]
   `);
   expect(await judge(plain, { seed: 7301, schedules: 500 })).toEqual(result);
@@ -147,7 +147,7 @@ describe('a finding', () => {
     ['second-claim-skips-the-hash', 'Compare the hash on every read'],
     ['stores-key-reused', 'with a different amount (45.00 EUR, not 19.99 EUR), was refused with KEY_REUSED'],
   ])('the first finding about %s names the cause', async (name, words) => {
-    const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source, { schedules: 720 });
+    const [first] = await brokenBy((await mutantOf('idempotent-payments', name)).source);
     expect(first).toContain(words);
   });
 
@@ -160,7 +160,7 @@ describe('a finding', () => {
 
   test('a finding explains that a response after more than 60 seconds counts as none', async () => {
     const waits = readFileSync(join(folder, 'solutions/waits-with-sleep.ts'), 'utf8');
-    const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'), { schedules: 720 });
+    const [late] = await brokenBy(waits.replace('retryResponse: null', 'retryResponse: 409'));
     expect(late).toMatch(/got 409 at .*, but that took more than 60 seconds, so the row must say null/);
   });
 

@@ -5,7 +5,9 @@ import {
   endings,
   first,
   killedAtCharge,
+  lateAnswer,
   neverCharges,
+  newPayment,
   nextDay,
   orders,
   range,
@@ -27,14 +29,15 @@ import {
   together,
   type Trouble,
 } from '#content/families/payments/world/schedule.ts';
-import { dayMs } from '#contract/time-units.ts';
+import { dayMs, hourMs, minuteMs } from '#contract/time-units.ts';
+import { lateMsMax } from '../world/service.ts';
 
 const sentTwice = (of: number, nth: number, ms = 100): Trouble => ({ kind: 'sent-twice', request: of, nth, ms });
 
 export const repeatedWrites: readonly Schedule[] = range(4).flatMap((nth) => [
   ...endings.map((ending) => schedule([first, retry, request(stale)], [sentTwice(0, nth), ...ending])),
   // A takeover, and the claim of a released or expired key, may each have code of their own.
-  schedule([first, request(stale), retry], [killedAtCharge(true), sentTwice(1, nth)]),
+  schedule([first, request(stale), newPayment(soon), retry], [killedAtCharge(true), sentTwice(1, nth)]),
   schedule([first, retry, retry], [...neverCharges(0), sentTwice(1, nth)]),
   ...[sentTwice(1, nth), storeFails(1, nth, 'unheard'), storeFails(1, nth)].map((trouble) =>
     schedule([first, nextDay, request(soon, { body: 1 })], [trouble]),
@@ -76,6 +79,14 @@ export const expiredItems: readonly Schedule[] = [
     schedule([first, nextDay, request(together, { body: 1 }), request(soon, { body: 1 })], [], turns),
   ),
   ...range(4).map((nth) => schedule([first, nextDay, request(together, { body: 1 })], [slowStore(2, nth, 100)])),
+  // The item is still there just before the table must delete it, and then goes between two of a request's calls.
+  schedule([first, newPayment({ kind: 'forgotten', ms: lateMsMax - hourMs })]),
+  ...[0, minuteMs].map((marginMs) =>
+    schedule(
+      [first, request(later(dayMs + marginMs + lateMsMax - 10_000))],
+      [killedAtCharge(true), lateAnswer(1, 0, 29_000)],
+    ),
+  ),
   ...endings.flatMap((ending) =>
     [0, 1].map((body) =>
       schedule(

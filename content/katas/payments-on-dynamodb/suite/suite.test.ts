@@ -9,7 +9,7 @@ testVariant({
   suite,
   store: dynamodb,
   directed: [...repeatedWrites, ...staleReads, ...expiredItems],
-  pinned: 'b0844c3c486bdea3',
+  pinned: '317a00a96ce588c3',
   sentences: {
     'release-without-a-condition': 'deleted B’s claim with the second attempt of its deleteItem',
     'expired-item-blocks-the-claim': 'had expired but was still there',

@@ -17,7 +17,7 @@ import {
   keyUsed,
   mover,
 } from '#content/families/payments/suite/rules/money.ts';
-import { unless, type PaymentRule } from '#content/families/payments/suite/rules/order.ts';
+import { type PaymentRule, until } from '#content/families/payments/suite/rules/order.ts';
 import { movedMoney, retried, wasCharged } from '#content/families/payments/suite/rules/situations.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import { answerText, because, done, ended, Name, name, when } from '#content/families/payments/world/phrases.ts';
@@ -103,7 +103,7 @@ const stillOwed: ReadonlySet<string> = new Set(
 
 /** Drops a shared rule after a failover, or names the failover in its finding. */
 export function givenFailovers(rule: PaymentRule): PaymentRule {
-  if (!stillOwed.has(rule.id)) return unless(({ loss }) => loss !== null, rule);
+  if (!stillOwed.has(rule.id)) return until(({ loss }) => (loss ? 0 : Infinity), rule);
   return {
     ...rule,
     check(history) {

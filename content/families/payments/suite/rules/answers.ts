@@ -70,7 +70,7 @@ function waitText({ calls }: Run): string {
   if (!pending) return 'was waiting for a promise that never settles, with no calls pending';
   const doing =
     typeof pending.parsed === 'number' ? `still had a sleep of ${clock(pending.parsed)} running` : 'was still busy';
-  const slowed = `. After ${grouped(fastCallsMax)} calls, its polls took up to 10 seconds each. Use now() to end the wait`;
+  const slowed = `. After ${grouped(fastCallsMax)} calls, its polls took up to 10 seconds each. A wait that counts polls then runs over, unlike one that goes by now()`;
   return `${doing}, at call number ${grouped(calls.length)}${calls.length > fastCallsMax ? slowed : ''}`;
 }
 
@@ -115,14 +115,15 @@ export const answersFitWhatHappened = defineRule<History>({
     if (run.calls.some(({ outcome }) => outcome?.kind === 'misused')) return null;
     const { mates } = run;
     const all = [run, ...mates];
-    const left = mates.some(leftBehind) || chargeState(run) === 'refused' || history.loss !== null;
+    const left = mates.some(leftBehind) || history.loss !== null;
+    const failed = left || chargeState(run) === 'refused' || all.some((one) => one.chargeFailed);
     const reason: Record<number, boolean> = {
       402: all.some((one) => sameBody(one, run) && wasDeclined(one)),
       409: left || mates.some((mate) => overlap(mate, run)),
-      422: mates.some((mate) => !sameBody(mate, run)) || chargeState(run) === 'refused',
-      502: left || all.some((one) => one.chargeFailed),
-      503: left || all.some((one) => one.chargeFailed) || run.storeFailed,
-      504: left || all.some((one) => one.chargeFailed),
+      422: mates.some((mate) => !sameBody(mate, run)),
+      502: failed,
+      503: failed || run.storeFailed,
+      504: failed,
     };
     if (reason[answer.status]) return null;
     const why: Record<number, string> = {

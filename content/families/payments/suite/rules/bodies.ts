@@ -14,7 +14,6 @@ import {
   metBeforeAnswer,
   movesOf,
   ofAnyRun,
-  overlap,
   sameBody,
   sawRecordVanish,
   settledBy,
@@ -22,7 +21,7 @@ import {
 } from './facts.ts';
 import { whyHashesDiffer, whyHashesMatch } from './hashes.ts';
 import { lastCallOf } from './last-call.ts';
-import { expiredEarly } from './retention.ts';
+import { expiredEarly, wasOverFor } from './retention.ts';
 import { repeated, sameBodyAgain } from './situations.ts';
 import { gaveUpOnRead } from './slow-reads.ts';
 import { wayPast } from './way-in.ts';
@@ -51,7 +50,7 @@ export const otherBodyRefused = defineRule<History>({
               wayPast(first, call, history),
             ),
           );
-        if (answer && answer.status !== 422 && !run.storeFailed && !run.mates.some((mate) => overlap(mate, run)))
+        if (answer && answer.status !== 422 && !run.storeFailed && wasOverFor(first, run))
           return because(
             finding`${Name(first)} got ${answerOf(first)!.status} ${ended(first)}, and ${other} got ${answer.status} ${ended(run)}; expected 422.`,
             gaveUpOnRead(run) ?? whyHashesMatch(run, first, history) ?? lastCallOf(run, history),

@@ -17,7 +17,8 @@ export const oneFailureDoesNotLock = defineRule<History>({
   source: 'the task: “One failed call must not lock the key”',
   reached: retried(({ calls }) => calls.some(({ faulted, wrote }) => faulted && wrote)),
   check: ofAnyRun((run, history) => {
-    if (answerOf(run)?.status !== 409 || !untroubled(run)) return null;
+    const answer = answerOf(run);
+    if (!answer || !untroubled(run)) return null;
     const { mates } = run;
     if (!mates.every((mate) => answerOf(mate) && isBefore(mate, run) && run.arrivedAt - mate.endedAt >= 9_999))
       return null;
@@ -25,8 +26,11 @@ export const oneFailureDoesNotLock = defineRule<History>({
     if (!failed || another) return null;
     const first = history.runs[failed.request]!;
     if (!sameBody(first, run) || first.creates.some(({ id }) => id < failed.id)) return null;
+    // A handler may wait for the claim, and then turn the retry away with another status.
+    const isKeptOut = failed.claims && run.found === failed.after && run.creates.length === 0 && answer.status >= 500;
+    if (answer.status !== 409 && !(isKeptOut && first.creates.length === 0)) return null;
     const tookEffect = failed.claims ? ', although it had taken effect' : '';
-    return finding`${Name(first)}’s ${failed.name} failed ${done(failed)}${tookEffect}, and the request got ${answerOf(first)!.status} ${ended(first)}. Nothing else failed, but its retry, ${name(run)}, got 409 ${when(run.endedIn, run.endedAt, failed)}. Before you answer, use or release a claim that may be yours.`;
+    return finding`${Name(first)}’s ${failed.name} failed ${done(failed)}${tookEffect}, and the request got ${answerOf(first)!.status} ${ended(first)}. Nothing else failed, but its retry, ${name(run)}, got ${answer.status} ${when(run.endedIn, run.endedAt, failed)}. Before you answer, use or release a claim that may be yours.`;
   }),
 });
 
@@ -48,7 +52,7 @@ export const firstBodyNotLockedOut = defineRule<History>({
     const holder = kept && history.runs[kept.request];
     const refused = holder && !sameBody(holder, run) ? reusedKey(holder) : undefined;
     if (!holder || !refused || leftBehind(holder) || mates.some((mate) => !isBefore(mate, run))) return null;
-    if (history.loss?.undone.includes(kept)) return null;
+    if (!run.found || history.loss?.undone.includes(kept)) return null;
     const first = mates.find((mate) => sameBody(mate, run) && mate.calls.some(hasMoved));
     const told = first && answerOf(first);
     if (!first || (told && sameResponse(told, answer))) return null;

@@ -45,7 +45,7 @@ function whyStillThere(run: Run, { calls, runs }: History): Finding | null {
   if (!last || last.request === run.index) return null;
   const { key, expiresAt } = last.after!;
   if (expiresAt <= found.effectAt!)
-    return finding`Its ${found.name} found the old item ${done(found)}, which had expired but was still there. Check the expiry yourself.`;
+    return finding`Its ${found.name} found the old item ${done(found)}, which had expired but was still there. An expired item must count as missing.`;
   const write = calls.findLast(
     ({ wrote, before, after }) =>
       wrote && after?.key === key && after.expiresAt === expiresAt && before?.expiresAt !== expiresAt,
@@ -73,7 +73,7 @@ export const keysExpire = defineRule<History>({
 });
 
 /** A new payment is told of a charge that its key made on an earlier day. */
-function oldAnswerTo(run: Run, { calls, runs }: History): Finding | null {
+export function oldAnswerTo(run: Run, { calls, runs }: History): Finding | null {
   if (run.epoch === 0 || !wasCharged(run)) return null;
   const move = calls.find(({ moved }) => moved && moved.id === namedId(run));
   const payer = move && runs[move.request]!;

@@ -41,7 +41,7 @@ export const unavailableIs503 = defineRule<History>({
     if (open)
       return headed(
         'A handler charged although the store had failed',
-        finding`The store failed for ${name(run)} ${done(failed)}, and its handler called create ${made(open)} without having claimed the key.`,
+        finding`The store failed for ${name(run)} ${done(failed)}, and its handler called create ${made(open)} without holding the claim.`,
       );
     const last = run.storeCalls.filter(({ settledIn }) => settledIn >= 0 && settledIn <= run.endedIn).at(-1);
     if (!answer || !last?.faulted) return null;

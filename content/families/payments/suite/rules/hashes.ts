@@ -51,5 +51,5 @@ export function whyHashesDiffer(run: Run, history: History): Finding | null {
 export function whyHashesMatch(run: Run, first: Run, history: History): Finding | null {
   const own = ownHashOf(run, history);
   if (own === undefined || own !== ownHashOf(first, history)) return null;
-  return finding`Both bodies had the hash ${inShort(own)}: it must cover the amount, the currency and the card.`;
+  return finding`Both requests had the hash ${inShort(own)}. A body’s hash must cover the amount, the currency and the card.`;
 }

@@ -19,7 +19,6 @@ import {
 import type { Call, Run } from '../../world/runs.ts';
 import {
   answerOf,
-  chargeState,
   isBefore,
   isCharged,
   isSettled,
@@ -28,6 +27,8 @@ import {
   namedId,
   ofAnyRun,
   overlap,
+  reusedKey,
+  sameBody,
   settledBy,
   untroubled,
   wasDeclined,
@@ -83,9 +84,10 @@ export const differentKeysAreDifferentPayments = defineRule<History>({
     const owner = move && runs[move.request]!;
     if (!owner || owner.plan.key === run.plan.key) return null;
     const mixed =
-      run.creates.find(({ charge }) => charge?.idempotencyKey === move.charge?.idempotencyKey) ??
-      run.storeCalls.find(({ storeKey }) => owner.calls.some((call) => call.storeKey === storeKey));
-    const how = mixed ? `, because both used the same ${mixed.name === 'create' ? 'downstream' : 'store'} key` : '';
+      run.creates.find(
+        ({ charge }) => charge?.idempotencyKey && charge.idempotencyKey === move.charge?.idempotencyKey,
+      ) ?? run.storeCalls.find(({ storeKey }) => owner.calls.some((call) => call.storeKey === storeKey));
+    const how = mixed ? `, and both used the same ${mixed.name === 'create' ? 'downstream' : 'store'} key` : '';
     return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got the first request’s charge, ${String(namedId(run))}, ${when(run.endedIn, run.endedAt, mixed ?? run)}${how}.`;
   }),
 });
@@ -116,7 +118,7 @@ function refusedByAnotherKey(run: Run, history: History): Finding | null {
   const met = foreignEntry(run, history);
   if (!met || leftByAFailure(run, history)) return null;
   const { mixed, owner } = met;
-  return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, mixed)}, because both used the store key ${described(mixed.storeKey)}.`;
+  return finding`${Name(owner)} arrived with the key ${keyText(owner)} ${arrived(owner)}, and ${name(run)} followed with a different key, ${keyText(run)}. It got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, mixed)}, and both used the store key ${described(mixed.storeKey)}.`;
 }
 
 export const firstRequestIsCharged = defineRule<History>({
@@ -141,7 +143,9 @@ export const firstRequestIsCharged = defineRule<History>({
       clean && mates.length > 0 && mates.every((mate) => overlap(mate, run)) && movesOf(run, history).length === 0;
     const declined = [run, ...mates].some(wasDeclined);
     // Under a released key the processor may still know another body's charge.
-    if ((!free && !nobody) || declined || chargeState(run) === 'refused') return null;
+    const isAnothers = reusedKey(run) !== undefined && mates.some((mate) => !sameBody(mate, run));
+    const isMalformed = run.creates.at(-1)?.outcome?.kind === 'misused';
+    if ((!free && !nobody) || declined || isAnothers || isMalformed) return null;
     const found = free
       ? finding`${Name(run)} arrived ${arrived(run)} while its key was free, but got ${answerText(run)} ${ended(run)}; expected 200 or 201.`
       : finding`${Name(run)} arrived ${arrived(run)} and got ${answer.status} ${ended(run)}, and no other request for its key was charged either. One of them must be.`;

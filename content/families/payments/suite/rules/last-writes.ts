@@ -22,8 +22,8 @@ export const savedBeforeAnswered = defineRule<History>({
       (call) => call.effectIn! > run.endedIn && (call.settlesClaim || wasMissed(call, run)),
     );
     if (!late || tookSeconds(run)) return null;
-    const releases = late.verb === 'remove';
-    return finding`${Name(run)} got ${answer.status} ${ended(run)}, but the ${late.name} that ${releases ? 'releases its key' : 'saves its response'} only ${late.wrote ? 'took effect' : 'reached the store'} ${done(late)}. A retry in between finds ${releases ? 'the key claimed' : 'no response'}, and a failure of that call goes unnoticed. Await it before responding.`;
+    const purpose = holdsAnswer(late, run) ? 'saves its response' : 'follows its charge';
+    return finding`${Name(run)} got ${answer.status} ${ended(run)}, but the ${late.name} that ${late.verb === 'remove' ? 'releases its key' : purpose} only ${late.wrote ? 'took effect' : 'reached the store'} ${done(late)}. A retry in between misses that write, and a failure of that call goes unnoticed. Await it before responding.`;
   }),
 });
 
@@ -31,7 +31,7 @@ export const savedBeforeAnswered = defineRule<History>({
 function tookSeconds({ storeCalls, creates }: Run): boolean {
   const chargedIn = creates.at(-1)?.settledIn ?? 0;
   const last = storeCalls.filter(({ effectIn }) => effectIn! > chargedIn);
-  const tookMs = last.reduce((sum, { issuedAt, effectAt }) => sum + effectAt! - issuedAt, 0);
+  const tookMs = last.reduce((sum, { issuedAt, effectAt, settledAt }) => sum + (settledAt ?? effectAt!) - issuedAt, 0);
   return last.some(({ slowed }) => slowed) && Math.round(tookMs) >= 1_000;
 }
 
@@ -64,7 +64,8 @@ export function slippedIn(first: Run, run: Run): Finding | null {
   const [charge] = run.creates;
   if (!decided || !charge?.claimed || !isSettled(first) || !settledBy(decided, charge.issuedIn)) return null;
   const writes = first.storeCalls.filter(({ wrote, id }) => wrote && id > decided.id);
-  const unlock = writes.find(({ effectIn }) => effectIn! < charge.issuedIn);
+  const claimed = run.storeCalls.filter(({ wrote, id }) => wrote && id < charge.id).map(({ storeKey }) => storeKey);
+  const unlock = writes.find(({ effectIn, storeKey }) => effectIn! < charge.issuedIn && claimed.includes(storeKey));
   const save = writes.find(({ after, effectIn }) => after && effectIn! > charge.issuedIn);
   if (!unlock || !save || first.endedIn < run.startedIn) return null;
   return headed(

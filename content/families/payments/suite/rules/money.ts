@@ -18,6 +18,7 @@ import {
 } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { bodies } from '../../world/schedule.ts';
+import { oldAnswerTo } from './expiry.ts';
 import { answerOf, isCharged, isSettled, movesOf, namedId, ofAnyRun, payments, sameBody, settledBy } from './facts.ts';
 import { lastCallOf } from './last-call.ts';
 import { answered, charging, movedMoney, retried, wasCharged } from './situations.ts';
@@ -175,8 +176,8 @@ export const answerNamesACharge = defineRule<History>({
       );
     const moves = movesOf(run, history);
     const named = moves.find(({ moved, effectIn }) => moved!.id === id && effectIn! < run.endedIn);
-    const expired = history.runs.some((other) => other.plan.key === run.plan.key && other.epoch < run.epoch);
-    if (!named && expired) return null;
+    // The rule for expiry reports this.
+    if (!named && oldAnswerTo(run, history)) return null;
     if (!named)
       return because(
         finding`${Name(run)} got ${answer.status} ${ended(run)} with charge ${JSON.stringify(id.slice(0, 40))}, but the ledger has no such charge for its key.`,

@@ -65,12 +65,12 @@ export function rulesWith(own: OwnRules, sharper: readonly PaymentRule[] = []): 
   ]);
 }
 
-/** The rule, but neither checked nor reached in an execution that is `excused`. */
-export const unless = (excused: (history: History) => boolean, rule: PaymentRule): PaymentRule => ({
+/** The rule, but without the breaches from the time `excusedAt` on, which is Infinity in most executions. */
+export const until = (excusedAt: (history: History) => number, rule: PaymentRule): PaymentRule => ({
   ...rule,
-  reached: (history) => !excused(history) && (rule.reached?.(history) ?? true),
+  reached: (history) => excusedAt(history) === Infinity && (rule.reached?.(history) ?? true),
   check(history) {
     const found = rule.check(history);
-    return found && !excused(history) ? found : null;
+    return found && history.happenings[Math.max(...found.causes)]!.at < excusedAt(history) ? found : null;
   },
 });

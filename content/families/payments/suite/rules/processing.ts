@@ -5,7 +5,17 @@ import type { History } from '../../world/history.ts';
 import { because, done, ended, made, Name, name, when } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { letter } from '../../world/schedule.ts';
-import { answerOf, foundNothing, isSettled, mayClaim, ofAnyRun, sameBody, settledBy, writerOf } from './facts.ts';
+import {
+  answerOf,
+  foundNothing,
+  hasClaimed,
+  isSettled,
+  mayClaim,
+  ofAnyRun,
+  sameBody,
+  settledBy,
+  writerOf,
+} from './facts.ts';
 import { expiredEarly } from './retention.ts';
 import { charging, duplicateInFlight, retried } from './situations.ts';
 import { workedTooLong } from './takeovers.ts';
@@ -26,6 +36,9 @@ export const chargedWithAClaim = defineRule<History>({
     const call = run.plan.key && !run.storeFailed ? run.creates.find(({ claimed }) => !claimed) : undefined;
     if (!call) return null;
     const before = run.calls.filter((other) => settledBy(other, call.issuedIn));
+    const release = before.findLast(({ wrote, after }) => wrote && !after);
+    if (release && before.some(hasClaimed))
+      return finding`${Name(run)} deleted its claim ${done(release)}, and then called create ${made(call)}.`;
     const lost = before.findLast(({ refused }) => refused);
     const earlier = run.calls.filter(({ id }) => id < call.id);
     const pending = earlier.find((other) => mayClaim(other, history) && !settledBy(other, call.issuedIn));
@@ -85,14 +98,14 @@ export const createAfterStoredAnswer = (overtaken: Overtaken): Rule<History>['ch
   });
 
 /** A handler that gave a final answer, and whose store never failed, has had every chance to store it. */
-const createAfterGivenAnswer = ofAnyRun((run, history) => {
+export function createAfterGivenAnswer(run: Run, history: History): Finding | null {
   const call = run.creates.at(-1);
   if (!call || withoutClaim(call, run)) return null;
   const first = [...run.mates, run].find((one) => one.endedIn <= call.issuedIn && isSettled(one) && sameBody(one, run));
   if (!first || expiredEarly(first, run)) return null;
   const found = finding`${Name(first)} got its final response, ${answerOf(first)!.status}, ${ended(first)}, but ${name(run)} called create for the same Idempotency-Key ${made(call)}.`;
   return because(found, workedTooLong(run, call, history) ?? wayPast(first, call, history));
-});
+}
 
 export const noReprocessing = defineRule<History>({
   id: 'no-reprocessing',
@@ -102,5 +115,5 @@ export const noReprocessing = defineRule<History>({
     'The payment is already decided. Another call relies on the processor to remember it, and charges twice if it does not.',
   source: 'the task: “Never call `create` after a final answer is stored”',
   reached: retried(isSettled),
-  check: (history) => createAfterStoredAnswer(workedTooLong)(history) ?? createAfterGivenAnswer(history),
+  check: (history) => createAfterStoredAnswer(workedTooLong)(history) ?? ofAnyRun(createAfterGivenAnswer)(history),
 });

@@ -129,12 +129,11 @@ export const declinedIsFinal = defineRule<History>({
   check: ofAnyRun((run, history): Finding | null => {
     const answer = answerOf(run);
     const declined = run.creates.find(isDecline);
-    if (answer && declined && !run.storeFailed && !run.creates.some(({ outcome }) => outcome?.kind === 'answered'))
-      if (answer.status !== 402)
-        return headed(
-          'A declined card did not get 402',
-          finding`${Name(run)} called create ${made(declined)} and the card was declined, but the request got ${answer.status} ${ended(run)}; expected 402.`,
-        );
+    if (answer && declined && !run.storeFailed && answer.status !== 402)
+      return headed(
+        'A declined card did not get 402',
+        finding`${Name(run)} called create ${made(declined)} and the card was declined, but the request got ${answer.status} ${ended(run)}; expected 402.`,
+      );
     const { mates } = run;
     const first = mates.find(
       (mate) => isBefore(mate, run) && isSettled(mate) && answerOf(mate)!.status === 402 && sameBody(mate, run),

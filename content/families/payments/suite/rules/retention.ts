@@ -14,13 +14,17 @@ export function expiredEarly(first: Run, run: Run): Call | undefined {
   if (run.found !== null) return undefined;
   return first.calls.find((call) => {
     const ms = livesMs(call);
-    return ms !== null && ms < dayMs && call.settledAt! + ms <= run.arrivedAt;
+    return ms !== null && ms < dayMs && call.effectAt! + ms <= run.arrivedAt;
   });
 }
 
 /** The earlier request whose final response `run` must repeat, or undefined if there is none. */
 export function toRepeat(run: Run): Run | undefined {
   const { mates } = run;
-  if (!untroubled(run) || mates.some((mate) => overlap(mate, run))) return undefined;
-  return mates.find((mate) => isBefore(mate, run) && isSettled(mate) && sameBody(mate, run));
+  if (!untroubled(run)) return undefined;
+  return mates.find((mate) => isSettled(mate) && sameBody(mate, run) && wasOverFor(mate, run));
 }
+
+/** Whether `first` had ended before `run` arrived, and before every request that overlapped with `run`. */
+export const wasOverFor = (first: Run, run: Run): boolean =>
+  isBefore(first, run) && run.mates.every((mate) => !overlap(mate, run) || isBefore(first, mate));

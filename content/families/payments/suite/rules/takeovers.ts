@@ -1,54 +1,14 @@
-/**
- * Rules for a dead server's claim. They go by conduct: a handler that died during its charge held the claim, and the
- * next one that charges has taken it over.
- */
+/** Rules for a dead server's claim. */
 import { type Finding, finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import type { History } from '../../world/history.ts';
-import {
-  arrived,
-  because,
-  bodyText,
-  clock,
-  done,
-  ended,
-  lifeText,
-  made,
-  Name,
-  name,
-  when,
-} from '../../world/phrases.ts';
+import { arrived, because, bodyText, clock, done, ended, made, Name, name, when } from '../../world/phrases.ts';
 import { isFinal } from '../../world/responses.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { staleMs } from '../../world/schedule.ts';
-import { answerOf, isBefore, ofAnyRun, sameBody, untroubled } from './facts.ts';
+import { deadHolder, diedCharging, takeoverBy, whyGone } from './dead-claims.ts';
+import { answerOf, isBefore, leftBehind, ofAnyRun, sameBody, untroubled } from './facts.ts';
 import { answered, repeated } from './situations.ts';
-
-const diedCharging = (run: Run): boolean => run.end.kind === 'killed' && run.creates.at(-1)?.outcome === null;
-
-/** The dead handler whose claim no third request had touched by this event. */
-function deadHolder(run: Run, event: number): Run | undefined {
-  const { mates } = run;
-  const owner = mates.findLast((mate) => diedCharging(mate) && mate.endedIn <= event);
-  const charge = owner && owner.creates.at(-1)!;
-  if (!charge?.claimed) return undefined;
-  const wroteSince = ({ wrote, effectIn }: Call): boolean => wrote && effectIn! > charge.issuedIn && effectIn! < event;
-  return mates.some((mate) => mate !== owner && mate.calls.some(wroteSince)) ? undefined : owner;
-}
-
-function takeoverBy(run: Run): { owner: Run; charge: Call; claim: Call } | undefined {
-  const [charge] = run.creates;
-  const owner = charge?.claimed && deadHolder(run, charge.issuedIn);
-  return owner
-    ? { owner, charge, claim: run.calls.findLast(({ claims, id }) => claims && id < charge.id)! }
-    : undefined;
-}
-
-/** Explains a takeover that needed no decision, because the claim had expired. */
-function ranOut(owner: Run, { effectAt }: Call): Finding | null {
-  const claim = owner.calls.findLast((call) => call.livesMs !== null && call.after!.expiresAt <= effectAt!);
-  return claim ? finding`${Name(owner)} had written its claim ${done(claim)} ${lifeText(claim)}.` : null;
-}
 
 /** A handler may keep its times in whole seconds. */
 const roundingMs = 1_000;
@@ -63,12 +23,12 @@ export const leftClaimKeepsItsBody = defineRule<History>({
   reached: repeated(
     (run, first) => diedCharging(first) && !sameBody(first, run) && run.arrivedAt - first.endedAt > staleMs,
   ),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     const takeover = takeoverBy(run);
     if (!takeover || sameBody(takeover.owner, run)) return null;
     const { owner, charge, claim } = takeover;
     const found = finding`${Name(owner)} arrived ${arrived(owner)}, claimed the key for ${bodyText(owner)}, and was killed. ${Name(run)}, for ${bodyText(run)}, claimed the key ${done(claim)} and called create ${made(charge, claim)}. A different body must be refused for 24 hours.`;
-    return because(found, ranOut(owner, claim));
+    return because(found, whyGone(takeover, history));
   }),
 });
 
@@ -80,14 +40,14 @@ export const youngClaimLeftAlone = defineRule<History>({
     'A younger claim may belong to a slow request that is still running. Taking it over lets two handlers charge.',
   source: 'the task: “Leave younger claims alone”',
   reached: repeated((run, first) => diedCharging(first) && run.arrivedAt - first.arrivedAt < staleMs),
-  check: ofAnyRun((run) => {
+  check: ofAnyRun((run, history) => {
     const takeover = takeoverBy(run);
     if (!takeover || !sameBody(takeover.owner, run)) return null;
     const { owner, claim } = takeover;
     const ageMs = claim.effectAt! - owner.arrivedAt;
     if (ageMs >= staleMs - roundingMs) return null;
-    const found = finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. Only ${clock(ageMs)} later, ${name(run)} took over that claim ${done(claim)}. A claim counts as abandoned only once it is more than two minutes old.`;
-    return because(found, ranOut(owner, claim));
+    const found = finding`${Name(owner)} arrived ${arrived(owner)} and claimed the key. Only ${clock(ageMs)} later, ${name(run)} took over the key ${done(claim)}. A claim counts as abandoned only once it is more than two minutes old.`;
+    return because(found, whyGone(takeover, history));
   }),
 });
 
@@ -110,7 +70,10 @@ export const staleClaimRecovered = defineRule<History>({
 /** The dead handler whose claim this request has every chance to take over. */
 function abandonedBy(run: Run): Run | undefined {
   const owner = deadHolder(run, run.startedIn);
-  if (!owner || !untroubled(run) || run.arrivedAt - owner.endedAt <= staleMs + roundingMs) return undefined;
+  if (!owner || !untroubled(run)) return undefined;
+  // A fault may have stopped another takeover halfway, which leaves a younger claim.
+  const holders = run.mates.filter((mate) => leftBehind(mate) && mate.calls.some(({ wrote }) => wrote));
+  if (holders.some(({ endedAt }) => run.arrivedAt - endedAt <= staleMs + roundingMs)) return undefined;
   return run.mates.every((mate) => isBefore(mate, run) && sameBody(mate, run)) ? owner : undefined;
 }
 

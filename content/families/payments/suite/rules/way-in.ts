@@ -1,7 +1,7 @@
 /** A fact that several rules share: why one request's entry did not keep another from charging. */
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { History } from '../../world/history.ts';
-import { done, lifeText, made, Name, name, quotedKey } from '../../world/phrases.ts';
+import { because, done, heard, lifeText, made, Name, name, quotedKey } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
 import { settledBy } from './facts.ts';
 
@@ -35,9 +35,17 @@ export function wayPast(first: Run, charge: Call, history: History): Finding | n
   if (change) {
     const whose = change.request === first.index ? `its own ${write.leaves}` : what;
     const how = change.repeats ? ', with the second attempt of a call' : '';
-    return finding`${Name(runs[change.request]!)} had ${change.after ? 'overwritten' : 'deleted'} ${whose} ${done(change)}${how}.`;
+    const changed = finding`${Name(runs[change.request]!)} had ${change.after ? 'overwritten' : 'deleted'} ${whose} ${done(change)}${how}.`;
+    return { ...because(changed, outdatedLook(change, write, history)), by: change };
   }
   if (look.seen !== write.after || look.faulted) return null;
   const met = look.verb === 'read' ? 'had found' : 'had failed to replace';
   return finding`${Name(run)} ${met} ${what} ${done(look)}, and carried on.`;
+}
+
+/** Says so if the last thing that a handler heard before `change` was a late answer, from before `write`. */
+function outdatedLook(change: Call, write: Call, { runs }: History): Finding | null {
+  const look = runs[change.request]!.storeCalls.findLast((call) => settledBy(call, change.issuedIn));
+  if (!look?.isAnsweredLate || look.effectIn! > write.effectIn! || look.settledIn < write.effectIn!) return null;
+  return finding`It had looked at the key ${done(look)}, but that answer only arrived ${heard(look)}, when it was out of date.`;
 }

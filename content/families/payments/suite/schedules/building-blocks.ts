@@ -56,9 +56,9 @@ export function chargeFails(
 export function killedAtCharge(applied: boolean, of = 0): Trouble {
   return { kind: 'killed', request: of, on: 'charge', nth: 0, applied };
 }
-/** The first request's handler is killed after its `nth` store call has taken effect. */
-export function killedAtStore(nth: number): Trouble {
-  return { kind: 'killed', request: 0, on: 'store', nth, applied: true };
+/** The handler of request `of` is killed after its `nth` store call has taken effect. */
+export function killedAtStore(nth: number, of = 0): Trouble {
+  return { kind: 'killed', request: of, on: 'store', nth, applied: true };
 }
 /** The `nth` charge of request `of` takes `ms`. */
 export function slowCharge(of: number, ms: number, nth = 0): Trouble {
@@ -68,13 +68,19 @@ export function slowCharge(of: number, ms: number, nth = 0): Trouble {
 export function slowStore(of: number, nth: number, ms: number): Trouble {
   return { kind: 'slow', request: of, on: 'store', nth, ms };
 }
+/** The `nth` store call of request `of` takes effect, and its answer takes `ms`. */
+export function lateAnswer(of: number, nth: number, ms: number): Trouble {
+  return { kind: 'late-answer', request: of, nth, ms };
+}
+/** Every way in which a store call can fail. */
+export const waysToFail = [undefined, 'unheard', 'turned-away'] as const;
 /** The `nth` store call of request `of` fails. */
 export function storeFails(of: number, nth: number, how?: StoreFailure): Trouble {
   return { kind: 'store-fails', request: of, nth, ...(how && { how }) };
 }
-/** The card is declined in the first charge of request `of`. */
-export function declined(of: number): Trouble {
-  return { kind: 'charge-fails', request: of, nth: 0, code: 'CARD_DECLINED', applied: false };
+/** The card is declined in the `nth` charge of request `of`. */
+export function declined(of: number, nth = 0): Trouble {
+  return { kind: 'charge-fails', request: of, nth, code: 'CARD_DECLINED', applied: false };
 }
 /** However often request `of` tries, the processor is unavailable. */
 export const neverCharges = (of: number): Trouble[] =>

@@ -12,6 +12,7 @@ import {
 import {
   chargeFails,
   killedAtCharge,
+  lateAnswer,
   neverCharges,
   range,
   schedule,
@@ -85,7 +86,9 @@ export const changingHands: readonly Schedule[] = [
     ),
   ),
   // Slow store calls use up the two minutes: first the claim itself, then a release that the handler keeps trying.
-  schedule([request(at0), request(later(125_000))], [slowStore(0, 0, slowMs), ...range(6).flatMap(timesOutSlowly)]),
+  ...[slowStore(0, 0, slowMs), lateAnswer(0, 0, slowMs), lateAnswer(0, 1, slowMs)].map((claim) =>
+    schedule([request(at0), request(later(125_000))], [claim, ...range(6).flatMap(timesOutSlowly)]),
+  ),
   schedule(
     [request(at0), request(later(125_000))],
     [
@@ -109,7 +112,7 @@ export const changingHands: readonly Schedule[] = [
     ),
   ),
   // A duplicate waits for a dead server and takes over. Its own claim must then look new to the next request.
-  ...[115_000, 125_000].map((ms) =>
+  ...[115_000, 125_000, 145_000].map((ms) =>
     schedule(
       [request(at0), request(soon), request(later(ms)), request(soon)],
       [killedAtCharge(false), slowCharge(1, slowestMs)],

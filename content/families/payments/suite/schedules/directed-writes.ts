@@ -6,6 +6,7 @@ import {
   endings,
   first,
   killedAtCharge,
+  killedAtStore,
   neverCharges,
   newPayment,
   range,
@@ -16,20 +17,18 @@ import {
   soon,
   stale,
   storeFails,
+  waysToFail,
 } from './building-blocks.ts';
-
-const hows = [undefined, 'unheard', 'turned-away'] as const;
 
 export const failedWrites: readonly Schedule[] = [
   ...range(4).flatMap((nth) =>
-    hows.flatMap((how) => [
+    waysToFail.flatMap((how) => [
       schedule([first, retry, request(stale), retry], [storeFails(0, nth, how)]),
       // A request that cleans up after its failure must spare the first one's answer, and its claim.
       schedule([first, retry, retry], [storeFails(1, nth, how)]),
       schedule([first, duplicate, request(later(20_000))], [slowCharge(0, 29_000), storeFails(1, nth, how)]),
       // Two claims from the same millisecond differ only if they hold an id.
       schedule([first, request(together), request(later(20_000))], [slowCharge(0, 29_000), storeFails(1, nth, how)]),
-      schedule([first, request(stale), retry, request(stale)], [killedAtCharge(true), storeFails(1, nth, how)]),
     ]),
   ),
   ...range(4).flatMap((nth) => [
@@ -79,7 +78,7 @@ export const lateWrites: readonly Schedule[] = [
   ]),
   ...range(4).flatMap((nth) => [
     // A retry dies, perhaps with a lock, after the answer was stored.
-    schedule([first, retry, retry], [{ kind: 'killed', request: 1, on: 'store', nth, applied: true }]),
+    schedule([first, retry, retry], [killedAtStore(nth, 1)]),
     // The first request finishes between two calls of the second.
     ...[0, 1].map((body) => schedule([first, request(duringCharge, { body }), retry], [slowStore(1, nth, 1_000)])),
   ]),

@@ -85,7 +85,7 @@ export const withoutAKey: readonly Schedule[] = [
 
 export const otherBodies: readonly Schedule[] = [
   // A dead server's claim still belongs to its original body.
-  ...[killedAtStore(0), killedAtCharge(false), killedAtCharge(true)].map((killed) =>
+  ...[killedAtStore(0), killedAtCharge(false)].map((killed) =>
     schedule([request(at0), request(stale, { body: 1 }), request(soon)], [killed]),
   ),
   ...range(bodies.length - 1)
@@ -126,7 +126,7 @@ export const otherKeys: readonly Schedule[] = [
 ];
 
 export const duplicates: readonly Schedule[] = [
-  schedule([request(at0), request(duringCharge), request(soon)]),
+  schedule([request(at0), request(duringCharge), request(soon), request(together)]),
   schedule([request(at0), request(duringCharge, { reordered: true }), request(duringCharge), request(soon)]),
   ...orders(8).map((turns) => schedule([request(at0), request(together), request(soon)], [], turns)),
   // The duplicate finds the key taken, but it is released before the duplicate reads the record.
@@ -226,9 +226,9 @@ export const crashes: readonly Schedule[] = [
       }),
     ),
   ),
-  // The claim does not count as abandoned yet.
+  // The claim does not count as abandoned yet. A retry that comes too early must not make it younger.
   ...[40_000, 70_000, 110_000].map((ms) =>
-    schedule([request(at0), request(later(ms)), request(soon)], [killedAtCharge(true)]),
+    schedule([request(at0), request(later(ms)), request(after(15_000))], [killedAtCharge(true)]),
   ),
   // It is a millisecond too young. The store takes no time, so it does not matter when the handler reads the clock.
   schedule(

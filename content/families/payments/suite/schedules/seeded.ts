@@ -17,7 +17,7 @@ import {
   type Trouble,
 } from '../../world/schedule.ts';
 import type { Store } from '../../world/store.ts';
-import { killedAtCharge, nextDay } from './building-blocks.ts';
+import { killedAtCharge, lateAnswer, nextDay } from './building-blocks.ts';
 
 /** Draws a store's own troubles for a schedule with that many requests. */
 export type OwnTroubles = (random: Random, requests: number) => Trouble[];
@@ -125,11 +125,10 @@ function trouble(random: Random, count: number): Trouble {
             kind: random.pick(['charges-down', 'charges-unheard'] as const),
             until: random.between(1, count - 1),
           };
-    default:
-      return {
-        kind: 'slow',
-        ...aim(random.pick(['store', 'charge'] as const)),
-        ms: random.between(100, callMsMax - 1_000),
-      };
+    default: {
+      const call = aim(random.pick(['store', 'charge'] as const));
+      const ms = random.between(100, callMsMax - 1_000);
+      return call.on === 'store' && random.chance(0.5) ? lateAnswer(of, call.nth, ms) : { kind: 'slow', ...call, ms };
+    }
   }
 }

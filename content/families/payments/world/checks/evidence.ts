@@ -1,12 +1,9 @@
 /** What the public checks read from the books. An event is a happening's index. */
-import { dayMs } from '#contract/time-units.ts';
 import type { History } from '../history.ts';
 import type { End, Run } from '../runs.ts';
+import { keptMs } from '../schedule.ts';
 
 export type Evidence = ReturnType<typeof evidenceOf>;
-
-/** A handler may count a key's day from the request's arrival, rounded down to a second. */
-const keptMs = dayMs - 1_000;
 
 /** `saidBy` tells how a request's handler ended. */
 export function evidenceOf(history: History, saidBy: (run: Run) => End | null) {

@@ -5,6 +5,7 @@ import { dayMs, minuteMs } from '#contract/time-units.ts';
 import type { Process } from '#grader/sim/service/process.ts';
 import type { Call, Run } from '../runs.ts';
 import { answerMsMax, toleranceMs } from '../schedule.ts';
+import type { Outcome } from '../store-service.ts';
 import type { Candidate } from '../turns.ts';
 import type { BackEnd } from './back-end.ts';
 import type { PlayContext } from './carry-out.ts';
@@ -14,6 +15,8 @@ import type { Asked } from './environment.ts';
 export interface Pending extends Candidate {
   asked: Asked;
   call: Call;
+  /** Set once the call has been carried out, if its answer is late. */
+  outcome?: Outcome;
 }
 
 export const pendingCall = (asked: Asked, call: Call, dueAt: number): Pending => ({

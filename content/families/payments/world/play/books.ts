@@ -25,8 +25,8 @@ export class Books {
   readonly #printed = new Map<Happening, string>();
   /** By Idempotency-Key: the store's keys that its handlers have named. */
   readonly #storeKeys = new Map<string, Set<string>>();
-  /** By request: its calls so far, and whether it has claimed the key. */
-  readonly #tallies: { store: number; charge: number; sleep: number; claimed: boolean }[] = [];
+  /** By request: its calls so far, and the store keys that it has written and not deleted. */
+  readonly #tallies: { store: number; charge: number; sleep: number; held: (string | null)[] }[] = [];
 
   constructor(world: World<BackEnd>, store: Store, schedule: Schedule) {
     const { happenings, unwritten } = this.#eventLog;
@@ -50,7 +50,7 @@ export class Books {
       if (entry && now < entry.expiresAt) run.found ??= entry;
     }
     this.#runs.push(run);
-    this.#tallies.push({ store: 0, charge: 0, sleep: 0, claimed: false });
+    this.#tallies.push({ store: 0, charge: 0, sleep: 0, held: [] });
     run.startedIn = run.lastIn = this.#eventLog.happen({ kind: 'arrival', at: now, run });
     return run;
   }
@@ -61,7 +61,7 @@ export class Books {
     const tally = this.#tallies[run.index]!;
     const { payment, plan } = run;
     call.nth = tally[placeOf(call)]++;
-    call.claimed = tally.claimed;
+    call.claimed = tally.held.length > 0;
     if (call.verb === 'charge' && payment !== null) {
       const isRival = ({ verb, request }: Call): boolean =>
         verb === 'charge' && this.#runs[request]!.payment === payment;
@@ -117,7 +117,9 @@ export class Books {
     call.outcome = outcome;
     call.settledAt = this.#world.now;
     call.claims = call.leaves !== null || (call.repeats !== null && call.repeats.leaves !== null);
-    if (call.claims) this.#tallies[run.index]!.claimed = true;
+    const tally = this.#tallies[run.index]!;
+    if (call.claims) tally.held.push(call.storeKey);
+    else if (call.wrote) tally.held = tally.held.filter((key) => key !== call.storeKey);
     call.settledIn = this.#eventLog.settled(call, run, call.settledAt);
     if (!isLeftOver(call, run)) run.lastIn = call.settledIn;
   }

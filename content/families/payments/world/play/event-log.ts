@@ -49,7 +49,7 @@ export class EventLog {
   }
 
   #isTold(call: Call, run: Run): boolean {
-    return run.calls.length <= callsTold || !isPoll(call) || !this.skipsPolls;
+    return run.calls.length <= callsTold || !isPoll(call) || call.isAnsweredLate || !this.skipsPolls;
   }
 
   /** Lets the previous event stand for a step. Skipped sleeps are not even counted. */

@@ -6,6 +6,7 @@ import { placeOf } from '../book-entries.ts';
 import { withKeyChosen } from '../clashing-keys.ts';
 import type { Call, Run } from '../runs.ts';
 import { callMsMax, type RequestPlan } from '../schedule.ts';
+import type { Outcome } from '../store-service.ts';
 import { type Invocation, limitOf, type Pending, pendingCall } from './agenda.ts';
 import type { BackEnd } from './back-end.ts';
 import { isPoll } from './event-log.ts';
@@ -58,8 +59,8 @@ export class Servers {
       this.#log.reached('Handlers killed');
       return 'dies';
     }
-    const outcome = carryOut(context, call);
-    if (outcome.kind !== 'misused' && this.#sendsAgain(next)) return 'waits';
+    const outcome = next.outcome ?? this.#carryOut(next);
+    if (!outcome) return 'waits';
     books.settled(call, outcome);
     this.#log.event(2, call.request, world.now, outcome.kind === 'answered' ? 1 : 0);
     this.#log.reached(counted[placeOf(call)]);
@@ -89,7 +90,8 @@ export class Servers {
       const awaited = this.pending.find(({ call }) => call.request === run.index)?.call;
       this.#close(run);
       if (run.end.kind !== 'unanswered') continue;
-      if (awaited && !isTimed(run, this.#context) && isHurried(run, this.#context)) books.kill(run, awaited, true);
+      if (awaited && !isTimed(run, this.#context) && isHurried(run, this.#context))
+        books.kill(run, awaited, awaited.effectIn === null);
       else books.end(run, { kind: 'unanswered' });
     }
   }
@@ -115,6 +117,20 @@ export class Servers {
     const call = this.#context.books.issue(run, asked.name, asked.args, this.pending);
     origins?.set(call, origins.get(asked));
     this.pending.push(pendingCall(asked, call, call.issuedAt + durationOf(call, run, this.#context)));
+  }
+
+  /** Returns the call's outcome, or null if its handler does not hear it yet. */
+  #carryOut(next: Pending): Outcome | null {
+    const { call } = next;
+    const late = troubleWith(this.#context, call, 'late-answer');
+    if (late) call.slowed = call.isAnsweredLate = true;
+    const outcome = carryOut(this.#context, call);
+    if (outcome.kind === 'misused') return outcome;
+    if (this.#sendsAgain(next)) return null;
+    if (!late) return outcome;
+    this.pending.push({ ...next, outcome, dueAt: Math.min(call.effectAt! + late.ms, next.issuedAt! + callMsMax - 1) });
+    this.#log.reached('Late answers');
+    return null;
   }
 
   /** Whether the client library misses this write's answer, and repeats it within the call's time limit. */

@@ -40,7 +40,7 @@ export const keysExpire = defineRule<History>({
   ...shared.keysExpire,
   check: ofAnyRun((run, history) => {
     const before = shared.stillHeldBy(run, history);
-    if (!before) return null;
+    if (!before) return shared.oldAnswerTo(run, history);
     const insert = before.calls.find((call) => (call.livesMs ?? 0) > dayMs);
     if (!insert) return shared.notFreed(before, run);
     return finding`${Name(before)} inserted its record ${done(insert)} with a ttlMs of ${insert.livesMs!}, and ${name(run)}, which used the key again ${arrived(run)}, got ${answerOf(run)!.status} ${when(run.endedIn, run.endedAt, insert)} without a new charge. Keys must be free after 24 hours (${dayMs} ms).`;

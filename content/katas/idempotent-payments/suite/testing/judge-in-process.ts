@@ -4,7 +4,7 @@ import { inTime } from '#grader/kit/testing/in-time.ts';
 import suite from '../index.ts';
 
 /** Explores the schedules with a source, and returns the session's result. Static checks do not run. */
-export async function judge(source: string, { seed = 1, schedules = 800 } = {}) {
+export async function judge(source: string, { seed = 1, schedules = suite.directed + 20 } = {}) {
   const session = suite.open(inProcessProgram(source), { seed, schedules });
   await inTime(session.exploring(Infinity));
   return inTime(session.concluding());

@@ -66,7 +66,7 @@ export const longWaiters: Record<string, string> = {
     [
       [
         'const claimed = found',
-        '  ? createdAt - found.createdAt > LEFT_BEHIND_MS &&',
+        '  ? askedAt - found.createdAt > LEFT_BEHIND_MS &&',
         '    (await environment.store.update(key, record, { createdAt: found.createdAt }))',
         '  : await',
       ],
@@ -115,7 +115,7 @@ const keepsARefusal = (status: number, changes: string): string =>
     ],
     ['if (found.requestHash !==', 'if (found.requestHash && found.requestHash !=='],
     ['if (found.response)', 'if (found.requestHash && found.response)'],
-    ['now() - found.createdAt > stale &&', '(!found.requestHash || now() - found.createdAt > stale) &&'],
+    ['record.createdAt - found.createdAt > stale &&', '(!found.requestHash || now() - found.createdAt > stale) &&'],
   );
 
 export const oddHabits: Record<string, string> = {

@@ -1,0 +1,64 @@
+/**
+ * What becomes of a dead server's claim, going by conduct: a handler that died during its charge held the claim, and
+ * the next one that charges has taken it over.
+ */
+import { type Finding, finding } from '#grader/check/finding.ts';
+import type { History } from '../../world/history.ts';
+import { done, lifeText, Name } from '../../world/phrases.ts';
+import type { Call, Run } from '../../world/runs.ts';
+import { sameBody, writerOf } from './facts.ts';
+
+export const diedCharging = (run: Run): boolean => run.end.kind === 'killed' && run.creates.at(-1)?.outcome === null;
+
+/**
+ * The dead handler whose claim still held the key at this event. Only a request that went on with its payment ends that
+ * hold. Deleting or overwriting the claim does not, or a handler could excuse itself.
+ */
+export function deadHolder({ mates }: Run, event: number): Run | undefined {
+  const owner = mates.findLast((mate) => diedCharging(mate) && mate.endedIn <= event);
+  const charge = owner?.creates.at(-1);
+  if (!owner || !charge?.claimed) return undefined;
+  const isSince = ({ id, issuedIn }: Call): boolean => id > charge.id && issuedIn < event;
+  const wentOn = (mate: Run): boolean =>
+    mate.creates.some(isSince) || mate.storeCalls.some((call) => isSince(call) && isTroubledTakeover(call, mate));
+  return mates.some((mate) => mate !== owner && sameBody(mate, owner) && wentOn(mate)) ? undefined : owner;
+}
+
+/** The write made the claim the request's own, and then the store failed. A handler may withdraw such a claim. */
+function isTroubledTakeover(write: Call, { storeCalls }: Run): boolean {
+  const { wrote, before, after, effectAt } = write;
+  if (!wrote || !before || !after || before.text === after.text) return false;
+  const areAlive = Math.min(before.expiresAt, after.expiresAt) > effectAt!;
+  return areAlive && storeCalls.some(({ id, faulted }) => faulted && id >= write.id);
+}
+
+interface Takeover {
+  owner: Run;
+  /** The first charge of the request that took over, and its last write before that. */
+  charge: Call;
+  claim: Call;
+}
+
+export function takeoverBy(run: Run): Takeover | undefined {
+  const [charge] = run.creates;
+  const owner = charge?.claimed && deadHolder(run, charge.issuedIn);
+  return owner
+    ? { owner, charge, claim: run.calls.findLast(({ claims, id }) => claims && id < charge.id)! }
+    : undefined;
+}
+
+/** Explains a takeover that needed no decision, because the dead server's claim was no longer there. */
+export function whyGone({ owner, claim }: Takeover, history: History): Finding | null {
+  const change = history.calls.findLast(
+    ({ wrote, request, before, effectIn }) =>
+      wrote &&
+      effectIn! < claim.effectIn! &&
+      request !== claim.request &&
+      request !== owner.index &&
+      writerOf(before, history)?.request === owner.index,
+  );
+  if (change)
+    return finding`${Name(history.runs[change.request]!)} had ${change.after ? 'changed' : 'deleted'} the dead server’s claim ${done(change)}.`;
+  const expired = owner.calls.findLast((call) => call.livesMs !== null && call.after!.expiresAt <= claim.effectAt!);
+  return expired ? finding`${Name(owner)} had written its claim ${done(expired)} ${lifeText(expired)}.` : null;
+}
