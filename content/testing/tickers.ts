@@ -111,7 +111,6 @@ export const tickers: readonly Ticker[] = [
     file: 'one-select.go',
     fastestMs: 25,
     edits: (ms) => [
-      ['"strings"', ['"strings"', '"time"']],
       ['for ctx.Err() == nil {', ['go ticker(ctx)', 'for ctx.Err() == nil {']],
       [
         'func numberOf(',

@@ -94,7 +94,12 @@ var (
 //
 // A call returns ctx.Err() as soon as its context is done. If that was before
 // the call, nothing is sent. Otherwise the request may still take effect. So to
-// clean up after the judge has cancelled ctx, use context.WithoutCancel.
+// clean up after the judge has cancelled ctx, use
+//
+//	context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+//
+// Unlike this client, clientv3 waits for as long as etcd is out of reach: a
+// call blocks until its context ends, and a watch stays open and silent.
 //
 // A Revision counts the changes to the whole store, up to and including its
 // call. Other users of the store raise it too, and etcd may drop (compact) its

@@ -57,7 +57,7 @@ type Env struct {
 	SessionTimeout time.Duration
 
 	// Connect opens a new session, and returns at once. The channel gets every
-	// change of state, in order, beginning with the first [StateConnected]. It
+	// change of state, in order, beginning with the first [StateHasSession]. It
 	// loses none, however late you read it. It closes after [StateExpired], or
 	// when you call [Conn.Close].
 	Connect func() (Conn, <-chan State)
@@ -77,11 +77,16 @@ type Env struct {
 type State string
 
 const (
-	// StateConnected means that the session has begun, or has survived a lost
+	// StateHasSession means that the session has begun, or has survived a lost
 	// connection. The client then sets its watches again, and those that would
 	// have fired meanwhile fire now. Only a missing znode that came and went
 	// again goes unnoticed.
-	StateConnected State = "CONNECTED"
+	StateHasSession State = "CONNECTED"
+
+	// StateConnected is an older name for [StateHasSession]. Avoid it: in
+	// go-zookeeper it means only that TCP has connected, and so it comes before
+	// StateExpired too.
+	StateConnected State = StateHasSession
 
 	// StateDisconnected means that calls under way return [ErrConnectionLoss],
 	// and the client tries to reconnect by itself. The client sends this state
@@ -129,14 +134,19 @@ const (
 	ErrNoChildrenForEphemerals Error = "NO_CHILDREN_FOR_EPHEMERALS"
 )
 
-// A Conn is the client of one session, which it keeps alive with pings.
+// A Conn is the client of one session, which it keeps alive with pings. Unlike
+// this client, go-zookeeper drops states when their channel is full, and after
+// an expiry opens a new session on the same Conn, where your znode is gone.
 //
 // ZooKeeper carries out your calls in the order in which you made them. Without
 // faults a call takes up to 40 ms. A slow call may take effect seconds late,
 // but never after ZooKeeper's answer or error.
 //
 // A call returns ctx.Err() as soon as its context is done. If that was before
-// the call, nothing is sent. Otherwise the request may still take effect.
+// the call, nothing is sent. Otherwise the request may still take effect. So to
+// clean up after the judge has cancelled ctx, use
+//
+//	context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
 //
 // Answers, states and events reach the node in the order in which things
 // happened, and your goroutines run until they block before the next one comes.
@@ -150,7 +160,7 @@ const (
 // [StateExpired] or Close, but stays open while the client is disconnected. If
 // the call fails, the channel is nil.
 type Conn interface {
-	// SessionID is "" until the first [StateConnected]. Ids are random, such as
+	// SessionID is "" until the first [StateHasSession]. Ids are random, such as
 	// "0x109ae2275e0fd". A verdict writes A1 for node A's first.
 	SessionID() string
 

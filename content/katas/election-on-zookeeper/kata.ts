@@ -14,5 +14,5 @@ export const kata: Kata = {
   schedules: 673,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],
   required: false,
-  formerStarters: ['fa61c9c2695bc67c', '9fe6957b34e37f65'],
+  formerStarters: ['fa61c9c2695bc67c', '9fe6957b34e37f65', 'f9019f8b9ea10e8d'],
 };

@@ -25,7 +25,7 @@ func runSession(ctx context.Context, env zk.Env) {
 			watch = look(ctx, env, conn)
 		case state := <-states:
 			switch state {
-			case zk.StateConnected: // a new session, or the same one again
+			case zk.StateHasSession: // a new session, or the same one again
 			case zk.StateDisconnected: // the client reconnects by itself
 			case zk.StateExpired: // this client is finished
 				return

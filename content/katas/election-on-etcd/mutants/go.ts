@@ -1,14 +1,12 @@
 /** Mutants with mistakes that are typical of Go. Each compiles. The slow run judges the first. */
 import { mutants } from '#content/testing/mutants.ts';
 
-const revoke = 'env.Etcd.Revoke(context.WithoutCancel(ctx), lease.ID)';
-
 export default mutants({
   'revokes-with-a-cancelled-context': {
     of: 'session-context.go',
     killedBy: 'hands-over',
     bug: 'It revokes with the context that has just ended, so the request is never sent.',
-    edits: [[revoke, 'env.Etcd.Revoke(ctx, lease.ID)']],
+    edits: [['context.WithoutCancel(ctx)', 'ctx']],
   },
   'defers-following': {
     of: 'session-context.go',

@@ -42,8 +42,10 @@ func runSession(ctx context.Context, env etcd.Env) {
 	end()
 	s.expiry.Stop()
 	env.Follow()
+	cleanup, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
 	// The key may be ours or not, and the revoke settles that. If it fails, the lease runs out.
-	env.Etcd.Revoke(context.WithoutCancel(ctx), lease.ID)
+	env.Etcd.Revoke(cleanup, lease.ID)
 }
 
 func (s *session) renew(ctx context.Context) {

@@ -60,7 +60,7 @@ env.Follow()
 show(conn.Children(ctx, "/a"))
 
 conn, states = env.Connect()
-show(<-states)
+show(<-states == zk.StateHasSession, zk.StateConnected)
 cancelled, cancel := context.WithCancel(ctx)
 cancel()
 show(conn.Close(cancelled))
@@ -93,7 +93,7 @@ show(conn.Close(ctx), <-states == zk.StateClosed, <-quiet == zk.Event{})`);
     '<nil> {NODE_DELETED /a/e}',
     'DISCONNECTED 0 EXPIRED true true',
     '[] zk: SESSION_EXPIRED',
-    'CONNECTED',
+    'true CONNECTED',
     'context canceled',
     '[s0000000001] <nil>',
     '<nil> true true',

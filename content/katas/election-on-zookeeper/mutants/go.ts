@@ -6,7 +6,7 @@ export default mutants({
     of: 'one-select.go',
     killedBy: 'stops',
     bug: 'It gives Close the context that the judge has cancelled, so nothing is sent.',
-    edits: [['conn.Close(context.WithoutCancel(ctx))', 'conn.Close(ctx)']],
+    edits: [['context.WithoutCancel(ctx)', 'ctx']],
   },
   'defers-in-reading-order': {
     of: 'one-select.go',
@@ -14,14 +14,8 @@ export default mutants({
     bug: 'It defers Follow before Close, so Close runs first.',
     edits: [
       [
-        [
-          'defer func() {',
-          '\tenv.Follow()',
-          '\t// If this fails, the session expires by itself.',
-          '\tconn.Close(context.WithoutCancel(ctx))',
-          '}()',
-        ],
-        ['defer env.Follow()', 'defer conn.Close(context.WithoutCancel(ctx))'],
+        ['defer func() {', '\tenv.Follow()', '\tcloseSession(ctx, conn)', '}()'],
+        ['defer env.Follow()', 'defer closeSession(ctx, conn)'],
       ],
     ],
   },

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"dojo/zk"
 )
@@ -22,8 +23,7 @@ func runSession(ctx context.Context, env zk.Env) {
 	conn, states := env.Connect()
 	defer func() {
 		env.Follow()
-		// If this fails, the session expires by itself.
-		conn.Close(context.WithoutCancel(ctx))
+		closeSession(ctx, conn)
 	}()
 
 	var watch <-chan zk.Event
@@ -35,7 +35,7 @@ func runSession(ctx context.Context, env zk.Env) {
 			watch = look(ctx, env, conn)
 		case state := <-states:
 			switch state {
-			case zk.StateConnected:
+			case zk.StateHasSession:
 				watch = look(ctx, env, conn)
 			case zk.StateDisconnected:
 				env.Follow()
@@ -44,6 +44,13 @@ func runSession(ctx context.Context, env zk.Env) {
 			}
 		}
 	}
+}
+
+func closeSession(ctx context.Context, conn zk.Conn) {
+	cleanup, cancel := context.WithTimeout(context.WithoutCancel(ctx), 5*time.Second)
+	defer cancel()
+	// If this fails, the session expires by itself.
+	conn.Close(cleanup)
 }
 
 // look joins the queue, and then leads or returns a watch on the znode just ahead.
