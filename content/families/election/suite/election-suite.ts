@@ -20,6 +20,7 @@ import type { ElectionRule } from './rules/rule.ts';
 import * as succession from './rules/succession.ts';
 import { asData, fromData } from './schedules/data.ts';
 import { groupsOf, type ServiceSchedules } from './schedules/list.ts';
+import { misses } from './schedules/misses.ts';
 import { seededSchedule } from './schedules/seeded.ts';
 import { shorterSchedules, smallerSchedules } from './schedules/smaller.ts';
 import { staged, stagesOf } from './stages.ts';
@@ -80,6 +81,7 @@ export function electionSuite(variant: Variant): { suite: KitSuite; rules: Elect
       *play(schedule, subject, log) {
         return booksOf(yield* playElection(on, schedule, subject, log));
       },
+      repeats: misses,
       smaller: smallerSchedules,
       shorter: shorterSchedules,
       trace: ({ election }) => traceOf(election),

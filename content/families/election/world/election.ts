@@ -6,4 +6,6 @@ import type { Schedule } from './schedule.ts';
 export interface Election<T extends ElectionTypes = ElectionTypes> extends History<T> {
   on: Coordination<T>;
   schedule: Schedule;
+  /** Whether it ran to its end, and none of its troubles found a message to strike. */
+  untroubled?: boolean;
 }

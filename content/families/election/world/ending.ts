@@ -1,5 +1,6 @@
 /** Decides when an election has run for long enough that every promise in the contract has come due. */
 import type { World } from '#grader/sim/service/world.ts';
+import type { Clock } from './clock.ts';
 import type { ElectionTypes } from './coordination.ts';
 import { limits } from './limits.ts';
 import type { Nodes } from './nodes.ts';
@@ -7,7 +8,7 @@ import type { Schedule } from './schedule.ts';
 
 const lookEveryMs = 250;
 
-export function watchForTheEnd(world: World<ElectionTypes>, nodes: Nodes, schedule: Schedule): void {
+export function watchForTheEnd(world: World<ElectionTypes>, clock: Clock, nodes: Nodes, schedule: Schedule): void {
   const { ttlMs, lastsMs, drains } = schedule;
   const isOver = (): boolean => {
     const { now } = world;
@@ -29,5 +30,5 @@ export function watchForTheEnd(world: World<ElectionTypes>, nodes: Nodes, schedu
   };
   const look = (): void => (isOver() ? world.end() : world.at(world.now + lookEveryMs, look));
   const restarts = schedule.faults.map((fault) => fault.at + (('ms' in fault && fault.ms) || 0));
-  world.at(Math.max(lastsMs, ...schedule.starts, ...restarts) + 1, look);
+  clock.at(Math.max(lastsMs, ...schedule.starts, ...restarts) + 1, look);
 }

@@ -12,7 +12,7 @@ import { shown } from './visible.ts';
 async function play(body: string, parts: Partial<Schedule>) {
   const source = `export class Candidate {
     constructor(env) { this.env = env; }
-    async start() { const { etcd, sleep } = this.env; ${body} }
+    async start() { const { etcd, sleep, lead } = this.env; ${body} }
     async stop() {}
   }`;
   const subject = subjectOf(inProcessProgram(source, { inSteps: true }));
@@ -60,4 +60,37 @@ test.each([
 ] as const)('%s overtake one another without a fault', async (overtaking, applied) => {
   const played = await play(`etcd.get('a'); etcd.delete('a');`, { overtaking, latencyMs: [1, 20] });
   expect(played).toMatchObject({ applied, answered: ['delete 7', 'get 21'], outages: [] });
+});
+
+const slowRead = { at: 0, who: 0, call: 'get', nth: 0, kind: 'slow-answer', ms: 500 } as const;
+const crashAt = (at: number): Partial<Schedule> => ({ faults: [{ kind: 'crash', at, who: 0 }] });
+
+test('a trouble recurs at the node’s pace, and later faults count from its last strike', async () => {
+  const { outages } = await play(`for (let ms = 100; ; ms *= 2) { await etcd.get('a'); await sleep(ms); }`, {
+    troubles: [{ ...slowRead, recurs: { times: 3, everyMs: 0 } }],
+    ...crashAt(1_000),
+  });
+  expect(outages.map(({ kind, since }) => `${kind} ${since}`)).toEqual([
+    'delay 20',
+    'delay 640',
+    'delay 1360',
+    'crash 2340',
+  ]);
+});
+
+test.each([
+  [true, 3_300],
+  [false, 1_000],
+])('a schedule waits for a slow first leader only if it is patient: %s', async (patient, since) => {
+  const { outages } = await play('await sleep(2_950); lead(1);', { patient, ...crashAt(1_000) });
+  expect(outages).toMatchObject([{ since }]);
+});
+
+test('a rival starts, leads and is stopped before the slow answer comes', async () => {
+  const { events } = await play(`await sleep(100); await etcd.get('a'); lead(1);`, {
+    starts: [0, 40],
+    troubles: [{ ...slowRead, rival: 1 }],
+  });
+  const turns = events.flatMap((one) => (one.kind === 'turn' ? [`${'AB'[one.life.client]} ${one.cause}`] : []));
+  expect(turns.slice(2)).toEqual(['B start', 'B timer', 'B message', 'B stop', 'A message']);
 });

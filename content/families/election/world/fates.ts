@@ -1,16 +1,19 @@
 /** Decides from a schedule what happens to each message. */
 import type { Conditions, Fate } from '#grader/sim/service/network.ts';
 import type { World } from '#grader/sim/service/world.ts';
+import type { Aim } from './aim.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import { Edges } from './edges.ts';
 import { limits } from './limits.ts';
 import type { Nodes } from './nodes.ts';
+import { playTerm } from './rival.ts';
 import type { Edge, Fault, Schedule, Trouble } from './schedule.ts';
 
 interface Stage {
   world: World<ElectionTypes>;
   on: Coordination<ElectionTypes>;
   nodes: Nodes;
+  aim: Aim;
   inflict(fault: Fault): void;
 }
 
@@ -23,25 +26,10 @@ const tickMsMax = 1_000;
  */
 const awakeMs = ({ offsetMs }: Edge): number => (-offsetMs < limits.graceMs ? limits.graceMs + 1 : 1);
 
-export function fatesOf(schedule: Schedule, { world, on, nodes, inflict }: Stage): Conditions['fateOf'] {
-  const { troubles, lastsMs, ttlMs } = schedule;
+export function fatesOf(schedule: Schedule, { world, on, nodes, aim, inflict }: Stage): Conditions['fateOf'] {
+  const { troubles, ttlMs } = schedule;
   const edges = troubles.some(({ edge }) => edge) ? new Edges(world, on, ttlMs) : undefined;
   const usualMsOf = schedule.overtaking && overtaking(schedule, world);
-  /** By trouble: how many messages it has still to let pass. */
-  const toPass = troubles.map(({ nth }) => nth);
-
-  const troubleFor = (client: number, name: string, routine: boolean): Trouble | undefined => {
-    const { now } = world;
-    if (now > lastsMs) return undefined;
-    let struck: Trouble | undefined;
-    for (let index = 0; index < toPass.length; index++) {
-      const trouble = troubles[index]!;
-      const { at, who, call, withinMs = Infinity } = trouble;
-      if (toPass[index]! < 0 || now < at || now > at + withinMs || (call === 'any' ? routine : call !== name)) continue;
-      if (nodes.find(who)?.process.life.client === client && toPass[index]!-- === 0) struck ??= trouble;
-    }
-    return struck;
-  };
 
   const pauseUntil = (who: number, until: number): void => {
     const at = Math.max(world.now, until - tickMsMax);
@@ -49,7 +37,8 @@ export function fatesOf(schedule: Schedule, { world, on, nodes, inflict }: Stage
   };
 
   const strike = (trouble: Trouble, client: number, name: string): Fate => {
-    const { kind, ms, edge, blow, blowAfterMs, victim = client } = trouble;
+    const { kind, ms, edge, blow, blowAfterMs, victim = client, rival } = trouble;
+    if (rival !== undefined) playTerm(world, nodes, schedule, { client, rival });
     const landing = edge && edges!.land(client, name, edge);
     if (landing && edge.afterPause) pauseUntil(client, landing.arrivesAt - awakeMs(edge));
     const fate = landing ?? { kind, ms };
@@ -61,7 +50,7 @@ export function fatesOf(schedule: Schedule, { world, on, nodes, inflict }: Stage
   };
 
   return (client, name, routine) => {
-    const trouble = troubleFor(client, name, routine);
+    const trouble = aim.troubleFor(client, name, routine);
     const fate = trouble ? strike(trouble, client, name) : edges?.pass(client, name);
     return usualMsOf ? { kind: 'usual', ms: 0, ...fate, usualMs: usualMsOf(client, name) } : fate;
   };

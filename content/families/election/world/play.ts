@@ -5,6 +5,8 @@ import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import type { Happening, Turn } from '#grader/sim/service/history.ts';
 import type { ServiceOf } from '#grader/sim/service/service.ts';
 import { World } from '#grader/sim/service/world.ts';
+import { Aim } from './aim.ts';
+import { Clock, waitForALeader } from './clock.ts';
 import type { Coordination, ElectionTypes } from './coordination.ts';
 import type { Election } from './election.ts';
 import { watchForTheEnd } from './ending.ts';
@@ -35,17 +37,21 @@ export function* playElection(
     },
   });
   const nodes = new Nodes(world, on, schedule, subject);
+  const clock = new Clock(world);
+  const aim = new Aim(schedule, clock, nodes);
 
   const inflict = (fault: Fault): void => {
     if (!('who' in fault)) return on.intrusion(fault).forEach((call) => world.apply(call));
     const node = nodes.find(fault.who);
     if (node) nodes.strike(node, fault);
   };
-  const fateOf = fatesOf(schedule, { world, on, nodes, inflict });
+  const fateOf = fatesOf(schedule, { world, on, nodes, aim, inflict });
 
-  for (const [client, at] of schedule.starts.entries()) world.at(at, () => nodes.start(client));
-  for (const fault of schedule.faults) world.at(fault.at, () => inflict(fault));
-  watchForTheEnd(world, nodes, schedule);
+  for (const [client, at] of schedule.starts.entries())
+    if (!schedule.troubles.some(({ rival }) => rival === client)) clock.at(at, () => nodes.start(client));
+  for (const fault of schedule.faults) clock.at(fault.at, () => inflict(fault));
+  if (schedule.patient) waitForALeader(world, clock, nodes, schedule.ttlMs);
+  watchForTheEnd(world, clock, nodes, schedule);
 
   const election = { ...world.history, on, schedule };
   try {
@@ -55,7 +61,7 @@ export function* playElection(
     throw error;
   }
   for (const event of election.events) logOther(event, log);
-  return election;
+  return { ...election, untroubled: !aim.hasStruck };
 }
 
 /** A call's draw decides how late its hold expires. Ids come from it too, so it must still vary. */

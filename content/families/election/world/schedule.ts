@@ -28,11 +28,22 @@ export interface Edge {
   afterPause: boolean;
 }
 
+/**
+ * A trouble strikes later messages too. Each strike sets the schedule's clock back to the trouble's `at`, so all that
+ * follows counts from the last strike. Of several that fit a message, the first with strikes left takes it.
+ */
+interface Recurrence {
+  /** In all. */
+  times: number;
+  /** The least time from its strike to the next one of any recurring trouble. */
+  everyMs: number;
+}
+
 /** Strikes one message: the `nth` (from 0) of that name which concerns `who`, from `at` on. */
 export interface Trouble {
   at: number;
   who: Who;
-  /** A call's name, `notice`, or `any` for all but notices and routine calls. */
+  /** A call's name, `notice`, `all`, or `any` for all but notices and routine calls. */
   call: string;
   nth: number;
   /** It lapses if that message has not come this long after `at`. */
@@ -47,6 +58,12 @@ export interface Trouble {
   blowAfterMs?: number;
   /** The node that the blow strikes, if it is not the one whose message this is. */
   victim?: Who;
+  /**
+   * This node has a whole term of office meanwhile. Its start counts from the strike, any leader but `who` is stopped
+   * to make way, and it is stopped as soon as it leads.
+   */
+  rival?: number;
+  recurs?: Recurrence;
 }
 
 export interface Schedule {
@@ -64,6 +81,8 @@ export interface Schedule {
   lingers?: boolean;
   /** Of a node's calls in flight, the later ones take effect first, or only their answers come first. */
   overtaking?: 'calls' | 'answers';
+  /** Whether the schedule's clock waits for the first leader, so that a slow start dodges no fault. */
+  patient?: boolean;
   faults: readonly Fault[];
   troubles: readonly Trouble[];
   /** No trouble strikes after this, and the election lasts at least until then. */

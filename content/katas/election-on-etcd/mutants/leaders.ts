@@ -86,4 +86,23 @@ export default mutants({
     bug: 'It cuts its token to 32 bits, which a busy store’s revisions outgrow.',
     edits: [['lead(revision)', 'lead(revision | 0)']],
   },
+  'token-from-the-read': {
+    of: 'polling.js',
+    killedBy: 'tokens-rise',
+    bug: 'Its token comes from the read that found the key free, but a rival may have led and left since.',
+    edits: [
+      ['const { kvs } =', 'const { kvs, revision: read } ='],
+      ['const { succeeded, revision } =', ['const revision = read + 1;', 'const { succeeded } =']],
+    ],
+  },
+  'token-outlives-a-rival': {
+    of: 'polling.js',
+    killedBy: 'tokens-rise',
+    bug: 'It keeps its token until it sees a rival’s key, but a rival may lead and leave unseen.',
+    edits: [
+      ['timer = 0;', ['timer = 0;', 'token = 0;']],
+      ['if (kvs.length > 0', ['if (kvs.some(({ value }) => value !== id)) this.token = 0;', 'if (kvs.length > 0']],
+      ['lead(token)', 'lead((this.token ||= token))'],
+    ],
+  },
 });

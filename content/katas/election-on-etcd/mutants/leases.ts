@@ -189,4 +189,22 @@ export default mutants({
       ],
     ],
   },
+  'event-is-a-last-proof': {
+    of: 'queue.ts',
+    killedBy: 'steps-down-in-time',
+    bug: 'As its proof ends, it takes the news of a rival’s key for a new one.',
+    edits: [
+      [
+        'return { id, ended,',
+        [
+          'const watch = env.etcd.watch(`${env.election}/`, { prefix: true }, (news) => {',
+          "  const isRival = !news.canceled && news.events.some(({ type, kv }) => type === 'PUT' && kv.lease !== id);",
+          '  if (isRival && env.now() > deadline - 100) deadline = env.now() + ttlMs;',
+          '});',
+          'void ended.then(() => watch.cancel());',
+          'return { id, ended,',
+        ],
+      ],
+    ],
+  },
 });

@@ -101,4 +101,13 @@ export default mutants({
       ['() => this.later(() => this.read()),', '() => this.stopped || this.env.setTimer(200, () => this.read()),'],
     ],
   },
+  'stop-waits-only-a-moment': {
+    of: 'polling.js',
+    killedBy: 'stops',
+    bug: 'Its stop gives a win that is under way 200 ms to arrive, and a slower one still makes it leader.',
+    edits: [
+      ['!succeeded || this.stopped', '!succeeded'],
+      ['this.stopped = true;', ['this.stopped = true;', 'await this.env.sleep(200);']],
+    ],
+  },
 });

@@ -28,7 +28,7 @@ export const everyKeyHasALease: ElectionRule = {
       const told =
         bare.kv.version === 1
           ? finding`${Name(life)} sent a put without a lease ${sent}. It created the ${key} ${applied}, and nothing removes that key if the node crashes.`
-          : finding`${Name(life)} sent a put without a lease ${sent}. That took the ${key} off its lease ${applied}, and nothing removes that key if the node crashes.`;
+          : finding`${Name(life)} sent a put without a lease ${sent}. That left the ${key} without one ${applied}, and nothing removes that key if the node crashes.`;
       return { ...told, atFault: life.client };
     }
     return null;

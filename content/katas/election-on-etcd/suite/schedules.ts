@@ -1,17 +1,23 @@
 /** The fixed schedules for what only etcd does: a watch is a call of its own, which can be slow or break alone. */
 import {
+  beyondMs,
+  type Calls,
   fault,
   hangMs,
   inLine,
+  pause,
   schedule,
   settledAt,
+  stop,
   trouble,
 } from '#content/families/election/suite/schedules/building-blocks.ts';
 import { backingOff, backingOffMs } from '#content/families/election/suite/schedules/leftovers.ts';
 import type { ServiceSchedules } from '#content/families/election/suite/schedules/list.ts';
+import { atItsPace, inARow, lessOften, noticedMs } from '#content/families/election/suite/schedules/ordeals.ts';
+import { asWaiter } from '#content/families/election/suite/schedules/repeated.ts';
 import type { Fault } from '#content/families/election/world/schedule.ts';
 
-const stops = (at: number): Fault => fault(at, 0, { kind: 'stop' });
+const stops = (at: number): Fault => fault(at, 0, stop);
 
 /** The leader goes after the waiting node has read its key, and before that node's watch reaches etcd. */
 const gaps = [false, true].flatMap((compacted) =>
@@ -48,14 +54,42 @@ const stopAfterCompaction = backingOff(1, {
       call: 'watch',
       kind: 'slow-call',
       ms: 500,
-      blow: { kind: 'stop' },
+      blow: stop,
       blowAfterMs: 500 + backingOffMs,
     }),
   ],
 });
 
+const calls: Calls = {
+  opening: 'leaseGrant',
+  renewal: 'leaseKeepAlive',
+  claims: ['txn', 'put'],
+  looks: ['get', 'txn'],
+};
+
+/** One watch after another breaks, and then one after another finds its history gone. */
+const failedWatches = atItsPace(
+  inARow(lessOften, 'watch', { who: 1, kind: 'lost-call', ms: noticedMs }),
+  inARow(lessOften, 'watch', {
+    who: 1,
+    kind: 'slow-call',
+    ms: noticedMs,
+    blow: { kind: 'compaction' },
+    blowAfterMs: 100,
+  }),
+);
+
+/** A rival's whole term comes in one response, to a node that was paused and so could not win first. */
+const termInOneResponse = schedule({
+  starts: [0, 0],
+  drains: false,
+  troubles: [
+    trouble({ call: 'watch', kind: 'slow-call', ms: beyondMs - 100, blow: pause(beyondMs), blowAfterMs: 1, rival: 1 }),
+  ],
+});
+
 export const schedules: ServiceSchedules = {
-  calls: { opening: 'leaseGrant', renewal: 'leaseKeepAlive', claims: ['txn', 'put'], looks: ['get', 'txn'] },
+  calls,
   omitted: { 'after-timeout': 'The same answers come later still in `stale-answers`, which outlasts more timeouts.' },
-  own: [...gaps, ...brokenWatches, stopAfterCompaction],
+  own: [...gaps, ...brokenWatches, stopAfterCompaction, termInOneResponse, asWaiter(calls, failedWatches, stop)],
 };

@@ -22,8 +22,8 @@ test('the same seed always gives the same result and trace hash', async () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 20, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "c017fbbb814314fe",
-      2425,
+      "894ead1d8d07f78c",
+      2419,
     ]
   `);
   expect(await judge(source, 20)).toEqual(result);
@@ -31,7 +31,7 @@ test('the same seed always gives the same result and trace hash', async () => {
 
 test.each([
   ['key-without-a-lease', /^Node A sent a put without a lease at \d+ ms\. It created the key `jobs` at \d+ ms/],
-  ['announces-itself-without-the-lease', /That took the key `jobs\/A1` off its lease at \d+ ms/],
+  ['announces-itself-without-the-lease', /That left the key `jobs\/A1` without one at \d+ ms/],
 ])('the verdict on %s says what its put did', async (name, sentence) => {
   const result = await judge((await mutantOf('election-on-etcd', name)).source, 2);
   const violations = result.kind === 'explored' ? result.violations : [];
@@ -62,8 +62,7 @@ test('the released form of mirror.ts still passes', { timeout: 60_000 }, async (
   expect(await judge(releasedMirror, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });
 });
 
-/** Fewer than 600 schedules are directed, so at least 3,000 of these are seeded. */
-const schedules = 3_600;
+const schedules = suite.directed + 3_000;
 
 test.each(solutions)('$file passes 3,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });

@@ -135,4 +135,13 @@ export default mutants({
       ['=== zk.sessionId &&', '=== zk.sessionId && this.connected &&'],
     ],
   },
+  'token-outlives-a-rival': {
+    of: 'look-again.ts',
+    killedBy: 'tokens-rise',
+    bug: 'It keeps its token until it sees a rival ahead, but a rival may lead and leave unseen.',
+    edits: [
+      ['private stopped = false;', ['private stopped = false;', 'private token: number | undefined;']],
+      ['lead(numberOf(queue[place]));', ['lead((this.token ??= numberOf(queue[place])));', 'this.token = undefined;']],
+    ],
+  },
 });

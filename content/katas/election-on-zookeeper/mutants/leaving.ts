@@ -65,4 +65,13 @@ export default mutants({
     bug: 'After an expiry it waits and connects again, even if it has stopped meanwhile.',
     edits: [["'EXPIRED') this.start();", "'EXPIRED') this.#env.setTimer(50, () => this.start());"]],
   },
+  'herd-with-two-znodes-each': {
+    of: 'look-again.ts',
+    killedBy: 'no-litter',
+    bug: 'All watch the first in line, which `no-herd` overlooks because each node’s two znodes go together.',
+    edits: [
+      ['if (place < 0) {', 'if (queue.filter((name) => name.startsWith(prefix)).length < 2) {'],
+      ['queue[place - 1]', 'queue[0]'],
+    ],
+  },
 });

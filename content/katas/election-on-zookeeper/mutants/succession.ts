@@ -115,4 +115,17 @@ export default mutants({
       ],
     ],
   },
+  'starts-late-and-misses-a-departure': {
+    of: 'look-again.ts',
+    killedBy: 'a-leader-once-faults-stop',
+    bug: 'It waits for a znode that went before the watch was set, and starts too late for faults at fixed times.',
+    edits: [
+      [
+        ['start(): void {', '  this.connect();'],
+        ['start(): void {', '  this.environment.setTimer(3100, () => this.stopped || this.connect());'],
+      ],
+      ['this.zk.close()', 'this.zk?.close()'],
+      ['if (stat === null) return this.look();', ''],
+    ],
+  },
 });

@@ -76,6 +76,7 @@ export const schedules: ServiceSchedules = {
     'last-moments': 'An answer that arrives at all leaves the session a third of T, and DISCONNECTED needs no tick.',
     overtaking: 'The contract promises that calls and answers keep their order.',
     'after-expiry': 'The client fails all calls of a session before that session can expire.',
+    'rivals-in-hangs': 'The client gives its line up after 2/3 T, so no call hangs for longer.',
     compactions: 'ZooKeeper has no history that a client could read.',
   },
   own: [...missingParent, ...reconnections, ...missedDepartures],

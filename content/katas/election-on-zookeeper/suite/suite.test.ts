@@ -36,8 +36,7 @@ test.each([
   expect(violations.find(({ invariant }) => invariant === rule)?.message).toMatch(sentence);
 });
 
-/** Fewer than 600 schedules are directed, so at least 3,000 of these are seeded. */
-const schedules = 3_600;
+const schedules = suite.directed + 3_000;
 
 test.each(solutions)('$file passes 3,000 seeded schedules @full', { timeout: 300_000 }, async ({ source }) => {
   expect(await judge(source, schedules)).toMatchObject({ kind: 'explored', schedules, violations: [] });

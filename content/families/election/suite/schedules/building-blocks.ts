@@ -58,6 +58,7 @@ export function schedule(parts: Partial<Schedule>): Schedule {
     ttlMs,
     latencyMs: [5, 15],
     fresh: false,
+    patient: true,
     faults,
     troubles,
     lastsMs,

@@ -8,8 +8,8 @@ export function asData({ starts, latencyMs, faults, troubles, ...rest }: Schedul
   return [
     { kind: 'election', starts: [...starts], latencyMs: [...latencyMs], ...rest },
     ...faults,
-    ...troubles.flatMap(({ kind: fate, blow, edge, ...aim }) => [
-      { kind: 'trouble', fate, ...aim, ...edge },
+    ...troubles.flatMap(({ kind: fate, blow, edge, recurs, ...aim }) => [
+      { kind: 'trouble', fate, ...aim, ...edge, ...recurs },
       ...(blow ? [{ ...blow, kind: 'then', blow: blow.kind }] : []),
     ]),
   ];
@@ -22,12 +22,13 @@ const blowKinds = ['crash', 'pause', 'cut', 'stop'] as const;
 /** Null unless the first entry is an election. */
 export function fromData([first, ...entries]: readonly Entry[]): Schedule | null {
   if (first?.kind !== 'election') return null;
+  const starts = first.integers('starts', time, [1, nodesMax]);
   const faults: Fault[] = [];
   const troubles: Trouble[] = [];
   for (const entry of atMost(100, 'faults', entries)) {
     const { kind } = entry;
     const blowKind = blowKinds.find((one) => one === kind);
-    if (kind === 'trouble') troubles.push(readTrouble(entry));
+    if (kind === 'trouble') troubles.push(readTrouble(entry, starts.length));
     else if (kind === 'then' && troubles.length > 0) {
       const blow = entry.oneOf('blow', [...blowKinds, 'compaction']);
       troubles.at(-1)!.blow = blow === 'compaction' ? { kind: blow } : readBlow(blow, entry);
@@ -43,7 +44,7 @@ export function fromData([first, ...entries]: readonly Entry[]): Schedule | null
   if (ttlMs % 1_000 !== 0) first.refuse('ttlMs must be whole seconds');
   return {
     seed: first.integer('seed', uint32),
-    starts: first.integers('starts', time, [1, nodesMax]),
+    starts,
     ttlMs,
     latencyMs,
     fresh: first.boolean('fresh'),
@@ -53,6 +54,7 @@ export function fromData([first, ...entries]: readonly Entry[]): Schedule | null
     troubles,
     ...(first.has('renamed') && { renamed: first.boolean('renamed') }),
     ...(first.has('lingers') && { lingers: first.boolean('lingers') }),
+    ...(first.has('patient') && { patient: first.boolean('patient') }),
     ...(first.has('overtaking') && { overtaking: first.oneOf('overtaking', ['calls', 'answers']) }),
   };
 }
@@ -68,7 +70,7 @@ function readBlow(kind: Blow['kind'], entry: Entry): Blow {
   return { kind, ms, direction, noticeMs: entry.integer('noticeMs', [0, limits.callMsMax]) };
 }
 
-const readTrouble = (entry: Entry): Trouble => ({
+const readTrouble = (entry: Entry, nodes: number): Trouble => ({
   at: entry.integer('at', time),
   who: readWho(entry),
   ...(entry.has('victim') && { victim: readWho(entry, 'victim') }),
@@ -79,6 +81,10 @@ const readTrouble = (entry: Entry): Trouble => ({
   ...(entry.has('withinMs') && { withinMs: entry.integer('withinMs', time) }),
   ...(entry.has('blowAfterMs') && { blowAfterMs: entry.integer('blowAfterMs', [0, limits.callMsMax]) }),
   ...(entry.has('offsetMs') && { edge: readEdge(entry) }),
+  ...(entry.has('rival') && { rival: entry.integer('rival', [0, nodes - 1]) }),
+  ...(entry.has('times') && {
+    recurs: { times: entry.integer('times', [1, 200]), everyMs: entry.integer('everyMs', time) },
+  }),
 });
 
 const readEdge = (entry: Entry): Edge => ({

@@ -44,7 +44,8 @@ export const departures: Schedule[] = [
     schedule({ starts: inLine(5), faults: [fault(settledAt, 'leader', blow)] }),
     schedule({ starts: inLine(3), faults: [fault(settledAt, 1, blow)] }),
     schedule({ starts: inLine(5), faults: [fault(settledAt, 2, blow)] }),
-    schedule({ ttlMs: 5_000, faults: [fault(settledAt + 400, 'leader', blow)] }),
+    // The heir has only just run for long enough to count.
+    schedule({ starts: [0, 1_390], ttlMs: 5_000, faults: [fault(settledAt + 400, 'leader', blow)] }),
   ]),
   schedule({ starts: inLine(5), faults: [fault(settledAt, 4, stop)] }),
   ...[50, ttlMs / 2, beyondMs].flatMap((ms) => [
@@ -78,6 +79,8 @@ const lateRenewals = (call: string, shares: readonly number[]): Schedule[] =>
 export const lateAnswers = ({ renewal }: Calls): Schedule[] => [
   ...atEveryPlace({ kind: 'slow-answer', ms: ttlMs / 2, blow: cut(2 * ttlMs) }, { kind: 'slow-call', ms: beyondMs }),
   ...lateRenewals(renewal, [0.3, 0.45, 0.6]),
+  // The last that a leader hears is of a newcomer.
+  schedule({ starts: [0, 700], troubles: [trouble({ at: 700, call: 'notice', blow: cut(beyondMs) })] }),
 ];
 
 export const staleAnswers = ({ renewal }: Calls): Schedule[] => [
@@ -107,12 +110,18 @@ export const lostCalls = ({ renewal }: Calls): Schedule[] => [
   ),
 ];
 
-export const blowsAtEveryAwait: Schedule[] = atEveryPlace(
-  { blow: pause(beyondMs) },
-  { blow: stop },
-  { blow: { kind: 'crash', ms: 100 } },
-  { blow: cut(beyondMs, 'both', 0) },
-);
+export const blowsAtEveryAwait: Schedule[] = [
+  ...atEveryPlace(
+    { blow: pause(beyondMs) },
+    { blow: stop },
+    { blow: { kind: 'crash', ms: 100 } },
+    { blow: cut(beyondMs, 'both', 0) },
+  ),
+  // The answer outlasts a `stop` that waits a little for it.
+  ...upTo(6).map((nth) =>
+    schedule({ starts: [0], troubles: [trouble({ nth, kind: 'slow-answer', ms: 1_500, blow: stop })] }),
+  ),
+];
 
 /**
  * The node ahead goes between two calls of the one behind it, and nothing else happens that would make that one look
@@ -164,14 +173,6 @@ export const oneAfterAnother = ({ renewal, claims }: Calls): Schedule[] => [
   // It learns of a cut late, or only once its hold is nearly over, and never gets back in time.
   ...[100, 1_000, 2_000, 2_800].map((ms) =>
     schedule({ starts: [0], faults: [fault(settledAt, 0, cut(beyondMs)), fault(settledAt + 1, 0, pause(ms))] }),
-  ),
-  // Its next calls all fail, however long it waits between them.
-  ...['any', renewal].map((call) =>
-    schedule({
-      starts: [0],
-      lastsMs: 40_000,
-      troubles: upTo(12).map((nth) => trouble({ call, nth, kind: 'lost-answer' })),
-    }),
   ),
 ];
 

@@ -41,6 +41,8 @@ export function edges({ renewal }: Calls): Schedule[] {
     ...upTo(4).map((nth) => ({ starts: inLine(2), aim: { who: 1, nth } })),
     ...upTo(2).map((nth) => ({ faults: handOver.faults, aim: { at: placedAt, nth } })),
     { starts: inLine(2), aim: { ...renews, who: 1 } },
+    // A leader that watches hears of a newcomer, which proves nothing about its own hold.
+    { starts: [0, 900], aim: { at: 900, call: 'notice' } },
     { aim: { ...renews, nth: 1 }, ttlMs: 5_000, lastsMs: 8_000 },
   ];
   return [

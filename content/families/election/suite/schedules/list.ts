@@ -7,6 +7,7 @@ import { afterAnExpiry, afterATimeout, stopsInBackOffs } from './leftovers.ts';
 import { neighbours } from './neighbours.ts';
 import { overtaking } from './overtaking.ts';
 import { repeated } from './repeated.ts';
+import { rivals, rivalsInHangs } from './rivals.ts';
 
 const group = <Id extends string>(id: Id, title: string, schedules: readonly Schedule[]) => ({ id, title, schedules });
 
@@ -30,6 +31,8 @@ export const sharedGroups = (calls: Calls) => [
   group('back-offs', 'A node is stopped while it waits to try again', stopsInBackOffs(calls)),
   group('compactions', 'The history is dropped at each await', directed.compactions),
   group('neighbours', 'Others use the service', neighbours),
+  group('rivals', 'A rival leads and leaves at each await', rivals),
+  group('rivals-in-hangs', 'A rival leads and leaves while each call hangs', rivalsInHangs),
   group('repeated', 'Life goes on after many faults', repeated(calls)),
 ];
 

@@ -12,57 +12,33 @@ import {
   fault,
   longTtlMs,
   pause,
-  placedAt,
   schedule,
   settledAt,
   shortTtlMs,
   stop,
   trouble,
-  upTo,
 } from './building-blocks.ts';
+import {
+  atItsPace,
+  blows,
+  inARow,
+  inOffice,
+  lapsesAt,
+  lessOften,
+  noticedMs,
+  often,
+  type Ordeal,
+  recoveredMs,
+  steadily,
+  type Strikes,
+} from './ordeals.ts';
 
-const recoveredMs = shortTtlMs + limits.recoverPlusMs + 100;
 /** By then a node that has just started counts as an heir, and one that has just won has had to renew. */
 const joinedMs = 2_100;
 /** A node that has not looked for this long either watches, or is slower than any hand-over. */
 const lookedMs = 3_000;
-
-type Strikes = Pick<Schedule, 'faults' | 'troubles'>;
-
-interface Ordeal {
-  times: number;
-  /** The fault is over within this time. */
-  everyMs: number;
-  strike(at: number, who: number): Partial<Strikes>;
-}
-
-const blows = (times: number, everyMs: number, blow: Blow): Ordeal => ({
-  times,
-  everyMs,
-  strike: (at, who) => ({ faults: [fault(at, who, blow)] }),
-});
-
-const firstOf = (names: readonly string[], times: number, fate: Partial<Trouble>): Trouble[] =>
-  names.flatMap((call) => upTo(times).map((nth) => trouble({ call, nth, ...fate })));
-
-/** A node opens a hold or claims only when it has to, so these troubles follow its own pace. */
-function inARow(troubles: readonly Trouble[]): Ordeal {
-  const withinMs = 7 * expiredMs;
-  return {
-    times: 1,
-    everyMs: withinMs,
-    strike: (_, who) => ({ troubles: troubles.map((one) => ({ ...one, who, withinMs })) }),
-  };
-}
-
-function inflicted({ times, everyMs, strike }: Ordeal, who: number): Strikes & { overAt: number } {
-  const all = upTo(times).map((nth) => strike(placedAt + nth * everyMs, who));
-  return {
-    faults: all.flatMap(({ faults = [] }) => faults),
-    troubles: all.flatMap(({ troubles = [] }) => troubles),
-    overAt: placedAt + times * everyMs,
-  };
-}
+/** A node may campaign afresh after each short fault, and must still stay within the limit on requests. */
+const restMs = 1_300;
 
 /** The leader stops just after its heir has looked, which is the worst moment for one that polls. */
 function handOver({ looks }: Calls, at: number, leader: number, heir: number): Strikes {
@@ -73,12 +49,7 @@ function handOver({ looks }: Calls, at: number, leader: number, heir: number): S
 }
 
 /** The node that has suffered must take over in time. It then leaves to a third, which must take over in time too. */
-function thenInherits(
-  calls: Calls,
-  before: Strikes & { starts: number[]; overAt: number },
-  heir: number,
-  leaves: Blow,
-): Schedule {
+function thenInherits(calls: Calls, before: Ordeal & { starts: number[] }, heir: number, leaves: Blow): Schedule {
   const calmAt = before.overAt + recoveredMs;
   const { faults, troubles } = handOver(calls, calmAt, 1 - heir, heir);
   const leadsAt = calmAt + lookedMs + limits.handOverMs;
@@ -90,12 +61,14 @@ function thenInherits(
   });
 }
 
-const asWaiter = (calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule =>
-  thenInherits(calls, { ...inflicted(ordeal, 1), starts: [0, 600] }, 1, leaves);
+/** The ordeal must strike node 1. */
+export const asWaiter = (calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule =>
+  thenInherits(calls, { ...ordeal, starts: [0, 600] }, 1, leaves);
 
 /** It is alone, so it leads again after each fault. A last pause lets a rival in. */
 function asDeposedLeader(calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule {
-  const { faults, troubles, overAt } = inflicted(ordeal, 0);
+  const { faults, troubles } = ordeal;
+  const overAt = lapsesAt(ordeal);
   const pausedMs = expiredMs + limits.handOverMs;
   const all: Fault[] = [...faults, fault(overAt, 0, pause(pausedMs))];
   return thenInherits(
@@ -108,8 +81,9 @@ function asDeposedLeader(calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule {
 
 /** It must lead again, stay, and leave in time. */
 function asLeader(ordeal: Ordeal, leaves: Blow): Schedule {
-  const { faults, troubles, overAt } = inflicted(ordeal, 0);
-  const calmAt = overAt + recoveredMs;
+  const { faults, troubles, overAt } = ordeal;
+  // The lower limit on requests applies to the second of these windows.
+  const calmAt = overAt + 2 * limits.paceWindowMs;
   return schedule({
     ttlMs: shortTtlMs,
     starts: [0, calmAt],
@@ -132,49 +106,66 @@ function crashAfterErrors({ renewal }: Calls): Schedule {
   });
 }
 
-export function repeated(calls: Calls): Schedule[] {
-  const messages = (times: number, kind: Trouble['kind'], ms: number): Ordeal => ({
-    times,
-    everyMs: 1_500 + ms,
-    strike: (at, who) => ({
-      troubles: ['any', calls.renewal].map((call) => trouble({ at, who, call, withinMs: 1_200, kind, ms })),
-    }),
-  });
-  const expiries = blows(12, expiredMs + 1_700, cut(expiredMs, 'both', 0));
-  const hangs = blows(7, expiredMs + 1_700, cut(expiredMs, 'answers'));
-  const pauses = blows(7, expiredMs + 1_700, pause(expiredMs));
-  const crashes = blows(6, 800, { kind: 'crash', ms: 100 });
-  const slowAnswers = messages(7, 'slow-answer', 600);
-  const slowCalls = messages(6, 'slow-call', expiredMs);
-  const lostClaims = inARow(firstOf(calls.claims, 7, { kind: 'lost-answer' }));
-  const lateWins = inARow(firstOf(calls.claims, 7, { kind: 'slow-answer', ms: shortTtlMs + 100 }));
-  const refusals = inARow(firstOf([calls.opening, ...calls.claims], 12, { kind: 'lost-call' }));
-  // Each breaks the watches, which then cannot go on from where they were.
-  const blinks: Ordeal = {
-    times: 12,
-    everyMs: 1_700,
-    strike: (at, who) => ({ faults: [fault(at, who, cut(400, 'calls', 0)), { kind: 'compaction', at: at + 100 }] }),
-  };
+function ofAWaiter(calls: Calls): Schedule[] {
+  const messages = (times: number, kind: Trouble['kind'], ms: number): Ordeal =>
+    steadily(times, 1_500 + ms, (at) => ({
+      troubles: ['any', calls.renewal].map((call) => trouble({ at, who: 1, call, withinMs: 1_200, kind, ms })),
+    }));
+  // Each breaks the watches, which then cannot go on from where they were. There are few, because a right node on
+  // ZooKeeper may add a watcher each time, and all of them make requests when the leader goes.
+  const blinks = steadily(12, 1_700, (at) => ({
+    faults: [fault(at, 1, cut(400, 'calls', 0)), { kind: 'compaction', at: at + 100 }],
+  }));
+  const placedMs = 700;
+  const recurs = { times: lessOften, everyMs: placedMs + expiredMs };
+  const pauses = atItsPace(trouble({ who: 1, blow: pause(expiredMs), blowAfterMs: placedMs, recurs }));
   return [
-    // No fault at all, for a node that is too slow from the start.
-    schedule(handOver(calls, settledAt, 0, 1)),
-    asWaiter(calls, { ...expiries, times: 8 }, stop),
-    asWaiter(calls, { ...hangs, times: 6 }, crash),
+    asWaiter(calls, blows(1, 8, expiredMs + 1_700, cut(expiredMs, 'both', 0)), stop),
+    asWaiter(calls, blows(1, 6, expiredMs + 1_700, cut(expiredMs, 'answers')), crash),
     asWaiter(calls, pauses, stop),
     asWaiter(calls, blinks, crash),
-    asWaiter(calls, slowAnswers, stop),
-    asWaiter(calls, slowCalls, stop),
-    asDeposedLeader(calls, expiries, stop),
-    asDeposedLeader(calls, pauses, crash),
-    asDeposedLeader(calls, slowCalls, stop),
-    asDeposedLeader(calls, lostClaims, stop),
-    asDeposedLeader(calls, lateWins, stop),
-    asDeposedLeader(calls, refusals, stop),
-    crashAfterErrors(calls),
-    asLeader(hangs, stop),
-    asLeader(crashes, stop),
-    asLeader(blinks, stop),
-    asLeader(slowAnswers, crash),
-    asLeader(messages(12, 'lost-answer', 0), stop),
+    asWaiter(calls, messages(7, 'slow-answer', 600), stop),
+    asWaiter(calls, messages(6, 'slow-call', expiredMs), stop),
   ];
 }
+
+/** Several kinds of fault share a schedule, one kind after another, because the calm that follows is dear. */
+function ofALeader(calls: Calls): Schedule[] {
+  const { opening, claims, renewal } = calls;
+  const expiries = (times: number, blow: Blow): Trouble => inOffice(times, expiredMs + 100, { blow });
+  const failedTerms = atItsPace(
+    inOffice(often, restMs, { kind: 'lost-answer' }),
+    inOffice(lessOften, expiredMs, { kind: 'slow-call', ms: expiredMs }),
+    expiries(12, cut(expiredMs, 'both', 0)),
+  );
+  const failedCampaigns = atItsPace(
+    inARow(lessOften, opening, { kind: 'lost-call', ms: noticedMs }),
+    ...claims.flatMap((claim) => [
+      inARow(12, claim, { kind: 'lost-call', ms: noticedMs }),
+      inARow(12, claim, { kind: 'lost-answer', ms: noticedMs }),
+      inARow(lessOften, claim, { kind: 'slow-answer', ms: shortTtlMs + 100 }),
+    ]),
+  );
+  const badLines = atItsPace(
+    inARow(often, 'any', { kind: 'lost-answer', ms: noticedMs }),
+    inARow(12, renewal, { kind: 'lost-answer' }),
+    expiries(lessOften, cut(expiredMs, 'answers')),
+    inOffice(12, 1_700, { blow: cut(400, 'calls', 0) }),
+  );
+  return [
+    asDeposedLeader(calls, atItsPace(expiries(often, pause(expiredMs))), crash),
+    asDeposedLeader(calls, failedTerms, stop),
+    asDeposedLeader(calls, failedCampaigns, stop),
+    crashAfterErrors(calls),
+    asLeader(badLines, stop),
+    asLeader(blows(0, 6, 800, { kind: 'crash', ms: 100 }), stop),
+    asLeader(atItsPace(inOffice(lessOften, restMs, { kind: 'slow-answer', ms: 600 })), crash),
+  ];
+}
+
+export const repeated = (calls: Calls): Schedule[] => [
+  // No fault at all, for a node that is too slow from the start.
+  schedule(handOver(calls, settledAt, 0, 1)),
+  ...ofAWaiter(calls),
+  ...ofALeader(calls),
+];

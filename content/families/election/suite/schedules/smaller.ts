@@ -6,6 +6,9 @@ import { trouble } from './building-blocks.ts';
 /** Candidates, boldest first; each is smaller by some measure. */
 export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   const { starts, faults, troubles, latencyMs, lastsMs } = schedule;
+  // This comes first, because it makes every later try cheaper.
+  for (const [index, one] of troubles.entries())
+    for (const rarer of rarerTroubles(one)) yield { ...schedule, troubles: troubles.with(index, rarer) };
   for (const fewer of withoutChunks(troubles)) yield { ...schedule, troubles: fewer };
   for (const fewer of withoutChunks(faults)) yield { ...schedule, faults: fewer };
   for (let gone = starts.length - 1; gone >= 0 && starts.length > 1; gone--) yield withoutNode(schedule, gone);
@@ -13,6 +16,7 @@ export function* smallerSchedules(schedule: Schedule): Generator<Schedule> {
   if (schedule.renamed) yield { ...schedule, renamed: false };
   if (schedule.fresh) yield { ...schedule, fresh: false };
   if (schedule.lingers) yield { ...schedule, lingers: false };
+  if (schedule.patient) yield { ...schedule, patient: false };
   const { overtaking, ...inAnyOrder } = schedule;
   if (overtaking) yield inAnyOrder;
   if (latencyMs[0] < latencyMs[1]) yield { ...schedule, latencyMs: [latencyMs[1], latencyMs[1]] };
@@ -42,6 +46,13 @@ export function* shorterSchedules(schedule: Schedule): Generator<Schedule> {
   for (const [index, one] of troubles.entries())
     for (let nth = 0; nth < one.nth; nth++) yield { ...schedule, troubles: troubles.with(index, { ...one, nth }) };
   if (drains) yield { ...schedule, drains: false, troubles: [...troubles, trouble({ blow: { kind: 'stop' } })] };
+}
+
+function* rarerTroubles({ recurs, ...once }: Trouble): Generator<Trouble> {
+  if (!recurs) return;
+  yield once;
+  for (let fewer = Math.floor(recurs.times / 2); fewer > 0; fewer = Math.floor(fewer / 2))
+    yield { ...once, recurs: { ...recurs, times: recurs.times - fewer } };
 }
 
 function* plainerTroubles({ blow, ...rest }: Trouble): Generator<Trouble> {
@@ -77,11 +88,13 @@ function withoutNode(schedule: Schedule, gone: number): Schedule {
       { ...one, ...(who !== undefined && { who: moved(who) }), ...(victim !== undefined && { victim: moved(victim) }) },
     ];
   };
+  const withRivalMoved = ({ rival, ...rest }: Trouble): Trouble =>
+    rival === undefined || rival === gone ? rest : { ...rest, rival: rival > gone ? rival - 1 : rival };
   const { starts, faults, troubles } = schedule;
   return {
     ...schedule,
     starts: starts.toSpliced(gone, 1),
     faults: faults.flatMap(kept),
-    troubles: troubles.flatMap(kept),
+    troubles: troubles.flatMap(kept).map(withRivalMoved),
   };
 }
