@@ -25,7 +25,7 @@ export const brokenElections: Breaches<Moment> = {
     causeOf(event) === 'deadline' || actionsOf(event).some(({ kind }) => kind === 'stopped')
       ? breach('not done', 'stop() has not', 'done its job')
       : breach('after stop', 'goes on after stop()'),
-  'keeps-leading': () => breach('steps down', 'steps down', 'for no reason'),
+  'keeps-leading': () => breach('steps down', 'steps down', 'without a fault'),
   'takes-over': nobody,
   'hands-over': nobody,
   'a-leader-once-faults-stop': nobody,

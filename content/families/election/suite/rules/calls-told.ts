@@ -23,7 +23,7 @@ function answerOf(books: Books, { message, settled }: Exchange): Phrase | undefi
 /** Completes "The call …". */
 export function outcomeText(books: Books, call: Exchange): string {
   // A watch that is refused or cancelled never gets an answer.
-  if (!call.settled) return call.sent.by.name === 'watch' ? 'had not begun' : 'had no answer yet';
+  if (!call.settled) return call.sent.by.name === 'watch' ? 'had not been confirmed' : 'had no answer yet';
   if ('code' in call.settled) return `failed with \`${call.settled.code}\``;
   const { label, text = label } = answerOf(books, call)!;
   return `was answered “${text.replaceAll('`', "'")}”`;
@@ -55,19 +55,21 @@ export function lastCall(books: Books, run: Run, until: Moment, whose = 'Its'): 
 
   const later = run.requests.slice(calls.indexOf(last) + 1);
   const next = later.find(({ by }) => !isRenewal(by));
-  const kind = isBy(books, next, until) && last.settled ? 'last finished call' : 'last call';
+  const kind = isBy(books, next, until) ? `last ${last.settled ? 'finished' : 'overdue'} call` : 'last call';
   const apart = later.some((one) => isRenewal(one.by) && isBy(books, one, until)) ? ', apart from keep-alives,' : '';
   const previous = calls[calls.indexOf(last) - 1] ?? last;
-  const heard = news.findLast(({ event, what }) => event > (what === 'CONNECTED' ? last : previous).sent.event);
+  const heard = news.at(-1);
+  // A CONNECTED that led to the last call explains nothing.
+  const isNews = heard && heard.event > (heard.what === 'CONNECTED' ? last : previous).sent.event;
   const told = joined(
     finding`${whose} ${kind}${apart} was`,
     callTold(books, last),
-    heard && finding`The last that it heard was \`${heard.what}\` ${when(heard)}.`,
+    isNews && finding`The last that it heard was \`${heard.what}\` ${when(heard)}.`,
     loopTold(books, ripe, last, until) ??
       (next &&
         !isBy(books, next, until) &&
         !isBy(books, run.stopping, next) &&
-        finding`Its next call came only at ${duration(next.at)}.`),
+        finding`Its next call${next === later[0] ? '' : ', apart from keep-alives,'} came only at ${duration(next.at)}.`),
   );
   return { ...told, by: last.sent.by };
 }
@@ -99,7 +101,7 @@ export function actedOn(books: Books, run: Run, action: Moment, who = 'It'): Fin
     return finding`${who} had not waited for the answer to ${callText(books, last)}.`;
   const heard = news.at(-1);
   if (heard?.event === action.event)
-    return finding`${who} acted as soon as it heard \`${heard.what}\`, without another call.`;
+    return finding`${who} acted as soon as it heard \`${heard.what}\`${last.sent.event === action.event ? '' : ', without another call'}.`;
   const answered = calls.find(({ settled }) => settled?.event === action.event);
   const turn = books.election.events[action.event]!;
   const onTimer = turn.kind === 'turn' && turn.cause === 'timer' ? 'acted when a sleep or a timer ended, and ' : '';

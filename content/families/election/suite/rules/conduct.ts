@@ -66,9 +66,14 @@ export const handlesErrors: ElectionRule = {
     const { escaped } = books;
     if (!escaped) return null;
     const { run, event, at, by, error } = escaped;
-    const call = trafficOf(books, run, { event, at }).calls.find(({ sent }) => sent.by === by);
+    const { calls } = trafficOf(books, run, { event, at });
+    const call = calls.find(({ sent }) => sent.by === by);
+    // A lost connection fails all calls under way with the same error.
+    const others = calls.some((one) => one !== call && one.settled?.event === event)
+      ? ' or a call that failed with it'
+      : '';
     const origin = call
-      ? ` It came from ${callText(books, call)}${run.stopping ? ', after `stop` was called' : ''}.`
+      ? ` It came from ${callText(books, call)}${others}${run.stopping ? ', after `stop` was called' : ''}.`
       : '';
     return finding`${Name(run)} did not catch an error ${when(escaped)}, which ended its process.${origin} ${errorText(error)}`;
   },

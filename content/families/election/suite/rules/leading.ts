@@ -122,7 +122,7 @@ export const leadOnce = ({ claim }: Words): ElectionRule => ({
   id: 'lead-once',
   title: 'A leader keeps its token',
   headline: 'A leader changed its token',
-  explanation: `A token stands for one unbroken time as leader. If it changes, the node either lost its ${claim} without stepping down, or took its token from something that moves.`,
+  explanation: `A token stands for one unbroken time as leader. If it changes, the node may have lost its ${claim} without stepping down, or taken its token from something that moves.`,
   source: 'The contract: `lead`',
   reached: someoneLed,
   check(books) {

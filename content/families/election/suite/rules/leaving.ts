@@ -98,6 +98,7 @@ export function keepsItsClaim(books: Books, run: Run, before = books.endedAt): B
   const told = joined(
     finding`${Name(run)} had stopped ${when(run.stopped!)}, with no recent fault, but its ${claimText(books, claim)} was still there ${when(late)}.`,
     making?.run === run &&
+      making.sent.event < run.stopping!.event &&
       !answered &&
       finding`It came from ${callText(books, making)} ${when(making.sent)}, which had no answer yet when \`stop\` was called.`,
     releaseTold(books, run, late),

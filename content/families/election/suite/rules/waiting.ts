@@ -69,13 +69,23 @@ function obstacleTold(books: Books, { claim, run, made }: Tenure, late: Moment):
   }
   const last = trafficOf(books, run, late).calls.at(-1)!;
   const ended = run.reigns.findLast((reign) => isBy(books, reign.ended, late))?.ended;
-  // Only renewals that got through can have kept it for so long.
-  const isKept = ended?.by && last.sent.by.name === on.words.renewal && late.at - ended.at > hold.ms;
+  const isKept = ended?.by && ended.event > made.event && isRenewedBetween(books, hold.id, ended, late);
   const why = isKept
     ? finding`${stays}: it had stepped down ${when(ended)}, but its keep-alives still reached ${on.words.service}.`
     : finding`${stays}, in ${holdText(books, hold.id)}.`;
   return joined(why, finding`It had last called`, callTold(books, last));
 }
+
+/** Whether a keep-alive for this hold was sent after one moment, and renewed it before another. */
+const isRenewedBetween = ({ election: { events, on } }: Books, hold: string, from: Moment, to: Moment): boolean =>
+  events.some(
+    (one) =>
+      one.kind === 'applied' &&
+      one.message &&
+      one.message.sentAt > from.at &&
+      one.at < to.at &&
+      on.provenBy?.(one.answer)?.hold === hold,
+  );
 
 function causeOfObstacle(books: Books, { claim, run }: Tenure, late: Moment): Cause {
   if (claim.hold === null) return { untiedBy: run.client };
