@@ -9,6 +9,8 @@ import { joined, quoted, when } from './rule.ts';
 
 /** A call that comes this often is part of a loop. */
 const roundsMin = 3;
+/** A round that takes longer may be why the node is late. */
+const slowRoundMs = 5_000;
 
 export function callText(books: Books, { sent, message }: Exchange): string {
   const phrase = message && books.election.on.phrases.call(message.call, shortNames(books));
@@ -89,7 +91,10 @@ function loopTold(books: Books, calls: readonly Exchange[], last: Exchange, unti
   const names = [...new Set(round.map(({ sent }) => `\`${sent.by.name}\``))];
   const refused = round.find((one) => isRefused(books, one));
   const why = refused && refused !== last ? `, and ${callText(books, refused)} ${outcomeText(books, refused)}` : '';
-  return finding`It kept calling ${enumerated(names)}${why}.`;
+  const roundMs = last.sent.at - rounds.at(-2)!.sent.at;
+  const pace =
+    roundMs > slowRoundMs ? ` Its last two \`${last.sent.by.name}\` calls were ${duration(roundMs)} apart.` : '';
+  return finding`It kept calling ${enumerated(names)}${why}.${pace}`;
 }
 
 /** What a node had just learnt when it did something, or else its last call. */

@@ -55,3 +55,8 @@ test('a verdict admits that an error may come from either of two calls that fail
   const troubles = [trouble({ call: 'exists', kind: 'lost-call' })];
   expect(await messageOf(handlesErrors, { body }, { troubles })).toContain('or a call that failed with it');
 });
+
+test('a verdict says how seldom a slow loop called', async () => {
+  const body = `for (;;) { ${look}; await this.env.sleep(7_000); }`;
+  expect(await messageOf(aLeaderOnceFaultsStop, { body }, {})).toContain('`exists` calls were 7000 ms apart');
+});
