@@ -4,7 +4,7 @@ import type { Books } from '../books/books.ts';
 import { beatMaxMs } from '../books/election-timers.ts';
 import { beatsTo, floodOf } from './flood.ts';
 import { lastTimerOf, withLastCall } from './last-calls.ts';
-import { lastOf, presentLife } from './looking-back.ts';
+import { presentLife } from './looking-back.ts';
 import { headed, milliseconds, Name, name, type Rule, when } from './rule.ts';
 
 /** The first AppendEntries that a turn sent. */
@@ -124,9 +124,11 @@ export const heartbeatInterval: Rule = {
   },
 };
 
-/** Whether a node has sent heartbeats since it started while it was not leader. */
+/** Whether a node has sent heartbeats since it started, in an event that it neither began nor ended as leader. */
 const sentOutOfOffice = ({ node }: Turn, { happened }: Books): boolean =>
-  lastOf(node, happened, (turn) => turn.role !== 'Leader' && beatOf(turn) !== undefined) !== undefined;
+  [...presentLife(node, happened)].some(
+    (turn, age, life) => turn.role !== 'Leader' && life[age + 1]?.role !== 'Leader' && beatOf(turn) !== undefined,
+  );
 
 /**
  * The deadline for a leader's next AppendEntries after one at `last`. A node that counts ticks counts none during a
