@@ -103,6 +103,27 @@ export default mutants({
       beatsSlowly,
     ],
   },
+  'backs-off-after-fifty-depositions': {
+    of,
+    killedBy: 'election-not-late',
+    bug: 'A node that has been deposed fifty times waits longer for good.',
+    edits: [
+      ...counting("this.state === 'Leader' && message.term > this.currentTerm"),
+      ['const delay = 150 +', 'const delay = (this.strikes >= 50 ? 350 : 150) +'],
+    ],
+  },
+  'backs-off-while-replies-overtake-it': {
+    of,
+    killedBy: 'election-not-late',
+    bug: 'A node waits longer once replies with higher terms have ended ten candidacies since its last win.',
+    edits: [
+      ...counting(
+        "this.state === 'Candidate' && message.type === 'RequestVoteReply' && message.term > this.currentTerm",
+      ),
+      ["this.state = 'Leader';", ["this.state = 'Leader';", 'this.strikes = 0;']],
+      waitsLonger,
+    ],
+  },
   'back-off-sticks-at-its-cap': {
     of,
     killedBy: 'election-timeout-drawn-anew',

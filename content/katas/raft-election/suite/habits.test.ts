@@ -57,6 +57,17 @@ const habits: [habit: string, solution: string, edits: Edit[]][] = [
       ['150 * this.env.random()', 'Math.floor(151 * this.env.random())'],
     ],
   ],
+  [
+    'counts its ticks instead of reading its clock',
+    'ticker.ts',
+    [
+      ['private electionAt', 'private tickedMs = 0; private electionAt'],
+      ['const now = this.env.now();', 'const now = (this.tickedMs += TICK_MS);'],
+      ['this.env.now() + ASK_AGAIN_MS', 'this.tickedMs + ASK_AGAIN_MS'],
+      ['this.env.now() + HEARTBEAT_MS', 'this.tickedMs + HEARTBEAT_MS'],
+      ['this.env.now() + 150 + 150', 'this.tickedMs + 160 + 140'],
+    ],
+  ],
   ['draws its timeouts from only 150–175 ms', plain, [['150 * this.environment', '25 * this.environment']]],
   ['draws them from as few with Math.random', plain, [['150 * this.environment', '25 * Math']]],
   [

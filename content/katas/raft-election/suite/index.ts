@@ -25,8 +25,12 @@ import * as votes from './rules/votes.ts';
 import { asData, fromData } from './schedules/data.ts';
 import { directedClusters, splits, typicalClusters } from './schedules/directed-clusters.ts';
 import { directedNodes } from './schedules/directed-nodes.ts';
-import { directedTimers, programSeedOf } from './schedules/directed-timers.ts';
+import { directedTimers, highTerms, programSeedOf } from './schedules/directed-timers.ts';
 import { recoveries } from './schedules/recoveries.ts';
+import { deadlines } from './schedules/rounds/deadlines.ts';
+import { fewerRounds } from './schedules/rounds/fewer-rounds.ts';
+import { repeats } from './schedules/rounds/repeats.ts';
+import { rivals } from './schedules/rounds/rivals.ts';
 import type { RaftSchedule } from './schedules/schedule.ts';
 import { seededCluster, seededNode } from './schedules/seeded.ts';
 import { shorterSchedules, type Broken } from './schedules/shorter.ts';
@@ -114,7 +118,9 @@ const plan = {
   },
   smaller(schedule: RaftSchedule, shown: Shown<Observed>): Iterable<RaftSchedule> {
     if (schedule.world.fates !== null) return smallerSchedules(schedule, brokenIn(shown));
-    return shown.observed ? [shown.observed.written()] : [];
+    if (!shown.observed) return [];
+    const before = shown.observed.happened.slice(0, brokenIn(shown)?.event);
+    return [...fewerRounds(schedule, before), shown.observed.written()];
   },
   shorter: (schedule: RaftSchedule, shown: Shown<Observed>) => shorterSchedules(schedule, brokenIn(shown)),
   asData,
@@ -150,12 +156,28 @@ const scenarios = [
     seeded: seededCluster,
     typical: typicalClusters,
   }),
-  // It comes last because a stored counterexample finds its origin by index.
+  // New directed schedules come last, because a stored counterexample finds its origin by index.
   scenario({
     ...plan,
     id: 'recovery',
     title: 'One node after the same fault has struck many times',
-    directed: recoveries,
+    directed: [...recoveries, ...repeats, ...highTerms],
+    share: 0,
+    seeded: seededNode,
+  }),
+  scenario({
+    ...plan,
+    id: 'deadline',
+    title: 'One node whose messages arrive just after its deadlines',
+    directed: deadlines,
+    share: 0,
+    seeded: seededNode,
+  }),
+  scenario({
+    ...plan,
+    id: 'rival',
+    title: 'One node whose answers are held up while a rival leads and leaves',
+    directed: rivals,
     share: 0,
     seeded: seededNode,
   }),

@@ -35,7 +35,7 @@ function hasBadNetwork({ world: { network, faults, fates }, triggers, peers }: R
   if (network.loss > 0 || network.duplication > 0 || network.spikeMs > 0) return true;
   if (faults.some(({ kind }) => kind === 'cut' || kind === 'pause')) return true;
   if (triggers.some(({ then }) => then !== 'crash') || fates?.some(({ outcome }) => outcome === 'drop')) return true;
-  if (peers.kind !== 'scripted') return false;
+  if (peers.kind !== 'scripted') return peers.kind === 'cued';
   const { grant, higher, twice, delayMaxMs, ignoresHeartbeatsFrom, retorts } = peers.behaviour;
   if (higher > 0 || twice > 0 || delayMaxMs > gentle.delayMaxMs || ignoresHeartbeatsFrom !== undefined) return true;
   // A peer challenges a node that may have won only if it has missed the heartbeats.
@@ -63,6 +63,7 @@ export function withoutLaterStages(schedule: RaftSchedule): [stage: string, Raft
   const withoutDisks = {
     ...withWorld(schedule, { disks: disks.map(() => null), faults: faults.filter(({ kind }) => kind !== 'restart') }),
     triggers: schedule.triggers.filter(({ then }) => then !== 'crash'),
+    peers: withoutCrashes(schedule.peers),
   };
   const restarts =
     faults.some(({ kind }) => kind === 'restart') || schedule.triggers.some(({ then }) => then === 'crash');
@@ -70,6 +71,11 @@ export function withoutLaterStages(schedule: RaftSchedule): [stage: string, Raft
   if (disks.some((disk) => disk?.log.length)) plainer.push(['logs', withoutLogs]);
   if (restarts || disks.some((disk) => disk !== null)) plainer.push(['restarts', withoutDisks]);
   return plainer;
+}
+
+function withoutCrashes(peers: RaftSchedule['peers']): RaftSchedule['peers'] {
+  if (peers.kind !== 'cued') return peers;
+  return { ...peers, rounds: peers.rounds.map((round) => round.filter(({ kind }) => kind !== 'crash')) };
 }
 
 /** The first stage that has all that a breach needed, if its schedule may not show that. `disks` are the first ones. */

@@ -7,10 +7,10 @@ import type { World } from '#grader/sim/world/world.ts';
 import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import type { Books } from '../books/books.ts';
-import type { PeerBehaviour, RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
+import type { Line, PeerBehaviour, RaftSchedule, ScriptedMessage } from '../schedules/schedule.ts';
 import { Director } from './peers.ts';
 
-interface Line {
+interface Said {
   from: number;
   message: RaftMessage;
 }
@@ -25,8 +25,8 @@ export class PeerMessages {
   readonly #peers: RaftSchedule['peers'];
   readonly #director: Director;
   readonly #world: World<RaftMessage, RaftDisk>;
-  /** Scheduled answers and retorts, by the number of their moment. */
-  readonly #pending: Line[] = [];
+  /** Scheduled answers, retorts and cues, by the number of their moment. */
+  readonly #pending: ((entry: Entry) => void)[] = [];
 
   constructor({ peers, world: { seed } }: RaftSchedule, books: Books, world: World<RaftMessage, RaftDisk>) {
     this.#peers = peers;
@@ -56,11 +56,13 @@ export class PeerMessages {
         return;
       case 'scripted': {
         const move = peers.moves[index];
-        if (move === undefined) return this.#say(this.#pending[index - peers.moves.length] as Line, entry);
+        if (move === undefined) return this.#pending[index - peers.moves.length]!(entry);
         const message = this.#director.resolve(move);
         if (message) this.#say({ from: move.from, message }, entry);
         return;
       }
+      case 'cued':
+        return this.#pending[index]!(entry);
       case 'replayed': {
         const { from, message } = peers.messages[index] as ScriptedMessage;
         if (message.type === 'RequestVoteReply' && message.granted) this.#director.regrant(from, message.term, entry);
@@ -69,12 +71,26 @@ export class PeerMessages {
     }
   }
 
-  #sayLater(line: Line, delayMs: number): void {
-    this.#world.moment(this.#world.now + delayMs, this.#pending.push(line) - 1);
+  /** Runs the action at that virtual time. */
+  at(at: number, action: (entry: Entry) => void): void {
+    this.#world.moment(at, this.#pending.push(action) - 1);
   }
 
-  #say({ from, message }: Line, entry: Entry): void {
-    if (!this.#director.allows(from, message, entry)) return;
+  /** Sends a cue's line, if a correct peer could. */
+  cue(line: Line, entry: Entry): void {
+    const message = this.#director.cue(line, entry);
+    if (message) this.#send(line.from, message);
+  }
+
+  #sayLater(said: Said, delayMs: number): void {
+    this.at(this.#world.now + delayMs, (entry) => this.#say(said, entry));
+  }
+
+  #say({ from, message }: Said, entry: Entry): void {
+    if (this.#director.allows(from, message, entry)) this.#send(from, message);
+  }
+
+  #send(from: number, message: RaftMessage): void {
     this.said.push({ at: this.#world.now, from, to: 0, message });
     this.#world.sendScripted(from, 0, message, 0);
   }

@@ -10,10 +10,12 @@ import type { RaftDisk, RaftMessage } from '../../world/protocol.ts';
 import type { Entry } from '../../world/turn.ts';
 import type { NodeBook } from '../books/book-entries.ts';
 import type { Books } from '../books/books.ts';
-import type { LogEnd, PeerBehaviour, Move } from '../schedules/schedule.ts';
+import type { Line, LogEnd, PeerBehaviour, Move } from '../schedules/schedule.ts';
 
 /** The director's place in `draw`, above those of links and nodes. */
 const directorPlace = 1 << 18;
+/** How far a stale line may go back. The node chooses its term, so the search needs a bound. */
+const termsBackMax = 16;
 
 /** Decides what the scripted peers may say in one execution. The node under test has index 0. */
 export class Director {
@@ -43,6 +45,31 @@ export class Director {
     const term = node.term + move.termOffset;
     if (term < 1) return null;
     if (move.type === 'Refusal') return this.#lateRefusal(move.from, term);
+    return this.#request(move, term);
+  }
+
+  /** The message for a line, already recorded in the books. Null if the peer cannot send it. */
+  cue(line: Line, entry: Entry): RaftMessage | null {
+    const latest = (this.#books.nodes[0] as NodeBook).term + line.termOffset;
+    const earliest = Math.max(1, line.termOffset < 0 ? latest - termsBackMax : latest);
+    for (let term = latest; term >= earliest; term--) {
+      const message = line.type.endsWith('Reply') ? this.#reply(line, term, entry) : this.#request(line, term);
+      if (message && this.allows(line.from, message, entry)) return message;
+    }
+    return null;
+  }
+
+  /** Null unless the peer has received a request to which this could be the reply. */
+  #reply({ type, from, granted }: Line, term: number, entry: Entry): RaftMessage | null {
+    const reply = { type, term, sender: -1, lastLogIndex: 0, lastLogTerm: 0, granted, entries: 0 };
+    if (type === 'AppendEntriesReply')
+      return (granted ? this.#books.leader(term)?.node === 0 : this.#beatBefore(from, term)) ? reply : null;
+    if (granted) this.regrant(from, term, entry);
+    return this.#askedBefore(from, term + 1) ? reply : null;
+  }
+
+  #request(move: Move | Line, term: number): RaftMessage {
+    const node = this.#books.nodes[0] as NodeBook;
     const sender = (this.#books.nodes[move.from] as NodeBook).id;
     if (move.type === 'AppendEntries')
       return { type: 'AppendEntries', term, sender, lastLogIndex: 0, lastLogTerm: 0, granted: false, entries: 0 };
@@ -149,7 +176,7 @@ export class Director {
     this.#firstAsked[to] ??= message.term;
   }
 
-  /** Records the vote behind a replayed grant, so that the books allow the grant. */
+  /** Records the vote behind a replayed or cued grant, so that the books allow the grant. */
   regrant(peer: number, term: number, entry: Entry): void {
     if (
       this.#asked.has(term * 16 + peer) &&
@@ -193,7 +220,7 @@ export class Director {
 }
 
 /** The candidate's last index and term. The last entry's term never exceeds the candidate's. */
-function logOf({ log }: Move, node: NodeBook, term: number): LogEnd {
+function logOf({ log }: Pick<Move, 'log'>, node: NodeBook, term: number): LogEnd {
   const { lastLogIndex: index, lastLogTerm: last } = node;
   if (typeof log !== 'string') return log;
   switch (log) {

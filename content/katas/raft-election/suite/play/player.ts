@@ -28,6 +28,7 @@ import { writtenOut } from '../schedules/written-out.ts';
 import { canWait } from './can-wait.ts';
 import { type Broken, Calm } from './calm.ts';
 import { PeerMessages } from './peer-messages.ts';
+import { Rounds } from './rounds.ts';
 import { Triggers } from './triggers.ts';
 import { countTurn, logTurn } from './turn-log.ts';
 
@@ -75,6 +76,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
   #books!: Books;
   #peerMessages!: PeerMessages;
   #triggers!: Triggers;
+  #rounds: Rounds | null = null;
   #saves!: Saves;
   #calm: Calm | null = null;
   #instances!: Instances<RaftMessage>;
@@ -142,11 +144,8 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     books.record(turn);
     countTurn(this.#log, turn);
     const faults = this.#triggers.strike(turn, books.nodes.length, this.#schedule.world.calmAt);
-    for (let index = 0; index < faults.length; index++) {
-      const fault = faults[index] as WorldFault;
-      this.#injected.push(fault);
-      this.#world.inject(fault);
-    }
+    for (let index = 0; index < faults.length; index++) this.#inject(faults[index] as WorldFault);
+    if (this.#rounds?.follow(turn, books.slots[0]!.timers) === false) return false;
     if (!this.#watchCalm(turn)) return false;
     if (turn.kind === 'timer' && turn.sent.length === 0 && --this.#idleTicksLeft === 0) return false;
     return turn.at <= this.#brokenAt + goOnMs && turn.event <= this.#brokenAfter + goOnEvents;
@@ -178,6 +177,7 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     if (schedule.comparesTimeouts) for (const node of this.#books.nodes) node.waits = [];
     this.#peerMessages = new PeerMessages(schedule, this.#books, this.#world);
     this.#triggers = new Triggers(schedule.triggers);
+    this.#rounds = this.#roundsOf(schedule);
     this.#saves = new Saves();
     this.#calm = liveness && new Calm(world, liveness, this.#books);
     this.#instances = new Instances(subject, nodeClass);
@@ -189,6 +189,20 @@ export class Player implements Observer<RaftMessage, RaftDisk> {
     this.#foundAtEnd = false;
     this.#idleTicksLeft = schedule.idleTicksMax ?? Infinity;
     return scripted;
+  }
+
+  #roundsOf({ peers }: RaftSchedule): Rounds | null {
+    if (peers.kind !== 'cued') return null;
+    return new Rounds(peers.rounds, {
+      at: (at, action) => this.#peerMessages.at(at, action),
+      say: (line) => this.#peerMessages.cue(line, this.#entry()),
+      inject: (fault) => this.#inject(fault),
+    });
+  }
+
+  #inject(fault: WorldFault): void {
+    this.#injected.push(fault);
+    this.#world.inject(fault);
   }
 
   #observed(ending: Ending): Observed {

@@ -143,7 +143,7 @@ export const timeoutDrawnAnew: Rule = {
     const low = Math.min(...rounds);
     const high = Math.max(...rounds);
     if (high - low >= spreadMinMs) return null;
-    // A timeout that never varied has a far shorter counterexample where the draws are well spread.
+    // A timeout that never varied has a far shorter counterexample where the draws are well spread: see `highTerms`.
     if (node.waits === null && Math.max(...node.rounds) - Math.min(...node.rounds) < spreadMinMs) return null;
     return finding`${Name(node)} started ${rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${between(low, high)} after the previous one. Pick a new random timeout each time.`;
   },

@@ -111,3 +111,8 @@ export const directedTimers: readonly RaftSchedule[] = [
   ...sameResets.map((directed) => compared({ ...directed, seed: spreadSeed })),
   ...silentPeers,
 ];
+
+/** A timeout that grows with the term has long reached its cap here: a candidate's, and a follower's. */
+export const highTerms: readonly RaftSchedule[] = [[], [heartbeat(1, 1, 1), heartbeat(2, 1, 1)]].map((retorts) =>
+  compared({ ...afterEachElection(retorts), seed: spreadSeed, disk: { ...saved, term: 65_400 } }),
+);

@@ -58,10 +58,28 @@ export interface ScriptedMessage {
   message: RaftMessage;
 }
 
+/**
+ * Any message that a peer sends on cue. A negative `termOffset` goes back to the last term in which the peer could have
+ * sent it. A line that no correct peer could send is left out.
+ */
+export type Line = Pick<Move, 'from' | 'termOffset' | 'log'> & Pick<RaftMessage, 'type' | 'granted'>;
+
+/** Its time counts from the beginning of its round. */
+export type Cue =
+  | { kind: 'say'; at: number; line: Line }
+  | { kind: 'pause' | 'crash'; at: number; forMs: number }
+  /** The line arrives just before each of the node's timers that fires within this time. */
+  | { kind: 'race'; at: number; forMs: number; line: Line };
+
+/** What happens to the node under test between its start, or one of its elections, and its next election. */
+export type Round = readonly Cue[];
+
 type Peers =
   | { kind: 'submission' }
   /** All but node 0 are played by the judge. */
   | { kind: 'scripted'; moves: readonly Move[]; behaviour: PeerBehaviour }
+  /** Likewise, but they send only what a cue tells them to. */
+  | { kind: 'cued'; rounds: readonly Round[] }
   | { kind: 'replayed'; messages: readonly ScriptedMessage[] };
 
 export interface RaftSchedule {

@@ -1,0 +1,69 @@
+/** Mutants that bring about a condition under which one check says nothing. Another must then catch them. */
+import { mutants } from '#content/testing/mutants.ts';
+
+const of = 'class-with-fields.ts';
+
+export default mutants({
+  'floods-once-it-has-stepped-down': {
+    of: 'leads-while-heard.ts',
+    killedBy: 'heartbeat-interval',
+    bug: 'A leader sends its heartbeats before it checks its majority. Once it has lost one, it sends them every 10 ms.',
+    edits: [
+      ['private cancel =', ['private beatMs = 50;', 'private cancel =']],
+      ['if (!this.isMajority(heard)) return this.becomeFollower();', ''],
+      [
+        'this.then(50, () => this.lead());',
+        [
+          'if (this.isMajority(heard)) return this.then(this.beatMs, () => this.lead());',
+          'this.beatMs = 10;',
+          'this.becomeFollower();',
+        ],
+      ],
+    ],
+  },
+  'timeout-grows-with-the-term': {
+    of,
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'Each term adds 1 ms to the timeout, up to 300 ms, so it never varies in a node that starts in a high term.',
+    edits: [['setTimer(delay,', 'setTimer(Math.min(300, delay + this.currentTerm),']],
+  },
+  'repeats-its-vote-instead-of-standing': {
+    of,
+    killedBy: 'every-request-answered',
+    bug: 'A voter whose time is up sends its vote again, which resets its timer.',
+    edits: [
+      [
+        'this.currentTerm += 1;',
+        [
+          'if (this.votedFor !== null && this.votedFor !== this.id) {',
+          "  this.environment.send(this.votedFor, { type: 'RequestVoteReply', term: this.currentTerm, voteGranted: true });",
+          '  return this.resetElectionTimer();',
+          '}',
+          'this.currentTerm += 1;',
+        ],
+      ],
+    ],
+  },
+  'winner-wipes-its-saved-vote': {
+    of,
+    killedBy: 'one-vote-per-term',
+    bug: 'A new leader saves its term without its vote, so a restart agrees with the disk and still frees the vote.',
+    edits: [
+      [
+        "this.state = 'Leader';",
+        [
+          "this.state = 'Leader';",
+          'this.environment.disk.save({ currentTerm: this.currentTerm, votedFor: null, log: this.log });',
+        ],
+      ],
+    ],
+  },
+  'saves-a-term-ahead': {
+    of,
+    killedBy: 'candidacy-starts-new-term',
+    bug: 'A node saves the next term instead of its vote, so its disk is never behind a message.',
+    edits: [
+      ['currentTerm: this.currentTerm, votedFor: this.votedFor', 'currentTerm: this.currentTerm + 1, votedFor: null'],
+    ],
+  },
+});
