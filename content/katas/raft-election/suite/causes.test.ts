@@ -1,12 +1,12 @@
 /** A verdict begins with the mistake, not with its consequences. */
 import { expect, test } from 'vitest';
-import { mutantOf } from '#content/testing/mutants.ts';
+import { applied, type Edit, mutantOf } from '#content/testing/mutants.ts';
 import { inProcessProgram } from '#grader/kit/testing/in-process-program.ts';
 import suite from './index.ts';
 
-async function verdictOn(mutant: string) {
+async function verdictOn(mutant: string, edits: Edit[] = []) {
   const { source } = await mutantOf('raft-election', mutant);
-  const session = suite.open(inProcessProgram(source), { seed: 7301, schedules: 300 });
+  const session = suite.open(inProcessProgram(applied(edits, source)), { seed: 7301, schedules: 300 });
   session.explore(Infinity);
   const result = session.conclude();
   if (result.kind !== 'explored') throw new Error(`crashed: ${result.error}`);
@@ -18,18 +18,23 @@ test.each([
   ['votes-counted-after-stepping-down', /votes that reach a follower do not count/],
   [
     'leader-keeps-its-election-timer',
-    /^Node 0 led term 1 .* started an election for term 2 .* A leader must not run an election timer/,
+    /^Node 0 led term 1 .* started an election for term 2 .* it must stop or ignore its election timer/,
   ],
   ['heartbeat-timer-left-running', /^Node 0 sent AppendEntries for term \d+ .* though it was a follower/],
   ['every-late-vote-starts-heartbeats', /only .* ms after the previous one/],
   ['logs-compared-as-arrays', /compared as numbers, not as text/],
   ['vote-forgotten-at-restart', /^Node 0 started at .* ms with no vote in term \d+, but its disk has a vote for node/],
-  ['last-answer-counts', /it answered an older request, and it does not cancel the vote that had arrived at/],
+  ['last-answer-counts', /it may have answered an older request, and it does not cancel the vote that had arrived at/],
   ['asks-again-after-its-candidacy', /^Node 0 asked for votes in term \d+ at .* ms as a follower\. Only a/],
   ['role-in-lower-case', /^Node 0 broke the contract at .* ms: its state is "candidate", not "Follower", /],
 ])('the verdict on %s names the cause first @slow', async (mutant, cause) => {
   const [first] = await verdictOn(mutant);
   expect(first?.message).toMatch(cause);
+});
+
+test('a node without a timer is not told that it never set one if it did before its crash', async () => {
+  const [late] = await verdictOn('no-timer-after-a-restart', [['load() === null', 'load()?.votedFor !== this.id']]);
+  expect(late?.message).toMatch(/It had set no timer since its restart\.$/);
 });
 
 test('an election that comes late cites the valid reset, the invalid one and the missed deadline', async () => {

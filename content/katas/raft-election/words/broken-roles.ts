@@ -34,7 +34,10 @@ export const brokenRoles: Breaches<Moment> = {
     );
   },
   'vote-needs-up-to-date-log': votesForOlderLog,
-  'vote-kept-within-term': ({ is }) => breach('forgets vote', 'forgets its vote', `within term ${is.term ?? '–'}`),
+  'vote-kept-within-term': ({ is }) => {
+    const does = typeof is.vote === 'number' ? 'changes' : 'forgets';
+    return breach(`${does} vote`, `${does} its vote`, `within term ${is.term ?? '–'}`);
+  },
   'leader-has-majority': (moment) => breach('no majority', `only ${tallyOf(moment)}, yet`, standsAs(moment.is)),
   'leader-stood-for-election': ({ is }) => breach('not elected', 'never elected, yet', standsAs(is)),
   'won-election-taken': (moment) => breach('not leader', 'not leader, despite', tallyOf(moment)),
@@ -43,9 +46,10 @@ export const brokenRoles: Breaches<Moment> = {
   'candidate-yields-to-leader': () => breach('ignores leader', 'stays a candidate', 'despite the leader'),
   'deposed-leader-silent': () => breach('not leader', 'not leader, yet sends', 'heartbeats'),
   'every-request-answered': ({ event, scene }) => {
-    const from = event.message?.from;
+    if (!event.message || event.message.type?.endsWith('Reply')) return breach('stray reply', 'replies to no request');
+    const { from } = event.message;
     const answers = (event.sent ?? []).filter(({ to, type }) => to === from && type?.endsWith('Reply')).length;
-    const asker = from === undefined ? 'it' : `node ${scene.names.id(from)}`;
+    const asker = `node ${scene.names.id(from)}`;
     return answers > 1
       ? breach('answers twice', `answers ${asker} twice`)
       : breach('no answer', `does not answer ${asker}`);
@@ -69,8 +73,11 @@ function votesForOlderLog(moment: Moment): Breach {
   );
 }
 
-const givesUp = (purpose: Purpose | undefined): string =>
-  purpose === 'asks' ? 'for a rival in its term' : purpose === 'refuses' ? 'after a refusal' : 'when it times out';
+function givesUp(purpose: Purpose | undefined): string {
+  if (purpose === undefined) return 'when a timer fires';
+  if (purpose === 'asks') return 'for a rival in its term';
+  return purpose === 'refuses' ? 'after a refusal' : 'after a reply';
+}
 
 /** The term of the heartbeat or vote that this event sent, or else the node's own term. */
 function termLed({ event, is }: Moment): number | string {

@@ -15,11 +15,12 @@ export const brokenTerms: Breaches<Moment> = {
     const from = was?.term ?? diskOf(event)?.term ?? '–';
     return breach(`back to ${is.term}`, 'its term drops', `from ${from} to ${is.term ?? '–'}`);
   },
-  'higher-term-adopted': ({ is, event }) => {
+  'higher-term-adopted': ({ was, is, event }) => {
     const term = event.message && termOf(event.message);
     if (typeof term === 'number' && term > (is.term ?? 0))
       return breach(`stays in ${is.term}`, `stays in term ${is.term}`, `despite term ${term}`);
     if (is.role !== 'follower') return breach('not follower', `stays ${is.role}`, `despite term ${is.term}`);
+    if (is.vote !== was?.vote) return breach('vote used', 'has used its vote', `in the new term ${is.term}`);
     return breach('old vote kept', 'keeps its old vote', `in the new term ${is.term}`);
   },
   'older-term-refused': (moment) => {
@@ -41,8 +42,8 @@ export const brokenTerms: Breaches<Moment> = {
     const to = sentTo(moment, 'grants')[0];
     if (to !== undefined) return breach('not saved', 'vote not yet on disk:', `votes for node ${to}`);
     const lost = unsaved(moment.event);
-    // If both are on disk after the event, neither was when the node sent this.
-    const what = lost.vote && !lost.term ? 'own vote' : 'term, vote';
+    // If the term is on disk after the event, it may also have been when the node sent this.
+    const what = lost.term ? 'term, vote' : 'own vote';
     if (sentTo(moment, 'asks').length > 0) return breach('not saved', `${what} not on disk:`, 'asks for votes');
     return breach('not saved', 'term not yet on disk:', `answers in term ${moment.is.term ?? '–'}`);
   },

@@ -64,7 +64,7 @@ function starts(moment: Moment): EventWords {
 
 function timerFires(moment: Moment): EventWords {
   const { was, is, scene } = moment;
-  if (won(moment)) return leads(moment, 'Election timer fires');
+  if (won(moment)) return leads(moment, is.term === was?.term ? 'A timer fires' : 'Election timer fires');
   const changed = changes(moment);
   if (is.role === 'candidate' && is.term !== was?.term) {
     const own = is.vote === selfOf(moment) ? 'votes for itself' : voteOf(moment);

@@ -145,7 +145,7 @@ export const timeoutDrawnAnew: Rule = {
     if (high - low >= spreadMinMs) return null;
     // A timeout that never varied has a far shorter counterexample where the draws are well spread: see `highTerms`.
     if (node.waits === null && Math.max(...node.rounds) - Math.min(...node.rounds) < spreadMinMs) return null;
-    return finding`${Name(node)} started ${rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${between(low, high)} after the previous one. Pick a new random timeout each time.`;
+    return finding`${Name(node)} started ${rounds.length + 1} elections in a row, the last ${when(turn, electing(turn))}, always ${between(low, high)} after the previous one. Timeouts must be random, and spread over more than ${spreadMinMs} ms.`;
   },
 };
 
@@ -157,7 +157,7 @@ function sameWaits(turn: Turn, before: readonly Wait[]): Finding | null {
   const low = Math.min(...waits);
   const high = Math.max(...waits);
   if (waits.length < waitsMin || high - low >= spreadMinMs) return null;
-  return finding`${Name(node)} ${node.resetCause} ${when(node.reset)}, and started an election ${when(turn, electing(turn))}. It has waited ${between(low, high)} after all ${waits.length} such events. A follower must also pick a new random timeout each time.`;
+  return finding`${Name(node)} ${node.resetCause} ${when(node.reset)}, and started an election ${when(turn, electing(turn))}. It has waited ${between(low, high)} after all ${waits.length} such events. A follower’s timeouts must also be random, and spread over more than ${spreadMinMs} ms.`;
 }
 
 const between = (low: number, high: number): string =>

@@ -36,7 +36,8 @@ const endOf = ({ live, firedIn, clearedIn }: Timer): number => (live ? Infinity 
 export function lastTimerOf(node: NodeBook, since: number, books: Books): LastCall {
   const now = books.happened.length;
   const timers = timersOf(node, books);
-  if (timers.length === 0) return { sentence: 'It had never set a timer.' };
+  if (timers.length === 0)
+    return { sentence: node.crash ? 'It had set no timer since its restart.' : 'It had never set a timer.' };
   const running = timers.filter((timer) => endOf(timer) >= now);
   if (running.length === 0) {
     const last = timers.reduce((latest, timer) => (endOf(timer) > endOf(latest) ? timer : latest));

@@ -36,10 +36,10 @@ export const singleLeaderPerTerm: Rule = {
     // Two majorities share a voter. If one voted for both leaders, that is the explanation.
     const both = books.nodes.find((voter) => {
       const votes = books.twice(claimed, voter.index)?.map(({ candidate }) => candidate);
-      return votes?.includes(other.id) === true && votes.includes(turn.node.id);
+      return [won, turn].every((win) => votes?.includes(win.node.id) === true && heldVoteOf(voter, win, books));
     });
     const votes = both && books.twice(claimed, both.index);
-    if (both && votes?.some(({ candidate, event }) => candidate === other.id && event <= first.event)) {
+    if (both && votes) {
       const whom = ({ candidate }: Vote) => (candidate === both.id ? 'itself' : `node ${candidate}`);
       return finding`${Name(both)} voted twice in term ${claimed}, for ${whom(votes[0])} ${when(votes[0])} and for ${whom(votes[1])} ${when(votes[1])}. As a result, ${name(other)} became leader ${when(first)}, and so did ${name(turn.node)} ${claim}.`;
     }
@@ -53,6 +53,16 @@ export const singleLeaderPerTerm: Rule = {
     return finding`${Name(other)} became leader of term ${claimed} ${when(first)}, and so did ${name(turn.node)} ${claim}${later}.`;
   },
 };
+
+/** Whether the voter's vote had reached the winner by its win. One that was still on its way explains nothing. */
+function heldVoteOf(voter: NodeBook, win: Turn, { happened }: Books): boolean {
+  if (voter === win.node) return true;
+  return [...happened.slice(0, win.event), win].some(({ node, received }) => {
+    if (node !== win.node || received?.from !== voter.index) return false;
+    const { type, granted, term } = received.message;
+    return type === 'RequestVoteReply' && granted && term === win.term;
+  });
+}
 
 const claims = ({ role, term }: Turn, claimed: number): string =>
   role === 'Leader' && term === claimed

@@ -96,7 +96,7 @@ function secondThoughts(turn: Turn, books: Books): string {
   const outcome = votedBefore
     ? `it does not cancel the vote that had arrived at ${milliseconds(votedBefore.at)}`
     : 'the vote that followed counts';
-  return ` A refusal from ${name(books.nodes[from] as NodeBook)} had arrived at ${milliseconds(refusal.at)}; it answered an older request, and ${outcome}.`;
+  return ` A refusal from ${name(books.nodes[from] as NodeBook)} had arrived at ${milliseconds(refusal.at)}; it may have answered an older request, and ${outcome}.`;
 }
 
 /** A node that uses ids as indexes loses votes only if an id is not a valid index. */

@@ -38,7 +38,7 @@ export const leaderLeadsOn: Rule = {
     if (node.role !== 'Leader' || (turn.role === 'Leader' && !turn.election)) return null;
     if (turn.term < node.term || !ownDoing(turn)) return null;
     if (turn.election)
-      return finding`${Name(node)} led term ${node.term} until it started an election for term ${turn.term} ${when(turn, turn)}. A leader must not run an election timer. If it loses its majority, it may become a follower, and must then wait for a whole timeout.`;
+      return finding`${Name(node)} led term ${node.term} until it started an election for term ${turn.term} ${when(turn, turn)}. A leader must not stand, so it must stop or ignore its election timer. If it loses its majority, it may become a follower, and must then wait for a whole timeout.`;
     if (!hearsMajority(turn, books)) return null;
     return finding`${Name(node)} led term ${node.term}, and a majority, itself included, had answered it within the last ${electionMinMs} ms, but it became a ${turn.role.toLowerCase()} ${when(turn, turn)}, ${occasionOf(turn, books)}. Only a higher term, or an election timeout without a majority, may make a leader step down.`;
   },
@@ -78,6 +78,6 @@ function occasionOf({ received }: Turn, { nodes }: Books): string {
   const { type, granted } = received.message;
   const sender = name(nodes[received.from] as NodeBook);
   if (type === 'RequestVoteReply' && !granted) return `when ${sender} refused its vote`;
-  if (type === 'AppendEntriesReply' && !granted) return `when ${sender} refused an old heartbeat`;
+  if (type === 'AppendEntriesReply' && !granted) return `when ${sender} refused a heartbeat`;
   return `when it received ${article(type)} for that term from ${sender}`;
 }

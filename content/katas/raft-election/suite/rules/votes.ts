@@ -37,7 +37,8 @@ export const oneVotePerTerm: Rule = {
       const again = whom(candidate, turn);
       const between = node.crash !== null && node.crash.event > first.event ? node.crash : null;
       const restart = between && lastOf(node, books.happened, ({ kind }) => isStart(kind));
-      if (between && restart?.vote !== first.candidate)
+      // A node that restarts in a later term is right to have dropped that vote.
+      if (between && restart && restart.term <= message.term && restart.vote !== first.candidate)
         return finding`${Name(node)} voted for ${once} ${when(first)}, crashed ${when(between)}, and voted for ${again} ${when(turn, flight)}, both in term ${message.term}: after the restart it had forgotten its vote.`;
       const remembered =
         node.term === message.term
