@@ -22,6 +22,20 @@ export default mutants({
     bug: 'A higher term renews an expired deadline, and the node ticks so fast that most random schedules end early.',
     edits: [renewsOnAdopting, ['TICK_MS = 10', 'TICK_MS = 1']],
   },
+  'freed-vote-renews-an-expired-deadline': {
+    of,
+    killedBy: 'election-not-late',
+    bug: 'A higher term renews an expired deadline, but only if the node had voted.',
+    edits: [
+      [
+        'this.votedFor = null;',
+        [
+          'if (this.votedFor !== null && this.electionAt <= this.env.now()) this.postponeElection();',
+          'this.votedFor = null;',
+        ],
+      ],
+    ],
+  },
   'stale-vote-extends-an-expired-deadline': {
     of,
     killedBy: 'election-not-late',

@@ -40,8 +40,8 @@ test('the same seed always gives the same events in 300 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "c12cdb8a34ce9635",
-      24539,
+      "c664d0343329931d",
+      24611,
     ]
   `);
   expect(judge(solution)).toEqual(result);

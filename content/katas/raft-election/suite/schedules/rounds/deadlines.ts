@@ -81,6 +81,22 @@ const lateVotes: Round[] = [
   ],
 ];
 
+/** A follower has voted for its leader, for itself or for nobody, or has voted and has no leader. */
+const pasts = [
+  [asks(4, 1), beats(4)],
+  [beats(4), beats(4)],
+  [beats(4, 1), beats(4)],
+  [asks(4, 1), asks(4)],
+];
+
+/**
+ * A higher term clears a follower's vote and leader, so a mistake that depends on them happens only once. After so late
+ * a pause, one renewal is too much with six draws of seven.
+ */
+const firstHigherTerms: Round[] = pasts.flatMap((past) =>
+  higher.map((line) => [...said(askedAt, ...past), ...duringPause(askedAt + electionMinMs, electionMaxMs, line)]),
+);
+
 const trying = (way: Way, trials: readonly Trial[]): Round[] => trials.flatMap((trial) => inEachRole(way, trial));
 /** The deadline with which the node starts. */
 const first = (way: Way): Round => way.election(askedAt, asksInVain(3, 1));
@@ -88,5 +104,11 @@ const first = (way: Way): Round => way.election(askedAt, asksInVain(3, 1));
 export const deadlines: readonly RaftSchedule[] = [
   // Racing with a message that resets the timer would keep the deadline from ever passing.
   [first(raced), ...trying(raced, resettingNothing)],
-  [first(paused), ...trying(paused, resettingNothing), ...trying(pausedOnce, resetting), ...lateVotes],
+  [
+    first(paused),
+    ...trying(paused, resettingNothing),
+    ...trying(pausedOnce, resetting),
+    ...lateVotes,
+    ...firstHigherTerms,
+  ],
 ].map((rounds) => inRounds([0, 1, 2, 3, 4], rounds));
