@@ -1,4 +1,4 @@
-import { finding } from '#grader/check/finding.ts';
+import { finding, type Finding } from '#grader/check/finding.ts';
 import { termAt } from '../../world/logs.ts';
 import { type Turn, when } from '../../world/turn.ts';
 import type { Books, Commit } from './books.ts';
@@ -8,6 +8,35 @@ import { commitRule, turnRule } from './rule.ts';
 const onMajority = ({ stored }: Commit): number => stored.toSorted((a, b) => b - a)[stored.length >> 1]!;
 
 const leads = ({ turn }: Commit): boolean => turn.after.state === 'Leader';
+
+/** Other nodes may have the entry too, without the leader knowing. */
+const knownCopies = ({ turn, stored }: Commit): string =>
+  `it knew of saved copies on only ${stored.filter((last) => last >= turn.after.commitIndex).length} of ${stored.length} nodes`;
+
+/** The last turn in which a peer that does not count for this commit acknowledged its index, in an earlier term. */
+function oldReplyBehind({ turn, stored }: Commit, turns: readonly Turn[]): Turn | undefined {
+  const { commitIndex, currentTerm } = turn.after;
+  const isOutdated = ({ node, received: reply }: Turn): boolean =>
+    node === turn.node &&
+    reply?.message.type === 'AppendEntriesReply' &&
+    reply.message.success &&
+    reply.message.term < currentTerm &&
+    reply.message.index >= commitIndex &&
+    stored[reply.from]! < commitIndex;
+  return turns.slice(0, turn.event + 1).findLast(isOutdated);
+}
+
+/** Says what a leader did and knew, and why an `old` reply adds nothing to that. */
+function withOldReply({ turn }: Commit, did: string, knew: string, old: Turn | undefined): Finding {
+  if (!old) return finding`${did} ${when(turn, turn)}, when ${knew}.`;
+  const stale = `was from term ${old.received!.message.term}, and says nothing about term ${turn.after.currentTerm}`;
+  if (old === turn)
+    return finding`${did} ${when(turn, turn)}, when ${knew}. The reply that it had just received ${stale}.`;
+  return {
+    ...finding`${did} ${when(turn)}, when ${knew}. The reply that it received ${when(old)} ${stale}.`,
+    by: turn,
+  };
+}
 
 export const commitNeedsMajority = commitRule({
   id: 'commit-needs-majority',
@@ -19,28 +48,13 @@ export const commitNeedsMajority = commitRule({
   reached: leads,
   check(commit, { turns }) {
     const { turn, stored } = commit;
-    const { commitIndex: index, currentTerm, log } = turn.after;
+    const { commitIndex: index, log } = turn.after;
     if (!leads(commit) || index <= Math.min(log.length, onMajority(commit))) return null;
     const did = `Node ${turn.id} committed up to entry ${index}`;
     if (index > log.length) return finding`${did} ${when(turn, turn)}, though its log ended at index ${log.length}.`;
-    const copies = `it knew of saved copies on only ${stored.filter((last) => last >= index).length} of ${stored.length} nodes`;
     if (stored[turn.node]! < index)
-      return finding`${did} ${when(turn, turn)}, before a majority had saved it. Its own disk lacked the entry.`;
-    const isOutdated = ({ node, received: reply }: Turn): boolean =>
-      node === turn.node &&
-      reply?.message.type === 'AppendEntriesReply' &&
-      reply.message.success &&
-      reply.message.index >= index &&
-      stored[reply.from]! < index;
-    const old = turns.slice(0, turn.event + 1).findLast(isOutdated);
-    if (!old) return finding`${did} ${when(turn, turn)}, when ${copies}.`;
-    const stale = `was from term ${old.received!.message.term}, and says nothing about term ${currentTerm}`;
-    return old === turn
-      ? finding`${did} ${when(turn, turn)}, when ${copies}. The reply that it had just received ${stale}.`
-      : {
-          ...finding`${did} ${when(turn)}, when ${copies}. The reply that it received ${when(old)} ${stale}.`,
-          by: turn,
-        };
+      return finding`${did} ${when(turn, turn)}, when ${knownCopies(commit)}. Its own disk lacked the entry.`;
+    return withOldReply(commit, did, knownCopies(commit), oldReplyBehind(commit, turns));
   },
 });
 
@@ -52,15 +66,16 @@ export const commitOwnTerm = commitRule({
     'Voters compare last terms, so a node with a newer entry can still beat a majority that holds an older one: the paper’s Figure 8. An entry of the leader’s own term beats every rival, and commits all before it.',
   source: 'Raft, Figure 8 and §5.4.2',
   reached: (commit) => leads(commit) && commit.turn.after.log[0]?.term !== commit.turn.after.currentTerm,
-  check(commit) {
+  check(commit, { turns }) {
     const { turn, stored } = commit;
     const { commitIndex: index, currentTerm, log } = turn.after;
     const last = Math.min(log.length, onMajority(commit));
     if (!leads(commit) || index > last || termAt(log, last) === currentTerm) return null;
-    const copies = stored.filter((one) => one >= index).length;
     // If every node has the entry, no leader can lack it (§5.4.2).
-    if (copies === stored.length) return null;
-    return finding`Node ${turn.id} led term ${currentTerm}, and committed entry ${index} of term ${termAt(log, index)!} ${when(turn, turn)}, when ${copies} of ${stored.length} nodes had it. No entry of term ${currentTerm} had reached a majority.`;
+    if (stored.every((one) => one >= index)) return null;
+    const did = `Node ${turn.id} led term ${currentTerm}, and committed entry ${index} of term ${termAt(log, index)!}`;
+    const knew = `${knownCopies(commit)}. It knew of no majority for an entry of term ${currentTerm}`;
+    return withOldReply(commit, did, knew, oldReplyBehind(commit, turns));
   },
 });
 

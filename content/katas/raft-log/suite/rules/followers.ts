@@ -41,7 +41,7 @@ export const everyRequestAnswered = turnRule({
     const reply = sent.find((one) => isReply(one) && one.to === asker);
     const extra = sent.find((one) => isReply(one) && one !== reply);
     if (extra)
-      return finding`Node ${id} sent ${reply ? 'a second reply to one request' : 'a reply to a node that had not asked'} ${when(turn, extra)}.`;
+      return finding`Node ${id} sent ${extra.to === asker ? 'a second reply to one request' : 'a reply to a node that had not asked'} ${when(turn, extra)}.`;
     if (asker === -1 || reply?.message.term === after.currentTerm) return null;
     if (!reply) return omission(finding`Node ${id} received an AppendEntries ${when(turn, turn)}, and sent no reply.`);
     return finding`Node ${id} was in term ${after.currentTerm}, but replied with term ${reply.message.term} ${when(turn, reply)}.`;

@@ -50,13 +50,15 @@ function figureEight({ turns }: Books, { kind, entry, index, committed, lost }: 
   const proposals = turns.filter(({ call, after }) => call?.method === 'propose' && after.log.length === index);
   const first = proposals.find(({ after }) => after.currentTerm === entry.term);
   const second = proposals.find(({ after }) => after.currentTerm === rival?.term);
-  if (kind !== 'lost-entry' || !first || !second) return undefined;
-  return finding`Node ${first.id} appended ${named(entry)} as entry ${index} ${when(first)}. Node ${second.id} put ${named(rival)} at the same index ${when(second)}. Node ${committed.id} copied the first of them to a majority, and committed it ${when(committed)}. Yet node ${lost.id} won term ${lost.after.currentTerm} ${when(lost)}, because its log ended in a higher term. It will overwrite the committed entry.`;
+  if (kind !== 'lost-entry' || !first || !second || second.after.currentTerm < entry.term) return undefined;
+  return finding`Node ${first.id} appended ${named(entry)} as entry ${index} ${when(first)}. Node ${second.id} put ${named(rival)} at the same index ${when(second)}. Node ${committed.id} found the first of them on a majority, and committed it ${when(committed)}. Yet node ${lost.id} won term ${lost.after.currentTerm} ${when(lost)}, because its log ended in a higher term. It can now overwrite the committed entry.`;
 }
+
+const committing = [commitNeedsMajority, followerCommitsMatched, commitOwnTerm];
 
 function wrongCommitBehind(books: Books, { committed, lost }: Harm): BrokenRule | undefined {
   const commits = books.commits.filter(({ turn }) => turn === committed || turn === lost);
-  for (const rule of [commitNeedsMajority, followerCommitsMatched, commitOwnTerm]) {
+  for (const rule of committing) {
     const found = rule.check({ ...books, commits });
     if (found) return { rule: rule.id, finding: found };
   }
@@ -81,7 +83,9 @@ export function causeOf(books: Books, rule: string, findings: ReadonlyMap<string
   const suspects = spoiling
     .filter(({ id }) => findings.has(id))
     .map(({ id }) => ({ rule: id, finding: findings.get(id)! }));
-  const cause = wrongCommitBehind(books, books.harm) ?? (suspects.length === 1 ? suspects[0] : undefined);
+  // Another wrong commit may have led to one of the two.
+  const isCertain = suspects.length === 1 && !committing.some(({ id }) => findings.has(id));
+  const cause = wrongCommitBehind(books, books.harm) ?? (isCertain ? suspects[0] : undefined);
   if (!cause) return null;
   return { ...cause, finding: { ...cause.finding, atFault: books.turns[Math.max(...cause.finding.causes)]!.node } };
 }

@@ -69,6 +69,6 @@ export const noFlood = defineRule<Books>({
     if (!hasFlooded) return null;
     const multiplying = turns.filter(({ received, sent }) => received && sent.length > 1);
     const turn = multiplying[2] ?? turns.reduce((most, one) => (one.sent.length > most.sent.length ? one : most));
-    return finding`Node ${turn.id} sent ${grouped(turn.sent.length)} messages in one event ${when(turn, turn.sent.at(-1))}. This went on until more than ${grouped(inFlightMax)} were in flight.`;
+    return finding`Node ${turn.id} sent ${grouped(turn.sent.length)} messages in one event ${when(turn, turn.sent.at(-1))}. In the end, more than ${grouped(inFlightMax)} were in flight.`;
   },
 });
