@@ -42,17 +42,23 @@ export class Timeline<D, A extends ClusterAction> {
     return this.#strike('restart', nodes);
   }
 
+  /** Messages wait for this node until it resumes. */
+  pause(node: number): this {
+    return this.#strike('pause', [node]);
+  }
+
+  resume(node: number): this {
+    return this.#strike('resume', [node]);
+  }
+
   /** Separates these nodes from the others, and ends any earlier partition. */
   split(...side: number[]): this {
-    const at = this.#now;
-    for (const cut of this.#cuts) this.#faults.push({ ...cut, kind: 'heal', at });
-    this.#cuts = this.nodes.flatMap((node) =>
-      this.nodes
-        .filter((to) => side.includes(to) !== side.includes(node))
-        .map((to): LinkFault => ({ kind: 'cut', at, node, to })),
-    );
-    this.#faults.push(...this.#cuts);
-    return this;
+    return this.#cutOnly((from, to) => side.includes(from) !== side.includes(to));
+  }
+
+  /** Loses this node's messages, but not those to it. Ends any earlier partition. */
+  mute(node: number): this {
+    return this.#cutOnly((from, to) => from === node && to !== node);
   }
 
   heal(): this {
@@ -63,6 +69,12 @@ export class Timeline<D, A extends ClusterAction> {
   repeat(from: number, to: number, messages: number): this {
     for (const nth of range(messages))
       this.#fates.push({ from, to, nth, outcome: this.#delayMs, duplicate: this.#now });
+    return this;
+  }
+
+  /** These messages of a link, counted from 0, arrive only as if the story had begun now. */
+  holdUntilNow(from: number, to: number, messages: readonly number[]): this {
+    for (const nth of messages) this.#fates.push({ from, to, nth, outcome: this.#now });
     return this;
   }
 
@@ -79,6 +91,16 @@ export class Timeline<D, A extends ClusterAction> {
       this.#actions.push(actionAt(this.#now));
       this.wait(everyMs);
     }
+    return this;
+  }
+
+  #cutOnly(isCut: (from: number, to: number) => boolean): this {
+    const at = this.#now;
+    for (const cut of this.#cuts) this.#faults.push({ ...cut, kind: 'heal', at });
+    this.#cuts = this.nodes.flatMap((node) =>
+      this.nodes.filter((to) => isCut(node, to)).map((to): LinkFault => ({ kind: 'cut', at, node, to })),
+    );
+    this.#faults.push(...this.#cuts);
     return this;
   }
 

@@ -39,4 +39,21 @@ export default mutants({
     bug: 'A new leader adds an entry of its own.',
     edits: [["this.state = 'Leader';", ["this.state = 'Leader';", "this.log.push({ term, command: '' });"]]],
   },
+  'refuses-proposals-while-behind': {
+    of: 'figure-two.ts',
+    killedBy: 'leader-only-appends',
+    bug: 'A leader drops a proposal while an earlier term’s entry is uncommitted, so there is no new entry to wait for.',
+    edits: [['this.log.push(', ['if (this.log[this.commitIndex]?.term < this.currentTerm) return;', 'this.log.push(']]],
+  },
+  'retries-as-a-follower': {
+    of: 'figure-two.ts',
+    killedBy: 'request-matches-log',
+    bug: 'A leader sends again after the very refusal that has deposed it.',
+    edits: [
+      [
+        "if (this.state !== 'Leader' ||",
+        ["if (this.state !== 'Leader' && !success) this.tick();", "if (this.state !== 'Leader' ||"],
+      ],
+    ],
+  },
 });

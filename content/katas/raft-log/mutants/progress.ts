@@ -53,4 +53,41 @@ export default mutants({
     bug: 'Every reply makes the leader send to all its peers.',
     edits: [['if (success) this.commit();', ['if (success) this.commit();', 'this.tick();']]],
   },
+  'broadcasts-on-a-duplicate': {
+    of: 'figure-two.ts',
+    killedBy: 'no-flood',
+    bug: 'After a peer has sent more replies than it got requests, every reply makes the leader send to all its peers.',
+    edits: [
+      ['commitIndex = 0;', ['commitIndex = 0;', 'unanswered: Record<number, number> = {};', 'isAlarmed = false;']],
+      [
+        'this.environment.send(peer, {',
+        ['this.unanswered[peer] = (this.unanswered[peer] ?? 0) + 1;', 'this.environment.send(peer, {'],
+      ],
+      [
+        'if (success) this.commit();',
+        [
+          'if (success) this.commit();',
+          'this.isAlarmed ||= --this.unanswered[peer] < 0;',
+          'if (this.isAlarmed) this.tick();',
+        ],
+      ],
+    ],
+  },
+  'gives-up-on-a-flapping-peer': {
+    of: 'one-at-a-time.js',
+    killedBy: 'log-reaches-everyone',
+    bug: 'A peer that has fallen silent ten times gets only empty requests, however often it has recovered.',
+    edits: [
+      ['#match = {};', ['#match = {};', '#unanswered = {};', '#outages = {};']],
+      [
+        'const prevLogIndex =',
+        [
+          'if (this.#unanswered[peer]++ === 1) this.#outages[peer] = (this.#outages[peer] ?? 0) + 1;',
+          'const prevLogIndex =',
+        ],
+      ],
+      ['entries: this.log', 'entries: this.#outages[peer] >= 10 ? [] : this.log'],
+      ['if (message.success) {', ['this.#unanswered[from] = 0;', 'if (message.success) {']],
+    ],
+  },
 });

@@ -30,4 +30,10 @@ export default mutants({
     bug: 'The commit index has no first value.',
     edits: [['commitIndex = 0;', 'commitIndex;']],
   },
+  'resigns-when-refused': {
+    of: 'figure-two.ts',
+    killedBy: 'elections-obeyed',
+    bug: 'A leader steps down at any refusal, and so gets no further tick or proposal.',
+    edits: [['if (success) this.commit();', ['if (success) this.commit();', "else this.state = 'Follower';"]]],
+  },
 });

@@ -10,7 +10,7 @@ import suite from './index.ts';
 import { figureTwoWith, judged, leadIn } from './testing/judging.ts';
 
 test('one seed keeps its trace hash', async () => {
-  expect((await judged(figureTwoWith(), 60)).traceHash).toBe('2be5f176799c38e9');
+  expect((await judged(figureTwoWith(), 60)).traceHash).toBe('7e26cfc227fbd7a6');
 });
 
 test('Figure 8 is told in four steps: two rival entries, a commit and an election', async () => {
@@ -34,6 +34,14 @@ test.each(['counts-old-terms-reply', 'keeps-old-matches'])(
     });
   },
 );
+
+test('the verdict says what a leader knew, if it counted a peer that has since lost the entry', async () => {
+  const message = /it knew of saved copies on only .* The reply that it received .* says nothing about term/;
+  expect(leadIn(await judged((await mutantOf('raft-log', 'every-node-once-had-it')).source, 0))).toMatchObject({
+    invariant: 'leader-has-committed',
+    cause: { invariant: 'commit-own-term', message: expect.stringMatching(message) as string },
+  });
+});
 
 test.each([
   ['waits-for-everyone', 'committing'],

@@ -24,3 +24,6 @@ export class LogTimeline extends Timeline<Persistent, Action> {
     return this.act((at) => ({ kind: 'tick', at, nodes: [node], ...how }), times, tickMs);
   }
 }
+
+/** A cluster whose node 0 has just won term 1. */
+export const led = (size: number): LogTimeline => new LogTimeline(size).elect(0);

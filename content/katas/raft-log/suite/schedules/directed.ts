@@ -1,10 +1,9 @@
 /** Fixed schedules. They steer by partitions and leave ticks to spare, so that they fit every way of sending. */
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { diskOf, type LogSchedule } from '../../world/schedule.ts';
-import { LogTimeline } from '../../world/timeline.ts';
-
-/** A cluster whose node 0 has just won term 1. */
-const led = (size: number): LogTimeline => new LogTimeline(size).elect(0);
+import { led, LogTimeline } from '../../world/timeline.ts';
+import { repeatedFaults } from './repeated-faults.ts';
+import { rivalTerms } from './rival-terms.ts';
 
 const oneLeader = [
   ...[3, 1, 2, 4, 5, 7].map((size) => led(size).propose().tick(2).propose(3).tick(2).end()),
@@ -101,25 +100,7 @@ function replaced(): LogTimeline {
 /** Node 0 loses those entries, and leads again with a shorter log. */
 const reElected = (story = replaced()): LogTimeline => story.tick(4).elect(0);
 
-/** Node 0 leads briefly, then accepts entries from node 1. The others commit different ones, in a later term. */
-function misled(): LogTimeline {
-  const story = led(5).tick().elect(1).split(0, 1).propose(2).tick();
-  return story.elect(2).propose(2).tick(2).heal();
-}
-
-const earlierTerm = [
-  // What node 0 matched no longer counts, whether it learns of the new term by a request, a vote or a reply.
-  ...[misled(), misled().elect(3), misled().repeat(0, 2, 1).wait(40)].map((story) =>
-    story.tick(1, { back: 2, most: 0 }).standIns(1, 2, 3, 4).end(),
-  ),
-  // Nor does what node 1 matched, although it hears from the same leader again.
-  reElected().propose().tick(2).heal().tick(1, { back: 2, most: 0 }).standIns(0, 2, 3, 4).end(),
-  // Node 1's old replies arrive, and would make a majority for an entry that only nodes 0 and 2 have.
-  reElected().split(0, 2).propose().tick(2).repeat(1, 0, 8).tick(6).elect(3).end(),
-  // Nor may node 0 remember them, if it stepped down for a vote or a reply instead of a request.
-  ...[replaced().elect(3), replaced().tick(1, { node: 0 })].map((story) =>
-    reElected(story).split(0, 2).propose().tick(3).elect(3).end(),
-  ),
+const lateMessages = [
   // Node 0's old requests arrive, and node 1 refuses them in the present term.
   ...[0, 10, 20].map((late) => reElected().heal().tick().repeat(0, 1, 8).wait(late).tick(6).end()),
   led(3).tick().repeat(0, 1, 1).crash(0).restart(0).elect(0).wait(30).tick().end(),
@@ -151,4 +132,12 @@ const figuresEight = [
   ...[1, 2, 3, 4, 5].map((ticks) => figureEight(4, 1, ticks)),
 ];
 
-export const directed: readonly LogSchedule[] = [oneLeader, badNetwork, newLeaders, earlierTerm, figuresEight].flat();
+export const directed: readonly LogSchedule[] = [
+  oneLeader,
+  badNetwork,
+  newLeaders,
+  lateMessages,
+  figuresEight,
+  rivalTerms,
+  repeatedFaults,
+].flat();

@@ -76,6 +76,14 @@ test.each(solutionsOf('raft-log'))(
 /** A replay searches long for the origin of any other seed. */
 const firstSeed = randomOf(1).split(0).uint32();
 
+test('every directed schedule stays within the limits of a replay', () => {
+  const program = inProcessProgram(figureTwoWith());
+  for (const schedule of directed) {
+    const replay = { seed: firstSeed, schedule: asData(schedule) };
+    expect(() => suite.open(program, { seed: 1, schedules: 1, replay })).not.toThrow();
+  }
+});
+
 function callsIn(story: LogTimeline): string[] {
   const { world, ...rest } = story.end();
   const schedule = { ...rest, world: { ...world, endAt: world.calmAt } };
