@@ -158,7 +158,7 @@ describe('a wrong program @go', { timeout }, () => {
     ],
     'numbers its messages in a package-level variable, and leaves a goroutine behind': [
       ['sent := 0', 'sent := total; defer func() { total = sent }(); go func() { select {} }()'],
-      /^A package-level variable keeps state from an earlier call/,
+      /^A package-level variable probably keeps state from an earlier call/,
     ],
   };
   test.each(sample(Object.keys(wrong), []))('the verdict names the mistake of a program that %s', async (name) => {

@@ -241,9 +241,9 @@ describe('the sentence', () => {
   };
 
   test.each([
-    ['chance-picks-the-message', /^Your code calls Math\.random/],
-    ['numbers-go-on-after-a-run', /^The module keeps state from an earlier call/],
-    ['zeros-of-the-first-call', /^The module keeps state from an earlier call, which had processes = \d/],
+    ['chance-picks-the-message', /^Your code probably calls Math\.random/],
+    ['numbers-go-on-after-a-run', /^The module probably keeps state from an earlier call/],
+    ['zeros-of-the-first-call', /^The module probably keeps state from an earlier call, which had processes = \d/],
     ['one-message-in-flight', /no queue ever held two messages/],
     ['delivers-everything-at-the-end', /at tick 15 was never a local one while a message was in flight/],
     ['receivers-take-turns', /arrived at process \d, if at all, so the receiver is not left to chance/],
@@ -251,7 +251,7 @@ describe('the sentence', () => {
     ['keeps-one-partner-per-run', /next after sending to process (\d) arrived at process \1, .* Draw it afresh/],
     ['empties-its-queue-in-one-go', /at tick 3 was a second receive in a row\. .* one message, not the whole queue/],
     ['winds-down-by-receiving', /at tick 45 was never .* and the same goes for every tick up to 49/],
-    ['delivers-everything-after-a-long-run', /at tick 399 was a receive, .* so the ending empties the queues/],
+    ['delivers-everything-after-a-long-run', /at tick 399 was a receive, .* an ending must not empty the queues/],
     ['takes-turns', /none of process 0’s \d+ events came right before another of its own/],
     ['flushes-every-hundred-ticks', /at tick 100 was never .* every tick up to 107\. That does happen at other ticks/],
     ['short-runs-stay-local', /runs of 3 ticks .* never a send .* does happen in runs of another length/],
@@ -282,7 +282,7 @@ describe('the sentence', () => {
       .replace('queues.push([]);', 'if (isFirst) queues.push([]); else queues[id].length = 0;')
       .replace('const nodes:', 'const isFirst = queues.length === 0; const nodes:');
     expect(sentenceOf(`const queues: any[] = [];\n${source}`)).toMatch(
-      /^The module keeps state .* later call threw “TypeError/,
+      /^The module probably keeps state .* later call threw “TypeError/,
     );
   });
 

@@ -18,6 +18,10 @@ const after = (state: TraceEvent['state']): TraceEvent => ({ at: 3, node: 0, kin
 const label = (rule: string, event: TraceEvent, earlier: TraceEvent) =>
   brokenClocks[rule]!({ event, earlier, other: null })?.label.join(' ');
 
+test('a label does not guess whether a trace was too long or too short', () => {
+  expect(label('one-event-per-tick', after({}), after({}))).toBe('the trace has the wrong number of events');
+});
+
 describe('a wrong clock', () => {
   test('a wrong clock appears beside the right one', () => {
     const event = received({ lamport: 1 }, { lamport: 1 }, { lamport: 2 });

@@ -37,7 +37,7 @@ export const brokenClocks: Breaches<Tick> = {
     lamport(tick, Math.max(lamportOf(tick.earlier?.state) ?? 0, lamportOf(tick.event.message?.body) ?? 0) + 1),
   'merge-takes-maximum': (tick) => vector(tick, merged(tick)),
   'vector-order-is-causality': (tick) =>
-    tick.event.ledger ? null : clockAnd(tick, 'wrong order', `should exceed tick ${tick.other ?? '–'}`),
+    tick.event.ledger ? null : clockAnd(tick, 'wrong order', `misordered with tick ${tick.other ?? '–'}`),
   'concurrent-pairs-are-concurrent': (tick) =>
     clockAnd(tick, 'concurrent?', tick.other === null ? 'paired with itself' : `“concurrent” with tick ${tick.other}`),
   'concurrent-pairs-complete': (tick) => clockAnd(tick, 'pair missed', 'concurrent pair missed'),
@@ -46,7 +46,12 @@ export const brokenClocks: Breaches<Tick> = {
   'verify-reports-every-fault': (tick) => clockAnd(tick, 'not reported', 'fault not reported'),
   'verify-reports-only-faults': (tick) => clockAnd(tick, 'reported', 'wrongly reported'),
   'trace-left-as-given': (tick) => clockAnd(tick, 'changed', 'input trace modified'),
-  'stamps-never-change': (tick) => clockAnd(tick, 'stamp changed', `changes tick ${tick.other ?? '–'}’s stamp`),
+  'stamps-never-change': (tick) =>
+    clockAnd(
+      tick,
+      'stamp changed',
+      tick.other === null ? 'its stamp changes later' : `tick ${tick.other}’s stamp changed`,
+    ),
   'message-left-as-received': (tick) => clockAnd(tick, 'modified', 'changes the message'),
   'stamp-is-clock-after-event': ({ event }) =>
     breach('wrong stamp', `stamped ${stampInShort(event.state.stamp)},`, `but clock ${stampInShort(event.state)}`),
@@ -66,7 +71,7 @@ export const brokenClocks: Breaches<Tick> = {
   'one-event-per-tick': ({ event }) =>
     event.kind === 'start'
       ? breach('no event', 'no event in this tick')
-      : breach('two in a tick', 'more than one event', 'in this tick'),
+      : breach('wrong length', 'the trace has the wrong', 'number of events'),
   'same-sequence-same-trace': () => breach('not repeatable', 'same random numbers,', 'different event'),
   'stamps-well-formed': () => breach('invalid clock', 'has an invalid clock'),
   'trace-well-formed': () => breach('unreadable', 'unreadable in the trace'),

@@ -1,4 +1,4 @@
-/** Calls `simulate` twice with the same random sequence. If the traces differ, it finds out why. */
+/** Calls `simulate` twice with the same random sequence. If the traces differ, it names the likely cause. */
 import { Crash, type Subject } from '#grader/kit/world/subject.ts';
 import { callSimulate, type Line, loadFunction, type ReadTrace } from '../../world/simulated.ts';
 import { sameStamp, stampText } from '../../world/stamp.ts';
@@ -49,8 +49,8 @@ export function repeated(subject: Subject, call: Call): Repeated {
   };
   const earlier = call.between === null ? 'an earlier call' : `an earlier call, which had processes = ${call.between}`;
   const cause = Array.from({ length: trials }).every(isSteady)
-    ? `The module keeps state from ${earlier}.`
-    : 'Your code calls Math.random, but every choice must come from random().';
+    ? `The module probably keeps state from ${earlier}.`
+    : 'Your code probably calls Math.random, but every choice must come from random().';
   return { simulate, trace, difference: { ...found, cause } };
 }
 

@@ -3,7 +3,7 @@ import { at, finding } from '#grader/check/finding.ts';
 import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { startedWrongly, unreadable } from '../../world/early-end.ts';
 import { sameStamp, stampText } from '../../world/stamp.ts';
-import { previousOf, type Driven } from '../books/clocked.ts';
+import { clockBefore, type Driven } from '../books/clocked.ts';
 import * as clock from './clocks.ts';
 
 export const clocksStartAtZero = defineRule<Driven>({
@@ -101,9 +101,9 @@ export const stampIsClockAfterEvent = defineRule<Driven>({
     const tick = execution.events.findIndex(({ stamp, clock }) => !sameStamp(stamp, clock));
     if (tick < 0) return null;
     const { process, kind, stamp, clock } = execution.events[tick]!;
-    const previous = previousOf(execution, tick);
-    const stale = previous !== undefined && sameStamp(stamp, execution.events[previous]!.clock);
-    return finding`Process ${process} had a ${kind} event ${at(tick, execution.events[tick])}, and its stamp ${stale ? 'is older than the event' : 'differs from its clocks'}. The stamp is ${stampText(stamp)}, but the clocks are ${stampText(clock)}. Update the clocks first, then stamp the event.`;
+    const stale = sameStamp(stamp, clockBefore(execution, tick));
+    const advice = stale ? 'A stamp must count its own event' : 'The two must be equal';
+    return finding`Process ${process} had a ${kind} event ${at(tick, execution.events[tick])}, and its stamp ${stale ? 'is older than the event' : 'differs from its clocks'}. The stamp is ${stampText(stamp)}, but the clocks are ${stampText(clock)}. ${advice}.`;
   },
 });
 

@@ -22,7 +22,7 @@ export function drainedEndingIn({ runs }: Sample, luckMax = badLuckMax): Scripte
     const receives = last.filter(({ kind }) => kind === 'receive').length;
     if (luckOf(receives, last.length) >= luckMax) continue;
     const when = ticks === 1 ? 'on the last tick' : `in the last ${ticks} ticks`;
-    const how = `was a receive, like ${receives} of the ${last.length} events ${when} of those runs. Steady odds can’t give so many, so the ending empties the queues`;
+    const how = `was a receive, like ${receives} of the ${last.length} events ${when} of those runs. On average, at most 60% of the last events may be receives, so an ending must not empty the queues`;
     return { tick: example.length - 1, how, example };
   }
   return null;
