@@ -45,8 +45,9 @@ export default mutants({
   'clocks-shared-by-a-module': {
     of: 'class-and-loops.ts',
     killedBy: 'only-own-entry-moves',
-    bug: 'The vector lives in the module: processes of one simulation share it.',
+    bug: 'The vector lives in the module: processes share it, except in a simulation, which gives each its own.',
     edits: [
+      ['queues.push([]);', ['queues.push([]);', 'nodes[id].vector = new Array(processes).fill(0);']],
       ['vector: number[];', ['vector: number[];', 'private static shared = new Map<number, number[]>();']],
       [
         'this.vector = new Array(processCount).fill(0);',

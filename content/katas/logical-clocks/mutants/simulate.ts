@@ -4,7 +4,7 @@ import { mutants } from '#content/testing/mutants.ts';
 export default mutants({
   'longest-vector-of-the-module': {
     of: 'class-and-loops.ts',
-    killedBy: 'same-sequence-same-trace',
+    killedBy: 'stamps-well-formed',
     bug: 'A vector of zeros is kept for the next call, which may have fewer processes.',
     edits: [
       ['export class Process {', ['const zeros: number[] = [];', '', 'export class Process {']],
@@ -154,8 +154,8 @@ export default mutants({
     edits: [
       ['export class Process {', ['let zeros: number[] | undefined;', '', 'export class Process {']],
       [
-        'this.vector = new Array(processCount).fill(0);',
-        ['zeros ??= new Array(processCount).fill(0);', 'this.vector = zeros.slice();'],
+        'queues.push([]);',
+        ['queues.push([]);', 'zeros ??= new Array(processes).fill(0);', 'nodes[id].vector = zeros.slice();'],
       ],
     ],
   },
@@ -166,5 +166,11 @@ export default mutants({
     edits: [
       ['splice(pick(queues[process].length), 1)', 'splice(Math.floor(Math.random() * queues[process].length), 1)'],
     ],
+  },
+  'room-for-1500-counters': {
+    of: 'class-and-loops.ts',
+    killedBy: 'one-event-per-tick',
+    bug: 'A trace ends once its vectors have 1,500 entries, which takes a long run with many processes.',
+    edits: [['tick < ticks;', 'tick < ticks && tick * processes < 1500;']],
   },
 });

@@ -7,6 +7,7 @@ import { concurrency, verification } from './play/asked-traces.ts';
 import { drivenProcesses } from './play/driven-processes.ts';
 import { lopsidedRuns } from './play/lopsided-runs.ts';
 import { longRuns, manyRuns, shortRuns } from './play/many-runs.ts';
+import { oneModule } from './play/one-module.ts';
 import { simulatedRuns } from './play/simulated-runs.ts';
 import * as answer from './rules/answers.ts';
 import { processRules } from './rules/process.ts';
@@ -14,7 +15,7 @@ import * as runs from './rules/randomness.ts';
 import * as simulate from './rules/simulate.ts';
 
 const stages = [
-  { ...processStage, scenarios: [drivenProcesses] },
+  { ...processStage, scenarios: [drivenProcesses, oneModule] },
   {
     ...simulateStage,
     scenarios: [simulatedRuns, manyRuns, shortRuns, longRuns, lopsidedRuns],

@@ -40,8 +40,8 @@ test('the same seed always gives the same events in 500 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "9f6ac004d90c4c48",
-      26532,
+      "86ca4f430f5ae38d",
+      26569,
     ]
   `);
   if (isFull) expect(judge(solution, { schedules: 500 })).toEqual(result);
@@ -354,6 +354,7 @@ const eventsNeeded: Record<string, number> = {
   'settles-on-one-receiver.ts': 101,
   'delivers-most-at-the-end.ts': 50,
   'winds-down-by-receiving.ts': 46,
+  'room-for-1500-counters.ts': 300,
   // Numbers must run out first, or a queue must fill and empty.
   'numbers-wrap-at-a-byte.ts': 263,
   'hundred-numbers-per-sender.ts': 240,

@@ -1,6 +1,6 @@
 /**
  * Scenario: the judge drives processes that all come from one module instance, so clocks in a module-level or static
- * variable get mixed up. Only the part `process` needs it: in the whole kata, `simulate` puts them together.
+ * variable get mixed up. A trace from `simulate` need not show that, because `simulate` need not use `Process`.
  */
 import type { Rule } from '#grader/kit/scenario/rule.ts';
 import { scenario } from '#grader/kit/scenario/scenario.ts';

@@ -4,11 +4,14 @@ import type { Subject } from '#grader/kit/world/subject.ts';
 import { randomOf } from '#grader/sim/random.ts';
 import { kindWords } from '../../world/kinds.ts';
 import { callSimulate, type Line, loadFunction } from '../../world/simulated.ts';
+import { booksOf } from '../books/clocked.ts';
 import { keepsRulesEasily, type Runs, shared } from '../rules/randomness.ts';
 import { drainedEndingIn, emptiedQueueIn } from '../rules/scripted-queues.ts';
 import { scriptedReceiverIn } from '../rules/scripted-receiver.ts';
 import { badLuckMax, type Sample, scriptedTickIn } from '../rules/scripted-tick.ts';
+import type { Simulated } from '../rules/simulate.ts';
 import { sequence } from '../schedules/sequences.ts';
+import { eventRules } from './simulated-runs.ts';
 
 export interface Batch {
   ticks: number;
@@ -68,19 +71,25 @@ export function playBatch({ ticks, processes, runs, seed, zeros }: Batch, subjec
   const seeds = randomOf(seed);
   const runSeeds = Array.from({ length: runs }, () => seeds.uint32());
   const firstSeed = runSeeds[0]!;
-  let unreadable = false;
-  /** Stops at a trace that cannot be read. */
+  let spoilt = null as Simulated | null;
+  /** Stops at a spoilt run. */
   const played = (count: number, ticks: number, draws = () => sequence('seeded', seeds.uint32())) => {
     const traces: (readonly Line[])[] = [];
-    while (traces.length < count && !unreadable) {
+    while (traces.length < count && !spoilt) {
       const fraction = draws();
-      const { lines, malformed, length } = callSimulate(subject, simulate, {
+      const trace = callSimulate(subject, simulate, {
         processes,
         ticks,
         fraction: (call) => (call < zeros ? 0 : fraction(call)),
       });
-      unreadable = malformed !== null || length !== ticks;
-      if (unreadable) break;
+      const { lines, malformed, length } = trace;
+      // Checking every event is costly, but no other scenario has a long run for each number of processes.
+      if (malformed !== null || length !== ticks || (ticks > usualTicks && traces.length === 0)) {
+        const books = malformed === null ? booksOf(processes, lines) : null;
+        const run = { simulate, processes, ticks, trace, difference: null, books };
+        if (eventRules.some((rule) => rule.check(run))) spoilt = run;
+      }
+      if (spoilt) break;
       for (const { kind, process } of lines) log.event(kindWords[kind], process);
       traces.push(lines);
     }
@@ -94,7 +103,7 @@ export function playBatch({ ticks, processes, runs, seed, zeros }: Batch, subjec
   // The rules besides `every-tick-is-random` judge only runs of the usual length.
   const isUsual = ticks === usualTicks;
   const branches = isUsual ? played(branchRuns, ticks, () => branch(firstSeed, seeds.uint32())) : [];
-  const observed: Runs = { simulate, ticks, processes, traces, branches, scripted: null };
+  const observed: Runs = { simulate, ticks, processes, traces, branches, spoilt: null, scripted: null };
   let usual = isUsual ? traces : undefined;
   const sample: Sample = { processes, runs: traces, usualRuns: () => (usual ??= played(usualRuns, usualTicks)) };
 
@@ -112,7 +121,7 @@ export function playBatch({ ticks, processes, runs, seed, zeros }: Batch, subjec
 
   function scriptedInLongRuns(): Runs['scripted'] {
     playUpTo(runs);
-    while (!unreadable && looksScripted(sample)) {
+    while (!spoilt && looksScripted(sample)) {
       const found = scriptedIn(sample);
       if (found || traces.length >= longRunsMax) return found;
       traces.push(...played(2 * traces.length, ticks));
@@ -121,7 +130,7 @@ export function playBatch({ ticks, processes, runs, seed, zeros }: Batch, subjec
   }
 
   const scripted = ticks > usualTicks ? scriptedInLongRuns() : scriptedInManyRuns();
-  if (unreadable) return { ...observed, traces: [] };
+  if (spoilt) return { ...observed, spoilt, traces: [] };
   log.reached('Simulations run', traces.length);
   return { ...observed, scripted };
 }

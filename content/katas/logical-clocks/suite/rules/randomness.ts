@@ -4,13 +4,16 @@ import { defineRule } from '#grader/kit/scenario/rule.ts';
 import { kinds } from '../../world/kinds.ts';
 import { sendsOf, type Line } from '../../world/simulated.ts';
 import type { ScriptedTick } from './scripted-tick.ts';
+import type { Simulated } from './simulate.ts';
 
 export interface Runs {
   /** The program's function that was called. */
   simulate: unknown;
   ticks: number;
   processes: number;
-  /** Empty if any trace was unreadable, which another scenario reports. */
+  /** A run that is wrong by itself, and so ended the batch. */
+  spoilt: Simulated | null;
+  /** Empty if a run was spoilt. */
   traces: readonly (readonly Line[])[];
   /** Traces of runs whose random sequences start like the first run's and then diverge. */
   branches: readonly (readonly Line[])[];

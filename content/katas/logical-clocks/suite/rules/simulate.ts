@@ -31,7 +31,7 @@ export const ofTrace = (rule: Rule<Clocked>, advice = ''): Rule<Simulated> => ({
 });
 
 /** Blames `simulate` for a breach of a rule that only it can break. */
-export const ofSimulate = (rule: Rule<Simulated>): Rule<Simulated> => ({
+export const ofSimulate = <Observed extends { simulate: unknown }>(rule: Rule<Observed>): Rule<Observed> => ({
   ...rule,
   check(run) {
     const found = rule.check(run);

@@ -65,4 +65,6 @@ export const directedLies: readonly Schedule[] = [
   // Only one end of a long chain is wrong, and every other event contradicts it.
   { ...longRelay, claims: [{ at: 0, lamport: 99 }] },
   { ...longRelay, claims: [{ at: timesOf(longRelay).at(-1)!, vector: zeros(processesMax).with(0, 1) }] },
+  // Other schedules use this trace for a module's earlier calls, and rely on this one to judge those answers.
+  backwards(ordinaryAfterMany),
 ];
