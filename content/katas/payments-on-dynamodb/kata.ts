@@ -11,7 +11,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'DynamoDB’s developer guide: conditions, reads and time to live',
-  schedules: 1140,
+  schedules: 1160,
   steerable: true,
   concepts: ['failure-models', 'replication', 'idempotency'],
   required: false,

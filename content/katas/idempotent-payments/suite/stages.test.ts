@@ -12,8 +12,7 @@ const noModes = 'export const failureModes = [];\n';
 const noHandler = 'export const handlePayment = async () => ({ status: 503, body: null });\n';
 
 /** Those of the whole handler, the table and the failure modes. */
-const outcomesOf = async (source: string) =>
-  (await judge(source)).stages?.slice(-3).map(({ outcome }) => outcome);
+const outcomesOf = async (source: string) => (await judge(source)).stages?.slice(-3).map(({ outcome }) => outcome);
 
 test.each(['starter.js', 'starter.ts', 'memory.js', 'memory.ts'])('%s has started no stage', async (file) => {
   expect(await outcomesOf(read(file))).toEqual(['not-started', 'not-started', 'not-started']);

@@ -57,4 +57,14 @@ export default mutants({
       ],
     ],
   },
+  'takeover-time-outlives-its-day': {
+    of: 'takes-over.ts',
+    killedBy: 'one-create-at-a-time',
+    bug: 'The time of a takeover stays in an expired item, so the next day’s claim looks abandoned.',
+    edits: [
+      ['!item || item.response', '!item || item.owner === owner || item.response'],
+      ['Number(item.claimedAt)', 'Number(item.takenAt ?? item.claimedAt)'],
+      ['{ owner, claimedAt: now() }', '{ owner, takenAt: now() }'],
+    ],
+  },
 });

@@ -59,4 +59,43 @@ export default mutants({
       ],
     ],
   },
+  'second-takeover-extends-the-day': {
+    of: 'takes-over.ts',
+    killedBy: 'keys-expire',
+    bug: 'It works out the time to live from the claim’s time, which an earlier takeover may have moved.',
+    edits: [['IFEQ: found, KEEPTTL: true', 'IFEQ: found, PX: Math.max(1, entry.claimedAt + dayMs - now())']],
+  },
+  'takeover-lasts-a-minute': {
+    of: 'takes-over.ts',
+    killedBy: 'young-claim-left-alone',
+    bug: 'It gives a takeover only one more minute.',
+    edits: [['...entry, owner, claimedAt: now()', '...entry, owner, claimedAt: now() - 60_000']],
+  },
+  'takeover-stores-over-any-value': {
+    of: 'takes-over.ts',
+    killedBy: 'keys-expire',
+    bug: 'After a takeover it trusts that the key exists, although a failover lets another request release it.',
+    edits: [
+      ['...entry, owner,', '...entry, owner, taken: true,'],
+      ['IFEQ: claim, KEEPTTL', "IFEQ: claim.includes('taken') ? undefined : claim, KEEPTTL"],
+    ],
+  },
+  'takeover-stores-key-reused': {
+    of: 'takes-over.ts',
+    killedBy: 'first-body-not-locked-out',
+    bug: 'After a takeover it stores every answer, even that the processor knows another body.',
+    edits: [
+      ['...entry, owner,', '...entry, owner, taken: true,'],
+      ['if (isFinal(response))', "if (isFinal(response) || claim.includes('taken'))"],
+    ],
+  },
+  'failed-second-look-is-skipped': {
+    of: 'lock-key.ts',
+    killedBy: 'no-reprocessing',
+    bug: 'If its look under the lock fails, it carries on as if the key were free.',
+    edits: [
+      ['throw error;', 'return null;'],
+      ['await remove(fresh);', 'await redis.set(entryOf(key), fresh, { NX: true, PX: dayMs });'],
+    ],
+  },
 });

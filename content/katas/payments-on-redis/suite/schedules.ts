@@ -41,6 +41,9 @@ const atEachMoment = (of: number): Trouble[] =>
     failover(of, 'charge', 0, writes),
   ]);
 
+const afterLostTakeover = (...troubles: Trouble[]): Schedule =>
+  schedule([first, request(stale), request(duringCharge), retry, nextDay], [killedAtCharge(true), ...troubles]);
+
 export const failovers: readonly Schedule[] = [
   ...atEachMoment(0).flatMap((lost) => [
     ...endings.map((ending) => schedule([first, request(stale), retry, nextDay], [lost, ...ending])),
@@ -75,10 +78,13 @@ export const failovers: readonly Schedule[] = [
       ),
     ),
   ),
-  // A takeover is lost, and the dead server's claim is back.
+  // A takeover is lost, and the dead server's claim is back. A second takeover may end first, and either may fail.
   ...atEachMoment(1)
     .slice(0, 6)
-    .map((lost) =>
-      schedule([first, request(stale), request(duringCharge), retry, nextDay], [killedAtCharge(true), lost]),
+    .map((lost) => afterLostTakeover(lost)),
+  ...[1, 2, 3].flatMap((nth) =>
+    [1, 2].map((failing) =>
+      afterLostTakeover(failover(1, 'store', nth), slowCharge(1, 5_000), ...neverCharges(failing)),
     ),
+  ),
 ];

@@ -31,7 +31,7 @@ export const expiry: readonly Schedule[] = [
     schedule([first, nextDay, newPayment(soon), retry], ending),
     schedule([first, request(nextDay.arrives), retry], ending),
     schedule([first, request(stale), request(lastMinute)], ending),
-    schedule([first, request(stale), nextDay], ending),
+    schedule([first, request(stale), nextDay, newPayment(duringCharge)], ending),
     schedule([first, request(nearlyADay, { body: 1 })], ending),
   ]),
   ...endings.slice(0, 2).map((ending) => schedule([first, request(later(dayMs - 1_500))], ending)),
@@ -49,6 +49,7 @@ export const expiry: readonly Schedule[] = [
   ...[[], [declined(0)], neverCharges(1), ...range(5).map((nth) => [storeFails(1, nth + 1)])].map((ending) =>
     schedule([first, request(anotherDay), overdue], [killedAtCharge(true), ...ending]),
   ),
+  schedule([first, request(anotherDay), request(anotherDay), overdue], [killedAtCharge(true), killedAtCharge(true, 1)]),
   schedule([first, request(anotherDay), request(lastMinute)], [killedAtCharge(true)]),
   // A time to live that comes in a call of its own may never come.
   ...range(4).flatMap((nth) =>

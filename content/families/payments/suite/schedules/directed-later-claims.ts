@@ -23,6 +23,7 @@ import {
   schedule,
   slowCharge,
   slowStore,
+  soon,
   stale,
   storeFails,
 } from './building-blocks.ts';
@@ -33,6 +34,8 @@ const secondClaims: readonly (readonly [RequestPlan, Trouble[]])[] = [
   [duplicate, claimedAgain],
   [request(nextDay.arrives), []],
 ];
+
+const tooSoon = request(later(staleMs - 1_500));
 
 export const laterClaims: readonly Schedule[] = [
   ...secondClaims.flatMap(([second, before]) =>
@@ -48,7 +51,13 @@ export const laterClaims: readonly Schedule[] = [
     [1, 3].map((nth) => schedule([first, second, request(stale)], [...before, storeFails(1, nth)])),
   ),
   // The claim is as old as it can be without any rounding making it abandoned.
-  schedule([first, request(later(staleMs - 1_500))], [killedAtCharge(true)]),
+  schedule([first, tooSoon], [killedAtCharge(true)]),
+  ...secondClaims.map(([second, before]) => schedule([first, second, tooSoon], [...before, killedAtCharge(true, 1)])),
+  // The processor refuses a takeover's body, because it still knows the first.
+  schedule(
+    [first, newPayment(soon), newPayment(stale), retry],
+    [{ kind: 'charges-unheard', until: 1 }, killedAtCharge(false, 1)],
+  ),
   // Two requests find a released key, which may still have an entry.
   ...[0, 1].flatMap((body) =>
     [[], ...range(4).map((nth) => [slowStore(2, nth, 100)]), ...range(4).map((nth) => [slowStore(2, nth, 1_000)])].map(
@@ -63,5 +72,15 @@ export const laterClaims: readonly Schedule[] = [
         [killedAtCharge(false), slowStore(1, nth, 29_000), ...ending],
       ),
     ),
+  ),
+  // Another request pays during a slow call, and the call that would show this fails.
+  ...[1, 2, 3].flatMap((nth) =>
+    [nth, nth + 1].flatMap((failing) => {
+      const troubles = [slowStore(1, nth, 5_000), storeFails(1, failing)];
+      return [
+        schedule([first, duplicate, retry], troubles),
+        schedule([first, request(stale), request(later(1_000)), retry], [killedAtCharge(false), ...troubles]),
+      ];
+    }),
   ),
 ];
