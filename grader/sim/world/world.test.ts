@@ -268,7 +268,11 @@ describe('misuse of the environment', () => {
     ({ setTimer }) => setTimer((() => undefined) as never, 150 as never),
     'setTimer was called with a function first: pass the delay in milliseconds, then the callback.',
   );
-  refuses('endless timers', flooding, 'More than 60,000 events within 0 virtual ms: your code sets timers too often.');
+  refuses(
+    'endless timers',
+    flooding,
+    'More than 60,000 events within 0 virtual ms: your code sends messages or sets timers too often.',
+  );
 
   test('a 1 ms ticker that runs for a minute does not count as a flood of events', () => {
     let ticks = 0;

@@ -428,4 +428,4 @@ const nothing: readonly never[] = [{} as never].slice(1);
 const stopped: Ending = { kind: 'stopped' };
 
 const floodMessage = (withinMs: number): string =>
-  `More than 60,000 events within ${Math.round(withinMs)} virtual ms: your code sets timers too often.`;
+  `More than 60,000 events within ${Math.round(withinMs)} virtual ms: your code sends messages or sets timers too often.`;

@@ -237,7 +237,9 @@ test('a flood of timers crashes with a clear error, and the verdict shows only i
   const again = 'const again = () => void this.environment.setTimer(0, again);';
   const result = judge(altered(start, `${start}    ${again}\n    again();\n`), { schedules: 1 });
   if (result.kind !== 'crashed') throw new Error('explored');
-  expect(result.error).toContain('More than 60,000 events within 0 virtual ms: your code sets timers too often.');
+  expect(result.error).toContain(
+    'More than 60,000 events within 0 virtual ms: your code sends messages or sets timers too often.',
+  );
   expect(result.counterexample?.shrunkFrom).toBeGreaterThan(60_000);
   expect(JSON.stringify(result).length).toBeLessThan(500_000);
 });
