@@ -24,6 +24,6 @@ test('the check names a new promise, a withdrawn one and a scenario that is gone
   expect(promiseFaults(['Up to 30 s'], { 'A call may fail': ['failures'] }, ['crashes'])).toEqual([
     'Say what plays “Up to 30 s”.',
     'Nothing promises “A call may fail”.',
-    'The suite has no scenario failures.',
+    'The suite has no scenario or schedule failures.',
   ]);
 });

@@ -1,8 +1,9 @@
 /**
  * Whatever a prompt or contract says may happen must happen, or a program can rely on its absence. So a kata's
- * suite/promises.json quotes each “may” and “up to”, beside the scenarios that play it.
+ * suite/promises.json quotes each “may” and “up to”, beside what plays it: a scenario's id or, if that says too little,
+ * the name of a constant or function in suite/schedules.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 
@@ -12,7 +13,7 @@ const promisesSchema = z.record(
   z.union([z.array(z.string()).min(1), z.enum(['permission', 'limit', 'aside'])]),
 );
 
-export type Promises = z.infer<typeof promisesSchema>;
+type Promises = z.infer<typeof promisesSchema>;
 
 const promisingFiles = ['prompt.md', 'api.d.ts', 'api.pyi', 'api.go'];
 const promisingWords = /\b(?:may|up to)\b(?!-)/gi;
@@ -21,7 +22,7 @@ const promisingWords = /\b(?:may|up to)\b(?!-)/gi;
 const unwrapped = (text: string): string => text.replace(/^\s*(?:\/\/|\*|#)(?=\s)/gm, '').replace(/\s+/g, ' ');
 
 /** One sentence per fault. `texts` are the prompt and the contracts. */
-export function promiseFaults(texts: readonly string[], promises: Promises, scenarios: readonly string[]): string[] {
+export function promiseFaults(texts: readonly string[], promises: Promises, known: readonly string[]): string[] {
   const text = texts.map(unwrapped).join('\n');
   const quotations = Object.keys(promises);
   const isQuoted = (index: number): boolean =>
@@ -34,7 +35,7 @@ export function promiseFaults(texts: readonly string[], promises: Promises, scen
   return [
     ...unlisted.map(({ index }) => `Say what plays “${text.slice(Math.max(0, index - 50), index + 50)}”.`),
     ...quotations.filter((quotation) => !text.includes(quotation)).map((gone) => `Nothing promises “${gone}”.`),
-    ...[...named].filter((id) => !scenarios.includes(id)).map((id) => `The suite has no scenario ${id}.`),
+    ...[...named].filter((id) => !known.includes(id)).map((id) => `The suite has no scenario or schedule ${id}.`),
   ];
 }
 
@@ -42,5 +43,9 @@ export function promiseFaultsIn(kataFolder: string, scenarios: readonly string[]
   const read = (file: string): string | undefined =>
     existsSync(join(kataFolder, file)) ? readFileSync(join(kataFolder, file), 'utf8') : undefined;
   const texts = promisingFiles.flatMap((file) => read(file) ?? []);
-  return promiseFaults(texts, promisesSchema.parse(JSON.parse(read('suite/promises.json') ?? '{}')), scenarios);
+  const schedules = globSync('suite/schedules/*.ts', { cwd: kataFolder }).flatMap(
+    (file) => read(file)!.match(/(?<=^(?:export )?(?:const|function) )\w+/gm) ?? [],
+  );
+  const promises = promisesSchema.parse(JSON.parse(read('suite/promises.json') ?? '{}'));
+  return promiseFaults(texts, promises, [...scenarios, ...schedules]);
 }
