@@ -11,7 +11,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'etcd’s API reference: leases, transactions and watches',
-  schedules: 826,
+  schedules: 833,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],
   required: false,
   formerStarters: ['4deb94f7ae672829', 'da948bd1f72b919c'],

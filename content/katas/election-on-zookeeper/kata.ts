@@ -11,7 +11,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'ZooKeeper’s programmer’s guide and its election recipe',
-  schedules: 732,
+  schedules: 739,
   concepts: ['timing-models', 'failure-detectors', 'leader-election', 'partitions'],
   required: false,
   formerStarters: ['fa61c9c2695bc67c', '9fe6957b34e37f65', 'f9019f8b9ea10e8d'],

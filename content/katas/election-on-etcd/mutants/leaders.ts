@@ -105,4 +105,29 @@ export default mutants({
       ['lead(token)', 'lead((this.token ||= token))'],
     ],
   },
+  'token-from-a-repeated-put': {
+    of: 'queue.ts',
+    killedBy: 'tokens-rise',
+    bug: 'It repeats a put that fails soon, and leads with a `modRevision` that may have passed the next key’s.',
+    edits: [
+      [
+        'await lease.guard(etcd.put(key, id, { lease: ID }));',
+        [
+          'const join = () => lease.guard(etcd.put(key, id, { lease: ID }));',
+          'await join().catch((error) => (this.lease && this.env.now() < askedAt + 2000 ? join() : Promise.reject(error)));',
+        ],
+      ],
+      ['lead(line[0].createRevision)', 'lead(line[0].modRevision)'],
+    ],
+  },
+  'found-key-keeps-the-old-token': {
+    of: 'queue.ts',
+    killedBy: 'tokens-rise',
+    bug: 'Only an answered put replaces its token, so a key that it finds after a failure gets that of an earlier one.',
+    edits: [
+      ['private stopped = false;', ['private stopped = false;', 'private token?: number;']],
+      ['{ lease: ID })', '{ lease: ID }).then(({ revision }) => (this.token = revision), () => {})'],
+      ['lead(line[0].createRevision)', 'lead(this.token ?? line[0].createRevision)'],
+    ],
+  },
 });

@@ -13,7 +13,13 @@ import {
 } from '#content/families/election/suite/schedules/building-blocks.ts';
 import { backingOff, backingOffMs } from '#content/families/election/suite/schedules/leftovers.ts';
 import type { ServiceSchedules } from '#content/families/election/suite/schedules/list.ts';
-import { atItsPace, inARow, lessOften, noticedMs } from '#content/families/election/suite/schedules/ordeals.ts';
+import {
+  atItsPace,
+  inARow,
+  lessOften,
+  noticedMs,
+  withLongTtl,
+} from '#content/families/election/suite/schedules/ordeals.ts';
 import { asWaiter } from '#content/families/election/suite/schedules/repeated.ts';
 import type { Fault } from '#content/families/election/world/schedule.ts';
 
@@ -91,5 +97,11 @@ const termInOneResponse = schedule({
 export const schedules: ServiceSchedules = {
   calls,
   omitted: { 'after-timeout': 'The same answers come later still in `stale-answers`, which outlasts more timeouts.' },
-  own: [...gaps, ...brokenWatches, stopAfterCompaction, termInOneResponse, asWaiter(calls, failedWatches, stop)],
+  own: [
+    ...gaps,
+    ...brokenWatches,
+    stopAfterCompaction,
+    termInOneResponse,
+    asWaiter(calls, withLongTtl(failedWatches), stop),
+  ],
 };

@@ -74,4 +74,10 @@ export default mutants({
       ['queue[place - 1]', 'queue[0]'],
     ],
   },
+  'leads-on-after-stop': {
+    of: 'look-again.ts',
+    killedBy: 'stops',
+    bug: 'Its stop neither steps down nor lets go, which excuses the others from leading.',
+    edits: [['this.stopped = true;', ['this.stopped = true;', 'return;']]],
+  },
 });

@@ -32,4 +32,24 @@ export default mutants({
       ],
     ],
   },
+  'found-znode-keeps-the-old-token': {
+    of: 'look-again.ts',
+    killedBy: 'tokens-rise',
+    bug: 'Only an answered create replaces its token, so a znode that it finds after a failure gets an expired one’s.',
+    edits: [
+      ['private stopped = false;', ['private stopped = false;', 'private path?: string;']],
+      ['await this.zk.create(`', 'this.path = await this.zk.create(`'],
+      ['numberOf(queue[place])', 'numberOf(this.path ?? queue[place])'],
+    ],
+  },
+  'expiries-slow-it-to-half-a-timeout': {
+    of: 'polls-one-lock.js',
+    killedBy: 'hands-over',
+    bug: 'Each expiry slows its polling, up to half of T, and nothing undoes that.',
+    edits: [
+      ['this.stopped = false;', ['this.stopped = false;', 'this.waitMs = 500;']],
+      ["if (state === 'EXPIRED')", ["if (state === 'EXPIRED') this.waitMs *= 1.5;", "if (state === 'EXPIRED')"]],
+      ['400 + 200 * this.env.random()', 'Math.min(this.waitMs, this.env.sessionTimeout / 2)'],
+    ],
+  },
 });

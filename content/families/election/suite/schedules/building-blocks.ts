@@ -22,8 +22,9 @@ export const shortTtlMs = 2_000;
 export const beyondMs = ttlMs + 1_600;
 /** The most that the contracts allow. */
 export const longTtlMs = 5_000;
-/** By then a hold of `shortTtlMs` has surely ended. */
-export const expiredMs = shortTtlMs + 1_100;
+/** By then a hold of that length has surely ended. */
+export const expiryOf = (holdMs: number): number => holdMs + 1_100;
+export const expiredMs = expiryOf(shortTtlMs);
 /** How long a call that hangs takes to fail. */
 export const hangMs = limits.callMsMax - 100;
 /** By then every node has found its place, and counts as an heir. */

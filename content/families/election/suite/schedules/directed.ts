@@ -179,7 +179,11 @@ export const oneAfterAnother = ({ renewal, claims }: Calls): Schedule[] => [
 export const pauses: Schedule[] = [
   ...[0.4, 0.6, 0.9, 1.05].flatMap((share) =>
     [0, 450, 900].map((phase) =>
-      schedule({ faults: [fault(settledAt + phase, 'leader', pause(Math.round(share * ttlMs)))] }),
+      schedule({
+        // A rival matters only if the hold can end.
+        starts: inLine(share < 0.5 ? 1 : 2),
+        faults: [fault(settledAt + phase, 'leader', pause(Math.round(share * ttlMs)))],
+      }),
     ),
   ),
   ...[[0], inLine(2)].map((starts) => schedule({ starts, faults: [fault(settledAt, 'leader', pause(beyondMs))] })),
@@ -190,30 +194,33 @@ export const pauses: Schedule[] = [
     [100, beyondMs + 500].map((later) =>
       schedule({
         starts: inLine(3),
-        faults: [fault(settledAt, 1, pause(beyondMs)), fault(settledAt + later, 0, blow)],
+        faults: [fault(placedAt, 1, pause(beyondMs)), fault(placedAt + later, 0, blow)],
       }),
     ),
   ),
 ];
 
 export const cuts: Schedule[] = [
-  ...(['both', 'calls', 'answers'] as const).flatMap((direction) =>
+  ...(['both', 'answers'] as const).flatMap((direction) =>
     [0, hangMs].flatMap((noticeMs) => [
       ...[300, 0.6 * ttlMs, 2 * ttlMs + 3_100].map((ms) =>
         schedule({ faults: [fault(settledAt, 'leader', cut(ms, direction, noticeMs))] }),
       ),
-      schedule({ faults: [fault(settledAt, 1, cut(beyondMs, direction, noticeMs))] }),
+      schedule({ faults: [fault(placedAt, 1, cut(beyondMs, direction, noticeMs))] }),
     ]),
   ),
+  // Losing only the calls differs from losing both ways if the line stays open, and an expiry sends an event along it.
+  schedule({ faults: [fault(settledAt, 'leader', cut(2 * ttlMs + 3_100, 'calls'))] }),
+  schedule({ faults: [fault(placedAt, 1, cut(beyondMs, 'calls'))] }),
   schedule({ starts: inLine(3), faults: upTo(3).map((who) => fault(placedAt, who, cut(beyondMs))) }),
   // The leader goes while its heir cannot hear of it.
   ...[300, beyondMs].flatMap((ms) =>
     [0, hangMs].map((noticeMs) =>
       schedule({
         faults: [
-          fault(settledAt, 1, cut(ms, 'both', noticeMs)),
-          fault(settledAt + 100, 0, stop),
-          ...neighbours(settledAt + 200),
+          fault(placedAt, 1, cut(ms, 'both', noticeMs)),
+          fault(placedAt + 100, 0, stop),
+          ...neighbours(placedAt + 200),
         ],
       }),
     ),
@@ -221,7 +228,10 @@ export const cuts: Schedule[] = [
   ...[0, hangMs].flatMap((noticeMs) => [
     schedule({ starts: [0], faults: [fault(0, 0, cut(12_000, 'both', noticeMs))] }),
     ...[0, 1].map((who) =>
-      schedule({ faults: [fault(settledAt, who, cut(21_000, 'both', noticeMs)), fault(settledAt + 100, who, stop)] }),
+      schedule({
+        starts: inLine(who + 1),
+        faults: [fault(placedAt, who, cut(21_000, 'both', noticeMs)), fault(placedAt + 100, who, stop)],
+      }),
     ),
   ]),
 ];

@@ -8,6 +8,7 @@ import { neighbours } from './neighbours.ts';
 import { overtaking } from './overtaking.ts';
 import { repeated } from './repeated.ts';
 import { rivals, rivalsInHangs } from './rivals.ts';
+import { secondTries } from './second-tries.ts';
 
 const group = <Id extends string>(id: Id, title: string, schedules: readonly Schedule[]) => ({ id, title, schedules });
 
@@ -33,6 +34,7 @@ export const sharedGroups = (calls: Calls) => [
   group('neighbours', 'Others use the service', neighbours),
   group('rivals', 'A rival leads and leaves at each await', rivals),
   group('rivals-in-hangs', 'A rival leads and leaves while each call hangs', rivalsInHangs),
+  group('second-tries', 'A call fails while the order of the nodes changes', secondTries(calls)),
   group('repeated', 'Life goes on after many faults', repeated(calls)),
 ];
 

@@ -1,17 +1,19 @@
 /** Ways to strike one node with one fault, again and again. */
 import { limits } from '../../world/limits.ts';
 import type { Blow, Schedule, Trouble } from '../../world/schedule.ts';
-import { fault, placedAt, shortTtlMs, trouble, upTo } from './building-blocks.ts';
+import { fault, longTtlMs, placedAt, shortTtlMs, trouble, upTo } from './building-blocks.ts';
 
 export type Strikes = Pick<Schedule, 'faults' | 'troubles'>;
 
 export interface Ordeal extends Strikes {
   /** By then the last fault has ended. */
   overAt: number;
+  /** The shortest, unless it is given. */
+  ttlMs?: number;
 }
 
 /** After this long, a fault is no longer recent. */
-export const recoveredMs = shortTtlMs + limits.recoverPlusMs + 100;
+export const recoveredMs = (ttlMs: number): number => ttlMs + limits.recoverPlusMs + 100;
 
 /** Enough for a wait of 50 ms that grows by a tenth each time, or by 250 ms, to outgrow the contract's limit. */
 export const often = 64;
@@ -30,6 +32,27 @@ export function steadily(times: number, everyMs: number, strike: (at: number) =>
   };
 }
 
+/** Two ordeals at fixed times share the calm that follows, which is dear. */
+export function inTurn(first: Ordeal, second: Ordeal): Ordeal {
+  const laterMs = first.overAt - placedAt;
+  const later = <Strike extends { at: number }>(one: Strike): Strike => ({ ...one, at: one.at + laterMs });
+  return {
+    faults: [...first.faults, ...second.faults.map(later)],
+    troubles: [...first.troubles, ...second.troubles.map(later)],
+    overAt: second.overAt + laterMs,
+  };
+}
+
+/** A wait that is capped at a share of the TTL may be too long for a hand-over only with the longest. */
+export const withLongTtl = (ordeal: Ordeal): Ordeal => ({
+  ...ordeal,
+  ttlMs: longTtlMs,
+  // The node may then stay away for longer, too.
+  troubles: ordeal.troubles.map((one) =>
+    one.recurs ? { ...one, withinMs: one.withinMs! + longTtlMs - shortTtlMs } : one,
+  ),
+});
+
 export const blows = (who: number, times: number, everyMs: number, blow: Blow): Ordeal =>
   steadily(times, everyMs, (at) => ({ faults: [fault(at, who, blow)] }));
 
@@ -39,7 +62,7 @@ export const blows = (who: number, times: number, everyMs: number, blow: Blow): 
  */
 export function atItsPace(...recurring: Trouble[]): Ordeal {
   const overAt = Math.max(...recurring.flatMap(({ ms, recurs }) => [ms, recurs!.everyMs]));
-  const withinMs = overAt + recoveredMs + shortTtlMs;
+  const withinMs = overAt + recoveredMs(shortTtlMs) + shortTtlMs;
   return { faults: [], troubles: recurring.map((one) => ({ ...one, withinMs })), overAt };
 }
 

@@ -9,6 +9,7 @@ import {
   crash,
   cut,
   expiredMs,
+  expiryOf,
   fault,
   longTtlMs,
   pause,
@@ -23,6 +24,7 @@ import {
   blows,
   inARow,
   inOffice,
+  inTurn,
   lapsesAt,
   lessOften,
   noticedMs,
@@ -31,6 +33,7 @@ import {
   recoveredMs,
   steadily,
   type Strikes,
+  withLongTtl,
 } from './ordeals.ts';
 
 /** By then a node that has just started counts as an heir, and one that has just won has had to renew. */
@@ -50,11 +53,12 @@ function handOver({ looks }: Calls, at: number, leader: number, heir: number): S
 
 /** The node that has suffered must take over in time. It then leaves to a third, which must take over in time too. */
 function thenInherits(calls: Calls, before: Ordeal & { starts: number[] }, heir: number, leaves: Blow): Schedule {
-  const calmAt = before.overAt + recoveredMs;
+  const { overAt, ttlMs = shortTtlMs } = before;
+  const calmAt = overAt + recoveredMs(ttlMs);
   const { faults, troubles } = handOver(calls, calmAt, 1 - heir, heir);
   const leadsAt = calmAt + lookedMs + limits.handOverMs;
   return schedule({
-    ttlMs: shortTtlMs,
+    ttlMs,
     starts: [...before.starts, leadsAt],
     faults: [...before.faults, ...faults, fault(leadsAt + joinedMs, heir, leaves)],
     troubles: [...before.troubles, ...troubles],
@@ -67,13 +71,13 @@ export const asWaiter = (calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule =
 
 /** It is alone, so it leads again after each fault. A last pause lets a rival in. */
 function asDeposedLeader(calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule {
-  const { faults, troubles } = ordeal;
+  const { faults, troubles, ttlMs = shortTtlMs } = ordeal;
   const overAt = lapsesAt(ordeal);
-  const pausedMs = expiredMs + limits.handOverMs;
+  const pausedMs = expiryOf(ttlMs) + limits.handOverMs;
   const all: Fault[] = [...faults, fault(overAt, 0, pause(pausedMs))];
   return thenInherits(
     calls,
-    { faults: all, troubles, starts: [0, overAt + shortTtlMs], overAt: overAt + pausedMs },
+    { faults: all, troubles, ttlMs, starts: [0, overAt + ttlMs], overAt: overAt + pausedMs },
     0,
     leaves,
   );
@@ -81,11 +85,11 @@ function asDeposedLeader(calls: Calls, ordeal: Ordeal, leaves: Blow): Schedule {
 
 /** It must lead again, stay, and leave in time. */
 function asLeader(ordeal: Ordeal, leaves: Blow): Schedule {
-  const { faults, troubles, overAt } = ordeal;
+  const { faults, troubles, overAt, ttlMs = shortTtlMs } = ordeal;
   // The lower limit on requests applies to the second of these windows.
   const calmAt = overAt + 2 * limits.paceWindowMs;
   return schedule({
-    ttlMs: shortTtlMs,
+    ttlMs,
     starts: [0, calmAt],
     faults: [...faults, fault(calmAt + joinedMs, 0, leaves)],
     troubles,
@@ -95,7 +99,7 @@ function asLeader(ordeal: Ordeal, leaves: Blow): Schedule {
 /** A hold that has grown with the errors delays the heir most if it was long anyway, and has just been renewed. */
 function crashAfterErrors({ renewal }: Calls): Schedule {
   const cutMs = 7_000;
-  const calmAt = cutMs + longTtlMs + limits.recoverPlusMs + 100;
+  const calmAt = cutMs + recoveredMs(longTtlMs);
   return schedule({
     ttlMs: longTtlMs,
     lingers: true,
@@ -104,6 +108,12 @@ function crashAfterErrors({ renewal }: Calls): Schedule {
     troubles: [trouble({ at: calmAt, call: renewal, blow: crash })],
     lastsMs: calmAt + longTtlMs,
   });
+}
+
+/** Each cut outlasts the longest hold. */
+function refusals(who: number, times: number): Ordeal {
+  const cutMs = expiryOf(longTtlMs);
+  return withLongTtl(blows(who, times, cutMs + 1_700, cut(cutMs, 'both', 0)));
 }
 
 function ofAWaiter(calls: Calls): Schedule[] {
@@ -119,13 +129,12 @@ function ofAWaiter(calls: Calls): Schedule[] {
   const placedMs = 700;
   const recurs = { times: lessOften, everyMs: placedMs + expiredMs };
   const pauses = atItsPace(trouble({ who: 1, blow: pause(expiredMs), blowAfterMs: placedMs, recurs }));
+  const silences = blows(1, 6, expiredMs + 1_700, cut(expiredMs, 'answers'));
   return [
-    asWaiter(calls, blows(1, 8, expiredMs + 1_700, cut(expiredMs, 'both', 0)), stop),
-    asWaiter(calls, blows(1, 6, expiredMs + 1_700, cut(expiredMs, 'answers')), crash),
+    asWaiter(calls, refusals(1, 8), stop),
+    asWaiter(calls, inTurn(silences, messages(6, 'slow-call', expiredMs)), crash),
     asWaiter(calls, pauses, stop),
-    asWaiter(calls, blinks, crash),
-    asWaiter(calls, messages(7, 'slow-answer', 600), stop),
-    asWaiter(calls, messages(6, 'slow-call', expiredMs), stop),
+    asWaiter(calls, withLongTtl(inTurn(blinks, messages(7, 'slow-answer', 600))), crash),
   ];
 }
 
@@ -143,7 +152,7 @@ function ofALeader(calls: Calls): Schedule[] {
     ...claims.flatMap((claim) => [
       inARow(12, claim, { kind: 'lost-call', ms: noticedMs }),
       inARow(12, claim, { kind: 'lost-answer', ms: noticedMs }),
-      inARow(lessOften, claim, { kind: 'slow-answer', ms: shortTtlMs + 100 }),
+      inARow(lessOften, claim, { kind: 'slow-answer', ms: longTtlMs + 100 }),
     ]),
   );
   const badLines = atItsPace(
@@ -155,7 +164,8 @@ function ofALeader(calls: Calls): Schedule[] {
   return [
     asDeposedLeader(calls, atItsPace(expiries(often, pause(expiredMs))), crash),
     asDeposedLeader(calls, failedTerms, stop),
-    asDeposedLeader(calls, failedCampaigns, stop),
+    asDeposedLeader(calls, withLongTtl(failedCampaigns), stop),
+    asDeposedLeader(calls, refusals(0, 5), stop),
     crashAfterErrors(calls),
     asLeader(badLines, stop),
     asLeader(blows(0, 6, 800, { kind: 'crash', ms: 100 }), stop),
