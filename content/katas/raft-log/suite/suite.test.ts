@@ -10,7 +10,7 @@ import suite from './index.ts';
 import { figureTwoWith, judged, leadIn } from './testing/judging.ts';
 
 test('one seed keeps its trace hash', async () => {
-  expect((await judged(figureTwoWith(), 60)).traceHash).toBe('7e26cfc227fbd7a6');
+  expect((await judged(figureTwoWith(), 60)).traceHash).toBe('e2ae4e546766443e');
 });
 
 test('Figure 8 is told in four steps: two rival entries, a commit and an election', async () => {

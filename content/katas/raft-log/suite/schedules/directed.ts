@@ -2,6 +2,7 @@
 import { range } from '#content/families/cluster/world/quiet-world.ts';
 import { diskOf, type LogSchedule } from '../../world/schedule.ts';
 import { led, LogTimeline } from '../../world/timeline.ts';
+import { inheritedCommits } from './inherited-commits.ts';
 import { repeatedFaults } from './repeated-faults.ts';
 import { rivalTerms } from './rival-terms.ts';
 
@@ -140,4 +141,5 @@ export const directed: readonly LogSchedule[] = [
   figuresEight,
   rivalTerms,
   repeatedFaults,
+  inheritedCommits,
 ].flat();
