@@ -1,7 +1,15 @@
 /** Mutants that bring about a condition under which one check says nothing. Another must then catch them. */
-import { mutants } from '#content/testing/mutants.ts';
+import { type Edit, mutants } from '#content/testing/mutants.ts';
 
 const of = 'class-with-fields.ts';
+
+/** Counts the timeouts under this condition until the node wins, and waits longer under it for each. */
+const backingOff = (condition: string): Edit[] => [
+  ['readonly id: number;', ['readonly id: number;', 'strikes = 0;']],
+  ["this.state = 'Leader';", ["this.state = 'Leader';", 'this.strikes = 0;']],
+  ['this.currentTerm += 1;', [`if (${condition}) this.strikes++;`, 'this.currentTerm += 1;']],
+  ['setTimer(delay,', `setTimer(${condition} ? Math.min(300, delay + 5 * this.strikes) : delay,`],
+];
 
 export default mutants({
   'floods-once-it-has-stepped-down': {
@@ -65,5 +73,17 @@ export default mutants({
     edits: [
       ['currentTerm: this.currentTerm, votedFor: this.votedFor', 'currentTerm: this.currentTerm + 1, votedFor: null'],
     ],
+  },
+  'followers-back-off-sticks-at-its-cap': {
+    of,
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'Each silent leader adds 5 ms to a follower’s timeout, up to 300 ms, so only its first timeouts vary.',
+    edits: backingOff("this.state === 'Follower' && this.votedFor === null"),
+  },
+  'voters-back-off-sticks-at-its-cap': {
+    of,
+    killedBy: 'election-timeout-drawn-anew',
+    bug: 'Each wasted vote adds 5 ms to a voter’s timeout, up to 300 ms, so only its first timeouts vary.',
+    edits: backingOff('this.votedFor !== null && this.votedFor !== this.id'),
   },
 });

@@ -40,8 +40,8 @@ test('the same seed always gives the same events in 300 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 300, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "c664d0343329931d",
-      24611,
+      "c0a2d1cf0f6806a3",
+      24378,
     ]
   `);
   expect(judge(solution)).toEqual(result);

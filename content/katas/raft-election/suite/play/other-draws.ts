@@ -7,7 +7,7 @@ import { withWorld } from '#content/families/cluster/suite/smaller.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
 import type { Steps } from '#grader/check/steps.ts';
 import { type Log, silent } from '#grader/kit/world/log.ts';
-import { Crash, type Subject } from '#grader/kit/world/subject.ts';
+import type { Subject } from '#grader/kit/world/subject.ts';
 import type { Wait } from '../books/book-entries.ts';
 import { timeoutDrawnAnew } from '../rules/elections.ts';
 import { electing, milliseconds, Name, type Rule, when } from '../rules/rule.ts';
@@ -19,28 +19,24 @@ const seriesLength = 11;
 /** Floating-point sums of equal delays differ by less than this. */
 const sameWithinMs = 1e-6;
 
-/** Plays a schedule that compares timeouts. Only the first execution is logged and shown. */
+/** Plays a schedule that compares timeouts. Only the first execution is logged, and shown unless the second crashes. */
 export function* playedTwice(player: Player, schedule: RaftSchedule, subject: Subject, log: Log): Steps<Observed> {
   const observed = yield* played(player, schedule, subject, log);
   const own = seriesIn(observed);
   if (own.length === 0 || observed.findings.has(timeoutDrawnAnew.id)) return observed;
-  const found = sameWithOtherDraws(own, yield* seriesWithOtherDraws(schedule, subject, own));
+  const stuck = stuckIn(observed);
+  const second = new Player(stuck.length > 0 ? [] : [untilAllDiffer(own)], subject.origins);
+  const other = yield* played(second, withOtherDraws(schedule), subject, silent);
+  const found = sameWithOtherDraws(own, seriesIn(other), 'first') ?? sameWithOtherDraws(stuck, stuckIn(other), 'last');
   if (found === null) return observed;
   const written = observed.written();
   return { ...observed, written: () => written, findings: new Map(observed.findings).set(timeoutDrawnAnew.id, found) };
 }
 
 /** `Math.random` needs no new seed: it carries on from where the first execution left it. */
-function* seriesWithOtherDraws(schedule: RaftSchedule, subject: Subject, own: readonly Wait[][]): Steps<Wait[][]> {
+export function withOtherDraws(schedule: RaftSchedule): RaftSchedule {
   const { ids, drawsOf } = schedule.world;
-  const other = withWorld(schedule, { commonDraws: 0, drawsOf: ids.map((_, node) => (drawsOf?.[node] ?? node) + 1) });
-  try {
-    return seriesIn(yield* played(new Player([untilAllDiffer(own)]), other, subject, silent));
-  } catch (thrown) {
-    // The first execution did not crash, so the draws made a difference.
-    if (thrown instanceof Crash) return [];
-    throw thrown;
-  }
+  return withWorld(schedule, { commonDraws: 0, drawsOf: ids.map((_, node) => (drawsOf?.[node] ?? node) + 1) });
 }
 
 /** Ends the second execution once every series has differed, which spares a node that polls its clock many ticks. */
@@ -63,21 +59,30 @@ function* played(player: Player, schedule: RaftSchedule, subject: Subject, log: 
   return subject.promising ? yield* player.playing(schedule, subject, log) : player.play(schedule, subject, log);
 }
 
-const seriesIn = ({ happened }: Observed): Wait[][] => seriesOf(happened[0]?.node.waits ?? []);
-
-/** The first waits after each cause of a reset, for the causes that have enough of them to compare. */
-function seriesOf(waits: readonly Wait[]): Wait[][] {
-  return [...new Set(waits.map(({ cause }) => cause))]
-    .map((cause) => waits.filter((wait) => wait.cause === cause).slice(0, seriesLength))
-    .filter(({ length }) => length === seriesLength);
+/** The waits after each cause of a reset, for the causes that have enough of them to compare. */
+function waitsByCause({ happened }: Observed): Wait[][] {
+  const groups = Map.groupBy(happened[0]?.node.waits ?? [], ({ cause }) => cause);
+  return [...groups.values()].filter(({ length }) => length >= seriesLength);
 }
 
+const seriesIn = (observed: Observed): Wait[][] => waitsByCause(observed).map((waits) => waits.slice(0, seriesLength));
+
+/** The last waits for each cause, if they are all equal, as they are once a back-off has reached its cap. */
+const stuckIn = (observed: Observed): Wait[][] =>
+  waitsByCause(observed)
+    .map((waits) => waits.slice(-seriesLength))
+    .filter((series) => series.every((wait) => same(wait, series[0])));
+
 /** Finds a series that the node repeated exactly when it had other draws: its timeouts vary, but not by chance. */
-function sameWithOtherDraws(own: readonly Wait[][], others: readonly Wait[][]): Finding | null {
+function sameWithOtherDraws(
+  own: readonly Wait[][],
+  others: readonly Wait[][],
+  which: 'first' | 'last',
+): Finding | null {
   const last = own
     .find((series) => others.some((other) => series.every((wait, nth) => same(wait, other[nth]))))
     ?.at(-1);
   if (last === undefined) return null;
   const { cause, reset, election, ms } = last;
-  return finding`${Name(election.node)} ${cause} ${when(reset)}, and started an election ${when(election, electing(election))}, ${milliseconds(ms)} later. When the judge gave it other random numbers, it waited exactly as long after each of ${seriesLength} such events. Draw every timeout from random().`;
+  return finding`${Name(election.node)} ${cause} ${when(reset)}, and started an election ${when(election, electing(election))}, ${milliseconds(ms)} later. When the judge gave it other random numbers, it waited exactly as long after each of the ${which} ${seriesLength} such events. Draw every timeout from random().`;
 }

@@ -128,13 +128,13 @@ const elections: Directed[] = [
 /** Messages that come late. Each crash starts the situation over. */
 const stragglers: Directed[] = [
   // Grants from earlier elections and from this one mix with refusals of earlier requests.
-  ...[241, 242, 243].map((seed) => ({
+  ...[8, 4, 4].map((crashes, nth) => ({
     size: 4,
-    seed,
-    endAt: 4_500,
+    seed: 241 + nth,
+    endAt: 340 + 520 * crashes,
     behaviour: slow,
-    moves: range(700).map((n) => refusal(300 + 6 * n, 1 + (n % 3))),
-    faults: crashesEvery(520, 8),
+    moves: range(Math.floor((40 + 520 * crashes) / 6)).map((n) => refusal(300 + 6 * n, 1 + (n % 3))),
+    faults: crashesEvery(520, crashes),
   })),
   // A leader that everyone answers receives refusals as old as its first leadership.
   {

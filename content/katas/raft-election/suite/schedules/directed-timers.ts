@@ -112,7 +112,15 @@ export const directedTimers: readonly RaftSchedule[] = [
   ...silentPeers,
 ];
 
-/** A timeout that grows with the term has long reached its cap here: a candidate's, and a follower's. */
-export const highTerms: readonly RaftSchedule[] = [[], [heartbeat(1, 1, 1), heartbeat(2, 1, 1)]].map((retorts) =>
-  compared({ ...afterEachElection(retorts), seed: spreadSeed, disk: { ...saved, term: 65_400 } }),
-);
+/** A back-off of 5 ms per round reaches its cap in 30 rounds. This leaves a dozen more to compare. */
+const backOffMs = 12_400;
+
+/**
+ * A timeout that grows with the term has long reached its cap here: a candidate's, a follower's and a voter's. One that
+ * grows with each silent leader or wasted vote reaches it on the way. `longRuns` does the same for lost elections.
+ */
+export const highTerms: readonly RaftSchedule[] = [
+  afterEachElection([]),
+  { ...afterEachElection([heartbeat(1, 1, 1), heartbeat(2, 1, 1)]), endAt: backOffMs },
+  { ...afterEachElection([request(1, 1, 1, 'shorter'), request(2, 2, 1)]), endAt: backOffMs },
+].map((directed) => compared({ ...directed, seed: spreadSeed, disk: { ...saved, term: 65_400 } }));

@@ -36,11 +36,13 @@ function roundOf(size: number, { wins, news, isPaused }: Candidacy, nth: number)
   const peers = nth % 2 === 0 ? others : others.toReversed();
   const oneShort = peers.slice(0, Math.floor(size / 2) - 1).map((peer) => votes(peer));
   const last = peers.at(-1)!;
+  // One refusal follows its peer's vote, and one comes before it.
+  const refusals = [refuses(peers[0]!), refuses(last)];
   const heldUp = [votes, accepts, refuses, rejects].map((line) => line(last, -1));
   // A paused node has not yet adopted the rival's term.
   const rivalsTerm = isPaused ? [news] : [news, beats(rival), ...heldUp];
   return [
-    ...said(askedAt, ...heldUp, beats(rival, -1), ...oneShort, votes(last, -1), refuses(last)),
+    ...said(askedAt, ...heldUp, beats(rival, -1), ...oneShort, votes(last, -1), ...refusals),
     ...(wins ? said(askedAt + 10, votes(last), ...heldUp, beats(rival, -1)) : []),
     ...(isPaused ? [pause] : []),
     ...said(deposedAt, ...rivalsTerm),
