@@ -9,6 +9,8 @@ const numbering = (number: string): Edit[] => [
   [enqueue, [`nextId = ${number};`, 'sent.push(message);', enqueue]],
 ];
 
+const moreDraws = 'Array.from({ length: 8 }, () => random());';
+
 export default mutants({
   'numbers-wrap-at-a-byte': {
     of: 'class-and-loops.ts',
@@ -33,5 +35,17 @@ export default mutants({
     killedBy: 'queued-messages-arrive',
     bug: 'A message is lost if 32 others are waiting.',
     edits: [[enqueue, `if (queues[to].length < 32) ${enqueue}`]],
+  },
+  'many-draws-hide-wrapped-numbers': {
+    of: 'class-and-loops.ts',
+    killedBy: 'message-numbers-are-unique',
+    bug: 'Message numbers start again after 255, in a simulation whose sends draw many numbers.',
+    edits: numbering(`sent.length % 256; ${moreDraws}`),
+  },
+  'many-draws-hide-a-full-queue': {
+    of: 'class-and-loops.ts',
+    killedBy: 'queued-messages-arrive',
+    bug: 'A message is lost if 32 others are waiting, in a simulation whose sends draw many numbers.',
+    edits: [[enqueue, [moreDraws, `if (queues[to].length < 32) ${enqueue}`]]],
   },
 });

@@ -3,7 +3,7 @@
  * arrives may only be delayed, or lie under newer ones. So this accuses a simulation only after ruling out both.
  */
 import { type Line, sendsOf } from '../../world/simulated.ts';
-import { burstIn, patternLengthMax } from '../schedules/steering.ts';
+import { burstIn, usualLengthMax } from '../schedules/steering.ts';
 
 export interface Dropped {
   sender: number;
@@ -32,14 +32,15 @@ const runsMin = 12;
 
 /**
  * The ticks of the burst's sends that were never received, or none if a delay could explain them. The burst's numbers
- * repeat, so a long enough row of missing messages drew the same delays as those that arrived.
+ * repeat with this `period`, so a longer row of missing messages drew the same delays as those that arrived.
  */
-export function missingFrom(lines: readonly Line[], sender: number): number[] {
+export function missingFrom(lines: readonly Line[], sender: number, period: number): number[] {
   const sent = burstIn(lines, sender);
   const sends = sendsOf(lines);
   const received = new Set(sends);
   const missing = Array.from({ length: sent }, (_, tick) => tick).filter((tick) => !received.has(tick));
-  const hasRow = missing.some((tick, index) => missing[index + patternLengthMax] === tick + patternLengthMax);
+  const row = Math.max(period, usualLengthMax);
+  const hasRow = missing.some((tick, index) => missing[index + row] === tick + row);
   const isStillArriving = sends.slice(-lateTicks).some((sentAt) => sentAt !== undefined && sentAt < sent);
   // The first and last sends may have drawn other numbers, so their arrival proves nothing.
   const hasArrival = sends.some((sentAt) => sentAt !== undefined && sentAt > 0 && sentAt < sent - 1);
@@ -47,14 +48,14 @@ export function missingFrom(lines: readonly Line[], sender: number): number[] {
 }
 
 /** `runWith` plays the same burst and receives each time, and leaves the rest to its seed. */
-export function droppedIn(runWith: (seed: number) => readonly Line[], sender: number): Dropped | null {
+export function droppedIn(runWith: (seed: number) => readonly Line[], sender: number, period: number): Dropped | null {
   const first = runWith(0);
-  const missing = missingFrom(first, sender);
+  const missing = missingFrom(first, sender, period);
   if (missing.length === 0) return null;
   const catchUps: Pick<Dropped, 'seed' | 'caughtUpAt'>[] = [];
   for (let seed = 1; seed <= runsMax; seed++) {
     const lines = runWith(seed);
-    const missingHere = new Set(missingFrom(lines, sender));
+    const missingHere = new Set(missingFrom(lines, sender, period));
     if (!missing.every((tick) => missingHere.has(tick))) return null;
     // Until two runs differ, the steering may be what keeps a message waiting.
     const freeFrom = lines.findIndex(({ kind }, tick) => kind !== first[tick]?.kind);

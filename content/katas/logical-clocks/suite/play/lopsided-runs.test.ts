@@ -84,6 +84,10 @@ const styles = Object.entries<Parts>({
   'draws process and kind at once': {
     draw: "const n = pick(3 * processes); process = n % processes; kind = ['receive', 'local', 'send'][(n - process) / processes];",
   },
+  'draws lots for the process and the kind': {
+    draw: `const winner = (all) => all.map((one) => [random(), one]).sort(([a], [b]) => a - b)[0][1];
+      process = winner([...nodes.keys()]); kind = winner(['local', 'send', 'receive']);`,
+  },
   'draws the kind first, from low bits': {
     draw: "kind = ['send', 'receive', 'local'][pick(2 ** 30) % 3]; process = pick(2 ** 30) % processes;",
   },

@@ -76,11 +76,11 @@ function steer(simulation: Simulation, { processes, sender, sends }: Burst): { t
 
   const receiving = findReceiving(simulation, sending);
   const trace = simulation(ticks, burst.concat(repeat(receiving, sends)));
-  const missing = missingFrom(trace.lines, sender).length;
+  const missing = missingFrom(trace.lines, sender, sending.length).length;
   if (missing === 0) return { trace };
 
   // On an empty queue the pattern does something else, and might fill it again.
   const opening = burst.concat(repeat(receiving, burstIn(trace.lines, sender) - missing));
-  const dropped = droppedIn((seed) => simulation(ticks, opening, seed).lines, sender);
+  const dropped = droppedIn((seed) => simulation(ticks, opening, seed).lines, sender, sending.length);
   return dropped ? { trace: simulation(ticks, opening, dropped.seed), dropped } : { trace };
 }

@@ -11,9 +11,16 @@ export type Simulation = (ticks: number, opening: readonly number[], seed?: numb
 /** The numbers that one tick draws. */
 export type Pattern = readonly number[];
 
-export const patternLengthMax = 5;
+const upTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);
+
+export const usualLengthMax = 5;
+/**
+ * A program that shuffles or draws lots needs more. The search cannot count its draws instead, because Python and Go
+ * fetch theirs ahead.
+ */
+const rareLengths = upTo(20).slice(usualLengthMax);
 /** The most common first: a send usually draws a process, a kind and a receiver. */
-const patternLengths = [3, 2, 4, 1, patternLengthMax];
+const patternLengths = [3, 2, 4, 1, usualLengthMax, ...rareLengths];
 const trialsPerLength = 32;
 const trialSends = 12;
 const trialReceives = 6;
@@ -41,7 +48,8 @@ export function findSending(simulation: Simulation, sender: number): Pattern | n
 /** The pattern that gives the most receives in a row after `sending`. Empty if none receives anything. */
 export function findReceiving(simulation: Simulation, sending: Pattern): Pattern {
   // A receive draws no receiver and no delay, but it may draw a message.
-  const lengths = [0, -1, 0, -1, -2, 1].map((more) => Math.max(1, sending.length + more));
+  const likely = [0, -1, 0, -1, -2, 1].map((more) => Math.max(1, sending.length + more));
+  const lengths = sending.length > usualLengthMax ? repeat(upTo(sending.length + 1), 2) : likely;
   let best: Pattern = [];
   let bestScore = 0;
   for (const pattern of patternsOf(repeat(lengths, trialsPerLength / 2))) {
