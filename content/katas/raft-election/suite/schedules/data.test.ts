@@ -24,6 +24,7 @@ const sample = [
   'leader-retires',
   'backs-off-after-ten-depositions',
   'back-off-sticks-at-its-cap',
+  'followers-back-off-sticks-at-its-cap',
   'stale-vote-extends-an-expired-deadline',
 ];
 

@@ -26,8 +26,8 @@ const startsTried = 6;
  * `broken` is null after a crash.
  */
 export function* shorterSchedules(schedule: RaftSchedule, broken: Broken | null): Generator<RaftSchedule> {
-  // A counterexample cannot store rounds, so they must be written out first.
-  if (schedule.peers.kind === 'cued') return;
+  // A counterexample cannot store rounds or moves, so they must be written out first.
+  if (schedule.peers.kind === 'cued' || schedule.peers.kind === 'scripted') return;
   if (broken !== null) yield* laterStarts(schedule, broken);
   if (broken !== null && !broken.liveness && schedule.peers.kind === 'submission')
     yield* fewerMessages(schedule, broken);
