@@ -30,7 +30,8 @@ export default defineSuite({
   reset: forgetExecution,
 
   stages,
-  scenarios: stages.flatMap(({ scenarios }) => scenarios),
+  // A stored counterexample tells `concurrency` from `verification` only by its index, so nothing new may precede them.
+  scenarios: [...stages.flatMap(({ scenarios }) => scenarios.filter((one) => one !== oneModule)), oneModule],
 
   rules: [
     ...processRules,

@@ -59,3 +59,8 @@ test.each<[string, ScheduleEntry[]]>([
   expect(open).toThrow(/^Cannot replay: /);
   expect(open).toThrow(why);
 });
+
+test('the scenarios that share their data keep the indices by which stored counterexamples find them', () => {
+  const ids = suite.scenarios.flatMap(({ id, directed }) => directed.map(() => id));
+  expect(['driven-processes', 'concurrency', 'verification'].map((id) => ids.indexOf(id))).toEqual([0, 54, 73]);
+});
