@@ -76,3 +76,8 @@ test('a learner tells a lock from the entry that it guards @full', async ({ sign
   await expect(call(page, 'DELEX IFEQ')).toContainText('on lock:order-81');
   await expect(state(page)).toContainText('Redis, entry:order-81');
 });
+
+test('a learner sees an answer arrive after the payment has finished @full', async ({ signedIn: page }) => {
+  await stepThrough(page, 'payments-on-dynamodb', 'takes-over-a-finished-item', 'late-answer');
+  await expect(page.locator('.viewer')).toContainText('but that answer only arrived at');
+});

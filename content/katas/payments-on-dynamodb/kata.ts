@@ -11,7 +11,7 @@ export const kata: Kata = {
   languages: ['typescript', 'javascript', 'python', 'go'],
   status: 'open',
   source: 'DynamoDB’s developer guide: conditions, reads and time to live',
-  schedules: 1160,
+  schedules: 1170,
   steerable: true,
   concepts: ['failure-models', 'replication', 'idempotency'],
   required: false,

@@ -67,4 +67,10 @@ export default mutants({
       ['{ owner, claimedAt: now() }', '{ owner, takenAt: now() }'],
     ],
   },
+  'takes-over-after-a-repeated-claim': {
+    of: 'takes-over.ts',
+    killedBy: 'no-reprocessing',
+    bug: 'Its takeover checks only the owner, who may have been slow to learn of its own claim.',
+    edits: [checksOnlyTheOwner],
+  },
 });

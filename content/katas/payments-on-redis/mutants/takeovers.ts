@@ -98,4 +98,37 @@ export default mutants({
       ['await remove(fresh);', 'await redis.set(entryOf(key), fresh, { NX: true, PX: dayMs });'],
     ],
   },
+  'other-body-clears-an-old-claim': {
+    of: 'takes-over.ts',
+    killedBy: 'left-claim-keeps-its-body',
+    bug: 'It refuses another body, but tidies away a claim that is an hour old.',
+    edits: [
+      [
+        'if (entry.fingerprint !== fingerprint)',
+        [
+          'if (entry.fingerprint !== fingerprint && !entry.response && now() - entry.claimedAt > 3_600_000)',
+          '  await redis.delex(key, { IFEQ: found });',
+          'if (entry.fingerprint !== fingerprint)',
+        ],
+      ],
+    ],
+  },
+  'clears-a-claim-that-never-charged': {
+    of: 'takes-over.ts',
+    killedBy: 'left-claim-keeps-its-body',
+    bug: 'It marks its claim before it charges, and deletes an abandoned one that lacks the mark.',
+    edits: [
+      [
+        'if (found === null) return { claim };',
+        [
+          'const marked = JSON.stringify({ ...JSON.parse(claim), charging: true });',
+          'if (found === null && (await redis.set(key, marked, { IFEQ: claim, KEEPTTL: true }))) return { claim: marked };',
+        ],
+      ],
+      [
+        'const takeover =',
+        ["if (abandoned && !found.includes('charging')) await redis.delex(key, { IFEQ: found });", 'const takeover ='],
+      ],
+    ],
+  },
 });

@@ -3,22 +3,35 @@
  * the next one that charges has taken it over.
  */
 import { type Finding, finding } from '#grader/check/finding.ts';
+import { hashOf } from '../../world/hash.ts';
 import type { History } from '../../world/history.ts';
 import { done, lifeText, Name } from '../../world/phrases.ts';
 import type { Call, Run } from '../../world/runs.ts';
+import { bodies, keptMs } from '../../world/schedule.ts';
 import { sameBody, writerOf } from './facts.ts';
 
 export const diedCharging = (run: Run): boolean => run.end.kind === 'killed' && run.creates.at(-1)?.outcome === null;
+
+/** The call that shows that a dead handler held the claim. */
+function proofOfClaim(run: Run): Call | undefined {
+  if (diedCharging(run)) return run.creates.at(-1)!.claimed ? run.creates.at(-1) : undefined;
+  const { end, creates, lostBy, storeCalls, plan } = run;
+  if (end.kind !== 'killed' || creates.length > 0 || !lostBy || lostBy.request === run.index) return undefined;
+  // Before a charge, an entry may be a mere lock. It is a claim if it was meant to keep the body for the day.
+  const entry = lostBy.before!;
+  const isClaim = entry.expiresAt >= run.arrivedAt + keptMs && entry.text.includes(hashOf(bodies[plan.body]));
+  return isClaim ? storeCalls.find(({ after }) => after === entry) : undefined;
+}
 
 /**
  * The dead handler whose claim still held the key at this event. Only a request that went on with its payment ends that
  * hold. Deleting or overwriting the claim does not, or a handler could excuse itself.
  */
 export function deadHolder({ mates }: Run, event: number): Run | undefined {
-  const owner = mates.findLast((mate) => diedCharging(mate) && mate.endedIn <= event);
-  const charge = owner?.creates.at(-1);
-  if (!owner || !charge?.claimed) return undefined;
-  const isSince = ({ id, issuedIn }: Call): boolean => id > charge.id && issuedIn < event;
+  const owner = mates.findLast((mate) => mate.endedIn <= event && proofOfClaim(mate));
+  if (!owner) return undefined;
+  const proof = proofOfClaim(owner)!;
+  const isSince = ({ id, issuedIn }: Call): boolean => id > proof.id && issuedIn < event;
   const wentOn = (mate: Run): boolean =>
     mate.creates.some(isSince) || mate.storeCalls.some((call) => isSince(call) && isTroubledTakeover(call, mate));
   return mates.some((mate) => mate !== owner && sameBody(mate, owner) && wentOn(mate)) ? undefined : owner;

@@ -35,7 +35,7 @@ export function wayPast(first: Run, charge: Call, history: History): Finding | n
   if (change) {
     const whose = change.request === first.index ? `its own ${write.leaves}` : what;
     const how = change.repeats ? ', with the second attempt of a call' : '';
-    const changed = finding`${Name(runs[change.request]!)} had ${change.after ? 'overwritten' : 'deleted'} ${whose} ${done(change)}${how}.`;
+    const changed = finding`${Name(runs[change.request]!)} had ${change.after ? 'changed the entry with' : 'deleted'} ${whose} ${done(change)}${how}.`;
     return { ...because(changed, outdatedLook(change, write, history)), by: change };
   }
   if (look.seen !== write.after || look.faulted) return null;

@@ -1,6 +1,7 @@
 /** Sweeps over each call of a takeover. */
 import { callMsMax, later, request, type Schedule, together, type Trouble } from '../../world/schedule.ts';
 import {
+  anotherDay,
   chargeFails,
   declined,
   first,
@@ -33,7 +34,7 @@ const runsOfFailures = [
 
 export const interruptedTakeovers: readonly Schedule[] = [
   // The request that finds the claim may have another body, come too early, or lose a race.
-  schedule([first, newPayment(stale), newPayment(soon), retry], [killedAtCharge(true)]),
+  schedule([first, newPayment(stale), newPayment(anotherDay), newPayment(soon), retry], [killedAtCharge(true)]),
   schedule([first, retry, newPayment(soon)], [killedAtCharge(false)]),
   {
     ...schedule(
@@ -43,6 +44,16 @@ export const interruptedTakeovers: readonly Schedule[] = [
     timed: true,
   },
   ...range(6).map((nth) => interruptedBy(killedAtStore(nth, 1))),
+  // A handler may have other code for a claim that is hours old, was itself a takeover, or never got to its charge.
+  ...[1, 2, 3, 4].map((nth) =>
+    schedule(
+      [first, request(stale), request(anotherDay), newPayment(soon)],
+      [killedAtCharge(false), killedAtCharge(false, 1), killedAtStore(nth, 2)],
+    ),
+  ),
+  ...[0, 1].map((nth) =>
+    schedule([first, request(stale), newPayment(soon)], [killedAtStore(nth), killedAtStore(1, 1)]),
+  ),
   ...range(5).flatMap((nth) =>
     waysToFail.map((how) =>
       schedule(
@@ -71,7 +82,12 @@ const slowHolders: readonly Trouble[][] = [
       [...slowCalls(0, claim, claim + 1, claim + 2), slowCharge(0, slowMs), storeFails(0, claim + 1)],
     ];
   }),
-  [...slowCalls(0, 0, 1, 2), slowCharge(0, slowMs)],
+  // Its claim takes several calls, by design or because the first fails.
+  ...[[], [storeFails(0, 0)], [storeFails(0, 0, 'unheard')]].map((failure) => [
+    ...slowCalls(0, 0, 1, 2),
+    slowCharge(0, slowMs),
+    ...failure,
+  ]),
   // This one renews its claim at the last moment, or releases it.
   [...slowCalls(0, 0), ...range(5).flatMap(timesOut)],
 ];

@@ -39,3 +39,15 @@ test('a handler keeps the bonus if it looks again after its takeover', async () 
   ];
   expect(await brokenBy('state-machine.js', asReleased['state-machine.js']!, looksAgain)).toEqual({});
 });
+
+test.each<[string, ...Edit[]]>([
+  ['never marks a record as completed', ["status: 'completed', response", 'response']],
+  [
+    'keeps a 409 in its claim',
+    ['response: null,\n    createdAt', 'response: { status: 409, body: null }, createdAt'],
+    ['if (found.response)', "if (found.status === 'completed')"],
+  ],
+])('a late takeover costs only the bonus if the handler %s', async (_, ...edits) => {
+  const broken = await brokenBy('refuses-and-releases.ts', asReleased['refuses-and-releases.ts']!, ...edits);
+  expect(Object.keys(broken)).toEqual(['stale-claim-recovered']);
+});

@@ -6,7 +6,7 @@ import { sameBody, settledBy, writerOf } from '#content/families/payments/suite/
 import { type PaymentRule, until } from '#content/families/payments/suite/rules/order.ts';
 import type { History } from '#content/families/payments/world/history.ts';
 import { done, headed, heard, made, Name, name } from '#content/families/payments/world/phrases.ts';
-import { isTransient } from '#content/families/payments/world/responses.ts';
+import { isFinal } from '#content/families/payments/world/responses.ts';
 import type { Call } from '#content/families/payments/world/runs.ts';
 import { staleMs } from '#content/families/payments/world/schedule.ts';
 import { finding, type Finding } from '#grader/check/finding.ts';
@@ -29,12 +29,13 @@ function lateTakeoverIn(history: History): LateTakeover | undefined {
       (call) => call.wrote && settledBy(look, call.issuedIn) && updateIn(call)?.expected === claim.createdAt,
     );
     if (!takeover || run.startMs + takeover.issuedAt - claim.createdAt < staleMs) continue;
-    // An update that writes a response of its own is no takeover.
-    if (updateIn(takeover)!.changes.response) continue;
+    // An update that completes the record with a response of its own is no takeover.
+    if (updateIn(takeover)!.changes.response && takeover.after!.record!.status === 'completed') continue;
     const { status, response } = takeover.before!.record!;
     const save = writerOf(takeover.before, history)!;
     const isAnothers = save.request !== run.index && sameBody(history.runs[save.request]!, run);
-    if (isAnothers && status === 'completed' && !isTransient(response)) return { look, save, takeover };
+    const wasFinished = response ? isFinal(response) : status === 'completed';
+    if (isAnothers && wasFinished) return { look, save, takeover };
   }
   return undefined;
 }
