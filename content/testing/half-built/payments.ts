@@ -30,7 +30,7 @@ export const payments: Unbuilding = {
         [', idempotency_key=key', ''],
       ],
       go: [
-        [/case time\.Since[^]*return nil, errInFlight/, '}\n\treturn nil, nil'],
+        [/case mine\.CreatedAt[^]*return nil, errInFlight/, '}\n\treturn nil, nil'],
         ['Charge(p, key)', 'Charge(p, "")'],
       ],
     },

@@ -35,8 +35,8 @@ test('the same seed always gives the same events in 500 schedules', async () => 
   expect(result).toMatchObject({ kind: 'explored', schedules: 500 });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "dc2b043d65ba39bc",
-      3450,
+      "1df007042c83cec9",
+      3482,
     ]
   `);
   expect(await judge(plain, { seed: 7301, schedules: 500 })).toEqual(result);

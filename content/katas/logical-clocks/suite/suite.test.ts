@@ -40,7 +40,7 @@ test('the same seed always gives the same events in 500 schedules', () => {
   expect(result).toMatchObject({ kind: 'explored', schedules: 500, violations: [] });
   expect([result.traceHash, result.events]).toMatchInlineSnapshot(`
     [
-      "86ca4f430f5ae38d",
+      "98733944fdd15dd8",
       26569,
     ]
   `);

@@ -9,7 +9,7 @@ testVariant({
   suite,
   store: dynamodb,
   directed: [...repeatedWrites, ...staleReads, ...expiredItems],
-  pinned: '317a00a96ce588c3',
+  pinned: '7eaa0395fdda9014',
   sentences: {
     'release-without-a-condition': 'deleted B’s claim with the second attempt of its deleteItem',
     'expired-item-blocks-the-claim': 'had expired but was still there',

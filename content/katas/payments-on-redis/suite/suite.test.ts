@@ -9,7 +9,7 @@ testVariant({
   suite,
   store: redis,
   directed: failovers,
-  pinned: '82c328be23902447',
+  pinned: '4095640911bf8e18',
   sentences: {
     'stores-over-any-value': 'A failover undid 1 write at 8 ms. Request B stored its success',
     'answer-removes-the-ttl': 'had left the record without a time to live',
