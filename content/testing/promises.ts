@@ -1,5 +1,5 @@
 /**
- * Whatever a prompt or contract says may happen must happen, or a program can rely on its absence. So a kata's
+ * The judge must play each fault that a prompt or contract allows, or a program can rely on its absence. So a kata's
  * suite/promises.json quotes each “may” and “up to”, beside what plays it: a scenario's id or, if that says too little,
  * the name of a constant or function in suite/schedules.
  */
