@@ -10,7 +10,7 @@ import type { TraceEvent } from '#contract/verdict/trace.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { judge } from './testing/shared-judge.ts';
 
-/** Adds `lines` to `receive` in a program that forgets its vote in a crash. Returns the first violation. */
+/** Adds `lines` to `receive` in a program that forgets its vote in a crash. Returns its two leaders. */
 async function violationOf(lines: string, above = '', replay?: GradeRequest['replay']): Promise<Violation> {
   const { source } = await mutantOf('raft-election', 'vote-forgotten-at-restart');
   const head = /^ {2}receive\(.*\{\n/m;
@@ -24,7 +24,7 @@ async function violationOf(lines: string, above = '', replay?: GradeRequest['rep
     replay,
   });
   if (verdict.kind !== 'failed') throw new Error(JSON.stringify(verdict).slice(0, 500));
-  return verdict.violations[0]!;
+  return verdict.violations.find(({ harm }) => harm)!;
 }
 
 const hearing = "    console.log('heard', message, 'from', from);";
