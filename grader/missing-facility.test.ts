@@ -85,7 +85,14 @@ test.each([
     'mixes it with the kata’s clock',
     editing('election-on-etcd', 'polling.js', 'deadline - this.env.now();')('deadline - Date.now(); // HERE'),
   ],
-  ['stores it', editing('idempotent-payments', 'polls-and-races.ts', 'environment.now()')('Date.now() /* HERE */')],
+  [
+    'stores it',
+    editing(
+      'idempotent-payments',
+      'polls-and-races.ts',
+      'createdAt = environment.now()',
+    )('createdAt = Date.now() /* HERE */'),
+  ],
 ])('a verdict blames the frozen Date if the program %s', async (_, request) => {
   expectMissing(await judge.grade(request), request, 'Date is frozen here');
 });

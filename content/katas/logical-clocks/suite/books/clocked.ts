@@ -20,7 +20,7 @@ const clocked = (processes: number, events: readonly ClockedEvent[]): Clocked =>
 });
 
 /** The index of the process's event before this one; undefined for its first. */
-export function previousOf({ events }: Pick<Clocked, 'events'>, tick: number): number | undefined {
+function previousOf({ events }: Pick<Clocked, 'events'>, tick: number): number | undefined {
   const { process } = events[tick]!;
   for (let earlier = tick - 1; earlier >= 0; earlier--) if (events[earlier]!.process === process) return earlier;
   return undefined;

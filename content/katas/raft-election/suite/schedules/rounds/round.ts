@@ -2,7 +2,7 @@
  * A schedule of rounds follows the node instead of the clock. Its start begins the first round, and each of its
  * elections drops the rest of one round and begins the next. So a cue meets the same role, however the node draws.
  */
-import type { RaftDisk } from '../../../world/protocol.ts';
+import type { RaftDisk } from '#content/katas/raft-election/world/protocol.ts';
 import { gentle } from '../directed-clusters.ts';
 import { node, saved } from '../directed-nodes.ts';
 import { spreadSeed } from '../directed-timers.ts';
