@@ -66,6 +66,14 @@ export async function kataScriptOf(kata: JudgedKata, parser: Parser): Promise<Ka
   return made;
 }
 
+/** How esbuild prints a module's only export. */
+const printedExport =
+  /^__export\((\w+), \{\n {2}default: \(\) => (\w+)\n\}\);\nmodule\.exports = __toCommonJS\(\1\);$/m;
+
+/** Each question evaluates the suite afresh, and esbuild's helpers would take most of that time. No line moves. */
+const withPlainExport = (code: string): string =>
+  code.replace(printedExport, 'module.exports = {\n  get default() { return $2; }\n};\n');
+
 async function admitSuite(source: string, parser: Parser): Promise<{ code: string; positions: SourcePositions }> {
   if (Buffer.byteLength(source) > sourceLimitBytes)
     throw new BrokenKata(`The suite is longer than ${grouped(sourceLimitBytes)} bytes.`);
@@ -85,6 +93,6 @@ async function admitSuite(source: string, parser: Parser): Promise<{ code: strin
     const { message, line } = misparsed(printed, text);
     throw new BrokenKata(message, line);
   }
-  const code = `(function(require,module){"use strict";\n${printed.code}\n})`;
+  const code = `(function(require,module){"use strict";\n${withPlainExport(printed.code)}\n})`;
   return { code, positions: sourcePositions(printed.map, text) };
 }

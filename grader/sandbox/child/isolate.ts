@@ -66,7 +66,7 @@ export async function judgeInIsolate(
   request: JudgeRequest,
   report: (progress: ChildReply) => void,
 ): Promise<Outcome> {
-  const isolate = isolateFor(request);
+  const isolate = isolateFor(script, request);
   const pulse = startPulse(report);
   const suite = script.suite && openSuiteIsolate(script.suite, request.tellsTurns && turnTeller(request, report));
   try {
@@ -96,11 +96,12 @@ function turnTeller({ limits }: JudgeRequest, report: (progress: ChildReply) => 
 }
 
 /**
- * Room for the judge's garbage saves 6 % of a verdict in Python or Go, whose heaps have smaller limits of their own. In
- * JavaScript it saves little, and would come out of the submission's memory.
+ * Room for the judge's garbage saves 6 % of a verdict in Python or Go, whose heaps have smaller limits of their own,
+ * and as much in a folder's kata, which copies every message. Elsewhere it saves little, and it comes out of the
+ * submission's memory.
  */
-const isolateFor = ({ program, limits }: JudgeRequest): ivm.Isolate =>
-  program.kind === 'module'
+const isolateFor = ({ suite }: LoadedScript, { program, limits }: JudgeRequest): ivm.Isolate =>
+  program.kind === 'module' && !suite
     ? new ivm.Isolate({ memoryLimit: limits.memoryMib })
     : roomyIsolate(limits.memoryMib, 8, 48);
 

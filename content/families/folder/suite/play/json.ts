@@ -70,9 +70,13 @@ function tooLong(): never {
 export function copyJson(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(copyJson);
-  const members: Record<string, Json> = {};
-  const keys = Object.keys(value);
-  for (let index = 0; index < keys.length; index++) put(members, keys[index]!, copyJson(value[keys[index]!]!));
+  // A spread takes half the time if the keys are numbers, as in a vector clock. It also copies a `__proto__` safely.
+  const members = { ...value };
+  const keys = Object.keys(members);
+  for (let index = 0; index < keys.length; index++) {
+    const member = members[keys[index]!]!;
+    if (typeof member === 'object') members[keys[index]!] = copyJson(member);
+  }
   return members;
 }
 
