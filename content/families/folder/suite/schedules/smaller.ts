@@ -5,7 +5,7 @@ import { withoutChunks } from '#grader/check/shrink.ts';
 import type { Played } from '../play/findings.ts';
 import type { Letter } from '../play/scene.ts';
 import { type Fate, type Script, type Timed, usualDelayMs } from '../play/script.ts';
-import type { Seeded } from './mix.ts';
+import type { Seeded } from './seeded.ts';
 
 /** A candidate's events may come somewhat later, so it runs on for this long after the time of the failure. */
 const slackMs = 60;
@@ -36,7 +36,7 @@ export function* smallerScripts(schedule: Script | Seeded, played: Played, faile
   if (schedule.kind === 'seeded') return yield* [exact, writtenOut(played, null)];
   if (sizeOf(exact) < sizeOf(schedule) || (exact.endAt ?? 0) < (schedule.endAt ?? (failedAt === null ? 0 : Infinity)))
     yield exact;
-  const script = schedule.endAt === null ? writtenOut(played, null) : loosened(exact);
+  const script = schedule.endAt === null ? withCalmOf(schedule, writtenOut(played, null)) : loosened(exact);
   const { decisions, fates, traps, cluster } = script;
 
   for (const kind of ['crash', 'pause', 'cut', 'repeat'])
@@ -88,6 +88,12 @@ export function* shorterScripts(played: Played, failedAt: number, withheld: Fate
     );
     yield { ...script, fates, decisions };
   }
+}
+
+/** Playing a script adds a calm if it has none. Taking that out again would pass for progress, without end. */
+function withCalmOf({ decisions }: Script, script: Script): Script {
+  if (decisions.some(({ kind }) => kind === 'calm')) return script;
+  return { ...script, decisions: script.decisions.filter(({ kind }) => kind !== 'calm') };
 }
 
 const loosened = (script: Script): Script =>
