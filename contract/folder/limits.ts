@@ -19,4 +19,4 @@ export const depthMax = 50;
 export const reportsMax = 1_000;
 
 /** How many executions judge a submission. */
-export const schedules = 1_000;
+export const schedules = 500;

@@ -38,6 +38,11 @@ export interface SessionOptions extends Concluding, Exploration {
  * done.
  */
 const schedulesAfterFailure = 100;
+/**
+ * If all schedules are seeded, few belong to the early stages. Once a stage is broken, the session therefore draws this
+ * many times as many, of which it skips the later stages'. It still plays no more than a pass would.
+ */
+const drawsAfterFailure = 5;
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
 
@@ -85,9 +90,14 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     return full() || next >= searchEnd();
   };
 
+  const isOutOfSchedules = (staging: StageSheet): boolean =>
+    options.isSeededOnly && staging.firstBroken() < Infinity
+      ? explored >= schedules || next >= drawsAfterFailure * schedules
+      : next >= schedules;
+
   /** The stages before the first broken one get the same schedules, however badly a later one fails. */
   const finished = (staging: StageSheet): boolean => {
-    if (reached || next >= schedules) return true;
+    if (reached || isOutOfSchedules(staging)) return true;
     if (!searched()) return false;
     return staging.firstBroken() === 0 || (options.isSeededOnly ? isBudgetSpent() : next >= searchEnd());
   };

@@ -18,7 +18,7 @@ export interface SuiteDefinition extends WorldDefinition {
   ceiling?: number;
   /** The budget of events for finding more broken rules, once a session has one. Default: `eventBudget`. */
   eventsAfterFailure?: number;
-  /** Set if chance finds its bugs. A stage below a broken one then holds only after all of its seeded schedules. */
+  /** Set if chance finds its bugs. The stages below a broken one then get further seeded schedules. */
   isSeededOnly?: true;
   /** Worst first, and causes before their consequences. A verdict lists violations in this order. */
   rules: readonly { id: string; bonus?: boolean }[];

@@ -5,8 +5,9 @@ import { Chain } from './schedules/chain/chain.ts';
 import { Follower } from './schedules/follower.ts';
 import { Improviser } from './schedules/improviser/improviser.ts';
 import { Marathon } from './schedules/marathon.ts';
-import { mixOf, type Seeded } from './schedules/mix.ts';
+import { mixOf } from './schedules/mix.ts';
 import { Relay } from './schedules/relay.ts';
+import type { Seeded } from './schedules/seeded.ts';
 
 /** A style that lacks the faults for its plot becomes an ordinary short schedule. */
 export function adversaryOf(kata: Kata, schedule: Seeded | Script): Adversary {

@@ -3,7 +3,7 @@ import type { Description } from '#contract/folder/description.ts';
 import type { Cost } from '#contract/verdict/verdict.ts';
 import type { Log } from '#grader/kit/world/log.ts';
 import type { Played } from './play/findings.ts';
-import { usualSizeOf } from './schedules/mix.ts';
+import { usualSizeOf } from './schedules/seeded.ts';
 
 export class Coverage {
   readonly #nodes: number;

@@ -1,17 +1,18 @@
 /** The adversaries find kinds of mistake that no shipped mutant has, and spare a right program that is merely costly. @slow */
 import { expect, test } from 'vitest';
 import { range } from '#content/families/cluster/world/quiet-world.ts';
+import { schedules } from '#contract/folder/limits.ts';
 import type { Suite } from '../kit.d.ts';
 import { answered, findRepeat } from './kit/checks.ts';
 import type { Played } from './play/findings.ts';
-import type { Seeded } from './schedules/mix.ts';
+import type { Seeded } from './schedules/seeded.ts';
 import { described, echoing, lenient, toy } from './testing/toy.ts';
 
 /** The executions of one style, among a verdict's first. */
 function* ofStyle(
   style: Seeded['style'],
   { scheduleAt, played }: ReturnType<typeof toy>,
-  count = 1_000,
+  count = schedules,
 ): Generator<Played> {
   for (const index of range(count)) if ((scheduleAt(index).schedule as Seeded).style === style) yield played(index);
 }
@@ -49,6 +50,65 @@ test('a long execution repeats a message that a memory of 32 has forgotten', () 
   }`;
   const always: Suite['always'] = { fine: ({ outputs }) => findRepeat(outputs, ({ value }) => value) && 'Twice.' };
   expect(ofStyle('long', toy(noting, source, { request: notes, always })).some(isBroken)).toBe(true);
+});
+
+test('a dam leaves a node with 15 messages that came too early', () => {
+  const source = `export class Node {
+    sent = 0;
+    early = new Set();
+    next = 0;
+    constructor(env) { this.env = env; }
+    note() { this.env.send(this.env.id, this.sent++); }
+    receive(_, nth) {
+      for (this.early.add(nth); this.early.delete(this.next); ) this.next++;
+      if (this.early.size === 15) this.env.tell([...this.early]);
+    }
+  }`;
+  const isNewestFirst = (list: number[]): boolean => list.every((nth, index) => nth === list[0]! - index);
+  const always: Suite['always'] = {
+    fine: ({ outputs }) => outputs.some(({ value }) => isNewestFirst(value as number[])) && 'Reversed.',
+  };
+  const kata = toy({ ...noting, faults: ['reordering'] }, source, { request: notes, always });
+  expect(ofStyle('burst', kata).some(isBroken)).toBe(true);
+});
+
+test('a relay race hands on a request of a node whose earlier request nobody heard of', () => {
+  const source = `export class Node {
+    sent = 0;
+    heard = new Set();
+    constructor(env) { this.env = env; }
+    note() { this.sent++; for (const to of this.env.peers) this.env.send(to, this.sent); }
+    receive(from, nth) { if (!this.heard.has(from) && nth === 2) this.env.tell(from); this.heard.add(from); }
+  }`;
+  const always: Suite['always'] = {
+    fine: ({ requests, outputs, crashes: [crash] }) =>
+      outputs.some(({ value, order }) => value === requests[0]!.node && order < (crash?.order ?? 0)) && 'A gap.',
+  };
+  const kata = toy({ ...noting, faults: ['loss', 'crashes'] }, source, { request: notes, always });
+  expect(ofStyle('relay', kata).some(isBroken)).toBe(true);
+});
+
+test('a chain repeats the answers to a node’s last request while its next one is stuck', () => {
+  const source = `export class Node {
+    heard = new Map();
+    answered = new Set();
+    constructor(env) { this.env = env; }
+    get(request) { this.heard.set(request, new Set()); for (const to of this.env.peers) this.env.send(to, -request); }
+    receive(from, request) {
+      if (request < 0) return this.env.send(from, -request);
+      const heard = this.heard.get(request);
+      if (!heard) return;
+      if (heard.has(from) && this.answered.has(request) && [...this.heard.keys()].at(-1) !== request) this.env.tell(0);
+      if (heard.add(from).size < this.env.peers.length / 2 || this.answered.has(request)) return;
+      this.answered.add(request);
+      this.env.reply(request, 0);
+    }
+    put() {}
+  }`;
+  const always: Suite['always'] = { fine: ({ outputs }) => outputs.length > 0 && 'Stale.' };
+  const description = described({ nodes: { min: 3, max: 3 }, faults: ['reordering', 'duplicates'] });
+  const kata = toy(description, source, { request: () => ({ operation: 'get' }), always });
+  expect(ofStyle('chain', kata, 100).some(isBroken)).toBe(true);
 });
 
 test.each([10, 100])('a marathon restarts a node that has overrun its block of %i by one', (block) => {

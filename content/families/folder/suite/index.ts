@@ -20,7 +20,7 @@ import type { Fate, Script } from './play/script.ts';
 import { toldUpTo, traceOf } from './play/trace.ts';
 import { runResultOf, sampleOf } from './run.ts';
 import { asData, fromData } from './schedules/data.ts';
-import { directedOf, type Seeded, seededOf } from './schedules/mix.ts';
+import { directedOf, type Seeded, seededOf } from './schedules/seeded.ts';
 import { shorterScripts, smallerScripts } from './schedules/smaller.ts';
 import { perStage, stageOf } from './schedules/stages.ts';
 

@@ -5,7 +5,7 @@ import type { History, Suite } from '../kit.d.ts';
 import { answered, findRepeat } from './kit/checks.ts';
 import { linearizable } from './kit/linearizable.ts';
 import { say } from './kit/say.ts';
-import type { Seeded } from './schedules/mix.ts';
+import type { Seeded } from './schedules/seeded.ts';
 import { described, lenient, toy } from './testing/toy.ts';
 
 const node = (get: string, more = ''): string => `export class Node {
@@ -43,6 +43,17 @@ test('a request that is never answered ends at the deadline', () => {
     `Node 0 got get() at ${asked!.at} ms, but did not answer. The time ran out at ${asked!.at + 500} ms, 0.5 s after the last request or fault.`,
   );
   expect(deadline).toMatchObject({ at: asked!.at + 500, ledger: { deadline: true } });
+});
+
+test('a breach at the deadline shrinks to the end, long before its budget is spent', () => {
+  let executions = 0;
+  const fine = (history: History) => (executions++, answered(history));
+  const { schedule } = violationOf(node(''), { eventually: { fine } })!.counterexample;
+  expect(schedule).toMatchObject([
+    { kind: 'cluster', ids: [0] },
+    { kind: 'request', id: 1 },
+  ]);
+  expect(executions).toBeLessThan(200);
 });
 
 test.each([
@@ -103,9 +114,9 @@ test('a sentence that cites nothing points at the last event', () => {
 test('a mistake in a later stage does not shorten the test of an earlier one', () => {
   const fine = ({ faults }: History) => faults.includes('restarts') && 'It restarted.';
   const { verdict } = toy(described({ faults: ['restarts'] }), local, { request: lenient.request, always: { fine } });
-  const { stages, schedules } = verdict(1_000);
+  const { stages, schedules } = verdict(1_500);
   expect(stages!.map(({ outcome }) => outcome)).toEqual(['held', 'broken']);
-  expect(schedules).toBeGreaterThan(80);
+  expect(schedules).toBeGreaterThanOrEqual(1_500);
 });
 
 test('a mistake that only a late stage’s schedules happen to show costs the stage that it needs', () => {
@@ -113,11 +124,11 @@ test('a mistake that only a late stage’s schedules happen to show costs the st
     request: ({ n }) => ({ operation: 'put', value: n }),
     always: { fine: ({ requests }) => requests.length > 24 && 'It is long.' },
   });
-  const long = range(200)
+  const long = range(24)
     .map((index) => scheduleAt(index).schedule as Seeded)
     .filter(({ style }) => style === 'long');
   expect(new Set(long.map(({ stage }) => stage))).toEqual(new Set([1]));
-  expect(verdict(200)).toMatchObject({ violations: [{ stage: 'calm' }] });
+  expect(verdict(24)).toMatchObject({ violations: [{ stage: 'calm' }] });
 });
 
 test('a reply that looks like an event is quoted, not cited', () => {

@@ -8,7 +8,7 @@ import { nameMax, tagsMax } from '../play/names.ts';
 import type { Kata } from '../play/scene.ts';
 import { type Cluster, type DownMs, type Fate, faultsIn, type Script, type Timed, type Trap } from '../play/script.ts';
 import { marathonRequests } from './marathon.ts';
-import { type Seeded, styles } from './mix.ts';
+import { type Seeded, styles } from './seeded.ts';
 
 const time: Range = [0, 1_000_000];
 const name: Range = [0, nameMax];

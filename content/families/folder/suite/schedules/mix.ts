@@ -1,5 +1,5 @@
 /**
- * A seeded schedule. Each draws its own mix of faults and habits ("swarm testing", Groce et al. 2012), because extremes
+ * Each seeded schedule draws its own mix of faults and habits ("swarm testing", Groce et al. 2012), because extremes
  * find bugs that averages never reach. The adversary then improvises within that mix, as the execution unfolds.
  */
 import { seededIds } from '#content/families/cluster/suite/seeded.ts';
@@ -9,26 +9,7 @@ import { type FaultName, stagesFor } from '#contract/folder/stages.ts';
 import { type Random, randomOf } from '#grader/sim/random.ts';
 import type { Author, Plan } from '../author/author.ts';
 import type { Cluster } from '../play/script.ts';
-
-/**
- * - `tour`: a few requests, one after the other, which Run shows.
- * - `short`: a few clients, each with a request as soon as it has a result.
- * - `chain`, `relay` and `marathon`: see their adversaries.
- * - `burst`: many requests at once.
- * - `long`: enough requests to outgrow a counter's digit or a bounded memory.
- * - `siege`: one fault that outlasts any patience.
- */
-export const styles = ['tour', 'short', 'chain', 'relay', 'marathon', 'burst', 'long', 'siege'] as const;
-type Style = (typeof styles)[number];
-
-export interface Seeded {
-  kind: 'seeded';
-  /** The index of the last stage whose faults it may have. */
-  stage: number;
-  style: Style;
-  size: number;
-  seed: number;
-}
+import type { Seeded, Style } from './seeded.ts';
 
 export interface Mix {
   style: Style;
@@ -41,62 +22,8 @@ export interface Mix {
   random: Random;
 }
 
-/** Picks by weight. */
-export function weighted<Item>(random: Random, table: Weights<Item>): Item {
-  let left = random.fraction() * table.reduce((sum, [, weight]) => sum + weight, 0);
-  return (table.find(([, weight]) => (left -= weight) < 0) ?? table[0]!)[0];
-}
-
-/** Each stage repeats the earlier faults, so the last finds the most. */
-const stageWeights = { first: 5, middle: 11, last: 52 };
-
-type Weights<Item> = readonly (readonly [Item, number])[];
-
-/** A chain follows replies, and a relay race needs none. */
-const styleWeights: Record<'withReplies' | 'without', Partial<Record<Style, number>>> = {
-  withReplies: { short: 29, chain: 58, marathon: 3.5, burst: 2, long: 1.5, siege: 6 },
-  without: { short: 52, relay: 22, burst: 8, long: 6, siege: 12 },
-};
-
-/** By size. Three nodes are the fewest with a minority, and four the fewest in which two votes are no majority. */
-const sizeWeights = [0, 3, 6, 62, 14, 15, 3, 2];
-
 /** Joined to a counter without a separator, or sorted as texts, these go wrong. */
 const confusableIds = [1, 11, 2, 12, 21, 10, 3];
-
-export function seededOf({ faults, nodes, operations }: Description): (random: Random) => Seeded {
-  const stages = stagesFor(faults).map((_, stage, { length }) => {
-    return [stage, stageWeights[stage === 0 ? 'first' : stage === length - 1 ? 'last' : 'middle']] as const;
-  });
-  const weights = styleWeights[Object.values(operations).some(({ reply }) => reply) ? 'withReplies' : 'without'];
-  const table = styles.map((style) => [style, weights[style] ?? 0] as const);
-  const sizes = range(nodes.max + 1).map((size) => [size, size < nodes.min ? 0 : sizeWeights[size]!] as const);
-  return (random) => {
-    const stage = weighted(random, stages);
-    const style = weighted(random, table);
-    const drawn = weighted(random, sizes);
-    const other = random.between(nodes.min, nodes.max);
-    // A relay race is cheap and needs runners. A burst fills a link's window sooner if there are few links.
-    const size =
-      style === 'relay' ? Math.max(drawn, other) : style === 'burst' ? Math.min(drawn, Math.max(2, other)) : drawn;
-    return { kind: 'seeded', stage, style, size, seed: random.uint32() };
-  };
-}
-
-/** Run's schedule, then each size without faults, and then each stage once. */
-export function directedOf(description: Description): [tour: Seeded, ...others: Seeded[]] {
-  const { nodes, faults } = description;
-  const usual: Seeded = { kind: 'seeded', stage: 0, style: 'short', size: usualSizeOf(description), seed: 1 };
-  const sizes = range(nodes.max + 1).slice(nodes.min);
-  return [
-    { ...usual, style: 'tour' },
-    ...sizes.map((size) => ({ ...usual, size, seed: size })),
-    ...stagesFor(faults).map((_, stage) => ({ ...usual, stage, seed: stage })),
-  ];
-}
-
-/** The size on which Run plays, and on which a pass's messages are counted. */
-export const usualSizeOf = ({ nodes: { min, max } }: Description): number => Math.min(max, Math.max(min, 3));
 
 export function mixOf(description: Description, { stage, style, size, seed }: Seeded): Mix {
   const random = randomOf(seed);

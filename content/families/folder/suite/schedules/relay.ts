@@ -18,12 +18,16 @@ export class Relay implements Adversary {
   readonly #workload: Workload;
   /** The nodes that have yet to pass the news on, and then its heir. */
   #line: number[] = [];
+  /** Whether the first node makes a request before the race, of which nobody hears. */
+  readonly #hasFalseStart: boolean;
+  #made = 0;
   #isOver = false;
   #controls!: Controls;
 
   constructor({ author }: Kata, mix: Mix) {
     this.#mix = mix;
-    this.#workload = planFor(mix, author, mix.random.between(1, 3));
+    this.#hasFalseStart = mix.random.chance(0.1);
+    this.#workload = planFor(mix, author, this.#hasFalseStart ? 4 : mix.random.between(1, 3));
     this.cluster = { ...mix.cluster, namesNodes: this.#workload.namesNodes };
     this.isPatient = mix.isPatient;
   }
@@ -38,12 +42,17 @@ export class Relay implements Adversary {
     while (line.length <= (faults.has('restarts') ? hops : Math.min(hops, controls.outages.spare)) && others.length > 0)
       line.push(others.splice(random.below(others.length), 1)[0]!);
     const startAt = Math.max(...this.cluster.startsAt) + usualDelayMs;
+    if (this.#hasFalseStart)
+      controls.at(startAt - 2, () => {
+        controls.decide({ kind: 'cut', from: [first], to: this.cluster.tags, isMutual: false, ms: 1 });
+        this.#request(first);
+      });
     controls.at(startAt, () => {
       this.#line = line;
       // The heir sends in the very event that brings it the news, so its cut must begin before.
       const ms = random.pick([0, 0, 100, 500, 1_500, 5_000]);
       if (ms > 0) controls.decide({ kind: 'cut', from: line.slice(-1), to: this.cluster.tags, isMutual: false, ms });
-      this.#request(0, first);
+      this.#request(first);
     });
     controls.at(startAt + (line.length > 1 ? patienceMs : 1), () => this.#finish());
   }
@@ -70,7 +79,8 @@ export class Relay implements Adversary {
     if (this.#line.length === 1) controls.at(at + 2, () => this.#finish());
   }
 
-  #request(nth: number, wanted: number): void {
+  #request(wanted: number): void {
+    const nth = this.#made++;
     const { requests, pinned, targets, ids } = this.#workload;
     const node = pinned.includes(nth) ? targets[nth]! : wanted;
     this.#controls.decide({ kind: 'request', node, name: nth, id: ids[nth]!, ...requests[nth]! });
@@ -83,12 +93,10 @@ export class Relay implements Adversary {
     const { random, cluster } = this.#mix;
     const controls = this.#controls;
     const heir = this.#line.at(-1)!;
-    const { length } = this.#workload.requests;
+    const left = this.#workload.requests.length - this.#made;
     this.#line = [];
-    for (let nth = 1; nth < length; nth++)
-      controls.at(controls.world.now + nth, () =>
-        this.#request(nth, random.chance(0.5) ? heir : random.pick(cluster.tags)),
-      );
-    controls.at(controls.world.now + length, () => controls.finish());
+    for (let ms = 1; ms <= left; ms++)
+      controls.at(controls.world.now + ms, () => this.#request(random.chance(0.5) ? heir : random.pick(cluster.tags)));
+    controls.at(controls.world.now + left + 1, () => controls.finish());
   }
 }

@@ -2,7 +2,7 @@
 import { type FaultName, stagesFor } from '#contract/folder/stages.ts';
 import type { Played } from '../play/findings.ts';
 import { crashAs, type Fate, faultOf, faultsIn, type Script } from '../play/script.ts';
-import type { Seeded } from './mix.ts';
+import type { Seeded } from './seeded.ts';
 import { writtenOut } from './smaller.ts';
 
 /** `faults` are the kata's. */

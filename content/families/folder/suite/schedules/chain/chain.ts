@@ -10,7 +10,8 @@ import type { Adversary, Controls } from '../../play/adversary.ts';
 import type { Entry } from '../../play/clients.ts';
 import type { Action, Kata, Letter, Turn } from '../../play/scene.ts';
 import type { Cluster, DownMs, Fate } from '../../play/script.ts';
-import { type Mix, planFor, weighted, type Workload } from '../mix.ts';
+import { type Mix, planFor, type Workload } from '../mix.ts';
+import { weighted } from '../weighted.ts';
 import { type Circle, Circles } from './circle.ts';
 import { Courier } from './courier.ts';
 import { Link } from './link.ts';
@@ -25,6 +26,8 @@ const requestsPlanned = 22;
 const isQuery = ({ operation: { reply } }: Asked): boolean =>
   reply !== undefined && reply.scalar !== 'null' && reply.scalar !== 'boolean';
 
+const isYesOrNo = ({ operation }: Asked): boolean => operation.reply?.scalar === 'boolean';
+
 export class Chain implements Adversary, Cast {
   readonly cluster: Cluster;
   readonly endAt = null;
@@ -38,6 +41,8 @@ export class Chain implements Adversary, Cast {
   readonly #unused = range(requestsPlanned);
   readonly #restartChance: number;
   readonly #story = this.#plots();
+  /** The present plot's requests that may be stuck. */
+  readonly #snagged: Link[] = [];
   #lastKey: unknown;
   #controls!: Controls;
   #courier!: Courier;
@@ -71,7 +76,10 @@ export class Chain implements Adversary, Cast {
     this.#courier.noteEvent();
     const link = this.#courier.current;
     if (!link) return;
-    if (node === link.node && seen.at(-1)?.witnessed.kind === 'reply') link.isAnswered = true;
+    if (node === link.node && seen.at(-1)?.witnessed.kind === 'reply') {
+      link.isAnswered = true;
+      this.#courier.answered[node] = link;
+    }
     if (link.isAnswered) this.#end(link, 1);
     else if (link.isStuck || (kind === 'crash' && node === link.node)) this.#end(link, stuckMs);
   }
@@ -102,9 +110,20 @@ export class Chain implements Adversary, Cast {
   }
 
   *#plots(): Plot {
-    while (requestsPlanned - this.#unused.length < requestsMin) yield* weighted(this.random, plots)(this);
+    const isTidy = this.random.chance(0.85);
+    while (requestsPlanned - this.#unused.length < requestsMin) {
+      if (isTidy) yield* this.#tidy();
+      yield* weighted(this.random, plots)(this);
+    }
     if (this.random.chance(0.08)) this.#controls.finish();
     else this.#controls.abandon();
+  }
+
+  /** Lets stuck requests finish. In a program that takes one at a time, they would block the next plot. */
+  *#tidy(): Plot {
+    const stuck = this.#snagged.splice(0).filter((link) => link.isStuck && !link.isAnswered && this.isAlive(link));
+    for (const link of stuck) this.resume(link);
+    if (stuck.length > 0) yield 2 * stuckMs;
   }
 
   /** Plays the story up to its next wait. A request's end calls this again. */
@@ -122,7 +141,10 @@ export class Chain implements Adversary, Cast {
   /** The next request of that sort. One with the same first argument as the last comes first, as that may be a key. */
   #take(wantsQuery: boolean): number {
     const { requests } = this.#workload;
-    const fits = (nth: number): boolean => isQuery(requests[nth]!) === wantsQuery;
+    // A yes or no tells something too, so it sometimes stands in for a query.
+    const takesYesOrNo = wantsQuery && this.random.chance(0.3);
+    const fits = (nth: number): boolean =>
+      isQuery(requests[nth]!) === wantsQuery || (takesYesOrNo && isYesOrNo(requests[nth]!));
     const alike = this.#unused.findIndex((nth) => requests[nth]!.given[0] === this.#lastKey && fits(nth));
     const nth = this.#unused.splice(alike >= 0 ? alike : Math.max(0, this.#unused.findIndex(fits)), 1)[0]!;
     this.#lastKey = requests[nth]!.given[0];
@@ -138,6 +160,7 @@ export class Chain implements Adversary, Cast {
     const link = new Link(node, wantsQuery, controls.world.slots[node]!.life);
     link.circle = isOpen ? ~0 : this.#circles.majorityFor(node, meets);
     link.snag = snag;
+    if (snag) this.#snagged.push(link);
     link.meets = meets;
     link.roams = roams ?? this.random.chance(0.08);
     this.#courier.current = link;

@@ -12,6 +12,8 @@ const echoesMax = 6;
 export class Courier {
   /** The request that is under way. Messages that no request has caused, such as a ticker's, count as its own. */
   current: Link | undefined;
+  /** By node: the last request that it answered. */
+  readonly answered: (Link | undefined)[] = [];
   readonly #mix: Mix;
   readonly #controls: Controls;
   readonly #circles: Circles;
@@ -79,11 +81,14 @@ export class Courier {
     link.lastRoundIn = event;
     link.rounds++;
     if (link.isStuck && link.snag!.kind === 'narrowed') {
-      const count = Math.min(random.pick([0, 0, 1, 1, 1]), this.#circles.majority - 1);
+      const { missesItself } = link.snag!;
+      const count = Math.min(missesItself ? 1 : random.pick([0, 0, 1, 1, 1]), this.#circles.majority - 1);
       const others = this.#circles.some(count, link.meets || link.circle, only(link.node));
-      link.circle = others | (random.chance(others === 0 ? 0.8 : 0.2) ? only(link.node) : 0);
-      // The last round's late and repeated messages may pass for this one's.
+      const hasRoom = count + 1 < this.#circles.majority && !missesItself;
+      link.circle = others | (random.chance(hasRoom ? 0.7 : 0.1) ? only(link.node) : 0);
+      // Late and repeated messages of the last round, or of the last request, may pass for this round's.
       if (link.rounds > 1 && random.chance(0.25)) this.again(link.held.concat(link.answers));
+      else if (random.chance(0.25)) this.again(this.answered[link.node]?.answers.slice(-echoesMax) ?? []);
     } else if (link.rounds > 1 && link.roams) link.circle = this.#circles.majorityFor(link.node, ~link.circle);
   }
 }

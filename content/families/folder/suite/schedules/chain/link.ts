@@ -9,6 +9,8 @@ import { type Circle, has } from './circle.ts';
 export interface Snag {
   kind: 'narrowed' | 'deafened';
   round: number;
+  /** If it is narrowed, it reaches one other node, and seldom its own. Default: by chance. */
+  missesItself?: true;
 }
 
 export class Link {

@@ -41,13 +41,16 @@ export interface Cast {
 /** Time enough for a request to do what it can. */
 export const stuckMs = 7;
 
+/** Most programs try again within this time. */
+const timeoutMs = 250;
+
 const reached = ({ circle, node }: Link): Circle => circle | only(node);
 
 const narrowed = (random: Random): Snag => ({ kind: 'narrowed', round: random.pick([1, 2, 2, 2, 2, 2, 2, 2, 2, 3]) });
 
-/** Asks the nodes that know more, and then the others. */
-function* compare(cast: Cast, knowing: Circle): Plot {
-  const first = yield* cast.query({ meets: knowing });
+/** Asks the nodes that know more, through one `among` these, and then the others. */
+function* compare(cast: Cast, knowing: Circle, among = knowing): Plot {
+  const first = yield* cast.query({ meets: knowing, among });
   yield* cast.perhapsRestart(first.circle & ~knowing);
   yield* cast.query({ meets: ~knowing });
   if (cast.random.chance(0.3)) yield* cast.query({ meets: knowing });
@@ -66,12 +69,18 @@ function* halfDone(cast: Cast): Plot {
   const { random } = cast;
   const update = yield* cast.update({ snag: narrowed(random) });
   if (update.isAnswered) return void (yield* cast.query({ meets: ~reached(update) }));
-  yield* compare(cast, reached(update));
-  if (random.chance(0.7)) return;
+  yield* compare(cast, reached(update), random.chance(0.3) ? ~reached(update) : reached(update));
+  if (random.chance(0.65)) return;
   // It comes back long after it was overwritten.
   yield* cast.update();
-  if (cast.mayRestart && random.chance(0.6)) cast.restart(update.node);
-  else cast.resume(update);
+  if (cast.mayRestart && random.chance(0.5)) cast.restart(update.node);
+  else if (random.chance(0.5)) cast.resume(update);
+  else {
+    // It may time out, and then start again.
+    yield timeoutMs;
+    cast.resume(update);
+    yield timeoutMs;
+  }
   yield 2 * stuckMs;
   yield* cast.query();
 }
@@ -81,6 +90,7 @@ function* rivals(cast: Cast): Plot {
   const { random } = cast;
   const isRetry = cast.mayRestart && random.chance(0.45);
   const snag: Snag = isRetry || random.chance(0.5) ? { kind: 'narrowed', round: 2 } : { kind: 'deafened', round: 1 };
+  if (isRetry) snag.missesItself = true;
   const first = yield* cast.update({ snag });
   if (isRetry) {
     if (cast.isAlive(first)) cast.restart(first.node);
@@ -101,7 +111,7 @@ function* overtaken(cast: Cast): Plot {
   const { random } = cast;
   const query = yield* cast.query({ snag: { kind: 'deafened', round: random.between(1, 2) } });
   const isJoined = random.chance(0.3);
-  const snag = !isJoined && random.chance(0.6) ? ({ kind: 'narrowed', round: 2 } as const) : undefined;
+  const snag = !isJoined && random.chance(0.75) ? ({ kind: 'narrowed', round: 2 } as const) : undefined;
   const asked = only(query.node);
   const among = snag && random.chance(0.4) ? asked : ~asked;
   const update = yield* cast.update({ among, meets: isJoined ? ~asked : asked, snag });
@@ -140,6 +150,13 @@ function* straggler(cast: Cast): Plot {
   yield* cast.query({ among: late.circle & ~only(late.node), meets: ~only(update.node) });
 }
 
+/** A query learns of a half-done update, but cannot pass it on. If it is answered all the same, the others should know. */
+function* hasty(cast: Cast): Plot {
+  const update = yield* cast.update({ snag: { kind: 'narrowed', round: 2 } });
+  const query = yield* cast.query({ meets: reached(update), snag: { kind: 'narrowed', round: 2 } });
+  if (query.isAnswered) yield* cast.query({ meets: ~(reached(update) | reached(query)) });
+}
+
 /** A query reaches too few nodes, which have missed an update. */
 function* cornered(cast: Cast): Plot {
   const update = yield* cast.update();
@@ -170,6 +187,7 @@ export const plots: readonly (readonly [(cast: Cast) => Plot, number])[] = [
   [race, 10],
   [straggler, 5],
   [overtaken, 16],
+  [hasty, 8],
   [cornered, 5],
   [relived, 8],
 ];

@@ -8,6 +8,7 @@ import type { Entry } from '../../play/clients.ts';
 import type { Letter, Turn } from '../../play/scene.ts';
 import { type Fate, usualDelayMs } from '../../play/script.ts';
 import type { Mix } from '../mix.ts';
+import { Dam } from './dam.ts';
 
 const echoesMax = 8;
 const siegeMs = { first: 250, max: 60_000 };
@@ -25,6 +26,7 @@ export class Weather {
   readonly #change: number;
   readonly #cut: number;
   readonly #holdMs: number;
+  readonly #dam: Dam | undefined;
   /** By sender: a bit for each receiver. */
   #bad: number[] = [];
   #slow: Letter[] = [];
@@ -45,11 +47,13 @@ export class Weather {
     this.#change = random.pick([0, 0.3, 0.7, 1]);
     this.#cut = faults.has('partitions') ? random.pick([0, 0.1, 0.3]) : 0;
     this.#holdMs = random.pick([40, 120, 400, 2_000]);
+    if (faults.has('reordering') && random.chance(style === 'burst' ? 0.4 : 0.1)) this.#dam = new Dam(mix, controls);
     this.#siege = style === 'siege' && (faults.has('loss') || faults.has('partitions')) ? 'due' : 'off';
     if (this.#change > 0) this.#changeLinks();
   }
 
   fateOf(letter: Letter): Fate {
+    if (this.#dam?.holds(letter)) return 'slow';
     const { random, isUneven } = this.#mix;
     const { from, to } = letter.flight;
     const isBad = ((this.#bad[from] ?? 0) >> to) & 1;
