@@ -39,10 +39,10 @@ export interface SessionOptions extends Concluding, Exploration {
  */
 const schedulesAfterFailure = 100;
 /**
- * If all schedules are seeded, few belong to the early stages. Once a stage is broken, the session therefore draws this
- * many times as many, of which it skips the later stages'. It still plays no more than a pass would.
+ * If all schedules are seeded, few belong to the early stages. So the stages before a broken one get all that a pass
+ * would give them, and then more, until either of these shares of a pass's schedules is reached.
  */
-const drawsAfterFailure = 5;
+const belowFailure = { playedMax: 0.5, drawnMax: 5 };
 /** Failing schedules kept for each broken rule. */
 const breachesKept = 3;
 
@@ -71,6 +71,8 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
   let explored = 0;
   let firstFailure: number | undefined;
   let eventsAtFailure = 0;
+  /** By stage: how many of the drawn schedules were played. */
+  const playedIn = stages.map(() => 0);
 
   /** Whether the verdict has no room for another violation. There is always room for the first harm. */
   const full = (): boolean =>
@@ -86,14 +88,17 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     if (firstFailure === undefined) return isBudgetSpent();
     if (log.events - eventsAtFailure >= (budgeted ? options.eventsAfterFailure : ceiling)) return true;
     // Chance needs many breaches to find a short one.
-    if (next < directed || options.isSeededOnly) return false;
+    if (options.isSeededOnly) return explored >= schedules;
+    if (next < directed) return false;
     return full() || next >= searchEnd();
   };
 
-  const isOutOfSchedules = (staging: StageSheet): boolean =>
-    options.isSeededOnly && staging.firstBroken() < Infinity
-      ? explored >= schedules || next >= drawsAfterFailure * schedules
-      : next >= schedules;
+  function isOutOfSchedules(staging: StageSheet): boolean {
+    if (next < schedules) return false;
+    if (!options.isSeededOnly || staging.firstBroken() === Infinity) return true;
+    const played = playedIn.slice(0, staging.firstBroken()).reduce((sum, count) => sum + count, 0);
+    return played >= belowFailure.playedMax * schedules || next >= belowFailure.drawnMax * schedules;
+  }
 
   /** The stages before the first broken one get the same schedules, however badly a later one fails. */
   const finished = (staging: StageSheet): boolean => {
@@ -183,7 +188,9 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
         const scheduled = scheduleAt(next);
         const isPlayed = scheduled !== null && isWanted(scheduled, staging);
         next += 1;
-        if (isPlayed) yield* exploreOne(scheduled, staging);
+        if (!isPlayed) continue;
+        playedIn[stageOf(stages, scheduled.play)]! += 1;
+        yield* exploreOne(scheduled, staging);
       }
       const broken = [...failures.keys()].filter((id) => !bonus.has(id)).length;
       return { schedules: explored, broken, finished: finished(staging) };

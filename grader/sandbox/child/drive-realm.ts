@@ -62,7 +62,8 @@ async function grade(
     if (reply.finished) return ask({ kind: 'conclude' });
     if (performance.now() - reportedAt < progressPauseMs) continue;
     reportedAt = performance.now();
-    report({ kind: 'progress', schedules: reply.schedules, of: schedules });
+    // A failure may call for more executions than were planned.
+    report({ kind: 'progress', schedules: Math.min(reply.schedules, schedules), of: schedules });
   }
 }
 

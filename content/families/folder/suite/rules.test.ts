@@ -111,12 +111,25 @@ test('a sentence that cites nothing points at the last event', () => {
   expect(counterexample.violatedAt).toBe(counterexample.trace.events.length - 1);
 });
 
-test('a mistake in a later stage does not shorten the test of an earlier one', () => {
-  const fine = ({ faults }: History) => faults.includes('restarts') && 'It restarted.';
-  const { verdict } = toy(described({ faults: ['restarts'] }), local, { request: lenient.request, always: { fine } });
-  const { stages, schedules } = verdict(1_500);
-  expect(stages!.map(({ outcome }) => outcome)).toEqual(['held', 'broken']);
-  expect(schedules).toBeGreaterThanOrEqual(1_500);
+test('a mistake in a later stage lengthens the test of an earlier one', () => {
+  /** Counts the seeded executions without a restart. Only those ask the suite for requests. */
+  function calmExecutions(breaks: boolean): number {
+    let isSeeded = false;
+    let count = 0;
+    const { stages } = toy(described({ faults: ['restarts'] }), local, {
+      request: (client) => ((isSeeded = true), lenient.request(client)),
+      always: {
+        fine({ faults }) {
+          if (isSeeded && faults.length === 0) count++;
+          isSeeded = false;
+          return breaks && faults.length > 0 && 'It restarted.';
+        },
+      },
+    }).verdict(200);
+    expect(stages!.map(({ outcome }) => outcome)).toEqual(['held', breaks ? 'broken' : 'held']);
+    return count;
+  }
+  expect(calmExecutions(true)).toBeGreaterThan(calmExecutions(false));
 });
 
 test('a mistake that only a late stage’s schedules happen to show costs the stage that it needs', () => {

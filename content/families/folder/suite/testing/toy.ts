@@ -79,7 +79,7 @@ export function toy(description: Description, source: string, authors: Suite = l
     },
     verdict(schedules: number) {
       const session = suite.open(program, { seed: 1, schedules });
-      finished(session.exploring(schedules));
+      finished(session.exploring(Infinity));
       return finished(session.concluding());
     },
   };
