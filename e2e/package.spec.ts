@@ -67,6 +67,12 @@ test('an operator installs the package, grades, starts, upgrades and finds the d
     expect(existsSync(join(home, 'programs', copies[0]!, 'node_modules/next'))).toBe(false);
   });
 
+  await test.step('an instructor starts a kata, checks it and grades a solution', async () => {
+    await succeed('npx quorum-dojo kata new counter');
+    expect(await succeed('npx quorum-dojo kata check counter --seeds 1')).toContain('Fit to set.');
+    expect(await succeed('npx quorum-dojo grade counter counter/solutions/gossip.ts')).toContain('Passed');
+  });
+
   const go = isLeftOut('go') ? undefined : await tryFindGo(console.log);
   const lent = go && !(go instanceof NoGo) ? `PATH="${dirname(go.executable)}:$PATH" ` : '';
   await test.step('grade builds Go’s toolchain once, or says what to install', async () => {
