@@ -47,7 +47,7 @@ const broken: Record<string, [source: string, message: string | RegExp, line?: n
   'recurses @slow': [suite('const down = (): never => down(); down();'), /Maximum call stack/, 5],
   'loops @slow': [suite('for (;;);'), 'The rule `fine` did not finish within 1 s.', 5],
   'hoards memory @slow': [suite('for (const all = []; ; ) all.push(new Array(1e6).fill(1));'), /memory|did not finish/],
-  'takes all memory at once @slow': [
+  'takes all memory at once @full': [
     suite('return new Array(3e7).fill(0.5).concat(new Array(3e7).fill(0.5));'),
     /memory|did not finish/,
   ],

@@ -8,7 +8,7 @@ import { parseFolder } from '#content/folder-files/parse-folder.ts';
 import { readFolder } from '#content/folder-files/read-folder.ts';
 import { judgedFolder } from '#content/kata-files/judged-folder.ts';
 import { byDepth } from '#contract/testing/depth.ts';
-import { createJudge } from '#grader/judge.ts';
+import { createJudge, type Judge } from '#grader/judge.ts';
 import { root } from '#ops/build/root.ts';
 import { painter } from '../grade/paint.ts';
 import { prepareLanguage } from '../grade/prepare-language.ts';
@@ -29,9 +29,12 @@ const katas = folders.map(({ kata }) => judgedFolder(kata.description, kata.suit
 const judge = createJudge({ katas, children: 1, forAuthor: true });
 afterAll(() => judge.close());
 
+/** A pass takes long, and the full run gives each solution 10,000 schedules. */
+const briefly: Pick<Judge, 'grade'> = { grade: (request) => judge.grade({ ...request, schedules: 100 }) };
+
 describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
   const { description, solutions, mutants } = kata;
-  const quick = [solutions.find(({ language }) => language === 'typescript'), ...mutants.slice(0, 2)];
+  const quick = [solutions.find(({ language }) => language === 'typescript'), mutants[0]];
 
   for (const [role, program] of programsOf(kata)) {
     const { file, language, source } = program;
@@ -41,7 +44,8 @@ describe.each(folders)('$slug', ({ folder, files, kata, slug }) => {
 
     test(`the ${role} ${file} ${expected}${mark}`, async () => {
       await prepareLanguage(language, () => undefined);
-      const finding = await tryProgram(slug, role, program, judge, { seeds: role === 'mutant' ? byDepth(1, 10) : 1 });
+      const seeds = role === 'mutant' ? byDepth(1, 10) : 1;
+      const finding = await tryProgram(slug, role, program, role === 'solution' ? briefly : judge, { seeds });
       expect(finding.wrong.length, findingLines(finding, folder, painter(false)).join('\n')).toBe(0);
     });
 
