@@ -100,7 +100,7 @@ export function openSession(options: SessionOptions): Required<JudgeSession> {
     return played >= belowFailure.playedMax * schedules || next >= belowFailure.drawnMax * schedules;
   }
 
-  /** The stages before the first broken one get the same schedules, however badly a later one fails. */
+  /** The stages before the first broken one lose none of their schedules, however badly a later one fails. */
   const finished = (staging: StageSheet): boolean => {
     if (reached || isOutOfSchedules(staging)) return true;
     if (!searched()) return false;
