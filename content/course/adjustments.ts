@@ -1,18 +1,27 @@
-/** Which of a learner's adjustments belong to a grade. Pure. */
+/** Which of a learner's adjustments belong to a grade, and what they are worth today. Pure. */
 import type { Adjustment, Enrolment, Sitting } from './enrolment.ts';
+import { roundPoints } from './points.ts';
 
 interface Adjustable {
-  kata: string;
+  assignment: string;
+  outOf: number;
   /** With the attempt that counts. */
   exam?: { attempt: string | null } | undefined;
 }
 
-/** Oldest first. An exam has no personal due time, and a resit replaces the whole earlier grade, even an adjusted one. */
-export function adjustmentsOf({ kata, exam }: Adjustable, learner: Enrolment): Adjustment[] {
-  const all = learner.adjustments.filter((one) => one.kata === kata);
+/** Oldest first. A resit replaces the whole earlier grade, even an adjusted one. */
+export function adjustmentsOf({ assignment, outOf, exam }: Adjustable, learner: Enrolment): Adjustment[] {
+  const all = learner.adjustments.filter((one) => one.assignment === assignment).map((one) => scaled(one, outOf));
   if (!exam) return all;
   const counted = learner.sittings.find(({ attempt }) => attempt === exam.attempt);
   return all.filter((one) => one.points !== null && !isResitSince(one, counted));
+}
+
+/** Adjusted points keep their share of the worth. Earlier versions could leave them above it. */
+function scaled(adjustment: Adjustment, worth: number): Adjustment {
+  const { points, outOf } = adjustment;
+  if (points === null || outOf === null || outOf === worth) return adjustment;
+  return { ...adjustment, points: Math.min(outOf === 0 ? points : roundPoints((points * worth) / outOf), worth) };
 }
 
 export const isResitSince = ({ atMs }: Adjustment, sitting: Sitting | undefined): boolean =>

@@ -1,96 +1,76 @@
 /** What a cohort's instructors have set. It decides points and lateness, but never a learner's standing. Pure. */
 import type { Mode } from '#contract/attempt/attempt.ts';
-import { languages, type Language } from '#contract/language/languages.ts';
+import type { Language } from '#contract/language/languages.ts';
 import { catalogue } from '../catalogue.ts';
-import type { WorkItem } from '../standing/work.ts';
-import { earnsPoints } from './incident-choice.ts';
+import { earlierRulesOf, withImplied, type EarlierCohort, type EarlierRules } from './earlier.ts';
+import { termsOf, type StoredAssignment } from './stored-terms.ts';
+import type { Terms } from './terms.ts';
 
-/** An exam's rules. Its room code is no part of a course, so that no learner's page can carry it. */
-export interface Exam {
-  minutes: number;
-  mode: Exclude<Mode, 'practice'>;
-  /** Never from memory. */
-  hints: boolean;
+/** In ms since 1970. Each is null if it is not set. */
+export interface Dates {
+  opensMs: number | null;
+  dueMs: number | null;
+  closesMs: number | null;
 }
 
-export interface SetKata {
+/** Its room code is no part of a course, so that no learner's page can carry it. */
+export interface Assignment extends Omit<Terms, 'roomCode'>, Dates {
+  /** Within its cohort. It contains the kata's slug, so a learner must not see an unnamed exam's. */
+  id: string;
   kata: string;
-  /** Wall-clock times in the cohort's zone, such as `2027-02-12T23:59`. */
-  opens: string | null;
-  due: string | null;
-  /** Whether learners must wait for `opens` before they start an attempt. */
-  locked: boolean;
-  points: number;
-  /** Whether stages earn a share of the points (shares.ts). */
-  partial: boolean;
-  /** Set if only an exam earns the points. `opens` and `due` are then its usual window (exam.ts). */
-  exam?: Exam;
+  earlier: EarlierRules | null;
 }
 
 export interface Course {
-  /** In catalogue order. */
-  katas: readonly SetKata[];
-  /** The languages that earn points. Null for all. */
-  languages: readonly Language[] | null;
+  /** The katas' first assignments in catalogue order, then their second ones, and so on. */
+  assignments: readonly Assignment[];
+  /** The IANA name of the zone that its dates are in. */
+  zone: string;
   /** Slugs of the incidents that earn points. Null for all but personal ones. */
   incidents: readonly string[] | null;
-  /** Set if an outage of a learner's own choice earns points. */
-  personalIncidents?: true;
-  /**
-   * For a cohort that an earlier version stored with dates and without points. Its learners heard of no date for their
-   * sentences, and a date did not make a variant a requirement.
-   */
-  datesOnly: boolean;
+  /** Whether an outage of a learner's own choice earns points. */
+  personalIncidents: boolean;
 }
 
 /** A cohort's columns and `Assignment` rows. An empty list restricts nothing. */
-export interface StoredCourse {
-  languages: readonly string[];
+export interface StoredCourse extends EarlierCohort {
   incidents: readonly string[];
   personalIncidents?: boolean;
-  datesOnly: boolean;
   assignments: readonly StoredAssignment[];
 }
 
-interface StoredAssignment extends Omit<SetKata, 'exam'> {
-  isSet: boolean;
-  examMinutes?: number | null;
-  examFromMemory?: boolean;
-  examHints?: boolean;
-}
+export type WallDates = Pick<Terms, 'opens' | 'due' | 'closes'>;
 
-/** A kata's terms until an instructor changes them. */
-export const usualTerms = { opens: null, due: null, locked: false, points: 1, partial: false } as const satisfies Omit<
-  SetKata,
-  'kata'
->;
+/** A cohort's rows in a course's order, with the removed ones. */
+export const rowsOf = ({ assignments }: Pick<StoredCourse, 'assignments'>): StoredAssignment[] =>
+  catalogue
+    .flatMap(({ slug }) => withImplied(assignments).filter(({ kata }) => kata === slug))
+    .toSorted((one, other) => one.number - other.number);
 
-/** A kata without a row is set if the completion standard requires it, so a new cohort's course is the standard. */
-export function courseOf(stored: StoredCourse): Course {
-  const katas = catalogue.flatMap(({ slug: kata, required }): SetKata[] => {
-    const row = stored.assignments.find((one) => one.kata === kata) ?? { ...usualTerms, kata, isSet: required };
-    const { opens, due, locked, points, partial } = row;
-    const exam = examIn(row);
-    return row.isSet ? [{ kata, opens, due, locked, points, partial, ...(exam && { exam }) }] : [];
-  });
+/** `datesOf` turns wall-clock times in `zone` into instants. */
+export function courseOf(stored: StoredCourse, zone: string, datesOf: (walls: WallDates) => Dates): Course {
+  const assignments = rowsOf(stored)
+    .filter(({ isSet }) => isSet)
+    .map((row): Assignment => {
+      const { roomCode: _, ...terms } = termsOf(row, stored);
+      return { id: row.id, kata: row.kata, ...terms, ...datesOf(terms), earlier: earlierRulesOf(row, stored) };
+    });
   return {
-    katas,
-    languages: stored.languages.length > 0 ? languages.filter((one) => stored.languages.includes(one)) : null,
+    assignments,
+    zone,
     incidents: stored.incidents.length > 0 ? stored.incidents : null,
-    ...(stored.personalIncidents && { personalIncidents: true }),
-    datesOnly: stored.datesOnly,
+    personalIncidents: stored.personalIncidents ?? false,
   };
 }
 
-function examIn({ examMinutes: minutes, examFromMemory, examHints = false }: StoredAssignment): Exam | null {
-  if (!minutes) return null;
-  return examFromMemory ? { minutes, mode: 'from-memory', hints: false } : { minutes, mode: 'timed', hints: examHints };
-}
+export const findAssignment = ({ assignments }: Pick<Course, 'assignments'>, id: string): Assignment | undefined =>
+  assignments.find((one) => one.id === id);
 
-/** Drops code in other languages and analyses of other incidents. */
-export const inCourse = (work: readonly WorkItem[], course: Course): WorkItem[] =>
-  work.filter((item) =>
-    item.kind === 'submission'
-      ? (course.languages?.includes(item.language) ?? true)
-      : item.incident === null || earnsPoints(course, item.incident),
-  );
+/** A kata's first assignment has the columns, addresses and API fields that were released for the kata. */
+export const isFirstOfKata = ({ id, kata }: Pick<Assignment, 'id' | 'kata'>): boolean => id === kata;
+
+export const takesLanguage = ({ languages }: Pick<Terms, 'languages'>, language: Language): boolean =>
+  languages.length === 0 || languages.includes(language);
+
+export const examModeOf = ({ examFromMemory }: Pick<Terms, 'examFromMemory'>): Exclude<Mode, 'practice'> =>
+  examFromMemory ? 'from-memory' : 'timed';

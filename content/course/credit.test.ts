@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { dayMs } from '#contract/time-units.ts';
 import type { WorkItem } from '../standing/work.ts';
+import { member } from '../testing/grade-in.ts';
 import {
   accepted,
   analysis,
@@ -12,9 +13,9 @@ import {
   submission,
   waiting,
 } from '../testing/work-items.ts';
-import { courseOf, usualTerms, type StoredCourse } from './course.ts';
-import { creditsOf } from './credit.ts';
-import { latenessOf } from './due.ts';
+import { courseOf, type StoredCourse } from './course.ts';
+import { gradesOf } from './grade.ts';
+import { latenessOf } from './window.ts';
 
 const clocks = 'logical-clocks';
 const raft = 'raft-election';
@@ -23,24 +24,26 @@ const payments = 'idempotent-payments';
 const outage = 'outage-postmortem';
 const untouched: StoredCourse = { languages: [], incidents: [], datesOnly: false, assignments: [] };
 
-function creditFor(kata: string, work: WorkItem[], more: Partial<StoredCourse> = {}) {
-  const assignments = [{ ...usualTerms, kata, isSet: true, points: 20 }];
-  return creditsOf(work, courseOf({ ...untouched, assignments, ...more })).find((one) => one.kata === kata)!;
-}
+const row = (kata: string, isSet = true) => ({ id: kata, kata, number: 1, isSet, title: null, points: 20 });
+const undated = (stored: Partial<StoredCourse>) =>
+  courseOf({ ...untouched, ...stored }, 'UTC', () => ({ opensMs: null, dueMs: null, closesMs: null }));
+
+/** Under the earlier rules. */
+const creditFor = (kata: string, work: WorkItem[], more: Partial<StoredCourse> = {}) =>
+  gradesOf(work, undated({ assignments: [row(kata)], ...more }), member, 0).find((one) => one.kata === kata)!;
 
 const explained = (kata: string) => explanation(kata, { review: accepted, at: new Date(0) });
 const analysed = (incident: string, review = accepted) => analysis(attempt(outage, 'timed', { incident }), { review });
 
-test('a cohort sets the required katas until an instructor chooses others', () => {
-  expect(courseOf(untouched).katas.map(({ kata }) => kata)).toEqual([clocks, raft, payments, outage]);
-  const assignments = [
-    { ...usualTerms, kata: etcd, isSet: true },
-    { ...usualTerms, kata: clocks, isSet: false },
-  ];
-  expect(courseOf({ ...untouched, assignments }).katas.map(({ kata }) => kata)).toEqual([raft, etcd, payments, outage]);
+test('an upgraded cohort sets the required katas until an instructor chooses others', () => {
+  const idsOf = (assignments: StoredCourse['assignments']) => undated({ assignments }).assignments.map(({ id }) => id);
+  expect(idsOf([])).toEqual([clocks, raft, payments, outage]);
+  expect(idsOf([row(etcd), row(clocks, false)])).toEqual([raft, etcd, payments, outage]);
+  const further = { ...row(clocks), id: `${clocks}--2`, number: 2 };
+  expect(idsOf([further])).toEqual([clocks, raft, payments, outage, further.id]);
 });
 
-test('a kata earns points only with an accepted explanation, but a variant needs none', () => {
+test('an earlier assignment earns points only with an accepted explanation, but a variant needs none', () => {
   const pass = submission(attempt(raft, 'timed'));
   expect(creditFor(raft, [pass]).earned).toBe(0);
   expect(creditFor(raft, [pass, explanation(raft)]).earned).toBe(0);
@@ -93,7 +96,7 @@ test('a learner who submitted in time is not late, even if the review is pending
   const first = explanation(raft, { at: pass.at });
   for (const texts of [[first], [{ ...first, review: returned }], [{ ...first, review: returned }, revised]]) {
     const { submittedMs } = creditFor(raft, [pass, ...texts]);
-    expect(latenessOf(submittedMs, { dueMs, movedMinutes: 0, excused: false }, dueMs + 30 * dayMs)).toBe('not-late');
+    expect(latenessOf(submittedMs, { dueMs, excused: false }, dueMs + 30 * dayMs)).toBe('not-late');
   }
 });
 
@@ -101,7 +104,7 @@ test('a learner stays late after the work is done, until an instructor excuses i
   const pass = submission(attempt(raft, 'timed'));
   const dueMs = pass.at.getTime() - dayMs;
   const lateness = (work: WorkItem[], nowMs: number, excused = false) =>
-    latenessOf(creditFor(raft, work).submittedMs, { dueMs, movedMinutes: 0, excused }, nowMs);
+    latenessOf(creditFor(raft, work).submittedMs, { dueMs, excused }, nowMs);
   expect(lateness([explained(raft)], dueMs + 59_999)).toBe('not-late');
   expect(lateness([explained(raft)], dueMs + 60_000)).toBe('overdue');
   expect(lateness([explained(raft), pass], dueMs + 30 * dayMs)).toBe('late');

@@ -1,23 +1,21 @@
-/** What a learner's work earns in a course: the part of a grade that needs neither an instructor nor a clock. Pure. */
+/** What a learner's work earns in homework: the part of a grade that needs neither an instructor nor a clock. Pure. */
 import { findKata } from '../catalogue.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
-import { inCourse, type Course, type SetKata } from './course.ts';
+import type { Assignment, Course } from './course.ts';
 import type { Missing } from './missing-words.ts';
 import { missingOf } from './missing.ts';
 import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { roundPoints } from './points.ts';
+import { inScope, ofAssignment, outsideOf, type Scope } from './scope.ts';
 import { fractionOf, isWithinLimit, sharesOf, type Shares } from './shares.ts';
 import { sentenceOf, submittedMsOf, workOf, type Parts } from './submitted.ts';
 
 export interface Credit {
-  kata: string;
-  /** What the kata is worth. */
-  outOf: number;
   /** What the work earns by itself. */
   earned: number;
   /**
    * `in-review` and `returned`: everything was submitted, but a text is not accepted. `no-sentence`: only the kata's
-   * sentence is missing.
+   * sentence is missing, under the earlier rules.
    */
   state: 'met' | 'in-review' | 'returned' | 'no-sentence' | 'open';
   /** Empty once it is met, and for an exam. */
@@ -32,21 +30,35 @@ export interface Credit {
   sharedMs: number | null;
   /** Set while the points may be too low through no fault of the learner. */
   pending?: Pending | undefined;
+  /** Set if work outside the window would have earned more. */
+  outside?: 'early' | 'after-close' | undefined;
 }
 
-/** One credit per set kata, as if none were an exam. `all` must be as the cohort counts them. Only grade.ts calls this. */
-export function creditsOf(all: readonly WorkItem[], course: Course): Credit[] {
-  const counted = inCourse(all, course);
-  const unjudged = counted.filter((item) => item.kind === 'submission').filter(isUnjudged);
-  return course.katas.map((set) => {
-    const credit = creditOf(counted, set, course);
-    const awaited = unjudged.filter((one) => one.kata === set.kata && isWithinLimit(one));
-    if (awaited.length === 0) return credit;
-    const atBest = creditOf([...counted, ...awaited.map(asPass)], set, course);
+/** `all` must be as the cohort counts them. Only grade.ts calls this. */
+export function homeworkCreditOf(
+  all: readonly WorkItem[],
+  assignment: Assignment,
+  course: Course,
+  scope: Scope,
+): Credit {
+  const own = ofAssignment(all, assignment, course);
+  const counted = inScope(own, scope);
+  const credit = creditOf(counted, assignment);
+  if (credit.state === 'met') return credit;
+
+  const gainsFrom = (more: readonly WorkItem[]): boolean => {
+    if (more.length === 0) return false;
+    const atBest = creditOf([...counted, ...more], assignment);
     // A pass that would leave only a review to wait for is worth points too.
-    const couldGain = atBest.earned > credit.earned || (atBest.state === 'in-review' && credit.state === 'open');
-    return couldGain ? { ...credit, pending: pendingAmong(awaited) } : credit;
-  });
+    return atBest.earned > credit.earned || (atBest.state === 'in-review' && credit.state === 'open');
+  };
+  const awaited = counted
+    .filter((item) => item.kind === 'submission')
+    .filter((one) => isUnjudged(one) && isWithinLimit(one));
+  const outside = (['after-close', 'early'] as const).find((side) =>
+    gainsFrom(own.filter((item) => outsideOf(item, own, scope) === side)),
+  );
+  return { ...credit, pending: gainsFrom(awaited.map(asPass)) ? pendingAmong(awaited) : undefined, outside };
 }
 
 function asPass(submission: SubmissionItem): SubmissionItem {
@@ -54,19 +66,17 @@ function asPass(submission: SubmissionItem): SubmissionItem {
   return { ...submission, outcome: 'passed', part: asked?.part ?? null };
 }
 
-function creditOf(counted: readonly WorkItem[], { kata: slug, points, partial }: SetKata, course: Course): Credit {
+function creditOf(counted: readonly WorkItem[], { kata: slug, points, partial, earlier }: Assignment): Credit {
   const kata = findKata(slug)!;
   const work = workOf(counted, slug, kata.requirement?.demand ?? 'pass');
-  const parts = { work, sentence: kata.explanation ? sentenceOf(counted, slug) : null };
+  const parts = { work, sentence: earlier && kata.explanation ? sentenceOf(counted, slug) : null };
   const state = stateOf(parts);
   const shares = partial ? sharesOf(counted, kata, parts) : null;
   const lastMs = Math.max(submittedMsOf(work), submittedMsOf(parts.sentence ?? work));
-  const coveredMs = course.datesOnly ? submittedMsOf(work) : lastMs;
+  const coveredMs = earlier?.datesOnly ? submittedMsOf(work) : lastMs;
   const best = shares && counted.find(({ id }) => id === shares.submission);
-  const sentenceMs = course.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
+  const sentenceMs = earlier?.datesOnly || parts.sentence?.kind === 'open' ? 0 : (parts.sentence?.atMs ?? 0);
   return {
-    kata: slug,
-    outOf: points,
     earned: roundPoints(points * fractionEarned({ state, shares })),
     state,
     missing: missingOf(counted, kata, parts),

@@ -1,16 +1,19 @@
 /** What a cohort holds about one learner, besides their work. Moments are in ms since 1970. */
 import type { ExtraTime } from '#contract/teaching/extra-time.ts';
 import type { Stay } from '../standing/cohort-count.ts';
+import type { Dates } from './course.ts';
 
-/** An instructor has set a learner's points, their due time or both. */
+/** An instructor has set a learner's points. In earlier versions, it could set their due time too, or instead. */
 export interface Adjustment {
   id: string;
-  kata: string;
+  assignment: string;
   points: number | null;
+  /** What the assignment was worth then. */
+  outOf: number | null;
   dueMs: number | null;
   reason: string;
   atMs: number;
-  /** How much of the kata's points the work earned then, from 0 to 1. The kata's worth may change. */
+  /** How much of the points the work earned then, from 0 to 1. */
   fraction: number;
 }
 
@@ -25,18 +28,18 @@ export interface Granted {
   cohortIds: readonly string[] | null;
 }
 
-/** When an exam can be sat, before any extra time. Unlike a due time, it closes as its minute begins. */
-export interface ExamWindow {
-  kata: string;
-  opensMs: number;
-  closesMs: number;
-  /** The number of the sitting that it is for. */
+/** A learner's or a section's dates for an assignment, before any extra time. */
+export interface OtherWindow extends Dates {
+  assignment: string;
+  /** False for a section's. */
+  isPersonal: boolean;
+  /** The number of the exam's sitting that it is for. */
   sitting: number;
 }
 
 /** A learner's attempt at one of the cohort's exams. */
 export interface Sitting {
-  kata: string;
+  assignment: string;
   /** 1, and then one more for each resit. */
   number: number;
   attempt: string;
@@ -52,10 +55,10 @@ export interface Enrolment extends Stay {
   granted: readonly Granted[];
   /** Oldest first. */
   adjustments: readonly Adjustment[];
-  /** The katas whose lateness was excused in an earlier version. */
+  /** The assignments whose lateness was excused in an earlier version. */
   excused: readonly string[];
   /** Their own windows, and then their section's. */
-  windows: readonly ExamWindow[];
+  windows: readonly OtherWindow[];
   /** Oldest first. */
   sittings: readonly Sitting[];
   /** Set for instructors if the cohort holds nothing of this learner but their exams. */

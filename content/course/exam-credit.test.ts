@@ -2,21 +2,26 @@ import { expect, test } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { passesThatCount } from '../standing/evidence.ts';
 import type { AttemptItem, SubmissionItem } from '../standing/work.ts';
-import { examCourse, kata, minute, sat, windowOf } from '../testing/exam-terms.ts';
-import { gradeIn, member } from '../testing/grade-in.ts';
+import { kata, minute, sat, someExam, windowOf } from '../testing/exam-terms.ts';
+import { courseWith, gradeIn, member } from '../testing/grade-in.ts';
 import { attempt, submission } from '../testing/work-items.ts';
-import type { SetKata } from './course.ts';
+import type { Assignment } from './course.ts';
 import type { Enrolment, Sitting } from './enrolment.ts';
 import { gradesOf } from './grade.ts';
 import { lacksFigure } from './pending.ts';
 
-type Terms = Partial<Enrolment> & { set?: Partial<SetKata>; now?: number };
+type Terms = Partial<Enrolment> & { set?: Partial<Assignment>; now?: number };
 
 const gradeOf = (work: SubmissionItem[], { set, now = 500, ...learner }: Terms = {}) =>
-  gradesOf(work, examCourse({ partial: true, ...set }), { ...member, sittings: [sat()], ...learner }, minute(now))[0]!;
+  gradesOf(
+    work,
+    courseWith(someExam({ partial: true, ...set })),
+    { ...member, sittings: [sat()], ...learner },
+    minute(now),
+  )[0]!;
 
 const attemptOf = (sitting: Sitting, more: Partial<AttemptItem> = {}) =>
-  attempt(sitting.kata, 'timed', {
+  attempt(sitting.assignment, 'timed', {
     id: sitting.attempt,
     startedAt: new Date(sitting.startedMs),
     deadlineAt: new Date(sitting.deadlineMs),
@@ -28,7 +33,9 @@ const first = attemptOf(sat());
 const resit = attemptOf(sat(2));
 const both = { sittings: [sat(), sat(2)] };
 const setTo = (points: number, at: number) => ({
-  adjustments: [{ id: '', kata, points, dueMs: null, reason: '', atMs: minute(at), fraction: 0 }],
+  adjustments: [
+    { id: '', assignment: kata, points, outOf: 40, dueMs: null, reason: '', atMs: minute(at), fraction: 0 },
+  ],
 });
 
 test('only the sitting’s best verdict earns points, whole or by stages', () => {
@@ -45,7 +52,7 @@ test('a pass counts until the grace ends, even if the learner had left', () => {
 });
 
 test.for(['logical-clocks', 'raft-election', 'idempotent-payments'])('one pass of %s needs no writing', (slug) => {
-  const sitting = sat(1, { kata: slug });
+  const sitting = sat(1, { assignment: slug });
   expect(gradeOf([submission(attemptOf(sitting))], { set: { kata: slug }, sittings: [sitting] })).toMatchObject({
     points: 40,
     state: 'met',
@@ -54,8 +61,8 @@ test.for(['logical-clocks', 'raft-election', 'idempotent-payments'])('one pass o
 });
 
 test('clocks from memory earns all or nothing for its one stage', () => {
-  const sitting = sat(1, { kata: 'logical-clocks' });
-  const terms = { set: { kata: sitting.kata }, sittings: [sitting] };
+  const sitting = sat(1, { assignment: 'logical-clocks' });
+  const terms = { set: { kata: sitting.assignment }, sittings: [sitting] };
   const recalled = attemptOf(sitting, { mode: 'from-memory' });
   expect(gradeOf([submission(recalled, { part: 'process' })], terms)).toMatchObject({
     points: 40,

@@ -3,11 +3,9 @@ import { arrivedInTime } from '#contract/attempt/attempt.ts';
 import { findKata } from '../catalogue.ts';
 import type { SubmissionItem, WorkItem } from '../standing/work.ts';
 import { adjustmentsOf, isResitSince } from './adjustments.ts';
-import type { SetKata } from './course.ts';
 import { fractionEarned, type Credit } from './credit.ts';
-import type { DatedCourse } from './due.ts';
 import type { Enrolment, Sitting } from './enrolment.ts';
-import { examOf, type ExamState } from './exam.ts';
+import type { ExamState, OwnExam } from './exam.ts';
 import { isUnjudged, pendingAmong, type Pending } from './pending.ts';
 import { roundPoints } from './points.ts';
 import type { Shares } from './shares.ts';
@@ -36,13 +34,12 @@ interface Result {
 /** `work` is all of the learner's own: a sitting counts even after they left, and in any language that it accepted. */
 export function examCreditOf(
   work: readonly WorkItem[],
-  { kata, points, partial }: SetKata,
-  course: DatedCourse,
+  { assignment, state: { kind } }: OwnExam,
   learner: Enrolment,
   nowMs: number,
 ): Credit & { exam: ExamBasis } {
-  const { kind } = examOf(kata, course, learner, nowMs)!.state;
-  const results = learner.sittings.filter((one) => one.kata === kata).map((one) => resultOf(one, work));
+  const { id, points, partial } = assignment;
+  const results = learner.sittings.filter((one) => one.assignment === id).map((one) => resultOf(one, work));
   const counted = results.findLast(isJudged) ?? results[0];
   const best = counted?.best;
   const state = best?.outcome === 'passed' ? 'met' : 'open';
@@ -53,7 +50,7 @@ export function examCreditOf(
     attempt: counted?.sitting.attempt ?? null,
     submission: best?.id ?? null,
   };
-  const set = adjustmentsOf({ kata, exam }, learner).at(-1);
+  const set = adjustmentsOf({ assignment: id, outOf: points, exam }, learner).at(-1);
   const latest = results.at(-1);
   const isResitAhead = latest !== undefined && (kind === 'upcoming' || kind === 'due');
   const awaitsResit = isResitAhead || (set ? isResitSince(set, latest?.sitting) : latest !== counted);
@@ -64,13 +61,11 @@ export function examCreditOf(
     if (kind === 'due' || isResitAhead) return 'window';
     if (counted) return results.slice(results.indexOf(counted)).findLast(({ awaited }) => awaited)?.awaited;
     if (kind === 'missed') return undefined;
-    return nowMs < course.windows.find((one) => one.kata === kata)!.opensMs ? 'exam-ahead' : 'window';
+    return nowMs < assignment.opensMs! ? 'exam-ahead' : 'window';
   };
   const pending = awaitsResit || !isSettled ? pendingNow() : undefined;
   const stands = pending && awaitsResit && (isSettled || !counted?.awaited);
   return {
-    kata,
-    outOf: points,
     earned: roundPoints(points * fractionEarned({ state, shares })),
     state,
     missing: [],

@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import { examCourse, kata, minute, sat, windowOf } from '../testing/exam-terms.ts';
+import { minute, sat, someExam, windowOf } from '../testing/exam-terms.ts';
 import { member } from '../testing/grade-in.ts';
 import type { Enrolment } from './enrolment.ts';
-import { examDeadlineMs, examOf } from './exam.ts';
+import { examDeadlineMs, examOf, knowsKata } from './exam.ts';
 
-const examAt = (ms: number, learner: Partial<Enrolment> = {}) =>
-  examOf(kata, examCourse(), { ...member, ...learner }, ms)!;
+const examAt = (ms: number, learner: Partial<Enrolment> = {}) => examOf(someExam(), { ...member, ...learner }, ms);
 const statesAt = (moments: number[], learner?: Partial<Enrolment>) =>
   moments.map((ms) => examAt(ms, learner).state.kind);
 const extra = { percent: 50, minutes: 0 };
@@ -24,11 +23,22 @@ test('a learner’s own window replaces their section’s, which replaces the us
   const moments = [10, 110, 210].map(minute);
   expect(statesAt(moments, { windows: [section] })).toEqual(['upcoming', 'due', 'missed']);
   expect(statesAt(moments, { windows: [windowOf(200, 260), section] })).toEqual(['upcoming', 'upcoming', 'due']);
-  expect(statesAt(moments, { windows: [{ ...section, kata: 'raft-election' }] })).toEqual(['due', 'missed', 'missed']);
+  expect(statesAt(moments, { windows: [{ ...section, assignment: 'raft-election' }] })).toEqual([
+    'due',
+    'missed',
+    'missed',
+  ]);
 });
 
-test('a window that was left behind makes no ordinary kata an exam', () => {
-  expect(examOf(kata, examCourse({ exam: undefined }), { ...member, windows: [windowOf(0, 60)] }, 0)).toBeNull();
+test('an exam ignores a window that lacks a date', () => {
+  expect(statesAt([minute(10)], { windows: [{ ...windowOf(100, 160), closesMs: null }] })).toEqual(['due']);
+});
+
+test('a learner knows an exam’s kata once it is named, or they have started that very exam', () => {
+  expect(knowsKata(someExam(), member)).toBe(false);
+  expect(knowsKata(someExam({ examNamed: true }), member)).toBe(true);
+  expect(knowsKata(someExam(), { sittings: [sat()] })).toBe(true);
+  expect(knowsKata(someExam({ id: 'payments-on-redis--2' }), { sittings: [sat()] })).toBe(false);
 });
 
 test('an attempt ends after its duration or at the close, and extra time moves both', () => {

@@ -1,8 +1,9 @@
-/** Where one learner stands with one cohort's exam. Pure. */
+/** Where one learner stands with a supervised assignment. Pure. */
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import type { Course, Exam } from './course.ts';
-import type { Enrolment, ExamWindow, Sitting } from './enrolment.ts';
+import { findKata } from '../catalogue.ts';
+import type { Assignment } from './course.ts';
+import type { Enrolment, OtherWindow, Sitting } from './enrolment.ts';
 
 export type ExamState =
   /** `number` is that of the sitting to come. While it is `due`, the learner may start it. */
@@ -12,41 +13,48 @@ export type ExamState =
   /** The window has closed, and they never sat it. */
   | { kind: 'missed' };
 
-export interface OwnExam extends Exam {
-  kata: string;
+export interface OwnExam {
+  assignment: Assignment;
+  minutes: number;
   /** What this cohort's extra time adds, both to the duration and to the close. */
   extraMinutes: number;
   opensMs: number;
-  /** With the extra time. */
+  /** With the extra time. Unlike homework, an exam closes as this minute begins. */
   closesMs: number;
   state: ExamState;
 }
 
-/** Null unless the course sets the kata as an exam. */
-export function examOf(
-  kata: string,
-  course: Course & { windows: readonly ExamWindow[] },
-  learner: Enrolment,
-  nowMs: number,
-): OwnExam | null {
-  const isOfKata = (one: { kata: string }): boolean => one.kata === kata;
-  const exam = course.katas.find(isOfKata)?.exam;
-  const window = exam && (learner.windows.find(isOfKata) ?? course.windows.find(isOfKata));
-  if (!exam || !window) return null;
-  const extraMinutes = extraMinutesOf(learner.extra, exam.minutes);
-  const { opensMs } = window;
-  const closesMs = window.closesMs + extraMinutes * minuteMs;
-  const sitting = learner.sittings.findLast(isOfKata);
+/** The learner's own window or their section's, if they have one. One from its days as homework may lack a date. */
+export const otherExamWindow = ({ id }: Assignment, learner: Enrolment): OtherWindow | undefined =>
+  learner.windows.find((one) => one.assignment === id && one.opensMs !== null && one.closesMs !== null);
+
+/** The assignment must be supervised. */
+export function examOf(assignment: Assignment, learner: Enrolment, nowMs: number): OwnExam {
+  const minutes = assignment.examMinutes!;
+  const other = otherExamWindow(assignment, learner);
+  const extraMinutes = extraMinutesOf(learner.extra, minutes);
+  const opensMs = (other ?? assignment).opensMs!;
+  const closesMs = (other ?? assignment).closesMs! + extraMinutes * minuteMs;
+  const sitting = learner.sittings.findLast((one) => one.assignment === assignment.id);
   const number = (sitting?.number ?? 0) + 1;
 
   const stateNow = (): ExamState => {
     if (sitting?.endedMs === null) return { kind: 'running', sitting };
-    if (number <= window.sitting && nowMs < closesMs) return { kind: nowMs < opensMs ? 'upcoming' : 'due', number };
+    if (number <= (other?.sitting ?? 1) && nowMs < closesMs)
+      return { kind: nowMs < opensMs ? 'upcoming' : 'due', number };
     return sitting ? { kind: 'sat', sitting } : { kind: 'missed' };
   };
-  return { ...exam, kata, extraMinutes, opensMs, closesMs, state: stateNow() };
+  return { assignment, minutes, extraMinutes, opensMs, closesMs, state: stateNow() };
 }
 
 /** When an attempt that starts at `startMs` ends: after its duration, or at the close if that comes first. */
 export const examDeadlineMs = (exam: Pick<OwnExam, 'minutes' | 'extraMinutes' | 'closesMs'>, startMs: number): number =>
   Math.min(startMs + (exam.minutes + exam.extraMinutes) * minuteMs, exam.closesMs);
+
+/** Whether the learner may know an assignment's kata, and so its id. An exam keeps both until they start it. */
+export const knowsKata = ({ id, supervised, examNamed }: Assignment, learner: Pick<Enrolment, 'sittings'>): boolean =>
+  !supervised || examNamed || learner.sittings.some((one) => one.assignment === id);
+
+/** From memory, a kata may ask for only one stage. */
+export const earnsByStages = ({ kata, partial, examFromMemory }: Assignment): boolean =>
+  partial && !(examFromMemory && findKata(kata)?.fromMemory);

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { minuteMs } from '#contract/time-units.ts';
 import type { ReviewState, WorkItem } from '../standing/work.ts';
+import { windowOf } from '../testing/exam-terms.ts';
 import { gradeIn } from '../testing/grade-in.ts';
 import {
   accepted,
@@ -62,8 +63,9 @@ const redis = 'payments-on-redis';
 const pass = submission(attempt(redis, 'timed'));
 const adjustment = (more: Partial<Adjustment>): Adjustment => ({
   id: '',
-  kata: redis,
+  assignment: redis,
   points: null,
+  outOf: 20,
   dueMs: null,
   reason: 'An appeal.',
   atMs: 0,
@@ -73,7 +75,7 @@ const adjustment = (more: Partial<Adjustment>): Adjustment => ({
 
 test('the latest adjusted points stand, and the grade says when later work earns more', () => {
   const adjustments = [adjustment({ points: 3 }), adjustment({ points: 7.5 }), adjustment({ dueMs })];
-  expect(gradeIn(redis, [], { adjustments })).toMatchObject({ points: 7.5, earned: 0, adjusted: 'yes', dueMs });
+  expect(gradeIn(redis, [], { adjustments })).toMatchObject({ points: 7.5, earned: 0, adjusted: 'yes' });
   expect(gradeIn(redis, [pass], { adjustments })).toMatchObject({ points: 7.5, earned: 20, adjusted: 'overtaken' });
   const copied = [adjustment({ points: 0, fraction: 1 })];
   for (const points of [20, 40])
@@ -93,7 +95,7 @@ test('a personal due time, extra time and granted minutes each keep a learner in
     ...more,
   });
   expect(latenessWith({})).toBe('late');
-  expect(latenessWith({ adjustments: [adjustment({ dueMs: pass.at.getTime() })] })).toBe('not-late');
+  expect(latenessWith({ windows: [{ ...windowOf(0, 0), dueMs: pass.at.getTime() }] })).toBe('not-late');
   expect(latenessWith({ extra: { percent: 50, minutes: 0 } })).toBe('not-late');
   expect(latenessWith({ granted: [grant(15)] })).toBe('not-late');
   expect(latenessWith({ granted: [grant(10), grant(5, { cohortIds: null })] })).toBe('not-late');

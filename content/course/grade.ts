@@ -1,70 +1,112 @@
-/** A learner's grade in each set kata. Every page, file, command and API answer takes it from here. Pure. */
-import { findKata } from '../catalogue.ts';
+/** A learner's grade in each assignment. Every page, file, command and API answer takes it from here. Pure. */
 import { forCohort, type Stay } from '../standing/cohort-count.ts';
 import type { WorkItem } from '../standing/work.ts';
 import { adjustmentsOf } from './adjustments.ts';
-import { creditsOf, type Credit } from './credit.ts';
-import { dueOf, latenessOf, type DatedCourse, type Due, type Lateness } from './due.ts';
+import type { Course } from './course.ts';
+import { homeworkCreditOf, type Credit } from './credit.ts';
 import type { Adjustment, Enrolment } from './enrolment.ts';
 import { examCreditOf, type ExamBasis } from './exam-credit.ts';
+import { examOf, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
 import { remembered } from './remembered.ts';
+import { scopeOf, type Scope } from './scope.ts';
+import { isPast, latenessOf, windowOf, type Lateness, type OwnWindow } from './window.ts';
 
-/** The points, and what they rest on. */
-export interface Grade extends Omit<Credit, 'sharedMs'>, Due {
+/** What a grade is for. */
+export interface Graded {
+  /** The assignment's id, and below it its kata, its title and its worth. */
+  assignment: string;
+  kata: string;
+  title: string;
+  outOf: number;
+}
+
+/** The points, and what they rest on. The window is the learner's own. */
+export interface Grade extends Graded, Omit<Credit, 'sharedMs'>, OwnWindow {
   /** What an instructor has set, or else what the work earns. */
   points: number;
   /** Whether an instructor has set them. `overtaken`: the work has since come to earn more, but they stand. */
   adjusted: 'no' | 'yes' | 'overtaken';
-  /** Oldest first. The latest points and the latest due time count. */
+  /** Oldest first. The latest points count. */
   adjustments: readonly Adjustment[];
   /** An exam is never late. */
   lateness: Lateness;
-  /** Set if the kata is an exam. */
+  /** Set if the assignment is supervised. */
   exam?: ExamBasis | undefined;
   /** Set if the cohort holds only this learner's exams, and this is none. The other fields then tell nothing. */
   hidden?: true | undefined;
 }
 
-/** One grade per set kata, in the course's order. `work` is the learner's own: this picks what the cohort counts. */
-export function gradesOf(work: readonly WorkItem[], course: DatedCourse, learner: Enrolment, nowMs: number): Grade[] {
-  return credited(countedIn(work, learner), course).map((ordinary, index) => {
-    const terms = course.katas[index]!;
-    if (learner.examsOnly && !terms.exam) return hiddenGrade(ordinary);
-    const examined = terms.exam && examCreditOf(work, terms, course, learner, nowMs);
-    const credit = examined ?? ordinary;
-    const adjustments = adjustmentsOf(credit, learner);
+/** One grade per assignment, in the course's order. `work` is the learner's own: this picks what the cohort counts. */
+export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enrolment, nowMs: number): Grade[] {
+  const windows = course.assignments.map((one) => (one.supervised ? null : windowOf(one, learner)));
+  const scopes = windows.map((window, index) => window && scopeOf(course.assignments[index]!, learner, window));
+  const credits = homeworkCredits(countedIn(work, learner), course, JSON.stringify(scopes));
+
+  return course.assignments.map((assignment, index) => {
+    const { id, kata, title, points: outOf, supervised } = assignment;
+    if (learner.examsOnly && !supervised) return hiddenGrade({ assignment: id, kata, title, outOf });
+    const exam = supervised ? examOf(assignment, learner, nowMs) : undefined;
+    const examined = exam && examCreditOf(work, exam, learner, nowMs);
+    const credit = examined ?? credits[index]!;
+    const window = exam ? examWindowOf(exam) : windows[index]!;
+
+    const adjustments = adjustmentsOf({ assignment: id, outOf, exam: examined?.exam }, learner);
     const set = adjustments.findLast(({ points }) => points !== null);
-    const due = dueOf(credit.kata, course, learner);
     const points = set?.points ?? credit.earned;
-    const earnedThen = roundPoints(credit.outOf * (set?.fraction ?? 0));
+    const earnedThen = roundPoints(outOf * (set?.fraction ?? 0));
     const adjusted = set === undefined ? 'no' : credit.earned > Math.max(earnedThen, points) ? 'overtaken' : 'yes';
-    // Spreading `credit` and `due` would cost a large cohort's page more than the rest of this function.
+    // Spreading `credit` and `window` would cost a large cohort's page more than the rest of this function.
     return {
-      kata: credit.kata,
-      outOf: credit.outOf,
+      assignment: id,
+      kata,
+      title,
+      outOf,
       earned: credit.earned,
       state: credit.state,
       missing: credit.missing,
       shares: credit.shares,
       metMs: credit.metMs,
       submittedMs: credit.submittedMs,
-      dueMs: due.dueMs,
-      movedMinutes: due.movedMinutes,
-      excused: due.excused,
+      outside: set ? undefined : credit.outside,
+      opensMs: window.opensMs,
+      dueMs: window.dueMs,
+      closesMs: window.closesMs,
+      movedMinutes: window.movedMinutes,
+      excused: window.excused,
+      isPersonal: window.isPersonal,
       points,
       adjusted,
       adjustments,
-      lateness: examined ? 'not-late' : latenessOf(gradedMs(credit, set), due, nowMs),
+      lateness: examined ? 'not-late' : latenessOf(gradedMs(credit, set), window, nowMs),
       pending: set && !examined ? undefined : credit.pending,
       exam: examined?.exam,
     };
   });
 }
 
-/** Holds a kata's place among the grades of a learner who shares only their exams. */
-export const hiddenGrade = ({ kata, outOf }: Pick<Grade, 'kata' | 'outOf'>): Grade => ({
+/** The scopes come as JSON, because `remembered` compares its arguments by identity. An exam's is null. */
+const homeworkCredits = remembered((work: readonly WorkItem[], course: Course, scopes: string) =>
+  (JSON.parse(scopes) as (Scope | null)[]).map(
+    (scope, index) => scope && homeworkCreditOf(work, course.assignments[index]!, course, scope),
+  ),
+);
+
+/** An exam is due when the learner's own window closes. */
+const examWindowOf = ({ opensMs, closesMs, extraMinutes }: OwnExam): OwnWindow => ({
+  opensMs,
+  dueMs: closesMs,
+  closesMs,
+  movedMinutes: extraMinutes,
+  excused: false,
+  isPersonal: false,
+});
+
+/** Holds an assignment's place among the grades of a learner who shares only their exams. */
+export const hiddenGrade = ({ assignment, kata, title, outOf }: Graded): Grade => ({
+  assignment,
   kata,
+  title,
   outOf,
   earned: 0,
   state: 'open',
@@ -72,9 +114,12 @@ export const hiddenGrade = ({ kata, outOf }: Pick<Grade, 'kata' | 'outOf'>): Gra
   shares: null,
   metMs: null,
   submittedMs: null,
+  opensMs: null,
   dueMs: null,
+  closesMs: null,
   movedMinutes: 0,
   excused: false,
+  isPersonal: false,
   points: 0,
   adjusted: 'no',
   adjustments: [],
@@ -91,13 +136,12 @@ function gradedMs({ submittedMs, sharedMs }: Credit, set: Adjustment | undefined
   return set && (atMs === null || atMs > set.atMs) ? -Infinity : atMs;
 }
 
-/** Whether the due time still asks for work. Once it has passed, shares or adjusted points settle that. */
+/** Whether the assignment still asks for work. After the due time, shares or adjusted points settle that. */
 export const owesWork = (grade: Grade, nowMs: number): boolean =>
   grade.exam
     ? grade.exam.state !== 'sat' && grade.exam.state !== 'missed'
-    : grade.submittedMs === null && grade.lateness === latenessOf(null, grade, nowMs);
+    : grade.submittedMs === null && grade.lateness === latenessOf(null, grade, nowMs) && !isPast(grade.closesMs, nowMs);
 
-const credited = remembered(creditsOf);
 const counted = remembered((work: readonly WorkItem[], cohortId: string, joinedMs: number, leftMs: number | null) =>
   forCohort(work, { cohortId, joinedMs, leftMs }),
 );
@@ -107,5 +151,3 @@ export const countedIn = (
   work: readonly WorkItem[],
   learner: Stay & Pick<Enrolment, 'examsOnly'>,
 ): readonly WorkItem[] => (learner.examsOnly ? [] : counted(work, learner.cohortId, learner.joinedMs, learner.leftMs));
-
-export const titleOf = ({ kata }: { kata: string }): string => findKata(kata)!.title;

@@ -1,4 +1,4 @@
-/** Measures a learner's work against their cohort's syllabus. The cohort's page and the learner's share it. Pure. */
+/** Measures a learner's work against their cohort's course. The cohort's page and the learner's share it. Pure. */
 import { catalogue } from '../catalogue.ts';
 import { passesThatCount } from '../standing/evidence.ts';
 import { isOwed } from '../standing/next-best-step.ts';
@@ -7,10 +7,12 @@ import type { RequirementStanding } from '../standing/standing.ts';
 import type { WorkItem } from '../standing/work.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type KataWork, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
-import { inCourse, type Course } from './course.ts';
+import { takesLanguage, type Course } from './course.ts';
 import type { Grade } from './grade.ts';
 import { remembered } from './remembered.ts';
-import { kataOf, type Syllabus } from './syllabus.ts';
+import { followsStandard, isNeeded, kataOf, requirementOf } from './requirements.ts';
+import { ofAssignment } from './scope.ts';
+import { isPast } from './window.ts';
 
 /** All of one learner's judged submissions for a kata. */
 export interface Tried {
@@ -24,7 +26,7 @@ export interface Tried {
 
 /** What a learner has done and is doing. */
 export interface Activity {
-  /** One per set kata. */
+  /** One per assignment. */
   grades: readonly Grade[];
   /** Their passes with a clock and their texts, as a cohort counts them. */
   work: readonly WorkItem[];
@@ -36,37 +38,44 @@ export interface Activity {
 
 /** Its `work`, `katas` and `open` hold only work that belongs to the course. */
 export interface Measured extends Activity {
-  /** One per set kata. */
+  /** One per assignment. */
   standings: readonly RequirementStanding[];
   /** The most urgent first. */
   stuck: readonly Stuck[];
 }
 
-/** `locked`: the katas that learners cannot start yet. Waiting for those does not make anyone idle. */
-export function measure(activity: Activity, syllabus: Syllabus, locked: readonly string[], at: Date): Measured {
-  const { course, isStandard, set, requirements } = syllabus;
-  const belongs = ({ kata }: { kata: string }): boolean => isStandard || course.katas.some((one) => one.kata === kata);
-  const { work, standings, required } = assess(activity.work, syllabus);
+export function measure(activity: Activity, course: Course, at: Date): Measured {
+  const isStandard = followsStandard(course);
+  const belongs = ({ kata }: { kata: string }): boolean =>
+    isStandard || course.assignments.some((one) => one.kata === kata);
+  const { work, standings, required } = assess(activity.work, course);
   const { grades, seenAt } = activity;
   const katas = activity.katas
     .filter(belongs)
     .map((tried) => triedIn(course, tried))
     .filter((tried) => tried !== null);
   const open = activity.open.filter(belongs);
-  const left = grades.some(
-    (grade, index) => requirements.includes(set[index]!) && !locked.includes(grade.kata) && leavesWork(grade),
-  );
+
+  // Waiting for an opening does not make anyone idle.
+  const left = course.assignments.some((assignment, index) => {
+    const grade = grades[index]!;
+    const startsMs = assignment.earlier?.locked ? assignment.opensMs : grade.opensMs;
+    const isOpen = (startsMs ?? 0) <= at.getTime() && !isPast(grade.closesMs, at.getTime());
+    return isOpen && leavesWork(grade) && isNeeded(assignment, course);
+  });
   const stuck = stuckOn({ left, katas: withDone(katas, required, work, at), open, seenAt }, at);
   return { grades, work, katas, open, seenAt, standings, stuck };
 }
 
 /** The part that does not depend on the time. */
-const assess = remembered((all: readonly WorkItem[], { course, set, requirements }: Syllabus) => {
-  const work = inCourse(all, course);
-  const standings = set.map((requirement) => standingOn(requirement, work, catalogue));
+const assess = remembered((work: readonly WorkItem[], course: Course) => {
+  const { assignments } = course;
+  const standings = assignments.map((one) =>
+    standingOn(requirementOf(one), ofAssignment(work, one, course), catalogue),
+  );
   // More tries earn nothing for an exam, so a failed one must not leave its learner stuck for good.
   const required = standings.filter(
-    ({ requirement }, index) => requirements.includes(requirement) && !course.katas[index]!.exam,
+    (_, index) => !assignments[index]!.supervised && isNeeded(assignments[index]!, course),
   );
   return { work, standings, required };
 });
@@ -88,9 +97,11 @@ export const withDone = (
     return { kata, tries, triedAt, passedAt, done };
   });
 
-/** Drops the tries in other languages than the course's. Null if none remain. */
-export function triedIn({ languages }: Course, tried: Tried): Tried | null {
-  if (languages === null || tried.tries.every(({ language }) => languages.includes(language))) return tried;
-  const tries = tried.tries.filter(({ language }) => languages.includes(language));
+/** Drops the tries in languages that none of the kata's assignments takes. Null if none remain. */
+export function triedIn({ assignments }: Course, tried: Tried): Tried | null {
+  const own = assignments.filter(({ kata }) => kata === tried.kata);
+  if (own.length === 0 || own.some(({ languages }) => languages.length === 0)) return tried;
+  const tries = tried.tries.filter(({ language }) => own.some((one) => takesLanguage(one, language)));
+  if (tries.length === tried.tries.length) return tried;
   return tries.length > 0 ? { ...tried, tries } : null;
 }

@@ -3,5 +3,5 @@
 export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
 
 /** The sum of the figures as they are shown. */
-export const totalOf = (katas: readonly { points: number }[]): number =>
-  roundPoints(katas.reduce((sum, { points }) => sum + points, 0));
+export const totalOf = (all: readonly { points: number }[]): number =>
+  roundPoints(all.reduce((sum, { points }) => sum + points, 0));

@@ -1,16 +1,10 @@
-/** A learner's grade in a course of one kata, for tests that need no database. */
-import { usualTerms } from '../course/course.ts';
+/** Assignments, courses and grades for tests that need no database. */
+import { findKata } from '../catalogue.ts';
+import type { Assignment, Course } from '../course/course.ts';
 import type { Enrolment } from '../course/enrolment.ts';
 import { gradesOf, type Grade } from '../course/grade.ts';
+import { defaultTerms } from '../course/terms.ts';
 import type { WorkItem } from '../standing/work.ts';
-
-interface Terms extends Partial<Enrolment> {
-  points?: number;
-  partial?: boolean;
-  datesOnly?: boolean;
-  dueMs?: number;
-  nowMs?: number;
-}
 
 export const member: Enrolment = {
   cohortId: 'ours',
@@ -24,10 +18,38 @@ export const member: Enrolment = {
   sittings: [],
 };
 
-export function gradeIn(kata: string, work: readonly WorkItem[], terms: Terms = {}): Grade {
-  const { points = 20, partial = false, datesOnly = false, dueMs, nowMs = 0, ...learner } = terms;
-  const katas = [{ ...usualTerms, kata, points, partial }];
-  const duesMs = new Map(dueMs === undefined ? [] : [[kata, dueMs]]);
-  const course = { katas, languages: null, incidents: null, datesOnly, zone: 'UTC', duesMs, windows: [] };
-  return gradesOf(work, course, { ...member, ...learner }, nowMs)[0]!;
+/** Homework for 20 points, without dates. */
+export const someAssignment = (kata: string, over: Partial<Assignment> = {}): Assignment => ({
+  ...defaultTerms,
+  id: kata,
+  kata,
+  title: findKata(kata)!.title,
+  points: 20,
+  opensMs: null,
+  dueMs: null,
+  closesMs: null,
+  earlier: null,
+  ...over,
+});
+
+export const courseWith = (...assignments: Assignment[]): Course => ({
+  assignments,
+  zone: 'UTC',
+  incidents: null,
+  personalIncidents: false,
+});
+
+interface EarlierTerms extends Partial<Enrolment> {
+  points?: number;
+  partial?: boolean;
+  datesOnly?: boolean;
+  dueMs?: number;
+  nowMs?: number;
+}
+
+/** In a course of one assignment under the earlier rules, which ask for the most. */
+export function gradeIn(kata: string, work: readonly WorkItem[], terms: EarlierTerms = {}): Grade {
+  const { points = 20, partial = false, datesOnly = false, dueMs = null, nowMs = 0, ...learner } = terms;
+  const assignment = someAssignment(kata, { points, partial, dueMs, earlier: { locked: false, datesOnly } });
+  return gradesOf(work, courseWith(assignment), { ...member, ...learner }, nowMs)[0]!;
 }

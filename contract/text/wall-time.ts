@@ -1,4 +1,4 @@
-import { dayMs, minuteMs } from '../time-units.ts';
+import { dayMs } from '../time-units.ts';
 
 /**
  * Wall-clock dates such as `2027-02-12T23:59`, and their wording. The browser imports this file, so it must stay pure.
@@ -45,14 +45,4 @@ export function ownWall(ms: number): string {
   const two = (part: number): string => String(part).padStart(2, '0');
   const day = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
   return `${day}T${two(at.getHours())}:${two(at.getMinutes())}`;
-}
-
-/** On the clock's face, whatever a clock change does meanwhile. NaN if a date is incomplete. */
-export const minutesBetween = (from: string, to: string): number =>
-  (Date.parse(`${to}Z`) - Date.parse(`${from}Z`)) / minuteMs;
-
-/** Likewise on the clock's face. Empty if the date is incomplete. */
-export function minutesAfter(wall: string, minutes: number): string {
-  const ms = Date.parse(`${wall}Z`) + minutes * minuteMs;
-  return Number.isNaN(ms) ? '' : new Date(ms).toISOString().slice(0, 16);
 }

@@ -1,19 +1,21 @@
-/** An exam accepts only its course's languages, because a pass in another would earn nothing. */
+/** An exam accepts only its assignment's languages, because a pass in another would earn nothing. */
+import { findAssignment, takesLanguage, type Assignment } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Attempt, Prisma } from '#prisma/generated/client.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
+import type { Reading } from '../bulk-sql.ts';
+import { readCourse } from '../grade/read-course.ts';
 
-/** A course that names no language accepts all. */
-export const examLanguages = (kata: Kata, ofCourse: readonly string[] | null): readonly Language[] =>
-  ofCourse?.length ? kata.languages.filter((language) => ofCourse.includes(language)) : kata.languages;
+export const examLanguages = (kata: Kata, assignment: Pick<Assignment, 'languages'>): readonly Language[] =>
+  kata.languages.filter((language) => takesLanguage(assignment, language));
 
 /** The languages that an attempt accepts. An ordinary attempt costs no statement. */
 export async function readLanguages(
-  reading: Pick<Prisma.TransactionClient, 'cohort'>,
-  { examCohortId: id }: Pick<Attempt, 'examCohortId'>,
+  reading: Reading,
+  attempt: Pick<Attempt, 'examCohortId' | 'assignment'>,
   kata: Kata,
 ): Promise<readonly Language[]> {
-  if (id === null) return kata.languages;
-  const { languages } = await reading.cohort.findUniqueOrThrow({ where: { id }, select: { languages: true } });
-  return examLanguages(kata, languages);
+  if (attempt.examCohortId === null) return kata.languages;
+  const assignment = findAssignment(await readCourse(reading, attempt.examCohortId), attempt.assignment!);
+  return assignment ? examLanguages(kata, assignment) : kata.languages;
 }

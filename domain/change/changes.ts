@@ -7,9 +7,12 @@ import { z } from 'zod';
 const date = z.string().nullable();
 const nothing = z.object({});
 
+/** Names an assignment. Earlier versions had one per kata, and no titles. */
+const about = z.object({ kata: z.string(), title: z.string().optional() });
+const value = z.union([z.string(), z.number(), z.boolean(), z.array(z.string()).readonly()]).nullable();
+
 /** `points` and `due` are null if the adjustment did not set them. Erasing the learner removes the reason. */
-const adjustment = z.object({
-  kata: z.string(),
+const adjustment = about.extend({
   points: z.object({ from: z.number(), to: z.number() }).nullable(),
   due: z.object({ from: date, to: date }).nullable(),
   reason: z.string().optional(),
@@ -37,12 +40,14 @@ export const changeDetails = {
   'text-removed': z.object({ incident: z.string() }),
 
   // A cohort and who is in it.
-  'cohort-made': z.object({ name: z.string() }),
+  /** `from` is the name of the cohort whose course it copied. */
+  'cohort-made': z.object({ name: z.string(), from: z.string().optional() }),
   'cohort-renamed': z.object({ from: z.string(), to: z.string() }),
   'cohort-archived': nothing,
   'cohort-restored': nothing,
   'code-replaced': nothing,
-  'instructor-appointed': nothing,
+  /** Also when an instructor becomes an assistant, or the reverse. */
+  'instructor-appointed': z.object({ assistant: z.boolean().optional() }),
   'instructor-left': nothing,
   'instructor-dismissed': nothing,
   'learner-dismissed': nothing,
@@ -68,6 +73,14 @@ export const changeDetails = {
 
   // Work and time.
   'zone-set': z.object({ from: z.string(), to: z.string() }),
+  /** `terms` lists the differences, from the defaults if it is new. A secret term has no values. */
+  'assignment-saved': about.extend({
+    isNew: z.boolean(),
+    terms: z.array(z.object({ term: z.string(), from: value.optional(), to: value.optional() })),
+  }),
+  'assignment-removed': about,
+  'assignment-restored': about,
+  // Only earlier versions wrote the next nine, and the first four about exams.
   'dates-set': z.object({ kata: z.string(), opens: date, due: date }),
   'dates-removed': z.object({ kata: z.string() }),
   'kata-set': z.object({ kata: z.string() }),
@@ -91,12 +104,12 @@ export const changeDetails = {
   'adjustment-undone': adjustment,
   /** Only earlier versions wrote it. */
   'lateness-excused': z.object({ kata: z.string() }),
-  'excuse-withdrawn': z.object({ kata: z.string() }),
+  'excuse-withdrawn': about,
   'minutes-granted': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
   /** Written by `npm run regrade`. `outcome` is that of the wrong verdict. */
   'pass-added': z.object({ kata: z.string(), submission: z.string(), outcome: z.string() }),
   /** Likewise, for each cohort: what the work earns, and the `adjusted` points if they stand instead. */
-  'points-regraded': z.object({ kata: z.string(), from: z.number(), to: z.number(), adjusted: z.number().nullable() }),
+  'points-regraded': about.extend({ from: z.number(), to: z.number(), adjusted: z.number().nullable() }),
   /** Without its text, which instructors see only while the learner shares their work. */
   'comment-written': z.object({ kata: z.string(), submission: z.string() }),
   'request-closed': z.object({ kata: z.string(), submission: z.string() }),
@@ -109,11 +122,11 @@ export const changeDetails = {
   'room-code-set': z.object({ kata: z.string() }),
   'room-code-removed': z.object({ kata: z.string() }),
   /** Without a section, the window is that of the learner whom the change is about. */
-  'window-set': z.object({ kata: z.string(), section: z.string().nullable(), opens: z.string(), closes: z.string() }),
-  'window-removed': z.object({ kata: z.string(), section: z.string().nullable() }),
+  'window-set': about.extend({ section: z.string().nullable(), opens: date, due: date.optional(), closes: date }),
+  'window-removed': about.extend({ section: z.string().nullable() }),
   'browser-admitted': z.object({ kata: z.string(), attempt: z.string() }),
-  'exam-reopened': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
-  'resit-allowed': z.object({ kata: z.string(), opens: z.string(), closes: z.string() }),
+  'exam-reopened': about.extend({ attempt: z.string(), minutes: z.int() }),
+  'resit-allowed': about.extend({ opens: z.string(), closes: z.string() }),
 } as const satisfies Record<string, z.ZodType>;
 
 export type ChangeKind = keyof typeof changeDetails;

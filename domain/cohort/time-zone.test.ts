@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { listZones, zoneWords } from '#contract/teaching/zones.ts';
-import { momentOf, nextClockChange } from './moment-of.ts';
+import { momentOf, nextClockChange } from '#contract/teaching/moment-of.ts';
 import { storedZone, timeZoneSchema } from './time-zone.ts';
 
 const read = (typed: string) => timeZoneSchema.safeParse(typed);

@@ -1,7 +1,7 @@
 /** Decides which time zone a name means, whether an instructor types it or a cohort already holds it. */
 import { z } from 'zod';
 import { findZone, listZones, presentName, zoneWords } from '#contract/teaching/zones.ts';
-import { computesWith } from './moment-of.ts';
+import { computesWith } from '#contract/teaching/moment-of.ts';
 
 /**
  * The places that people mean by an abbreviation, likeliest first. Intl's readings will not do: it takes BST for Dhaka,

@@ -4,6 +4,7 @@
  * since 1970.
  */
 import { z } from 'zod';
+import { findKata } from '#content/catalogue.ts';
 
 const sharesSchema = z.object({
   held: z.int(),
@@ -35,8 +36,10 @@ const examSchema = z.object({
 });
 
 /** The fields mean the same as in a `Grade`. */
-const gradeSchema = z.object({
+const storedGradeSchema = z.object({
+  assignment: z.string().optional(),
   kata: z.string(),
+  title: z.string().optional(),
   points: z.number(),
   outOf: z.number(),
   earned: z.number(),
@@ -46,7 +49,11 @@ const gradeSchema = z.object({
   shares: sharesSchema.nullable(),
   metMs: z.number().nullable(),
   submittedMs: z.number().nullable(),
+  outside: z.enum(['early', 'after-close']).optional(),
+  opensMs: z.number().nullable().default(null),
   dueMs: z.number().nullable(),
+  closesMs: z.number().nullable().default(null),
+  isPersonal: z.boolean().default(false),
   movedMinutes: z.number(),
   excused: z.boolean(),
   lateness: z.enum(['not-late', 'overdue', 'late', 'excused']),
@@ -54,6 +61,13 @@ const gradeSchema = z.object({
   exam: examSchema.optional(),
   hidden: z.literal(true).optional(),
 });
+
+/** Earlier versions had one assignment per kata. */
+const gradeSchema = storedGradeSchema.transform(({ assignment, title, ...grade }) => ({
+  ...grade,
+  assignment: assignment ?? grade.kata,
+  title: title ?? findKata(grade.kata)?.title ?? grade.kata,
+}));
 
 export const finalGradesSchema = z.object({
   version: z.literal(1),
@@ -63,7 +77,7 @@ export const finalGradesSchema = z.object({
   zone: z.string(),
   /** Null if they were still a member. */
   leftMs: z.number().nullable(),
-  /** One per set kata, so they also say what the course was. */
+  /** One per assignment, so they also say what the course was. */
   grades: z.array(gradeSchema).readonly(),
 });
 

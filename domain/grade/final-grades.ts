@@ -1,6 +1,6 @@
 /** Stores and reads an archived cohort's grades, in a fixed number of statements. Checks no policy. */
 import { adjustmentsOf } from '#content/course/adjustments.ts';
-import type { SetKata } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { hiddenGrade } from '#content/course/grade.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { isAmong, type Reading } from '../bulk-sql.ts';
@@ -9,7 +9,7 @@ import { readEnrolments } from './read-enrolments.ts';
 import { readGrades, type GradedLearner } from './read-grades.ts';
 
 export interface FinalGrades {
-  course: { katas: readonly Pick<SetKata, 'kata' | 'points'>[]; zone: string };
+  course: { assignments: readonly Pick<Assignment, 'id' | 'kata' | 'title' | 'points'>[]; zone: string };
   /** When the cohort was archived, in ms since 1970. */
   atMs: number;
   /** By account id. */
@@ -64,8 +64,13 @@ export async function readFinalGrades(
     }));
     return [id, { grades: whole, leftMs }] as const;
   });
-  const katas = first.grades.map(({ kata, outOf }) => ({ kata, points: outOf }));
-  return { course: { katas, zone: first.zone }, atMs: first.atMs, learners: new Map(learners) };
+  const assignments = first.grades.map(({ assignment: id, kata, title, outOf }) => ({
+    id,
+    kata,
+    title,
+    points: outOf,
+  }));
+  return { course: { assignments, zone: first.zone }, atMs: first.atMs, learners: new Map(learners) };
 }
 
 async function readStored(reading: Reading, cohortId: string, narrowing: Prisma.Sql) {

@@ -1,5 +1,4 @@
 /** Puts names to changes of points, and groups them so that an instructor can read a large cohort's. Checks no policy. */
-import { titleOf } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { ChangeGroup, NamedLearner } from '#contract/teaching/point-changes.ts';
 import { uuids, type Reading } from '../bulk-sql.ts';
@@ -23,10 +22,15 @@ export async function nameChanges(
     .map((row) => ({ ...row, name: visibleText(row.name) }))
     .toSorted((one, other) => byName.compare(one.name, other.name))
     .flatMap((learner) => byAccount.get(learner.id)!.map((change) => ({ ...change, learner })));
-  return [...Map.groupBy(named, ({ kata, from, to }) => `${kata} ${from} ${to}`).values()]
+  return [...Map.groupBy(named, ({ assignment, from, to }) => `${assignment} ${from} ${to}`).values()]
     .map((alike): ChangeGroup => {
       const first = alike[0]!;
-      return { title: titleOf(first), from: first.from, to: first.to, learners: alike.map(({ learner }) => learner) };
+      return {
+        title: visibleText(first.title),
+        from: first.from,
+        to: first.to,
+        learners: alike.map(({ learner }) => learner),
+      };
     })
     .toSorted((one, other) => gainOf(one) - gainOf(other) || byName.compare(one.title, other.title));
 }

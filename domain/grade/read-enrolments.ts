@@ -1,9 +1,9 @@
 /** Reads what cohorts hold about their learners. Checks no policy. */
-import type { Adjustment, Enrolment, ExamWindow } from '#content/course/enrolment.ts';
+import type { Adjustment, Enrolment, OtherWindow } from '#content/course/enrolment.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { isAmong, ms, readBulk, type Reading } from '../bulk-sql.ts';
-import { momentOf } from '../cohort/moment-of.ts';
-import { learnersWindows, windowOf, windowPrecedence, type StoredWindow } from './exam-windows.ts';
+import { momentOf } from '#contract/teaching/moment-of.ts';
+import { datesOf, learnersWindows, windowPrecedence, type StoredWindow } from './other-windows.ts';
 
 const { sql } = Prisma;
 
@@ -40,15 +40,15 @@ export function enrolmentColumns(
     (${grantsByAccount(sql`select "accountId" from "Membership" where ${scope}`)}) -> m."accountId"::text as granted`;
 }
 
-const adjustmentItems = sql`jsonb_build_object('id', id, 'kata', kata, 'points', points, 'due', due, 'reason', reason,
-  'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
+const adjustmentItems = sql`jsonb_build_object('id', id, 'assignment', kata, 'points', points, 'outOf', "outOf",
+  'due', due, 'reason', reason, 'fraction', fraction, 'atMs', ${ms('"createdAt"')}) order by "createdAt", id`;
 
-const windowItems = sql`jsonb_build_object('kata', kata, 'opens', opens, 'closes', closes, 'sitting', sitting)
-  order by ${windowPrecedence}`;
+const windowItems = sql`jsonb_build_object('assignment', assignment, 'opens', opens, 'due', due, 'closes', closes,
+  'sitting', sitting, 'isPersonal', rank < 2) order by ${windowPrecedence}`;
 
 const sittings = sql`(select "examCohortId" as "cohortId", * from "Attempt" where sitting is not null) as sittings`;
 
-const sittingItems = sql`jsonb_build_object('kata', kata, 'number', sitting, 'attempt', id,
+const sittingItems = sql`jsonb_build_object('assignment', assignment, 'number', sitting, 'attempt', id,
   'startedMs', ${ms('"startedAt"')}, 'deadlineMs', ${ms('"deadlineAt"')}, 'endedMs', ${ms('"endedAt"')},
   'onlyStarter', case when sitting > 1 then (select bool_and("isStarter") from "Submission" where "attemptId" = sittings.id) end
   ) order by sitting`;
@@ -66,10 +66,10 @@ const grantsByAccount = (accounts: Prisma.Sql): Prisma.Sql => sql`
 export function enrolmentsOf(cohortId: string, zone: string, rows: readonly EnrolmentRow[]): Enrolment[] {
   const dues = new Set(rows.flatMap(({ adjustments }) => adjustments ?? []).map(({ due }) => due));
   const duesMs = new Map([...dues].map((due) => [due, due === null ? null : momentOf(due, zone, 'due')]));
-  const windows = new Map<string, ExamWindow>();
-  const dated = (stored: StoredWindow): ExamWindow => {
+  const windows = new Map<string, OtherWindow>();
+  const dated = (stored: StoredWindow): OtherWindow => {
     const key = JSON.stringify(stored);
-    if (!windows.has(key)) windows.set(key, windowOf(stored, zone));
+    if (!windows.has(key)) windows.set(key, { ...stored, ...datesOf(stored, zone) });
     return windows.get(key)!;
   };
   return rows.map((row) => ({
@@ -113,5 +113,5 @@ export const sharesGrades = sql`(m."sharesSince" is not null and (m."leftAt" is 
 
 /** The ids of the accounts that have started one of the cohort's present exams. */
 export const examinedIn = (cohortId: string, among?: readonly string[]): Prisma.Sql => sql`
-  select "accountId" from ${sittings} join "Assignment" using ("cohortId", kata)
-  where "cohortId" = ${cohortId}::uuid and "isSet" and "examMinutes" is not null and ${isAmong('"accountId"', among)}`;
+  select "accountId" from ${sittings} join "Assignment" exam on (exam."cohortId", exam.id) = (sittings."cohortId", assignment)
+  where exam."cohortId" = ${cohortId}::uuid and "isSet" and "examMinutes" is not null and ${isAmong('"accountId"', among)}`;

@@ -1,5 +1,5 @@
 /** Reads a cohort's grades as they stand now, in a fixed number of queries. Checks no policy, not even for an archive. */
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Course } from '#content/course/course.ts';
 import { countedIn, gradesOf, type Grade } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { Reading } from '../bulk-sql.ts';
@@ -10,7 +10,7 @@ import { readWork } from './read-work.ts';
 import { readVersions, type Versions } from './rows-by-learner.ts';
 
 export interface GradedLearner {
-  /** One per set kata. */
+  /** One per assignment. */
   grades: readonly Grade[];
   /** As the cohort counts them. */
   work: readonly WorkItem[];
@@ -21,7 +21,7 @@ export interface GradedLearner {
 }
 
 export interface CohortGrades {
-  course: DatedCourse;
+  course: Course;
   /** By account id, for those who have grades (read-enrolments.ts). */
   learners: ReadonlyMap<string, GradedLearner>;
 }
@@ -31,7 +31,7 @@ export interface CohortGrades {
  * can read more about the same learners meanwhile.
  */
 interface Known {
-  course?: DatedCourse;
+  course?: Course;
   versions?: Promise<Versions>;
 }
 
@@ -47,27 +47,32 @@ export async function readGrades(
   return grades!;
 }
 
-/**
- * Grades one reading of the work under each course, so that a verdict which arrives meanwhile makes no difference
- * between them. Personal due times are in the first course's zone.
- */
+/** Grades one reading of the work under each course, so that a verdict which arrives meanwhile makes no difference. */
 export async function readGradesUnder(
   reading: Reading,
   cohortId: string,
-  courses: readonly [DatedCourse, ...DatedCourse[]],
+  courses: readonly [Course, ...Course[]],
   among?: readonly string[],
   knownVersions?: Promise<Versions>,
 ): Promise<CohortGrades[]> {
-  const enrolling = readEnrolments(reading, { id: cohortId, zone: courses[0].zone }, among);
+  const enrol = (zone: string) => readEnrolments(reading, { id: cohortId, zone }, among);
+  const enrolling = enrol(courses[0].zone);
   const ids = among ?? [...(await enrolling).keys()];
   // A sitting ends as its last draft is submitted. Work that was read before that would pass for the final work.
-  if (courses.some(({ windows }) => windows.length > 0)) await enrolling;
-  const [enrolments, versions] = await Promise.all([enrolling, knownVersions ?? readVersions(reading, ids)]);
-  const work = await readWork(reading, versions, { ...courses[0], katas: courses.flatMap(({ katas }) => katas) });
+  if (courses.some(({ assignments }) => assignments.some(({ supervised }) => supervised))) await enrolling;
+  const [first, versions] = await Promise.all([enrolling, knownVersions ?? readVersions(reading, ids)]);
+  const enrolled = await Promise.all(
+    courses.map(async (course) => ({
+      course,
+      enrolments: course.zone === courses[0].zone ? first : await enrol(course.zone),
+    })),
+  );
+
+  const work = await readWork(reading, versions, enrolled);
   const nowMs = now().getTime();
-  return courses.map((course) => {
+  return enrolled.map(({ course, enrolments }) => {
     const learners = [...enrolments].map(([id, enrolment]) => {
-      const own = work.get(id)!;
+      const own = work.get(id) ?? [];
       const grades = gradesOf(own, course, enrolment, nowMs);
       return [
         id,

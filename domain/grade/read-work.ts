@@ -1,13 +1,16 @@
 /** Reads the work behind many learners' grades, in a fixed number of queries. Checks no policy. */
 import { findKata } from '#content/catalogue.ts';
-import type { Course } from '#content/course/course.ts';
+import type { Assignment, Course } from '#content/course/course.ts';
+import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
+import { inScope, scopeOf } from '#content/course/scope.ts';
 import { heldStages } from '#content/course/shares.ts';
 import type { AttemptItem, InstructorReview, ReviewState, SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { usedMs } from '../attempt/state.ts';
 import { dateOf, type Reading } from '../bulk-sql.ts';
 import type { Versions } from './rows-by-learner.ts';
 import {
+  readEveryFailure,
   readExamined,
   readFailures,
   readPasses,
@@ -19,25 +22,53 @@ import {
   type WritingRow,
 } from './work-rows.ts';
 
+interface Enrolled {
+  course: Course;
+  enrolments: ReadonlyMap<string, Enrolment>;
+}
+
 /**
- * By account id: their passed and unjudged submissions with a clock, their texts, and their failures if the course has
- * partial credit or an exam.
+ * By account id: their passed and unjudged submissions with a clock, their texts, and their failures if one of the
+ * courses has partial credit or an exam.
  */
 export async function readWork(
   reading: Reading,
   versions: Versions,
-  course: Course,
+  enrolled: readonly Enrolled[],
 ): Promise<Map<string, readonly WorkItem[]>> {
+  const assignments = enrolled.flatMap(({ course }) => course.assignments);
   const [passes, writings] = await Promise.all([readPasses(reading, versions), readWritings(reading, versions)]);
+  const outsiders = new Map(
+    [...versions].filter(([id]) => enrolled.some((one) => passedOutside(id, passes.get(id)!, one))),
+  );
+
   // Only now, so that a submission which fails meanwhile is read either as waiting or with its stages.
-  const [failures, examined] = await Promise.all([
-    course.katas.some(({ partial, exam }) => partial && !exam) ? readFailures(reading, versions) : null,
-    course.katas.some(({ exam }) => exam) ? readExamined(reading, versions) : null,
+  const [failures, everyFailure, examined] = await Promise.all([
+    assignments.some(givesShares) ? readFailures(reading, versions) : null,
+    outsiders.size > 0 ? readEveryFailure(reading, outsiders) : null,
+    assignments.some(({ supervised }) => supervised) ? readExamined(reading, versions) : null,
   ]);
   return new Map(
-    [...passes].map(([id, own]) => [id, workOf(own, writings.get(id)!, failures?.get(id), examined?.get(id))]),
+    [...passes].map(([id, own]) => [
+      id,
+      workOf(own, writings.get(id)!, everyFailure?.get(id) ?? failures?.get(id), examined?.get(id)),
+    ]),
   );
 }
+
+const givesShares = ({ partial, supervised }: Assignment): boolean => partial && !supervised;
+
+/** Whether one of the learner's passes earns an assignment nothing, so that a failure may earn it more. */
+function passedOutside(id: string, passes: Rows, { course, enrolments }: Enrolled): boolean {
+  const learner = enrolments.get(id);
+  if (learner === undefined) return false;
+  return course.assignments.filter(givesShares).some((assignment) => {
+    const own = passItems(passes).filter(({ kata }) => kata === assignment.kata);
+    return inScope(own, scopeOf(assignment, learner)).length < own.length;
+  });
+}
+
+const passItems = remembered((passes: Rows) => passes.map(passItem));
 
 type Rows = readonly SubmissionRow[];
 

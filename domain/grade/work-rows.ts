@@ -53,9 +53,22 @@ export const readPasses = rowsByLearner<SubmissionRow>(
 const holdsAStage = Prisma.sql`"judgedPart" is null and progress->'stages'->>0 = 'held'`;
 
 /**
- * Reads the failures that may earn partial credit: each attempt's first with the same language and stages. Its best
- * would not do, because that may come after the time limit, or after the learner left. A pass in time makes its
- * language's failures needless, unless the learner had left a cohort by then.
+ * The failures that may earn partial credit: each attempt's first with the same language and stages. Its best would not
+ * do, because that may come after the time limit or the close, or after the learner left.
+ */
+const failuresAmong = (submissions: Prisma.Sql): Prisma.Sql => Prisma.sql`
+  select distinct on (a.id, s.language, stages, outcomes) ${submissionColumns}, ${stageColumns}
+  from ${submissions} join "Attempt" a on a.id = s."attemptId"
+  where a.mode <> 'practice' and ${holdsAStage}
+  order by a.id, s.language, stages, outcomes, s."createdAt", s.id`;
+
+export const readEveryFailure = rowsByLearner<SubmissionRow>((ids) =>
+  failuresAmong(Prisma.sql`unnest(${ids}) as learner ("accountId") join "Submission" s using ("accountId")`),
+);
+
+/**
+ * Leaves out a language's failures if it has a pass in time, unless the learner had left a cohort by then. That is
+ * enough for a learner whose passes all lie within their windows.
  */
 export const readFailures = rowsByLearner<SubmissionRow>(
   (ids) => Prisma.sql`
@@ -65,10 +78,7 @@ export const readFailures = rowsByLearner<SubmissionRow>(
       where s."accountId" = any(${ids}) and outcome = 'passed' and "judgedPart" is null
         and a.mode <> 'practice' and s."createdAt" <= coalesce(a."standardDeadlineAt", a."deadlineAt")
         and not exists (select from "Membership" where "accountId" = s."accountId" and "leftAt" <= s."createdAt"))
-    select distinct on (a.id, s.language, stages, outcomes) ${submissionColumns}, ${stageColumns}
-    from unpassed join "Submission" s using ("accountId", kata, language) join "Attempt" a on a.id = s."attemptId"
-    where a.mode <> 'practice' and ${holdsAStage}
-    order by a.id, s.language, stages, outcomes, s."createdAt", s.id`,
+    ${failuresAmong(Prisma.sql`unpassed join "Submission" s using ("accountId", kata, language)`)}`,
 );
 
 /** Reads each sitting's first submission with the same outcome and stages. No pass elsewhere makes them needless. */

@@ -47,7 +47,7 @@ async function kataAt(minute: number, reader: Actor, { slug = examKata, query = 
 it('before an exam, a learner reads their own window, and that practice earns nothing', async () => {
   const { cohortId, learner } = await setExam();
   const window = { opens: '2026-03-01T14:00', closes: '2026-03-01T15:00' };
-  await database().examWindow.create({ data: { cohortId, kata: examKata, accountId: learner.id, ...window } });
+  await database().otherWindow.create({ data: { cohortId, kata: examKata, accountId: learner.id, ...window } });
   await judged(await pastAttempt(learner, { kata: examKata }), 5, pass);
   const start = await kataAt(5, learner);
   for (const { text } of [await homeAt(5, learner), start]) {
@@ -179,7 +179,7 @@ it('a resit says that it replaces the grade, and claims no points of the first s
   const { cohortId, learner } = await setExam();
   await judged(await storeSitting(learner, cohortId, ended), 5, pass);
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
-  await database().examWindow.create({ data: { cohortId, kata: examKata, accountId: learner.id, ...window } });
+  await database().otherWindow.create({ data: { cohortId, kata: examKata, accountId: learner.id, ...window } });
   expect((await homeAt(90, learner)).text).toMatch(/Exam resit: 40 points.*So far you have 40 of 40 points/);
   expect((await kataAt(120, learner)).text).toContain('replaces your earlier one, even if it is lower');
   await storeSitting(learner, cohortId, { sitting: 2, startedAt: examMinute(120), deadlineAt: examMinute(150) });

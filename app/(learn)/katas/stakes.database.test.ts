@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';

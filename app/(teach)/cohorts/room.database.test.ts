@@ -45,7 +45,7 @@ beforeAll(async () => {
   await hall.join('Ed', { joinedAt: examMinute(3), extraPercent: 50 });
   const { id: accountId } = await hall.join('Flo');
   const window = { cohortId, kata, accountId, opens: '2026-03-02T09:00', closes: '2026-03-02T10:00' };
-  await database().examWindow.create({ data: window });
+  await database().otherWindow.create({ data: window });
   await hall.join('Gone', { leftAt: examMinute(-5) });
   const invitation = { cohortId, name: 'Hal', email: 'hal@example.test', code: spare, invitedAt: examMinute(-90) };
   await database().invitation.create({ data: invitation });

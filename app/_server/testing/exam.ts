@@ -10,7 +10,7 @@ export const examKata = 'payments-on-redis';
 /** Minutes from the window's opening. It closes at 60. */
 export const examMinute = (minute: number): Date => new Date(Date.parse('2026-03-01T10:00:00Z') + minute * minuteMs);
 
-/** Sets an exam of 30 minutes for 40 points, in a cohort whose zone is UTC. */
+/** Sets an exam of 30 minutes for 40 points, in a cohort whose zone is UTC. Without a title, it has the earlier rules. */
 export async function storeExam(
   cohortId: string,
   over: Partial<Prisma.AssignmentUncheckedCreateInput> = {},
@@ -18,7 +18,7 @@ export async function storeExam(
   const usual = { kata: examKata, opens: '2026-03-01T10:00', due: '2026-03-01T11:00', points: 40, examMinutes: 30 };
   const row = { cohortId, ...usual, ...over };
   await database().assignment.upsert({
-    where: { cohortId_kata: { cohortId, kata: row.kata } },
+    where: { cohortId_id: { cohortId, id: (row.number ?? 1) > 1 ? `${row.kata}--${row.number}` : row.kata } },
     create: row,
     update: row,
   });
@@ -43,6 +43,7 @@ export async function storeSitting(
       standardDeadlineAt: deadlineAt,
       contentHash: '',
       examCohortId: cohortId,
+      assignment: own.kata,
       sitting: 1,
       sessionId: sessionFor(learner)!.id,
       ...over,

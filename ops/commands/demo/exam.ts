@@ -70,7 +70,7 @@ function sitWithExtraTime(learner: Learner, opensAt: Date): void {
 function resit(learner: Learner, opensAt: Date): void {
   const { id: accountId, cohortId, rows, random } = learner;
   const window = { kata, ...windowFrom(opensAt) };
-  rows.examWindows.push({ id: idAt(random, opensAt), cohortId, accountId, ...window, sitting: 2 });
+  rows.otherWindows.push({ id: idAt(random, opensAt), cohortId, accountId, ...window, sitting: 2 });
   logChange(learner, { kind: 'resit-allowed', detail: window }, opensAt);
   sit(learner, opensAt, { ...passing(learner), sitting: 2 });
 }

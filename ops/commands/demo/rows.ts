@@ -43,7 +43,7 @@ export interface Rows {
   assignments: Prisma.AssignmentCreateManyInput[];
   memberships: Prisma.MembershipCreateManyInput[];
   adjustments: Prisma.AdjustmentCreateManyInput[];
-  examWindows: Prisma.ExamWindowCreateManyInput[];
+  otherWindows: Prisma.OtherWindowCreateManyInput[];
   changes: Prisma.ChangeCreateManyInput[];
   attempts: AttemptRow[];
   grants: Prisma.GrantCreateManyInput[];
@@ -64,7 +64,7 @@ export const noRows = (): Rows => ({
   assignments: [],
   memberships: [],
   adjustments: [],
-  examWindows: [],
+  otherWindows: [],
   changes: [],
   attempts: [],
   grants: [],

@@ -18,7 +18,7 @@ export async function writeTerm(database: PrismaClient, rows: Rows): Promise<voi
     await inPortions(rows.assignments, (data) => transaction.assignment.createMany({ data }));
     await inPortions(rows.memberships, (data) => transaction.membership.createMany({ data }));
     await inPortions(rows.adjustments, (data) => transaction.adjustment.createMany({ data }));
-    await inPortions(rows.examWindows, (data) => transaction.examWindow.createMany({ data }));
+    await inPortions(rows.otherWindows, (data) => transaction.otherWindow.createMany({ data }));
     await inPortions(rows.changes, (data) => transaction.change.createMany({ data }));
     await inPortions(rows.attempts, (data) => transaction.attempt.createMany({ data }));
     await inPortions(rows.grants, (data) => transaction.grant.createMany({ data }));

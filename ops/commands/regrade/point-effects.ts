@@ -1,5 +1,5 @@
 /** What new verdicts do to points. It adds them to the work in memory, so it neither writes nor locks. */
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { gradesOf } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
@@ -15,7 +15,7 @@ import type { Waiting } from './waiting.ts';
 export interface Graded {
   cohort: { id: string; name: string };
   learner: { id: string; name: string; email: string };
-  course: DatedCourse;
+  course: Course;
   enrolment: Enrolment;
   work: readonly WorkItem[];
 }

@@ -1,5 +1,5 @@
 /** A cell's state as a glyph. Overdue work gets an exclamation mark, and work that was met late gets a clock's hands. */
-import type { Lateness } from '#content/course/due.ts';
+import type { Lateness } from '#content/course/window.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 

@@ -1,5 +1,5 @@
 /** The text of the cells on a cohort's board. Pure. */
-import type { Lateness } from '#content/course/due.ts';
+import type { Lateness } from '#content/course/window.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';

@@ -1,6 +1,6 @@
 /** An archived cohort's grades. Nothing links to a learner's page, because their work is hidden. */
 import { findKata } from '#content/catalogue.ts';
-import type { Lateness } from '#content/course/due.ts';
+import type { Lateness } from '#content/course/window.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { visibleText } from '#content/words/visible-text.ts';

@@ -4,7 +4,7 @@ import { nextBestStep, stepForKata } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import type { InstructorReview, WorkItem } from '#content/standing/work.ts';
 import { accepted, argument, attempt, explanation, submission, waiting } from '#content/testing/work-items.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import { agendaOf } from './agenda.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';

@@ -1,7 +1,7 @@
 /** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
 import { inCourse } from '#content/course/course.ts';
 import { countedIn } from '#content/course/grade.ts';
-import { askedOf, kataOf, syllabusOf } from '#content/course/syllabus.ts';
+import { askedOf, kataOf, syllabusOf } from '#content/course/requirements.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';

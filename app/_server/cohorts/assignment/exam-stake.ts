@@ -1,6 +1,6 @@
 /** Where a learner stands with an exam, as their own pages get it. Pure. */
 import { findKata } from '#content/catalogue.ts';
-import type { SetKata } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { examOf, type ExamState } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import type { DateAt } from './next-date.ts';
@@ -24,7 +24,7 @@ export interface ExamStake {
 }
 
 /** From memory, a kata may ask for only one stage. */
-export const earnsByStages = ({ kata, partial, exam }: SetKata): boolean =>
+export const earnsByStages = ({ kata, partial, exam }: Assignment): boolean =>
   partial && !(exam?.mode === 'from-memory' && findKata(kata)?.fromMemory);
 
 /** Null unless the kata is an exam. */

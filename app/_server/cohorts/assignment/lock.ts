@@ -1,19 +1,19 @@
 /** Whether a learner's cohorts let them start an attempt at a kata, or work on in an open one. Pure. */
-import { findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
-import { earliest, hasOpened, type DateAt } from './next-date.ts';
-import type { OwnCourse } from './own-course.ts';
+import { earliest, type DateAt } from './next-date.ts';
+import { assignmentsOn, dateIn, type OwnCourse } from './own-course.ts';
 import { examClosing, ownExamsOf } from './own-exams.ts';
 
 /** When the lock ends, which is when the first of the cohorts opens the kata. Null if it is not locked. */
 export function lockedUntil(courses: readonly OwnCourse[], kata: string, nowMs: number): DateAt | null {
-  const all = courses.flatMap(({ terms }) => terms.get(kata) ?? []);
-  if (!all.some(({ locked }) => locked) || hasOpened(all, nowMs)) return null;
-  return earliest(all.map(({ opens }) => opens));
+  const all = assignmentsOn(courses, kata);
+  if (!all.some(({ assignment }) => assignment.earlier?.locked)) return null;
+  if (all.some(({ assignment }) => (assignment.opensMs ?? 0) <= nowMs)) return null;
+  return earliest(all.map(({ course, assignment }) => dateIn(course, assignment.opensMs!)));
 }
 
 /** The server does not know the learner's time zone, so a refusal names the cohort's. */
@@ -25,7 +25,7 @@ export function mayPractise(courses: readonly OwnCourse[], { slug }: Kata, nowMs
   const exam = examClosing(ownExamsOf(courses, nowMs), slug);
   if (exam === null) return allowed;
   return denied(
-    `This kata is closed until you’ve sat your exam in “${findKata(exam.kata)!.title}”. Start the exam from the home page.`,
+    `This kata is closed until you’ve sat your exam “${exam.assignment.title}”. Start the exam from the home page.`,
   );
 }
 

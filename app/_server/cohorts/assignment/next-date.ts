@@ -1,6 +1,5 @@
 /** Picks the date of a kata that matters to a learner now. Pure. */
-import type { Lateness } from '#content/course/due.ts';
-import type { KataDates } from '#content/course/plan.ts';
+import type { Lateness } from '#content/course/window.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 
 /** A date, both as an instant and as the cohort's wall-clock time. */
@@ -15,7 +14,7 @@ export interface DateAt {
 }
 
 /** One cohort's dates for a kata. */
-export type CohortDates = Readonly<Record<keyof KataDates, DateAt | null>>;
+export type CohortDates = Readonly<Record<'opens' | 'due', DateAt | null>>;
 
 /** How a learner stands with those dates. `owed`: some of the work is not submitted yet. */
 export interface DatedWork extends CohortDates {

@@ -1,24 +1,18 @@
-/** The courses of a learner's cohorts, with their dates as instants. */
-import { dueOf, type DatedCourse } from '#content/course/due.ts';
+/** The courses of a learner's cohorts. */
+import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
+import { knowsKata } from '#content/course/exam.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { momentOf, wallAt } from '#domain/cohort/moment-of.ts';
-import { datedCourseOf } from '#domain/grade/read-course.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
+import { courseOfRow } from '#domain/grade/read-course.ts';
 import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
 import { learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
-import type { CohortDates, DateAt } from './next-date.ts';
+import type { DateAt } from './next-date.ts';
 
-/** Its due time is the learner's own. */
-interface OwnTerms extends CohortDates {
-  locked: boolean;
-}
-
-export interface OwnCourse extends DatedCourse {
+export interface OwnCourse extends Course {
   /** The cohort's name. */
   cohort: string;
   enrolment: Enrolment;
-  /** By slug, for the set katas. */
-  terms: ReadonlyMap<string, OwnTerms>;
 }
 
 /** One per open cohort in which the user is a learner. No other cohort asks anything of them. */
@@ -27,16 +21,8 @@ export const ownCoursesOf = (memberships: readonly OwnMembership[]): OwnCourse[]
 
 /** A page asks several times. */
 const ownCourseOf = remembered((membership: OwnMembership): OwnCourse => {
-  const course = datedCourseOf(membership);
-  const { zone } = course;
-  const enrolment = enrolmentsOf(membership.id, zone, [membership])[0]!;
-  const dateAt = (atMs: number | null): DateAt | null =>
-    atMs === null ? null : dateIn({ zone, cohort: membership.name }, atMs);
-  const terms = course.katas.map(({ kata, opens, locked }) => {
-    const opensMs = opens === null ? null : momentOf(opens, zone, 'opens');
-    return [kata, { opens: dateAt(opensMs), due: dateAt(dueOf(kata, course, enrolment).dueMs), locked }] as const;
-  });
-  return { ...course, cohort: membership.name, enrolment, terms: new Map(terms) };
+  const course = courseOfRow(membership);
+  return { ...course, cohort: membership.name, enrolment: enrolmentsOf(membership.id, course.zone, [membership])[0]! };
 });
 
 export const dateIn = ({ zone, cohort }: Pick<OwnCourse, 'zone' | 'cohort'>, atMs: number): DateAt => ({
@@ -46,6 +32,15 @@ export const dateIn = ({ zone, cohort }: Pick<OwnCourse, 'zone' | 'cohort'>, atM
   cohort,
 });
 
-/** The courses that set a kata. */
-export const setting = (courses: readonly OwnCourse[], kata: string): OwnCourse[] =>
-  courses.filter(({ terms }) => terms.has(kata));
+export interface OwnAssignment {
+  course: OwnCourse;
+  assignment: Assignment;
+}
+
+/** The kata's assignments that the learner knows of. Whatever depends on a kata asks this, so no exam shows through. */
+export const assignmentsOn = (courses: readonly OwnCourse[], kata: string): OwnAssignment[] =>
+  courses.flatMap((course) =>
+    course.assignments
+      .filter((assignment) => assignment.kata === kata && knowsKata(assignment, course.enrolment))
+      .map((assignment) => ({ course, assignment })),
+  );

@@ -11,27 +11,34 @@ export interface CourseExam extends OwnExam {
 export const ownExamsOf = (courses: readonly OwnCourse[], nowMs: number): CourseExam[] =>
   courses
     .flatMap((course) =>
-      course.windows.map(({ kata }) => ({ ...examOf(kata, course, course.enrolment, nowMs)!, course })),
+      course.assignments
+        .filter(({ supervised }) => supervised)
+        .map((assignment) => ({ ...examOf(assignment, course.enrolment, nowMs), course })),
     )
-    .toSorted((one, other) => one.closesMs - other.closesMs);
+    .toSorted(
+      (one, other) => one.closesMs - other.closesMs || one.assignment.title.localeCompare(other.assignment.title),
+    );
 
 const familyOf = (kata: string): string => findKata(kata)?.variantOf ?? kata;
 
-export const examsOfFamily = (exams: readonly CourseExam[], kata: string): CourseExam[] =>
-  exams.filter((exam) => familyOf(exam.kata) === familyOf(kata));
+/** The exams that close a kata while they are due. Closing every code kata alike gives none of them away. */
+export const examsOver = (exams: readonly CourseExam[], kata: string): CourseExam[] =>
+  exams.filter(({ assignment }) =>
+    assignment.earlier ? familyOf(assignment.kata) === familyOf(kata) : Boolean(findKata(kata)?.languages.length),
+  );
 
 /**
  * The exam that the learner has yet to start, and that meanwhile closes this kata's practice, solutions, levels and
  * earlier work. No other cohort can open them.
  */
 export const examClosing = (exams: readonly CourseExam[], kata: string): CourseExam | null =>
-  examsOfFamily(exams, kata).find(({ state }) => state.kind === 'due') ?? null;
+  examsOver(exams, kata).find(({ state }) => state.kind === 'due') ?? null;
 
 /** As in contract/exam/due.ts. */
 export const dueMarkOf = (exams: readonly OwnExam[]): string =>
   exams
     .filter(({ state }) => state.kind === 'due')
-    .map(({ kata, minutes, closesMs }) => `${kata} ${minutes} ${closesMs}`)
+    .map(({ assignment, minutes, closesMs }) => `${assignment.title} ${minutes} ${closesMs}`)
     .join();
 
 /** When a page must ask the server again. Both are ms since 1970, by the server's clock. */

@@ -1,7 +1,7 @@
 /** What a change to a course does to its learners' points, and whether the instructor has seen that. */
 import { hash } from 'node:crypto';
 import { z } from 'zod';
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Course } from '#content/course/course.ts';
 import type { Preview } from '#contract/teaching/point-changes.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
@@ -20,8 +20,8 @@ const leewayMs = minuteMs;
 
 interface CourseChange {
   cohort: string;
-  before: DatedCourse;
-  after: DatedCourse;
+  before: Course;
+  after: Course;
 }
 
 /** Null if the change may be stored: it touches nobody's points, or `confirmation` covers it. */
@@ -56,10 +56,10 @@ const fingerprintOf = (value: unknown): string => hash('sha256', JSON.stringify(
 /** It names the terms that decide no points, so that a term which is added later is previewed unless it is listed. */
 const timing = new Set(['opens', 'due', 'locked', 'zone', 'duesMs', 'windows', 'minutes', 'mode', 'hints']);
 
-const scoringOf = (course: DatedCourse): string =>
+const scoringOf = (course: Course): string =>
   JSON.stringify(course, (term, value: unknown) => (timing.has(term) ? undefined : value));
 
-function keptAdjustments(before: DatedCourse, { learners }: CohortGrades): PointChange[] {
+function keptAdjustments(before: Course, { learners }: CohortGrades): PointChange[] {
   const worths = new Map(before.katas.map(({ kata, points }) => [kata, points]));
   return [...learners.keys()].toSorted().flatMap((accountId) =>
     learners

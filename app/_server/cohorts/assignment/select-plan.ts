@@ -4,7 +4,7 @@ import { dateRoles, firstTermsOf, type KataDates, type KataTerms, type Plan } fr
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { languages, type Language } from '#contract/language/languages.ts';
 import { now } from '#domain/clock.ts';
-import { nextClockChange, oddHourOf, wallAt, type ClockChange } from '#domain/cohort/moment-of.ts';
+import { nextClockChange, oddHourOf, wallAt, type ClockChange } from '#contract/teaching/moment-of.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';

@@ -9,7 +9,7 @@ import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import { lockedUntil } from './lock.ts';
 import type { DateAt } from './next-date.ts';
 import { ownCoursesOf } from './own-course.ts';
-import { examsOfFamily, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
+import { examsOver, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
 
 export interface Lock {
   until: DateAt;
@@ -38,7 +38,7 @@ export async function selectStartTerms(learner: Actor, whole: Kata): Promise<Sta
   const until = lockedUntil(courses, kata.slug, nowMs);
   return {
     lock: until && { until, leftMs: until.atMs - nowMs },
-    turn: nextTurn(examsOfFamily(ownExamsOf(courses, nowMs), kata.slug), nowMs),
+    turn: nextTurn(examsOver(ownExamsOf(courses, nowMs), kata.slug), nowMs),
     offered: kata.languages,
     best: bestLanguages(courses, kata),
     warnings: languageWarnings(courses, kata),

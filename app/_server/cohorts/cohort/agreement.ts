@@ -1,5 +1,4 @@
 /** What learners have agreed to show their instructors, and how they agree to more. */
-import { titleOf } from '#content/course/grade.ts';
 import { lacksFigure } from '#content/course/pending.ts';
 import { now } from '#domain/clock.ts';
 import { finalGradesSchema } from '#domain/grade/final-format.ts';
@@ -21,7 +20,7 @@ export type Place = {
   instructors: string[];
   /** Whether they have agreed that their grades and graded work stay with the cohort. */
   gradesStay: boolean;
-  /** One per set kata, if the cohort kept them when it was archived. `reason` is that of adjusted points. */
+  /** One per assignment, if the cohort kept them when it was archived. `reason` is that of adjusted points. */
   finalGrades: { title: string; points: number; outOf: number; reason?: string }[];
 } & (
   | { kind: 'instructs' }
@@ -67,11 +66,13 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
     const finalGrades = kept
       .filter((grade) => !grade.hidden && !lacksFigure(grade))
       .map((grade) => ({
-        title: titleOf(grade),
+        title: grade.title,
         points: grade.points,
         outOf: grade.outOf,
         reason:
-          grade.adjusted === 'no' ? undefined : cohort.adjustments.find(({ kata }) => kata === grade.kata)?.reason,
+          grade.adjusted === 'no'
+            ? undefined
+            : cohort.adjustments.find(({ assignment }) => assignment === grade.assignment)?.reason,
       }));
     const place = { id: cohort.id, name: cohort.name, instructors, gradesStay, finalGrades };
     const { role, joinedAt, leftAt, sharesSince, declinedAt } = membership;

@@ -1,4 +1,5 @@
 /** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
+import { catalogue } from '#content/catalogue.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
@@ -14,13 +15,15 @@ import { countWriting } from './running-exams.ts';
 
 export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
+const standardCourse = catalogue.filter(({ required }) => required).map(({ slug, title }) => ({ kata: slug, title }));
+
 /** Creates a cohort, with its creator as instructor. */
 export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> {
   const decision = mayMakeCohort(actor);
   if (decision.kind === 'denied') return refused(decision.message);
   const memberships = { create: { accountId: actor.id, role: 'instructor', joinedAt: now() } } as const;
   return database().$transaction(async (transaction) => {
-    const data = { name, timeZone, joinCode: newJoinCode(), memberships };
+    const data = { name, timeZone, joinCode: newJoinCode(), memberships, assignments: { create: standardCourse } };
     const { id } = await transaction.cohort.create({ data, select: { id: true } });
     await keepChange(transaction, { kind: 'cohort-made', detail: { name }, by: actor.id, cohort: id });
     return { kind: 'done', id };

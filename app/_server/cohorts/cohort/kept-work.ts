@@ -4,7 +4,7 @@
  *
  * A sitting always stays, drafts and all: the learner agreed to that by starting it.
  */
-import { courseOf } from '#content/course/course.ts';
+import { rowsOf } from '#content/course/course.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -53,7 +53,7 @@ export async function listKept(actor: Actor, accountId: string): Promise<(Kept &
     },
   });
   return rows.map(({ joinedAt, leftAt, account, cohort }) => ({
-    katas: courseOf(cohort).katas.map(({ kata }) => kata),
+    katas: rowsOf(cohort).flatMap(({ kata, isSet }) => (isSet ? kata : [])),
     joinedAt,
     leftAt: leftAt!,
     owner: { id: accountId, name: account.name, cohort: { id: cohort.id, name: cohort.name }, left: true },
@@ -72,9 +72,9 @@ async function selectSitter(actor: Actor, { id, accountId }: OwnedAttempt): Prom
   if (actor.id === accountId) return null;
   const row = await database().attempt.findFirst({
     where: { id, ...satFor(actor) },
-    select: { kata: true, account: { select: { name: true } }, examCohort: { select: { id: true, name: true } } },
+    select: { assignment: true, account: { select: { name: true } }, examCohort: { select: { id: true, name: true } } },
   });
-  return row && { id: accountId, name: row.account.name, cohort: row.examCohort!, left: false, exam: row.kata };
+  return row && { id: accountId, name: row.account.name, cohort: row.examCohort!, left: false, exam: row.assignment! };
 }
 
 /** Returns null unless the attempt's owner shares their work with the actor, or it is a sitting of the actor's exam. */

@@ -1,14 +1,17 @@
 /** The little that a cohort's subpages need to know about it, for its managers. */
 import { database } from '#server/database.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
-import { mayManageCohort } from './policy.ts';
+import { mayLeadCohort, mayManageCohort } from './policy.ts';
 import { sharing } from './sharing.ts';
 
 export interface ManagedCohort {
   id: string;
   name: string;
   archived: boolean;
+  /** False for an assistant. */
+  leads: boolean;
 }
 
 export interface SharingLearner {
@@ -24,11 +27,20 @@ export async function selectManagedCohort(actor: Actor, id: string): Promise<Man
     select: {
       name: true,
       archivedAt: true,
-      memberships: { where: { accountId: actor.id, leftAt: null }, select: { role: true } },
+      memberships: { where: { accountId: actor.id, leftAt: null }, select: { role: true, assistant: true } },
     },
   });
   if (cohort === null || mayManageCohort(actor, cohort.memberships[0]?.role ?? null).kind === 'denied') return null;
-  return { id, name: cohort.name, archived: cohort.archivedAt !== null };
+  const leads = mayLeadCohort(actor, cohort.memberships[0]).kind === 'allowed';
+  return { id, name: cohort.name, archived: cohort.archivedAt !== null, leads };
+}
+
+/** Why the actor may not change the cohort's course or staff. Null if they may. */
+export async function refusalToLead(actor: Actor, id: string): Promise<Refused | null> {
+  const cohort = await selectManagedCohort(actor, id);
+  if (cohort === null) return refused(missing.cohort);
+  const decision = mayLeadCohort(actor, { role: 'instructor', assistant: !cohort.leads });
+  return decision.kind === 'denied' ? refused(decision.message) : null;
 }
 
 /** Lists the learners who share their work here, by name, without removed accounts. Empty in an archived cohort. */

@@ -14,6 +14,16 @@ export const mayMakeCohort = (actor: Actor): Decision =>
 export const mayManageCohort = (actor: Actor, role: Role): Decision =>
   actor.operator || role === 'instructor' ? allowed : denied(missing.cohort);
 
+/** An actor's present membership of a cohort. Null or undefined if they have none. */
+export type StaffPlace = { role: Role; assistant: boolean } | null | undefined;
+
+/** An assistant manages a cohort, but neither changes nor copies its course, nor changes its staff. */
+export function mayLeadCohort(actor: Actor, place: StaffPlace): Decision {
+  const manages = mayManageCohort(actor, place?.role ?? null);
+  if (manages.kind === 'denied' || actor.operator || !place?.assistant) return manages;
+  return denied('An assistant can’t do this. Ask one of the cohort’s instructors.');
+}
+
 /** `cohort` is null if the code matches none. An archived cohort gets the same denial. */
 export function mayJoin(cohort: { archived: boolean } | null, role: Role): Decision {
   if (cohort === null || cohort.archived) return denied('This join code isn’t valid. Check it with your instructor.');

@@ -1,23 +1,23 @@
 /** Finds a cohort's running and due exams, which hold up some changes to the cohort. Checks no policy. */
 import { examOf } from '#content/course/exam.ts';
 import { now } from '#domain/clock.ts';
-import { datedCourseOf } from '#domain/grade/read-course.ts';
+import { courseOfRow } from '#domain/grade/read-course.ts';
 import { enrolmentsOf } from '#domain/grade/read-enrolments.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { learnsIn, readMemberships } from './own-memberships.ts';
 
-/** How many learners are writing, by kata. It leaves out trials, and katas that nobody is sitting. */
+/** How many learners are writing, by assignment. It leaves out trials, and exams that nobody is sitting. */
 export async function countWriting(
   reading: Prisma.TransactionClient,
   cohortId: string,
   accountId?: string,
 ): Promise<Map<string, number>> {
   const groups = await reading.attempt.groupBy({
-    by: ['kata'],
+    by: ['assignment'],
     where: { examCohortId: cohortId, accountId, sitting: { not: null }, endedAt: null },
     _count: true,
   });
-  return new Map(groups.map(({ kata, _count }) => [kata, _count]));
+  return new Map(groups.map(({ assignment, _count }) => [assignment!, _count]));
 }
 
 /** Whether the learner has yet to start an exam of this cohort whose window is open. */
@@ -29,7 +29,9 @@ export async function hasExamDue(
   const memberships = await readMemberships(transaction, accountId);
   const membership = memberships.filter(learnsIn).find(({ id }) => id === cohortId.toLowerCase());
   if (membership === undefined) return false;
-  const course = datedCourseOf(membership);
+  const course = courseOfRow(membership);
   const [enrolment] = enrolmentsOf(membership.id, course.zone, [membership]);
-  return course.windows.some(({ kata }) => examOf(kata, course, enrolment!, now().getTime())?.state.kind === 'due');
+  return course.assignments.some(
+    (one) => one.supervised && examOf(one, enrolment!, now().getTime()).state.kind === 'due',
+  );
 }

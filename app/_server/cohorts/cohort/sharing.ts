@@ -27,7 +27,7 @@ export interface WorkOwner {
   cohort: { id: string; name: string };
   /** Whether they have left it, so that their attempts' pages are closed to the actor. */
   left: boolean;
-  /** The exam's kata, if the actor sees this work only because it is part of a sitting. */
+  /** The exam's assignment, if the actor sees this work only because it is part of a sitting. */
   exam?: string;
 }
 

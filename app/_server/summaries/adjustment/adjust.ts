@@ -1,5 +1,5 @@
 /** Sets the points, the due time or both, for one kata and any number of learners: for all of them, or for none. */
-import type { SetKata } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { fractionEarned } from '#content/course/credit.ts';
 import { misfitOf, type NewAdjustment } from '#contract/teaching/adjustment.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -56,7 +56,7 @@ export function adjust(actor: Actor, given: NewAdjustment): Promise<CohortDone> 
 const named = ([first, ...rest]: readonly Learner[]): string =>
   rest.length === 0 ? first!.name : `${first!.name} and ${counted(rest.length, 'other')}`;
 
-function hasAlready(learner: Learner, set: SetKata, { points, due, reason }: NewAdjustment): boolean {
+function hasAlready(learner: Learner, set: Assignment, { points, due, reason }: NewAdjustment): boolean {
   const latest = adjustmentsIn(learner, set).at(-1);
   return latest?.points === points && latest.due === due && latest.reason === reason;
 }
@@ -65,7 +65,7 @@ async function write(
   transaction: Prisma.TransactionClient,
   actor: Actor,
   { cohort: cohortId, kata, points, due, reason }: NewAdjustment,
-  set: SetKata,
+  set: Assignment,
   chosen: readonly Learner[],
 ): Promise<void> {
   const common = { cohortId, kata, points, due, reason, createdAt: await nextMoment(transaction, cohortId) };

@@ -1,7 +1,7 @@
 /** Reads what adjusting needs to know about a cohort's learners, in a fixed number of queries. Checks no policy. */
 import { hash } from 'node:crypto';
-import type { SetKata } from '#content/course/course.ts';
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Assignment } from '#content/course/course.ts';
+import type { Course } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { uuids, type Reading } from '#domain/bulk-sql.ts';
 import { enrolmentColumns, type EnrolmentRow } from '#domain/grade/read-enrolments.ts';
@@ -21,7 +21,7 @@ export interface Learner extends LearnerRow {
 }
 
 export interface Learners {
-  course: DatedCourse;
+  course: Course;
   /** By account id, with every former learner. */
   learners: ReadonlyMap<string, Learner>;
 }
@@ -42,19 +42,19 @@ export async function readLearners(reading: Reading, cohortId: string, among?: r
 export const isAdjustable = ({ removed, leftMs, grades }: Learner): boolean =>
   !removed && (leftMs === null || grades !== null);
 
-export const gradeIn = ({ grades }: Learner, set: SetKata): Grade | null =>
+export const gradeIn = ({ grades }: Learner, set: Assignment): Grade | null =>
   grades?.find(({ kata, hidden }) => kata === set.kata && !hidden) ?? null;
 
 /** Oldest first. */
-export const adjustmentsIn = ({ adjustments }: Learner, set: SetKata): NonNullable<Learner['adjustments']> =>
+export const adjustmentsIn = ({ adjustments }: Learner, set: Assignment): NonNullable<Learner['adjustments']> =>
   adjustments?.filter(({ kata }) => kata === set.kata) ?? [];
 
 /** The due time as an instructor typed it, without the learner's extra minutes. */
-export const typedDueIn = (learner: Learner, set: SetKata): string | null =>
+export const typedDueIn = (learner: Learner, set: Assignment): string | null =>
   adjustmentsIn(learner, set).findLast(({ due }) => due !== null)?.due ?? set.due;
 
 /** Changes with the learner's adjustments, and with whatever gives typed points and times their meaning. */
-export function markOf(learner: Learner, set: SetKata, zone: string): string {
+export function markOf(learner: Learner, set: Assignment, zone: string): string {
   const ids = adjustmentsIn(learner, set).map(({ id }) => id);
   return hash('sha256', JSON.stringify([set.points, set.due, zone, ids]), 'base64url').slice(0, 10);
 }

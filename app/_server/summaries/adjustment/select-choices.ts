@@ -1,9 +1,9 @@
 /** What the Adjust dialog shows. It asks when it opens, so no page pays for it. Dates are wall-clock times. */
 import { z } from 'zod';
-import type { SetKata } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { titleOf } from '#content/course/grade.ts';
 import { now } from '#domain/clock.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
@@ -53,7 +53,7 @@ export interface Batch {
   atMs: number;
 }
 
-export interface KataChoice extends SetKata {
+export interface KataChoice extends Assignment {
   title: string;
   /** Newest first. */
   batches: Batch[];
@@ -106,7 +106,7 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
   };
 }
 
-const presentOf = (learner: Learner, set: SetKata, zone: string): Present => ({
+const presentOf = (learner: Learner, set: Assignment, zone: string): Present => ({
   points: gradeIn(learner, set)?.points ?? null,
   due: typedDueIn(learner, set),
   adjusted: (gradeIn(learner, set)?.adjustments ?? adjustmentsIn(learner, set)).some(({ points }) => points !== null),
@@ -114,7 +114,7 @@ const presentOf = (learner: Learner, set: SetKata, zone: string): Present => ({
 });
 
 /** They include learners who have gone, or a mistake would come back when one of those rejoins. */
-function batchesOf(learners: readonly Learner[], set: SetKata): Batch[] {
+function batchesOf(learners: readonly Learner[], set: Assignment): Batch[] {
   const rows = learners.flatMap((learner) => adjustmentsIn(learner, set).map((one) => ({ ...one, learner })));
   const batches = [...Map.groupBy(rows, ({ atMs }) => atMs).values()].map((together): Batch => {
     const { points, due, reason, atMs } = together[0]!;

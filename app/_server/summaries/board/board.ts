@@ -12,7 +12,7 @@ export interface BoardColumn {
   kata: string;
   /** The titles of its kata's stages, in order. Empty for written work. */
   stages: readonly string[];
-  /** False for a variant that nobody needs in order to be complete (content/course/syllabus.ts). */
+  /** False for a variant that nobody needs in order to be complete (content/course/requirements.ts). */
   counts: boolean;
   /** The address of its room, if it is an exam. */
   room?: string;

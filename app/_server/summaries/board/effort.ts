@@ -2,7 +2,7 @@
 import { isPasted } from '#content/attempt/arrival.ts';
 import type { Activity, Tried } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { kataOf } from '#content/course/syllabus.ts';
+import { kataOf } from '#content/course/requirements.ts';
 import { isWhole } from '#content/standing/evidence.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 import type { Effort } from './board.ts';

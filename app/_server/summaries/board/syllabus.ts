@@ -1,16 +1,16 @@
 /** Reads what a cohort's pages measure its learners against. Checks no policy. */
 import { cache } from 'react';
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Course } from '#content/course/course.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { syllabusOf, type Syllabus } from '#content/course/syllabus.ts';
+import { syllabusOf, type Syllabus } from '#content/course/requirements.ts';
 import { now } from '#domain/clock.ts';
-import { momentOf } from '#domain/cohort/moment-of.ts';
+import { momentOf } from '#contract/teaching/moment-of.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { database } from '#server/database.ts';
 
 export interface CohortSyllabus extends Syllabus {
-  course: DatedCourse;
+  course: Course;
   /** The set katas whose opening date is still ahead. */
   unopened: readonly string[];
   measure: (activity: Activity) => Measured;

@@ -135,7 +135,7 @@ it('only a manager gives a window, to somebody else in the cohort, for an exam a
   await expect(set({ opens: span.closes })).rejects.toThrow('must close after it opens');
   await archiveCohort(instructor, cohort, true);
   expect(await set()).toContain('is archived');
-  expect(await database().examWindow.count({ where: { cohortId: cohort } })).toBe(0);
+  expect(await database().otherWindow.count({ where: { cohortId: cohort } })).toBe(0);
 });
 
 it('the dialog suggests a window from now, but never one that opens the exam early', async () => {

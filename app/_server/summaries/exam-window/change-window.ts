@@ -3,7 +3,7 @@ import type { NewWindow, WindowKey } from '#contract/teaching/exam-window.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
@@ -39,8 +39,8 @@ export const setWindow = (actor: Actor, given: NewWindow): Promise<CohortDone> =
     if (closes < wallAt(now().getTime(), zone)) return refused('This window is already over. Enter a later close.');
 
     const data = { cohortId: cohort, kata, section, accountId, opens, closes, sitting };
-    if (window) await transaction.examWindow.update({ where: { id: window.id }, data });
-    else await transaction.examWindow.create({ data });
+    if (window) await transaction.otherWindow.update({ where: { id: window.id }, data });
+    else await transaction.otherWindow.create({ data });
     const change: ChangeOf =
       sitting > (window?.sitting ?? 1)
         ? { kind: 'resit-allowed', detail: { kata, opens, closes } }
@@ -54,7 +54,7 @@ export const removeWindow = (actor: Actor, key: WindowKey): Promise<CohortDone> 
   holdWindow(actor, key, async (transaction, { name, section, accountId, window, sittings }) => {
     if (window === null) return { kind: 'done' };
     if (window.sitting <= sittings) return refused(`${name} has already used this window, so it stays.`);
-    await transaction.examWindow.delete({ where: { id: window.id } });
+    await transaction.otherWindow.delete({ where: { id: window.id } });
     const change: ChangeOf = { kind: 'window-removed', detail: { kata: key.kata, section } };
     await keepChange(transaction, { ...change, by: actor.id, cohort: key.cohort, about: accountId });
     return { kind: 'done' };

@@ -50,7 +50,7 @@ export async function readSectionHolders(
   { cohort: cohortId, kata }: ExamKey,
 ): Promise<SectionHolder[]> {
   const listed = await reading.invitation.groupBy({ by: ['section'], where: { cohortId } });
-  const windows = await reading.examWindow.findMany({
+  const windows = await reading.otherWindow.findMany({
     where: { cohortId, kata, accountId: null },
     select: { id: true, opens: true, closes: true, sitting: true, section: true },
   });

@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import type { ExamKey } from '#contract/teaching/exam-window.ts';
 import { now } from '#domain/clock.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';

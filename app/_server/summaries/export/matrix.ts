@@ -2,7 +2,7 @@
 import { catalogue, folderKatas, optionalKatas } from '#content/catalogue.ts';
 import { withDone, type Activity } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { onePass } from '#content/course/syllabus.ts';
+import { onePass } from '#content/course/requirements.ts';
 import { isVariant } from '#content/kata-definition/variants.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';

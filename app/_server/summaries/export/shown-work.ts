@@ -10,7 +10,7 @@ import { database } from '#server/database.ts';
  * has `hasLeft`, and only attempts at set katas. A sitting of the cohort's exams has `ownSitting`, and shows whole.
  */
 export async function joinShown(learners: readonly Member[], cohortId: string): Promise<Prisma.Sql> {
-  const { katas } = await readCourse(database(), cohortId);
+  const { assignments } = await readCourse(database(), cohortId);
   return Prisma.sql`join "Membership" m on m."accountId" = a."accountId" and m."cohortId" = ${cohortId}::uuid
     and m."accountId" = any(${learners.map(({ id }) => id)}::uuid[])
   cross join lateral (select case when a."examCohortId" = m."cohortId" then a.sitting end as "ownSitting") as exam
@@ -19,5 +19,5 @@ export async function joinShown(learners: readonly Member[], cohortId: string): 
     select case when "hasLeft" then m."joinedAt" else '-infinity' end as since,
       case when "hasLeft" then m."leftAt" else 'infinity' end as until
   ) as shown on "ownSitting" is not null
-    or ${sharesGrades} and (not "hasLeft" or a.kata = any(${katas.map(({ kata }) => kata)}::text[]))`;
+    or ${sharesGrades} and (not "hasLeft" or a.kata = any(${assignments.map(({ kata }) => kata)}::text[]))`;
 }

@@ -1,9 +1,9 @@
 /** A cohort's gradebook, before it is laid out as a file. */
-import type { SetKata } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 
 export interface Gradebook {
-  katas: readonly Pick<SetKata, 'kata' | 'points'>[];
+  katas: readonly Pick<Assignment, 'kata' | 'points'>[];
   /** The IANA name of the cohort's zone. */
   zone: string;
   /** When it was read or the cohort was archived, in ms since 1970. */

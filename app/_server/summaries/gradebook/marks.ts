@@ -1,5 +1,5 @@
 /** What a gradebook says beside a grade, and when it gives a platform no score. Pure. */
-import { latenessOf } from '#content/course/due.ts';
+import { latenessOf } from '#content/course/window.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import { lacksFigure, type Pending } from '#content/course/pending.ts';

@@ -2,11 +2,11 @@
  * The plain gradebook's columns, for the CSV file and the workbook. As in every export, a column keeps its name and its
  * meaning.
  */
-import type { Lateness } from '#content/course/due.ts';
+import type { Lateness } from '#content/course/window.ts';
 import { titleOf, type Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import { presentName, zoneWords } from '#contract/teaching/zones.ts';
-import { wallDatesIn } from '#domain/cohort/moment-of.ts';
+import { wallDatesIn } from '#contract/teaching/moment-of.ts';
 import { byteOrderMark, csvLines } from '../export/formats.ts';
 import { findClashes, type Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradebookRow } from './gradebook.ts';

@@ -2,7 +2,7 @@
 /** The gradebook, the cohort's page, a learner's page and their home must agree, for any history. */
 import { beforeAll, expect, test } from 'vitest';
 import { findKata } from '#content/catalogue.ts';
-import type { Lateness } from '#content/course/due.ts';
+import type { Lateness } from '#content/course/window.ts';
 import { totalOf } from '#content/course/points.ts';
 import { requiredKatas } from '#content/standing/required-katas.ts';
 import { minuteMs } from '#contract/time-units.ts';

@@ -19,8 +19,8 @@ export async function exams(accountId: string): Promise<object[]> {
   return rows.map(({ id, examCohort, ...row }) => ({ attemptId: id, cohort: examCohort, ...row }));
 }
 
-export const examWindows = (accountId: string): Promise<object[]> =>
-  database().examWindow.findMany({
+export const otherWindows = (accountId: string): Promise<object[]> =>
+  database().otherWindow.findMany({
     where: { accountId },
     orderBy: { opens: 'asc' },
     select: {

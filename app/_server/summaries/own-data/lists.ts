@@ -8,7 +8,7 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { Draft } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { exams, examWindows } from './exams.ts';
+import { exams, otherWindows } from './exams.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;
 
@@ -84,7 +84,7 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
       where: { accountId },
       select: { cohort: { select: { name: true } }, kata: true, excusedAt: true },
     }),
-  examWindows,
+  otherWindows,
   exams,
   attempts,
   drafts,

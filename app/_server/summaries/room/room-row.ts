@@ -1,5 +1,5 @@
 /** One learner's line in the room. It holds nothing of their other work. Pure. */
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Course } from '#content/course/course.ts';
 import { examOf, type OwnExam } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
@@ -33,7 +33,7 @@ export interface RoomRow {
 
 export interface RoomTerms {
   kata: string;
-  course: DatedCourse;
+  course: Course;
   stages: readonly { id: string }[];
   sections: ReadonlyMap<string, string>;
   gradeOf: (account: string) => Grade | undefined;

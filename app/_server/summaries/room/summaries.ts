@@ -1,5 +1,5 @@
 /** What a cohort's page says about each of its exams. Checks no policy. */
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Course } from '#content/course/course.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { now } from '#domain/clock.ts';
 import { windowOf } from '#domain/grade/exam-windows.ts';
@@ -17,13 +17,13 @@ export interface RoomSummary {
 }
 
 /** A cohort without exams costs no statement. */
-export async function listRoomSummaries(cohortId: string, course: DatedCourse): Promise<RoomSummary[]> {
+export async function listRoomSummaries(cohortId: string, course: Course): Promise<RoomSummary[]> {
   if (course.windows.length === 0) return [];
   const { zone } = course;
   const nowMs = now().getTime();
   const isRunning = { sitting: { not: null }, endedAt: null, deadlineAt: { gte: new Date(nowMs - graceMs) } };
   const [others, running] = await Promise.all([
-    database().examWindow.findMany({ where: { cohortId }, distinct: ['kata', 'opens', 'closes'] }),
+    database().otherWindow.findMany({ where: { cohortId }, distinct: ['kata', 'opens', 'closes'] }),
     database().attempt.findMany({ where: { examCohortId: cohortId, ...isRunning }, select: { id: true, kata: true } }),
   ]);
   const waiters = await listWaiting(running.map(({ id }) => id));

@@ -26,6 +26,6 @@ test('an open page learns that an exam has opened, has moved or can be sat again
   await ada.finish(7, (await ada.sit(6)).id);
   expect(await markAt(8)).toBe('');
   const resit = { opens: '2026-03-01T10:08', closes: '2026-03-01T11:00', sitting: 2 };
-  await database().examWindow.create({ data: { cohortId: cohort, kata, accountId: actor.id, ...resit } });
+  await database().otherWindow.create({ data: { cohortId: cohort, assignment: kata, accountId: actor.id, ...resit } });
   expect(await markAt(8)).toContain(kata);
 });

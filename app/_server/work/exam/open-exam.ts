@@ -1,4 +1,6 @@
 /** Writes an exam's attempt, in place of any attempt that was open at its kata. */
+import { findKata } from '#content/catalogue.ts';
+import { examModeOf } from '#content/course/course.ts';
 import { closesAt } from '#contract/attempt/attempt.ts';
 import { storedMode } from '#domain/attempt/mode.ts';
 import { deadlineOf, inTime } from '#domain/attempt/state.ts';
@@ -7,17 +9,19 @@ import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { findExtraMinutes } from '#server/cohorts/extra-time/queries.ts';
 import { createAttempt } from '../attempt/open.ts';
-import type { Starting, Terms } from './terms.ts';
+import type { Admission, Starting } from './admission.ts';
 
 type Transaction = Prisma.TransactionClient;
 
 /** Call it under `takeExamTurn` and `lockNewest`. */
 export async function openExam(
   transaction: Transaction,
-  { actor, memberships, cohort, kata, at }: Starting,
-  { exam, sitting, deadlineMs, closesMs }: Terms,
+  { actor, memberships, cohort, at }: Starting,
+  { assignment, sitting, deadlineMs, closesMs }: Admission,
   newest: Attempt | null,
 ): Promise<Attempt> {
+  const kata = findKata(assignment.kata)!;
+  const minutes = assignment.examMinutes!;
   if (newest?.endedAt === null) await makeWay(transaction, newest, at);
   const usualExtra = await findExtraMinutes(transaction, memberships, kata.limitMinutes);
   const usualDeadlineAt = deadlineOf(at, kata.limitMinutes * 60, [usualExtra?.minutes ?? 0])!;
@@ -25,19 +29,20 @@ export async function openExam(
   const row = {
     accountId: actor.id,
     kata: kata.slug,
-    mode: storedMode(exam.mode),
+    mode: storedMode(examModeOf(assignment)),
     number: (newest?.number ?? 0) + 1,
     startedAt: at,
-    limitSeconds: exam.minutes * 60,
+    limitSeconds: minutes * 60,
     deadlineAt: new Date(deadlineMs),
     standardDeadlineAt: new Date(Math.min(deadlineMs, usualDeadlineAt.getTime())),
     leewayMs: Math.min(closesMs - deadlineMs, deadlineMs - at.getTime()),
     examCohortId: cohort,
+    assignment: assignment.id,
     sitting,
     sessionId: sitting === null ? null : actor.sessionId,
-    hintsOff: !exam.hints,
+    hintsOff: !assignment.examHints,
   };
-  return createAttempt(transaction, row, await findExtraMinutes(transaction, inCohort, exam.minutes));
+  return createAttempt(transaction, row, await findExtraMinutes(transaction, inCohort, minutes));
 }
 
 /**
@@ -58,11 +63,12 @@ export async function makeWay(transaction: Transaction, open: Attempt, at: Date)
 }
 
 /** Whether a second click has found the trial that the first began. After a change to the exam, a new one begins. */
-export const isSameTrial = (attempt: Attempt, { cohort, at }: Starting, { exam, sitting }: Terms): boolean =>
+export const isSameTrial = (attempt: Attempt, { cohort, at }: Starting, { assignment, sitting }: Admission): boolean =>
   sitting === null &&
   attempt.examCohortId === cohort &&
+  attempt.assignment === assignment.id &&
   attempt.endedAt === null &&
   inTime(attempt, at) &&
-  attempt.mode === storedMode(exam.mode) &&
-  attempt.limitSeconds === exam.minutes * 60 &&
-  attempt.hintsOff === !exam.hints;
+  attempt.mode === storedMode(examModeOf(assignment)) &&
+  attempt.limitSeconds === assignment.examMinutes! * 60 &&
+  attempt.hintsOff === !assignment.examHints;

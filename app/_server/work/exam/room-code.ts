@@ -11,21 +11,21 @@ type Reading = Pick<Prisma.TransactionClient, 'assignment'>;
 const wrongCode = refused('That room code isn’t right. Check it with your instructor.');
 
 /** Empty if the exam has none. */
-async function readCode(reading: Reading, cohortId: string, kata: string): Promise<string> {
-  const row = await reading.assignment.findFirst({ where: { cohortId, kata }, select: { roomCode: true } });
+async function readCode(reading: Reading, cohortId: string, id: string): Promise<string> {
+  const row = await reading.assignment.findFirst({ where: { cohortId, id }, select: { roomCode: true } });
   return asHeard(row?.roomCode ?? '');
 }
 
 /** Checks no policy. */
-export const asksForRoomCode = async (cohortId: string, kata: string): Promise<boolean> =>
-  (await readCode(database(), cohortId, kata)) !== '';
+export const asksForRoomCode = async (cohortId: string, assignment: string): Promise<boolean> =>
+  (await readCode(database(), cohortId, assignment)) !== '';
 
 /** Null if `code` is the exam's, or the exam has none. Call it within `limitingGuesses`. */
 export async function roomCodeRefusal(
   reading: Reading,
-  { cohort, kata, code }: { cohort: string; kata: string; code: string },
+  { cohort, assignment, code }: { cohort: string; assignment: string; code: string },
 ): Promise<Refused | null> {
-  const wanted = await readCode(reading, cohort, kata);
+  const wanted = await readCode(reading, cohort, assignment);
   if (wanted === '' || wanted === asHeard(code)) return null;
   return asHeard(code) === '' ? refused('Enter the room code. Your instructor gives it out in the room.') : wrongCode;
 }

@@ -21,7 +21,7 @@ it('a learner starts an exam once and only in its window, until they are allowed
   await ada.finish(1, id);
   expect(await ada.start(2)).toEqual(refusal('already sat'));
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
-  await database().examWindow.create({ data: { cohortId: cohort, accountId: actor.id, kata, ...window } });
+  await database().otherWindow.create({ data: { cohortId: cohort, accountId: actor.id, kata, ...window } });
   expect(await rowOf((await ada.sit(120)).id)).toMatchObject({ sitting: 2 });
 });
 

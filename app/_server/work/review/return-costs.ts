@@ -1,5 +1,6 @@
 /** What returning a text would do to its writer's points. */
 import { gradesOf } from '#content/course/grade.ts';
+import { totalOf } from '#content/course/points.ts';
 import type { InstructorReview, WorkItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
@@ -10,7 +11,7 @@ import { database } from '#server/database.ts';
 import type { WritingDetail } from '../writing/queries.ts';
 import type { CohortView } from '../writing/text-cohorts.ts';
 
-/** The points for the text's kata in one cohort. */
+/** The points for a cohort's homework on the text's kata. */
 export interface ReturnCost {
   /** The cohort's name. */
   cohort: string;
@@ -31,10 +32,12 @@ async function costIn(
   { id: textId, writerId, kata }: WritingDetail,
 ): Promise<ReturnCost | null> {
   const course = await readCourse(database(), id);
-  if (!course.katas.some((set) => set.kata === kata && !set.exam)) return null;
-  const enrolment = (await readEnrolments(database(), { id, zone: course.zone }, [writerId])).get(writerId);
+  if (!course.assignments.some((one) => one.kata === kata && !one.supervised)) return null;
+  const enrolments = await readEnrolments(database(), { id, zone: course.zone }, [writerId]);
+  const enrolment = enrolments.get(writerId);
   if (enrolment === undefined || enrolment.examsOnly) return null;
-  const work = (await readWork(database(), await readVersions(database(), [writerId]), course)).get(writerId) ?? [];
+  const versions = await readVersions(database(), [writerId]);
+  const work = (await readWork(database(), versions, [{ course, enrolments }])).get(writerId) ?? [];
   const review: InstructorReview = {
     outcome: 'returned',
     cohortIds: [id],
@@ -44,8 +47,9 @@ async function costIn(
   const returned = work.map((item) =>
     item.kind !== 'submission' && item.id === textId ? { ...item, reviews: [...item.reviews, review] } : item,
   );
-  const gradeOf = (items: readonly WorkItem[]) =>
-    gradesOf(items, course, enrolment, review.at.getTime()).find((grade) => grade.kata === kata)!;
-  const { points, outOf } = gradeOf(work);
-  return { cohort: name, before: points, after: gradeOf(returned).points, outOf };
+  const gradesFor = (items: readonly WorkItem[]) =>
+    gradesOf(items, course, enrolment, review.at.getTime()).filter((grade) => grade.kata === kata && !grade.exam);
+  const before = gradesFor(work);
+  const outOf = before.reduce((sum, grade) => sum + grade.outOf, 0);
+  return { cohort: name, before: totalOf(before), after: totalOf(gradesFor(returned)), outOf };
 }

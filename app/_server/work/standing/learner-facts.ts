@@ -1,5 +1,5 @@
 /** Reads what a cohort's learners have earned, done and are doing. */
-import type { DatedCourse } from '#content/course/due.ts';
+import type { Course } from '#content/course/course.ts';
 import type { Activity, Tried } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import type { OpenAttempt } from '#content/trouble/stuck.ts';
@@ -19,7 +19,7 @@ import { readTries } from './tries.ts';
 export async function listLearnerFacts(
   cohortId: string,
   ids: readonly string[],
-  course?: DatedCourse,
+  course?: Course,
 ): Promise<Map<string, Activity>> {
   const versions = readVersions(database(), ids);
   const [{ learners }, tries, activity] = await Promise.all([

@@ -118,7 +118,7 @@ it('a family opens once the exam is sat, and closes again for a resit', async ()
   const week = 7 * 24 * 60;
   expect(await closedAt(learner, [11, week])).toEqual([]);
   const resit = { opens: '2026-03-08T10:00', closes: '2026-03-08T11:00', sitting: 2 };
-  await database().examWindow.create({ data: { ...resit, cohortId, kata: examKata, accountId: learner.id } });
+  await database().otherWindow.create({ data: { ...resit, cohortId, kata: examKata, accountId: learner.id } });
   expect(await closedAt(learner, [11, week - 1, week, week + 60])).toEqual([week]);
 });
 

@@ -1,7 +1,7 @@
 /** Finds the katas that a learner's exam closes until they start it. */
 import { catalogue } from '#content/catalogue.ts';
 import { now } from '#domain/clock.ts';
-import { momentOf } from '#domain/cohort/moment-of.ts';
+import { momentOf } from '#contract/teaching/moment-of.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { Prisma } from '#prisma/generated/client.ts';
 import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
@@ -16,7 +16,7 @@ function dueHidingsOf(memberships: readonly OwnMembership[]): ExamDue[] {
   const exams = ownExamsOf(ownCoursesOf(memberships), now().getTime());
   return catalogue.flatMap(({ slug: kata }) => {
     const exam = examClosing(exams, kata);
-    return exam ? { kind: 'exam-due', kata, exam: exam.kata } : [];
+    return exam ? { kind: 'exam-due', kata, exam: exam.assignment.kata } : [];
   });
 }
 
@@ -35,13 +35,13 @@ export const nearWindows = (accountId: string): Prisma.Sql => Prisma.sql`(
     lateral (
       select a.opens, a.due as closes, 1 as sitting
       union all select opens, closes, sitting from "ExamWindow"
-      where "cohortId" = c.id and kata = a.kata and ("accountId" = m."accountId" or section is not null)) as w
+      where "cohortId" = c.id and kata = a.id and ("accountId" = m."accountId" or section is not null)) as w
   where m."accountId" = ${accountId}::uuid and m.role = 'learner' and m."leftAt" is null
     and ${now()}::timestamptz at time zone 'UTC' between w.opens::timestamp - interval '1 day'
       and w.closes::timestamp + make_interval(days => 1, mins => m."extraMinutes" + a."examMinutes" * m."extraPercent" / 100)
     and not exists (select from "Attempt"
       where "accountId" = m."accountId" and sitting is not null
-        and ("endedAt" is null or "examCohortId" = c.id and kata = a.kata and sitting >= w.sitting)))`;
+        and ("endedAt" is null or "examCohortId" = c.id and assignment = a.id and sitting >= w.sitting)))`;
 
 export const hasOpened = (near: NearWindows): boolean =>
   near?.some(({ opens, zone }) => momentOf(opens, storedZone(zone), 'opens') <= now().getTime()) ?? false;

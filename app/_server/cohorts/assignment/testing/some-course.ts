@@ -1,15 +1,17 @@
 /** A learner's course for tests that need no database. */
-import { usualTerms } from '#content/course/course.ts';
-import type { KataTerms } from '#content/course/plan.ts';
+import type { StoredAssignment } from '#content/course/stored-terms.ts';
 import type { OwnMembership } from '#server/cohorts/cohort/own-memberships.ts';
 import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
 
-/** `katas` holds the terms that an instructor has changed, by slug. Dates are in UTC, and the id is the name. */
+/** `katas` holds the terms that an instructor has changed, by id. Those without a title have the earlier rules. Dates are in UTC, and the cohort's id is its name. */
 export function someCourse(
-  katas: Record<string, Partial<KataTerms>> = {},
+  katas: Record<string, Partial<StoredAssignment>> = {},
   more: Partial<OwnMembership> = {},
 ): OwnCourse {
-  const assignments = Object.entries(katas).map(([kata, terms]) => ({ kata, ...usualTerms, isSet: true, ...terms }));
+  const assignments = Object.entries(katas).map(([id, terms]) => {
+    const [kata, number = 1] = id.split('--');
+    return { id, kata, number: Number(number), isSet: true, title: null, ...terms };
+  });
   const cohort = {
     name: 'Spring',
     timeZone: 'UTC',

@@ -24,11 +24,12 @@ export const fields = {
 };
 export const allMet = Object.fromEntries([1, 2, 3, 4, 5, 6].map((line) => [`q${line}`, 'met']));
 
-/** A cohort of these learners. Its instructor is no operator. */
+/** A cohort of these learners. Its instructor is no operator. Like an upgraded cohort, it has no stored assignments. */
 export async function someCohort(...learners: Actor[]): Promise<{ cohort: string; instructor: Actor }> {
   const instructor = await someActor();
   const made = await makeCohort({ ...instructor, operator: true }, 'Platform team');
   if (made.kind === 'refused') throw new Error(made.message);
+  await database().assignment.deleteMany({ where: { cohortId: made.id } });
   const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: made.id } });
   for (const learner of learners) await joinCohort(learner, joinCode);
   return { cohort: made.id, instructor };

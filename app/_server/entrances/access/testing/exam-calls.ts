@@ -41,7 +41,7 @@ export const examCalls = {
     windows.setExamWindow({ ...(await someExam(scene)), for: { account: scene.owner }, ...laterWindow }),
   async 'exam-window/removeExamWindow'(scene) {
     const data = { cohortId: scene.cohort, kata, accountId: scene.owner, ...laterWindow };
-    await database().examWindow.createMany({ data, skipDuplicates: true });
+    await database().otherWindow.createMany({ data, skipDuplicates: true });
     return windows.removeExamWindow({ ...(await someExam(scene)), for: { account: scene.owner } });
   },
   async 'room/grantExamMinutes'(scene) {

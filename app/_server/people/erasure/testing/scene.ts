@@ -125,7 +125,7 @@ async function belongings(person: Actor, cohortId: string, marker: string): Prom
       savedRemarks: { create: { text: marker, savedAt: at } },
       adjustments: { create: { cohortId, kata, points: 0, fraction: 0, reason: marker, createdAt: at } },
       excuses: { create: { cohortId, kata, excusedAt: at } },
-      examWindows: { create: { cohortId, kata: examKata, opens: '2020-10-01T10:00', closes: '2020-10-01T11:00' } },
+      otherWindows: { create: { cohortId, kata: examKata, opens: '2020-10-01T10:00', closes: '2020-10-01T11:00' } },
       jobShare: { create: { begunAt: at } },
       erasureRequest: { create: { askedAt: at } },
     },

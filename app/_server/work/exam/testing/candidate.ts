@@ -1,6 +1,7 @@
 /** A person's browser around an exam, through the site's own ways in. Times are minutes from the window's opening. */
 import { randomUUID } from 'node:crypto';
 import { expect } from 'vitest';
+import { findKata } from '#content/catalogue.ts';
 import type { Job } from '#contract/job/queue.ts';
 import { withClock } from '#domain/clock.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -26,7 +27,8 @@ export async function dueExam(exam: ExamRow = {}, place: Place = {}, member?: Ac
     data: { name: 'Spring', joinCode: randomUUID(), memberships },
   });
   await storeExam(cohort, exam);
-  return { cohort, actor, ada: browserOf(actor, cohort, exam.kata), spare: browserOf(actor, cohort, exam.kata) };
+  const browser = () => browserOf(actor, cohort, exam.kata, exam.title ?? undefined);
+  return { cohort, actor, ada: browser(), spare: browser() };
 }
 
 const headers = { 'sec-fetch-site': 'same-origin', 'content-type': 'application/json' };
@@ -37,12 +39,12 @@ async function send(minute: number, body: object, route: (request: Request) => P
   return { status: response.status, ...((await response.json()) as { id: string; attempt: string }) };
 }
 
-export function browserOf(actor: Actor, cohort: string, kata = examKata) {
+export function browserOf(actor: Actor, cohort: string, kata = examKata, title = findKata(kata)!.title) {
   const session = { ...sessionFor(actor)!, id: randomUUID() };
   const usual = { kata, language: 'typescript', tab: randomUUID() };
   const at = <Answer>(minute: number, act: (actor: Actor) => Promise<Answer>): Promise<Answer> =>
     withClock(examMinute(minute), async () => act(await inBrowser(actor, session.id)));
-  const start = (minute: number, over = {}) => at(minute, (who) => startExam(who, { cohort, kata, ...over }));
+  const start = (minute: number, over = {}) => at(minute, (who) => startExam(who, { cohort, title, ...over }));
   const sending =
     (kind: Job['kind']) =>
     (minute: number, attempt: string | undefined, source = 'code', over = {}) =>

@@ -8,7 +8,7 @@ import type { RequirementState } from '#content/standing/standing.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
-import { wallAt } from '#domain/cohort/moment-of.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import type { LearnerGrades } from '#server/summaries/gradebook/learner-grades.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';

@@ -2,7 +2,7 @@
  * Converts between wall-clock times and instants. Only this module imports the library that knows when clocks change.
  */
 import { Temporal } from 'temporal-polyfill';
-import { dayMs, minuteMs } from '#contract/time-units.ts';
+import { dayMs, minuteMs } from '../time-units.ts';
 
 /** A date's purpose. It decides ambiguous times, so that a clock change never costs learners time. */
 export type DateRole = 'opens' | 'due';

@@ -1,8 +1,7 @@
-/** Decides on which terms someone may start a cohort's exam now: as a learner's sitting, or as a manager's trial. */
-import type { Exam } from '#content/course/course.ts';
+/** Decides whether someone may start a cohort's exam now: as a learner's sitting, or as a manager's trial. */
+import { findKata } from '#content/catalogue.ts';
+import type { Assignment } from '#content/course/course.ts';
 import { examDeadlineMs } from '#content/course/exam.ts';
-import type { Kata } from '#content/kata-definition/kata.ts';
-import type { Language } from '#contract/language/languages.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -19,15 +18,14 @@ export interface Starting {
   memberships: readonly OwnMembership[];
   /** The id of an open cohort. */
   cohort: string;
-  kata: Kata;
+  /** The exam's. Its id would tell a learner the kata. */
+  title: string;
   at: Date;
 }
 
-export interface Terms {
-  kind: 'terms';
-  exam: Exam;
-  /** The course's. Null if it accepts all. */
-  languages: readonly Language[] | null;
+export interface Admission {
+  kind: 'admitted';
+  assignment: Assignment;
   /** Null for a trial. */
   sitting: number | null;
   deadlineMs: number;
@@ -35,35 +33,36 @@ export interface Terms {
   closesMs: number;
 }
 
-const noExam = ({ title }: Kata): Refused => refused(`“${title}” isn’t an exam in this cohort. Reload the page.`);
+const noExam = refused('This cohort has no such exam. Reload the page.');
 
 /** An operator who learns in the cohort sits the exam like any other learner. */
-export async function readTerms(transaction: Prisma.TransactionClient, starting: Starting): Promise<Terms | Refused> {
-  const { actor, memberships, cohort, kata, at } = starting;
+export async function readAdmission(
+  transaction: Prisma.TransactionClient,
+  { actor, memberships, cohort, title, at }: Starting,
+): Promise<Admission | Refused> {
   const membership = memberships.find(({ id }) => id === cohort);
-  if (membership?.role === 'learner') return sittingTerms(membership, kata, at.getTime());
+  if (membership?.role === 'learner') return admitLearner(membership, title, at.getTime());
   if (mayManageCohort(actor, membership?.role ?? null).kind === 'denied') return refused(missing.cohort);
 
+  const { assignments } = await readCourse(transaction, cohort);
+  const assignment = assignments.find((one) => one.supervised && one.title === title);
+  if (assignment === undefined) return noExam;
   // They may be a learner elsewhere, and a trial is practice.
-  const decision = mayPractise(ownCoursesOf(memberships), kata, at.getTime());
+  const decision = mayPractise(ownCoursesOf(memberships), findKata(assignment.kata)!, at.getTime());
   if (decision.kind === 'denied') return refused(decision.message);
-  const { katas, languages } = await readCourse(transaction, cohort);
-  const exam = katas.find((set) => set.kata === kata.slug)?.exam;
-  if (exam === undefined) return noExam(kata);
-  const deadlineMs = at.getTime() + exam.minutes * minuteMs;
-  return { kind: 'terms', exam, languages, sitting: null, deadlineMs, closesMs: Infinity };
+  const deadlineMs = at.getTime() + assignment.examMinutes! * minuteMs;
+  return { kind: 'admitted', assignment, sitting: null, deadlineMs, closesMs: Infinity };
 }
 
-function sittingTerms(membership: OwnMembership, kata: Kata, nowMs: number): Terms | Refused {
-  const exam = ownExamsOf(ownCoursesOf([membership]), nowMs).find((one) => one.kata === kata.slug);
-  if (exam === undefined) return noExam(kata);
-  const { zone, languages } = exam.course;
+function admitLearner(membership: OwnMembership, title: string, nowMs: number): Admission | Refused {
+  const exam = ownExamsOf(ownCoursesOf([membership]), nowMs).find(({ assignment }) => assignment.title === title);
+  if (exam === undefined) return noExam;
+  const { zone } = exam.course;
   switch (exam.state.kind) {
     case 'due':
       return {
-        kind: 'terms',
-        exam,
-        languages,
+        kind: 'admitted',
+        assignment: exam.assignment,
         sitting: exam.state.number,
         deadlineMs: examDeadlineMs(exam, nowMs),
         closesMs: exam.closesMs,

@@ -1,0 +1,50 @@
+/** Which of a learner's work can earn a homework's points. Pure. */
+import type { WorkItem } from '../standing/work.ts';
+import { takesLanguage, type Assignment, type Course } from './course.ts';
+import type { Enrolment } from './enrolment.ts';
+import { earnsPoints } from './incident-choice.ts';
+import { isPast, windowOf, type OwnWindow } from './window.ts';
+
+/** The part of that which differs between learners. */
+export interface Scope extends Pick<OwnWindow, 'opensMs' | 'closesMs'> {
+  /** The ids of their attempts at the course's exams on the same kata, which earn only those exams' points. */
+  sittings: readonly string[];
+}
+
+export const scopeOf = (
+  assignment: Assignment,
+  learner: Enrolment,
+  { opensMs, closesMs }: OwnWindow = windowOf(assignment, learner),
+): Scope => ({
+  opensMs,
+  closesMs,
+  sittings: learner.sittings.flatMap((one) => (one.assignment === assignment.id ? [] : one.attempt)),
+});
+
+/** The kata's work in the assignment's languages, or on the course's incidents, whenever it was done. */
+export const ofAssignment = (work: readonly WorkItem[], assignment: Assignment, course: Course): WorkItem[] =>
+  work.filter(
+    (item) =>
+      item.kata === assignment.kata &&
+      (item.kind === 'submission'
+        ? takesLanguage(assignment, item.language)
+        : item.incident === null || earnsPoints(course, item.incident)),
+  );
+
+export const inScope = (work: readonly WorkItem[], scope: Scope): WorkItem[] =>
+  work.filter((item) => !scope.sittings.includes(item.attempt?.id ?? '') && outsideOf(item, work, scope) === null);
+
+/** Where an item lies outside the window. Null if it is inside. */
+export function outsideOf(item: WorkItem, work: readonly WorkItem[], scope: Scope): 'early' | 'after-close' | null {
+  if (item.attempt === null) return null;
+  if (item.attempt.startedAt.getTime() < (scope.opensMs ?? -Infinity)) return 'early';
+  const isInTime = ({ at }: WorkItem): boolean => !isPast(scope.closesMs, at.getTime());
+  // An instructor may return a text after the close, so a revision has the date of its first version.
+  return isInTime(item) || work.some((other) => isVersionOf(item, other) && isInTime(other)) ? null : 'after-close';
+}
+
+const isVersionOf = (item: WorkItem, other: WorkItem): boolean =>
+  other.kind !== 'submission' &&
+  other.kind === item.kind &&
+  other.attempt?.id === item.attempt?.id &&
+  other.review.kind !== 'incomplete';

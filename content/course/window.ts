@@ -1,0 +1,70 @@
+/** When homework opens, is due and closes for one learner, and whether they were late. Pure. */
+import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
+import { minuteMs } from '#contract/time-units.ts';
+import { findKata } from '../catalogue.ts';
+import type { Assignment, Dates } from './course.ts';
+import type { Enrolment, Granted } from './enrolment.ts';
+
+/** Work earns points if its attempt began at `opensMs` or later, and it was submitted before the close. */
+export interface OwnWindow extends Dates {
+  /** How far extra and granted minutes have moved the due time. */
+  movedMinutes: number;
+  excused: boolean;
+  /** Whether an instructor gave this very learner a due time. */
+  isPersonal: boolean;
+}
+
+/** `overdue`: the work for points is still missing. `late`: it was submitted, but some of it after the due time. */
+export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
+
+/** Each date is the learner's own, or else their section's, or else the usual one. exam.ts does the same for an exam. */
+export function windowOf(assignment: Assignment, learner: Enrolment): OwnWindow {
+  const { id, kata, earlier } = assignment;
+  const others = learner.windows.filter((one) => one.assignment === id);
+  const dateOf = (name: keyof Dates): number | null =>
+    others.find((one) => one[name] !== null)?.[name] ?? assignment[name];
+  const moved = (setMs: number): number => setMs + minutesFor(kata, setMs, learner) * minuteMs;
+
+  const setClosesMs = earlier ? null : dateOf('closesMs');
+  const setDueMs = dateOf('dueMs') ?? setClosesMs;
+  const dueMs = setDueMs && moved(setDueMs);
+  return {
+    opensMs: earlier ? null : dateOf('opensMs'),
+    dueMs,
+    // Nothing closes before it is due, so a later due time alone is an extension.
+    closesMs: setClosesMs && Math.max(moved(setClosesMs), dueMs!),
+    movedMinutes: dueMs === null ? 0 : (dueMs - setDueMs!) / minuteMs,
+    excused: learner.excused.includes(id),
+    isPersonal: others.some((one) => one.isPersonal && one.dueMs !== null),
+  };
+}
+
+/** The most that one attempt gets. A sum would let a learner with extra time move the date by starting again. */
+function minutesFor(kata: string, setMs: number, learner: Enrolment): number {
+  const extra = extraMinutesOf(learner.extra, findKata(kata)!.limitMinutes);
+  const granted = learner.granted.filter((one) => one.kata === kata && isOfCohort(one, learner));
+  if (granted.length === 0) return extra;
+
+  const perAttempt = [...Map.groupBy(granted, ({ startedMs }) => startedMs)].map(([startedMs, grants]) => {
+    const minutes = grants.reduce((sum, one) => sum + one.minutes, 0);
+    // An attempt that is late even with them must not excuse an earlier one.
+    return startedMs <= setMs + minutes * minuteMs ? minutes : 0;
+  });
+  return Math.max(extra, ...perAttempt);
+}
+
+const isOfCohort = ({ atMs, cohortIds }: Granted, { cohortId, joinedMs, leftMs }: Enrolment): boolean =>
+  atMs >= joinedMs && atMs < (leftMs ?? Infinity) && (cohortIds?.includes(cohortId) ?? true);
+
+/** Homework's due time or close names a minute, and work during that minute is in time: 23:59 means "before midnight". */
+export const isPast = (limitMs: number | null, atMs: number): boolean => limitMs !== null && atMs >= limitMs + minuteMs;
+
+export function latenessOf(
+  submittedMs: number | null,
+  { dueMs, excused }: Pick<OwnWindow, 'dueMs' | 'excused'>,
+  nowMs: number,
+): Lateness {
+  if (!isPast(dueMs, submittedMs ?? nowMs)) return 'not-late';
+  if (excused) return 'excused';
+  return submittedMs === null ? 'overdue' : 'late';
+}

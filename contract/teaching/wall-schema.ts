@@ -1,0 +1,6 @@
+import { z } from 'zod';
+
+const badDate = 'Enter a date between 2000 and 2099, with its time.';
+
+/** A wall-clock time in a cohort's zone, such as `2027-02-12T23:59`. Such times sort correctly as strings. */
+export const wallSchema = z.iso.datetime({ local: true, precision: -1, error: badDate }).regex(/^20.{14}$/, badDate);
