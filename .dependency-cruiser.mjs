@@ -142,7 +142,7 @@ export default {
     may(domain, contract, prisma, publicContent, keys),
     packages(domain, 'zod', '@node-rs/argon2'),
     packages('^domain/publication/reading/', 'parse5', 'micromark[^/]*', 'postal-mime', 'iconv-lite'),
-    packages('^domain/cohort/', 'temporal-polyfill'),
+    packages('^contract/teaching/', 'temporal-polyfill'),
     core(domain),
 
     may(worker, contract, prisma, judge, publicContent, domain),
