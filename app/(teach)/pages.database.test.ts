@@ -9,6 +9,10 @@ import { completeAlone } from '#server/work/standing/testing/self-assessed.ts';
 import { selectOptionalWriting } from '#server/work/writing/queries.ts';
 import ChangesPage from './changes/page.tsx';
 import CohortChangesPage from './cohorts/[id]/changes/page.tsx';
+import OwnIncidentPage from './cohorts/[id]/incidents/[own]/page.tsx';
+import IncidentsPage from './cohorts/[id]/incidents/page.tsx';
+import CohortPage from './cohorts/[id]/page.tsx';
+import CohortsPage from './cohorts/page.tsx';
 import ErasurePage from './people/[account]/erasure/page.tsx';
 import PeoplePage from './people/page.tsx';
 import StoredTextPage from './publications/[incident]/page.tsx';
@@ -127,6 +131,28 @@ describe('reviews', () => {
     expect(beyond.text).toContain('That was the last page 2 explanations');
     expect(beyond.targetsOf('Review one by one')).toEqual([`/reviews?${filter}`]);
   });
+});
+
+it('only an instructor is offered a copy of the course, and changes to the cohort', async () => {
+  const [instructor, assistant] = [await someActor(), await someActor()];
+  const id = await cohortOf(instructor, assistant);
+  await database().membership.updateMany({ where: { accountId: assistant.id }, data: { assistant: true } });
+  await database().assignment.create({
+    data: { cohortId: id, kata: 'raft-election', title: 'Raft', opens: '2090-01-02T09:00', due: '2090-01-13T23:59' },
+  });
+  const read = async (actor: Actor) => {
+    const list = await readPage(CohortsPage, actor, { href: `/cohorts?copy=${id}` });
+    const home = await readPage(CohortPage, actor, { params: { id } });
+    return list.text + home.text + (await readPage(IncidentsPage, actor, { params: { id } })).text;
+  };
+  const [leading, assisting] = [await read(instructor), await read(assistant)];
+  for (const offer of ['New cohort name', 'Copy for next term', 'Rename', 'Archive cohort', 'Save choice']) {
+    expect(leading).toContain(offer);
+    expect(assisting).not.toContain(offer);
+  }
+  expect(leading).toMatch(/The last is then Friday,? 27 January 2090\./);
+  expect(assisting).toContain('Autumn Assistant');
+  await expect(readPage(OwnIncidentPage, assistant, { params: { id, own: 'new' } })).rejects.toThrow('404');
 });
 
 describe('the operator’s pages', () => {

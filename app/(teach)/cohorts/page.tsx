@@ -2,7 +2,8 @@
 import type { Metadata } from 'next';
 import { visibleText } from '#content/words/visible-text.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
-import { mayMakeCohort } from '#server/cohorts/cohort/policy.ts';
+import { listCopySources } from '#server/cohorts/cohort/copy-course.ts';
+import { mayLeadCohort, mayMakeCohort } from '#server/cohorts/cohort/policy.ts';
 import { listCohorts } from '#server/cohorts/cohort/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { LedgerHead } from '#ui/controls/ledger-head.tsx';
@@ -13,9 +14,11 @@ import { MakeCohort } from './_cohort/make-cohort.tsx';
 
 export const metadata: Metadata = { title: 'Cohorts' };
 
-export default async function CohortsPage() {
+export default async function CohortsPage({ searchParams }: { searchParams: Promise<{ copy?: string }> }) {
   const actor = await requireTeacher();
   const cohorts = (await listCohorts(actor)).filter(({ joinCode }) => joinCode !== null);
+  const led = cohorts.filter((place) => mayLeadCohort(actor, place).kind === 'allowed');
+  const [sources, { copy }] = await Promise.all([listCopySources(led.map(({ id }) => id)), searchParams]);
   return (
     <>
       <TopBar person={actor} />
@@ -32,14 +35,16 @@ export default async function CohortsPage() {
           <table className="ledger mt-5">
             <LedgerHead columns={['Cohort', ['Your role', 'max-wide:hidden'], 'Join code', ['Learners', 'num']]} />
             <tbody>
-              {cohorts.map(({ id, name, role, learners, archived, joinCode }) => (
+              {cohorts.map(({ id, name, role, assistant, learners, archived, joinCode }) => (
                 <tr key={id} className={archived ? 'text-ink-3' : undefined}>
                   <th scope="row" className="wrap-anywhere">
                     <Link href={`/cohorts/${id}`}>
                       <bdi>{visibleText(name)}</bdi>
                     </Link>
                   </th>
-                  <td className="max-wide:hidden">{role === 'instructor' ? 'Instructor' : 'Operator'}</td>
+                  <td className="max-wide:hidden">
+                    {role !== 'instructor' ? 'Operator' : assistant ? 'Assistant' : 'Instructor'}
+                  </td>
                   <td className="whitespace-nowrap">
                     {archived
                       ? 'Archived'
@@ -55,10 +60,8 @@ export default async function CohortsPage() {
             </tbody>
           </table>
         )}
-        {mayMakeCohort(actor).kind === 'allowed' && (
-          <div className="mt-8">
-            <MakeCohort />
-          </div>
+        {mayMakeCohort(actor, led.length > 0).kind === 'allowed' && (
+          <MakeCohort key={copy} sources={sources} copy={copy} />
         )}
       </main>
     </>

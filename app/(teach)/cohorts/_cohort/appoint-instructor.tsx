@@ -1,5 +1,5 @@
 'use client';
-/** Appoints an instructor by email, after showing whose account that is. */
+/** Appoints an instructor or an assistant by email, after showing whose account that is. */
 import { useId, useState, useTransition } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
@@ -8,10 +8,15 @@ import { Question } from '#ui/controls/ask-first.tsx';
 import { Button } from '#ui/controls/button.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 
+export const staffRights =
+  'Instructors and assistants see and review learners’ work, supervise exams, adjust grades and look after the roster. Only instructors change the course and the staff.';
+
 export function AppointInstructor({ cohort }: { cohort: string }) {
   const id = useId();
   const [email, setEmail] = useState('');
   const [found, setFound] = useState<Found | null>(null);
+  // A refusal resets the dialog's form, which must not lose the tick.
+  const [assistant, setAssistant] = useState(false);
   const [told, setTold] = useState('');
   const [pending, look] = useTransition();
   const find = () =>
@@ -72,8 +77,19 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
               whether they can sign in with it.
             </p>
           )}
+          <label className="flex items-center gap-2 font-medium text-ink">
+            <input
+              type="checkbox"
+              className="size-4 flex-none accent-ai"
+              name="assistant"
+              value="yes"
+              defaultChecked={assistant}
+              onChange={({ target }) => setAssistant(target.checked)}
+            />
+            Assistant
+          </label>
           <p>
-            Instructors can see and review learners’ work, grant extra time, appoint instructors and remove members.
+            {staffRights}
             {found.appointee.learnsHere &&
               ' This person will no longer be a learner in this cohort, so their grades will leave its gradebook.'}
           </p>

@@ -1,4 +1,4 @@
-/** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name and archiving. */
+/** A cohort's rarely needed settings, each folded away: joining, members, instructors, its name, archiving and copying. */
 import type { ReactNode } from 'react';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import { replaceJoinCodeByForm, stepDownByForm } from '#server/cohorts/cohort/actions.ts';
@@ -18,13 +18,13 @@ interface CohortDetailsProps {
 }
 
 export function CohortDetails({ cohort, own }: CohortDetailsProps) {
-  const { id, name, archived, joinCode, members, role, learners } = cohort;
+  const { id, name, archived, joinCode, members, role, learners, leads } = cohort;
   const instructors = members.filter((member) => member.role === 'instructor').length;
   const rows = members.map((one): PackedMember => [
     one.id,
     one.name,
     one.email,
-    one.role,
+    one.assistant ? 'assistant' : one.role,
     one.joinedAt.getTime(),
     one.removed,
     one.role === 'learner' && !one.gradesStay ? 1 : 0,
@@ -56,33 +56,46 @@ export function CohortDetails({ cohort, own }: CohortDetailsProps) {
           </div>
         </Details>
       )}
-      <Members cohort={id} count={members.length} members={JSON.stringify(rows)} own={own} />
+      <Members cohort={id} count={members.length} members={JSON.stringify(rows)} own={own} leads={leads} />
       <Details title="Instructors" note={instructors}>
-        <AppointInstructor cohort={id} />
+        {leads ? (
+          <AppointInstructor cohort={id} />
+        ) : (
+          <p className="text-13 text-ink-2">You’re an assistant. Only instructors change the course and the staff.</p>
+        )}
         {role === 'instructor' && (
           <div className="mt-3">
             <AskFirst
               label="Step down"
-              question="Step down as an instructor?"
+              question={`Step down as an ${cohort.assistant ? 'assistant' : 'instructor'}?`}
               yes="Step down"
               action={stepDownByForm}
               fields={{ cohort: id }}
             >
               <p>
                 You’ll no longer review this cohort’s work, and you’ll lose access to the cohort unless you’re an
-                operator. Another instructor can appoint you again.
+                operator. An instructor can appoint you again.
               </p>
             </AskFirst>
           </div>
         )}
       </Details>
-      <Details title="Name">
-        <RenameCohort cohort={id} name={name} />
-      </Details>
-      <Details title={archived ? 'Restore' : 'Archive'}>
-        <ArchiveCohort cohort={id} archived={archived} />
-      </Details>
+      {leads && (
+        <>
+          <Details title="Name">
+            <RenameCohort cohort={id} name={name} />
+          </Details>
+          <Details title={archived ? 'Restore' : 'Archive'}>
+            <ArchiveCohort cohort={id} archived={archived} />
+          </Details>
+        </>
+      )}
       <ul className="lines">
+        {leads && (
+          <li>
+            <Link href={`/cohorts?copy=${id}#new`}>Copy for next term</Link>
+          </li>
+        )}
         <li>
           <Link href={`/cohorts/${id}/changes`}>Change history</Link>
         </li>

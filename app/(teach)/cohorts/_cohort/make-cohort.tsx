@@ -1,48 +1,119 @@
 'use client';
-/** Creates a cohort from a name. Its dates use this browser's time zone until someone chooses another. */
-import { useActionState, useId } from 'react';
+/** Creates a cohort, with the standard course or a copy of another cohort's. */
+import { useActionState, useId, useState } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
 import { fieldLengthMax, idle } from '#contract/site/form-state.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { makeCohortByForm } from '#server/cohorts/cohort/actions.ts';
+import type { CopySource } from '#server/cohorts/cohort/copy-course.ts';
 import { Button } from '#ui/controls/button.tsx';
+import { Select } from './select.tsx';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */
 function fillInZone(field: HTMLInputElement | null): void {
   if (field) field.value = Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
 
-export function MakeCohort() {
+/** `copy` is the id of the source that starts chosen. */
+export function MakeCohort({ sources, copy }: { sources: readonly CopySource[]; copy?: string }) {
   const id = useId();
   const [state, send, pending] = useActionState(makeCohortByForm, idle);
   const refused = state.kind === 'refused' ? state : null;
+  const typed = refused?.values ?? {};
+  const [chosen, setChosen] = useState(typed['source'] ?? copy);
+  const source = sources.find((one) => one.id === chosen);
   return (
-    <form action={send} className="max-w-[28rem]">
-      <label htmlFor={id} className="field-label">
-        New cohort name
-      </label>
-      <div className="flex gap-2">
-        <input type="hidden" name="timeZone" ref={fillInZone} />
+    <form id="new" action={send} className="mt-8 grid max-w-[28rem] grid-cols-1 gap-4">
+      <input type="hidden" name="timeZone" ref={fillInZone} />
+      <label>
+        <span className="field-label">New cohort name</span>
         <input
-          id={id}
           className="input"
           name="name"
           required
           maxLength={fieldLengthMax}
           autoComplete="off"
           placeholder="Distributed systems, autumn"
-          defaultValue={refused?.values['name']}
-          key={refused?.values['name']}
-          aria-invalid={refused ? true : undefined}
-          aria-describedby={refused ? `${id}-note` : undefined}
+          defaultValue={typed['name']}
+          key={typed['name']}
+          aria-invalid={refused?.field === 'name' || undefined}
+          aria-describedby={refused ? `${id}-refusal` : undefined}
         />
-        <Button type="submit" look="primary" size="big" aria-disabled={pending}>
-          Create cohort
-        </Button>
-      </div>
+      </label>
+      {sources.length > 0 && (
+        <div>
+          <label htmlFor={id} className="field-label">
+            Course
+          </label>
+          <Select
+            id={id}
+            name="source"
+            defaultValue={source?.id}
+            key={typed['source']}
+            onChange={({ target }) => setChosen(target.value)}
+            aria-describedby={`${id}-hint`}
+          >
+            <option value="">The standard course</option>
+            {sources.map((one) => (
+              <option key={one.id} value={one.id}>
+                A copy of {visibleText(one.name)}
+              </option>
+            ))}
+          </Select>
+          <p id={`${id}-hint`} className="hint">
+            A copy has the assignments, incidents and notes on rules, but no people, other dates or room codes.
+          </p>
+        </div>
+      )}
+      {source?.dates && <FirstDay key={source.id} {...source.dates} />}
       {refused && (
-        <p id={`${id}-note`} role="alert" className="mt-1 text-12 text-shu">
+        <p id={`${id}-refusal`} role="alert" className="text-12 text-shu">
           {refused.message}
         </p>
       )}
+      <Button type="submit" look="primary" size="big" className="justify-self-start" aria-disabled={pending}>
+        {source ? 'Copy for next term' : 'Create cohort'}
+      </Button>
     </form>
+  );
+}
+
+const fullDay = new Intl.DateTimeFormat('en-GB', { dateStyle: 'full', timeZone: 'UTC' });
+const weekday = new Intl.DateTimeFormat('en-GB', { weekday: 'long', timeZone: 'UTC' });
+
+function FirstDay({ suggested, days }: NonNullable<CopySource['dates']>) {
+  const id = useId();
+  const [day, setDay] = useState(suggested);
+  // The field also takes years of five digits.
+  const firstMs = day.length === 10 ? Date.parse(day) : NaN;
+  const usual = weekday.format(Date.parse(suggested));
+  return (
+    <div>
+      <label htmlFor={id} className="field-label">
+        First date
+      </label>
+      <input
+        id={id}
+        className="input"
+        type="date"
+        name="firstDay"
+        required
+        min="2000-01-01"
+        max="2099-12-31"
+        value={day}
+        onChange={({ target }) => setDay(target.value)}
+        aria-describedby={`${id}-hint`}
+      />
+      {/* Browsers punctuate a date differently from the server. */}
+      <p id={`${id}-hint`} className="hint" aria-live="polite" suppressHydrationWarning>
+        {[
+          'All dates move with it, and keep their times.',
+          !Number.isNaN(firstMs) && `The last is then ${fullDay.format(firstMs + days * dayMs)}.`,
+          !Number.isNaN(firstMs) && weekday.format(firstMs) !== usual && `Choose a ${usual} to keep the weekdays.`,
+        ]
+          .filter(Boolean)
+          .join(' ')}
+      </p>
+    </div>
   );
 }

@@ -1,18 +1,19 @@
 'use client';
 /**
- * A cohort's members, with their emails and a button to remove each. Rendered on demand, because there may be hundreds.
+ * A cohort's members, with their emails and buttons to change them. Rendered on demand, because there may be hundreds.
  */
 import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { dismissMemberByForm } from '#server/cohorts/cohort/actions.ts';
+import { appointInstructorByForm, dismissMemberByForm } from '#server/cohorts/cohort/actions.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Moment } from '#ui/time/moment.tsx';
+import { staffRights } from './appoint-instructor.tsx';
 
 interface Member {
   id: string;
   name: string;
   email: string;
-  role: 'learner' | 'instructor';
+  role: 'learner' | 'instructor' | 'assistant';
   joinedMs: number;
   removed: boolean;
   /** A learner who has not agreed that their grades stay with the cohort. */
@@ -47,9 +48,11 @@ interface MembersProps {
   members: string;
   /** The viewer's account. Viewers step down rather than remove themselves. */
   own: string;
+  /** Whether the viewer may change the staff. */
+  leads: boolean;
 }
 
-export function Members({ cohort, count, members, own }: MembersProps) {
+export function Members({ cohort, count, members, own, leads }: MembersProps) {
   const [open, setOpen] = useState(false);
   const [told, setTold] = useState('');
   return (
@@ -74,10 +77,21 @@ export function Members({ cohort, count, members, own }: MembersProps) {
                 )}
               </span>
               <span className="num text-12 text-ink-3">
-                {member.role === 'instructor' && <b className="block font-medium text-ink-2">Instructor</b>}
+                {member.role !== 'learner' && (
+                  <b className="block font-medium text-ink-2">
+                    {member.role === 'assistant' ? 'Assistant' : 'Instructor'}
+                  </b>
+                )}
                 <Moment ms={member.joinedMs} />
               </span>
-              {member.id !== own && <Dismiss cohort={cohort} member={member} onDone={setTold} />}
+              {member.id !== own && (leads || member.role === 'learner') && (
+                <span className="grid justify-items-end">
+                  {member.role !== 'learner' && !member.removed && (
+                    <ChangeRole cohort={cohort} member={member} onDone={setTold} />
+                  )}
+                  <Dismiss cohort={cohort} member={member} onDone={setTold} />
+                </span>
+              )}
             </li>
           ))}
         </ul>
@@ -86,13 +100,35 @@ export function Members({ cohort, count, members, own }: MembersProps) {
   );
 }
 
-interface DismissProps {
+interface ChangeProps {
   cohort: string;
   member: Member;
   onDone: (message: string) => void;
 }
 
-function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDone }: DismissProps) {
+function ChangeRole({ cohort, member: { name, email, role }, onDone }: ChangeProps) {
+  const other = role === 'assistant' ? 'instructor' : 'assistant';
+  return (
+    <AskFirst
+      quiet
+      label="Change role"
+      name={`Change role of ${name}`}
+      question={
+        <>
+          Make <bdi>{visibleText(name)}</bdi> an {other}?
+        </>
+      }
+      yes={`Make ${other}`}
+      action={appointInstructorByForm}
+      fields={{ cohort, email, assistant: other === 'assistant' ? 'yes' : 'no' }}
+      onDone={onDone}
+    >
+      <p>{staffRights}</p>
+    </AskFirst>
+  );
+}
+
+function Dismiss({ cohort, member: { id, name, email, role, earlierTerms }, onDone }: ChangeProps) {
   return (
     <AskFirst
       quiet

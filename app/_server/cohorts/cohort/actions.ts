@@ -13,6 +13,7 @@ import { answerJson } from '#server/requests/request/json-action.ts';
 import { requireActor, currentCaller, type Actor } from '#server/requests/session/session.ts';
 import { answerSharing } from './agreement.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode, type CohortDone } from './cohorts.ts';
+import { copyCohort } from './copy-course.ts';
 import {
   appointInstructor,
   dismissMember,
@@ -22,7 +23,6 @@ import {
   findAppointee,
   type Appointee,
 } from './members.ts';
-import { mayMakeCohort } from './policy.ts';
 import { withTerms } from './with-terms.ts';
 
 const cohort = z.uuid(missing.cohort);
@@ -47,18 +47,27 @@ const answer = <Input>(
     data,
   );
 
-/** Fields `name` and `timeZone`, which the browser fills in. Redirects to the new cohort's page. */
+const newCohort = z.object({
+  name: nameSchema,
+  /** The cohort whose course to copy. Empty for the standard course. */
+  source: z.literal('').or(cohort).optional(),
+  firstDay: z.iso.date('Choose the day of the course’s first date.').optional(),
+  /** The browser's. A copy keeps its source's. */
+  timeZone: timeZoneSchema.catch('UTC'),
+});
+
+/** Redirects to the new cohort's page. */
 export async function makeCohortByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answerForm(
     {
-      schema: z.object({ name: nameSchema, timeZone: timeZoneSchema.catch('UTC') }),
+      schema: newCohort,
       who: requireActor,
-      may: mayMakeCohort,
-      async act(actor, { name, timeZone }): Promise<Outcome> {
-        const made = await makeCohort(actor, name, timeZone);
-        if (made.kind === 'refused') return made;
-        // A redirect keeps the layout, whose menu gains Reviews and Cohorts with the first cohort.
+      async act(actor, { name, source, firstDay, timeZone }): Promise<Outcome> {
+        const made = await (source ? copyCohort(actor, { source, name, firstDay }) : makeCohort(actor, name, timeZone));
+        // A redirect keeps the layout, whose menu gains Reviews and Cohorts with the first cohort. After a refusal, the
+        // form may need dates that its source has gained.
         refresh();
+        if (made.kind === 'refused') return made;
         redirect(`/cohorts/${made.id}`);
       },
     },
@@ -105,13 +114,13 @@ export async function joinCohortByForm(_state: FormState, data: FormData): Promi
   );
 }
 
-/** Fields `cohort` and `email`. The page posts this after showing who owns the email (`findAppointeeByEmail`). */
+/** Fields `cohort`, `email` and the tick `assistant`. The page first shows who owns the email (`findAppointeeByEmail`). */
 export async function appointInstructorByForm(_state: FormState, data: FormData): Promise<FormState> {
   return answer(
-    z.object({ cohort, email: emailSchema }),
+    z.object({ cohort, email: emailSchema, assistant: yesOrNo.optional() }),
     data,
-    (actor, { cohort, email }) => appointInstructor(actor, cohort, email),
-    ({ email }) => `${email} is now an instructor in this cohort.`,
+    (actor, { cohort, email, assistant }) => appointInstructor(actor, cohort, email, assistant === 'yes'),
+    ({ email, assistant }) => `${email} is now an ${assistant === 'yes' ? 'assistant' : 'instructor'} in this cohort.`,
   );
 }
 

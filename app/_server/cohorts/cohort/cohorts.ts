@@ -1,5 +1,6 @@
 /** Creates, renames and archives cohorts, and replaces their join codes. members.ts handles membership. */
 import { catalogue } from '#content/catalogue.ts';
+import { dayMs } from '#contract/time-units.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
@@ -9,26 +10,60 @@ import { database } from '#server/database.ts';
 import { refused, missing, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdCohort } from './hold-cohort.ts';
+import { refusalToLead } from './managed.ts';
 import { mayMakeCohort, mayManageCohort } from './policy.ts';
-import { roleIn } from './roles.ts';
+import { leading, roleIn } from './roles.ts';
 import { countWriting } from './running-exams.ts';
 
 export type CohortDone<Value = object> = ({ kind: 'done' } & Value) | Refused;
 
 const standardCourse = catalogue.filter(({ required }) => required).map(({ slug, title }) => ({ kata: slug, title }));
 
-/** Creates a cohort, with its creator as instructor. */
-export async function makeCohort(actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> {
-  const decision = mayMakeCohort(actor);
-  if (decision.kind === 'denied') return refused(decision.message);
-  const memberships = { create: { accountId: actor.id, role: 'instructor', joinedAt: now() } } as const;
-  return database().$transaction(async (transaction) => {
-    const data = { name, timeZone, joinCode: newJoinCode(), memberships, assignments: { create: standardCourse } };
-    const { id } = await transaction.cohort.create({ data, select: { id: true } });
-    await keepChange(transaction, { kind: 'cohort-made', detail: { name }, by: actor.id, cohort: id });
+/** Creates a cohort with the standard course. */
+export const makeCohort = (actor: Actor, name: string, timeZone = 'UTC'): Promise<CohortDone<{ id: string }>> =>
+  createCohort(actor, { name }, (transaction, cohort) =>
+    transaction.cohort.create({ data: { ...cohort, timeZone, assignments: { create: standardCourse } } }),
+  );
+
+/** Nobody can delete a cohort. The limit spares operators, who may set up a whole department. */
+const cohortsPerDayMax = 20;
+const doubleClickMs = 10_000;
+
+/**
+ * `insert` adds a course to `cohort`, whose only member is the actor. If they have just created a cohort with the same
+ * `detail`, and nobody has joined it, this returns that one.
+ */
+export const createCohort = (
+  actor: Actor,
+  detail: { name: string; from?: string },
+  insert: (transaction: Prisma.TransactionClient, cohort: Prisma.CohortCreateInput) => Promise<{ id: string }>,
+): Promise<CohortDone<{ id: string }>> =>
+  database().$transaction(async (transaction) => {
+    const accountId = actor.id;
+    const decision = mayMakeCohort(
+      actor,
+      (await transaction.membership.count({ where: { accountId, ...leading } })) > 0,
+    );
+    if (decision.kind === 'denied') return refused(decision.message);
+
+    await transaction.$executeRaw`select pg_advisory_xact_lock(hashtextextended(${`cohorts of ${accountId}`}, 0))`;
+    const madeWithin = (ms: number) => ({ kind: 'cohort-made', byId: accountId, at: { gt: new Date(+now() - ms) } });
+    const twin = await transaction.change.findFirst({
+      where: {
+        ...madeWithin(doubleClickMs),
+        detail: { equals: detail },
+        cohort: { memberships: { every: { accountId } } },
+      },
+    });
+    if (twin) return { kind: 'done', id: twin.cohortId! };
+    if (!actor.operator && (await transaction.change.count({ where: madeWithin(dayMs) })) >= cohortsPerDayMax)
+      return refused(`You can create ${cohortsPerDayMax} cohorts a day. Try again tomorrow, or ask an operator.`);
+
+    const memberships = { create: { accountId, role: 'instructor', joinedAt: now() } } as const;
+    const { id } = await insert(transaction, { name: detail.name, joinCode: newJoinCode(), memberships });
+    await keepChange(transaction, { kind: 'cohort-made', detail, by: accountId, cohort: id });
     return { kind: 'done', id };
   });
-}
 
 type Cohort = Prisma.CohortGetPayload<object>;
 
@@ -47,8 +82,9 @@ export async function manage<Value>(
   });
 }
 
-/** Refuses unless the actor manages the cohort. An unchanged name succeeds and is not logged. */
-export const renameCohort = (actor: Actor, cohortId: string, name: string): Promise<CohortDone> =>
+/** An unchanged name succeeds and is not logged. */
+export const renameCohort = async (actor: Actor, cohortId: string, name: string): Promise<CohortDone> =>
+  (await refusalToLead(actor, cohortId)) ??
   manage(actor, cohortId, async (transaction, { name: from }) => {
     if (name === from) return { kind: 'done' };
     await transaction.cohort.update({ where: { id: cohortId }, data: { name } });
@@ -73,7 +109,8 @@ export const replaceJoinCode = (actor: Actor, cohortId: string): Promise<CohortD
  * Archives or restores a cohort. While it is archived, its codes admit nobody and its instructors see no learners'
  * work, only final grades.
  */
-export const archiveCohort = (actor: Actor, cohortId: string, archived: boolean): Promise<CohortDone> =>
+export const archiveCohort = async (actor: Actor, cohortId: string, archived: boolean): Promise<CohortDone> =>
+  (await refusalToLead(actor, cohortId)) ??
   manage(actor, cohortId, async (transaction, { archivedAt }) => {
     if ((archivedAt !== null) === archived) return { kind: 'done' };
     if (archived && (await countWriting(transaction, cohortId)).size > 0)

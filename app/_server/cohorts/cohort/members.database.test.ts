@@ -5,8 +5,8 @@ import { someActor, someConfirmedActor, withServerDatabase } from '#server/testi
 import { selectOptionalCohortChanges } from '../change/queries.ts';
 import { archiveCohort, makeCohort, renameCohort, replaceJoinCode } from './cohorts.ts';
 import { appointInstructor, dismissMember, findAppointee, joinCohort, leaveCohort, stepDown } from './members.ts';
-import { selectOptionalCohort } from './queries.ts';
-import { roleIn } from './roles.ts';
+import { pageCohorts, selectOptionalCohort } from './queries.ts';
+import { placeIn, roleIn } from './roles.ts';
 
 withServerDatabase();
 
@@ -88,6 +88,58 @@ describe('an instructor', () => {
     expect(await dismissMember(learner, id, instructor.id)).toEqual(refused('Cohort not found'));
     expect(await dismissMember((await someClass()).instructor, id, learner.id)).toEqual(refused('Cohort not found'));
     expect(await dismissMember(instructor, id, operator.id)).toEqual(done);
+  });
+});
+
+describe('an assistant', () => {
+  /** Its instructor is the only one, because the operator has left. */
+  async function someAssisted() {
+    const { id, operator, instructor, learner } = await someClass();
+    const assistant = await someActor();
+    await appointInstructor(instructor, id, assistant.email, true);
+    await stepDown(operator, id);
+    return { id, operator, instructor, learner, assistant };
+  }
+
+  it('an assistant dismisses learners, but changes no staff and creates no cohort', async () => {
+    const { id, instructor, learner, assistant } = await someAssisted();
+    expect(await selectOptionalCohort(assistant, id)).toMatchObject({ assistant: true, leads: false });
+    expect(await pageCohorts(assistant, { after: undefined, take: 9 })).toMatchObject([
+      { role: 'instructor', assistant: true },
+    ]);
+    expect(await dismissMember(assistant, id, instructor.id)).toEqual(refused('An assistant can’t'));
+    expect(await appointInstructor(assistant, id, assistant.email)).toEqual(refused('An assistant can’t'));
+    expect(await makeCohort(assistant, 'Mine')).toEqual(refused('Only an instructor'));
+    expect(await dismissMember(assistant, id, learner.id)).toEqual(done);
+  });
+
+  it('an assistant does not replace the last instructor, even if two act at once', async () => {
+    const { id, operator, instructor, assistant } = await someAssisted();
+    expect(await stepDown(instructor, id)).toEqual(refused('only instructor'));
+    expect(await dismissMember(operator, id, instructor.id)).toEqual(refused('only instructor'));
+    expect(await appointInstructor(operator, id, instructor.email, true)).toEqual(refused('only instructor'));
+    expect(await appointInstructor(instructor, id, assistant.email)).toEqual(done);
+    const both = await Promise.all([appointInstructor(operator, id, assistant.email, true), stepDown(instructor, id)]);
+    expect(both.map(({ kind }) => kind).toSorted()).toEqual(['done', 'refused']);
+  });
+
+  it('an assistant who steps down returns without the mark, and the log shows each role once', async () => {
+    const { id, instructor, assistant } = await someAssisted();
+    expect(await stepDown(assistant, id)).toEqual(done);
+    await joinCohort(assistant, await joinCodeOf(id));
+    expect(await placeIn(id, assistant.id)).toEqual({ role: 'learner', assistant: false });
+    await appointInstructor(instructor, id, assistant.email, true);
+    await appointInstructor(instructor, id, assistant.email, true);
+    await dismissMember(instructor, id, assistant.id);
+    await appointInstructor(instructor, id, assistant.email);
+    expect(await placeIn(id, assistant.id)).toEqual({ role: 'instructor', assistant: false });
+    const where = { kind: 'instructor-appointed', aboutId: assistant.id };
+    const logged = await database().change.findMany({ where, orderBy: { id: 'asc' } });
+    expect(logged.map(({ detail }) => detail)).toEqual([
+      { assistant: true },
+      { assistant: true },
+      { assistant: false },
+    ]);
   });
 });
 

@@ -12,8 +12,9 @@ import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
 import { holdCohort } from './hold-cohort.ts';
-import { mayBeAppointed, mayDismiss, mayJoin, mayManageCohort, mayStepDown } from './policy.ts';
-import { roleIn } from './roles.ts';
+import { refusalToLead } from './managed.ts';
+import { mayBeAppointed, mayDemote, mayDismiss, mayJoin, mayLeadCohort, mayStepDown, type Role } from './policy.ts';
+import { placeIn, readDeparting, roleIn } from './roles.ts';
 import { countWriting, hasExamDue } from './running-exams.ts';
 
 /** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
@@ -39,7 +40,7 @@ export async function addLearner(
   { id: accountId }: Pick<Actor, 'id'>,
 ): Promise<void> {
   const at = now();
-  const place = { role: 'learner', sharesSince: at, gradesStaySince: at } as const;
+  const place = { role: 'learner', assistant: false, sharesSince: at, gradesStaySince: at } as const;
   // The join date is kept, so work submitted in between counts as submitted here and its key stays hidden.
   const rejoined = await transaction.membership.updateMany({
     where: { cohortId, accountId, leftAt: { not: null } },
@@ -78,42 +79,58 @@ export async function findAppointee(
 ): Promise<CohortDone<{ appointee: Appointee }>> {
   const found = await findCandidate(actor, cohortId, email);
   if (found.kind === 'refused') return found;
-  const { account } = found;
-  const role = await roleIn(cohortId, account.id);
-  if (role === 'instructor') return refused(`${account.name} is already an instructor in this cohort.`);
+  const { account, role } = found;
+  if (role === 'instructor')
+    return refused(`${account.name} is already an instructor or assistant here. Change their role under Members.`);
   const { name, createdAt: since } = account;
   const confirmed = account.emailConfirmedAt !== null;
   const learnsHere = role === 'learner' || (await listGrading(database(), account.id)).includes(cohortId);
   return { kind: 'done', appointee: { name, email, confirmed, since, learnsHere } };
 }
 
-/** Makes the owner of this email an instructor of the cohort. */
-export async function appointInstructor(actor: Actor, cohortId: string, email: string): Promise<CohortDone> {
+/** Makes the owner of this email an instructor or an assistant, even if they are now the other. */
+export async function appointInstructor(
+  actor: Actor,
+  cohortId: string,
+  email: string,
+  assistant = false,
+): Promise<CohortDone> {
   const found = await findCandidate(actor, cohortId, email);
   if (found.kind === 'refused') return found;
   const { account } = found;
   return holdCohort(cohortId, 'grades', async (transaction) => {
+    const own = await placeIn(cohortId, actor.id, transaction);
+    const member = await readDeparting(cohortId, account.id, transaction);
+    const decision = assistant ? mayDemote(actor, own, member) : mayLeadCohort(actor, own);
+    if (decision.kind === 'denied') return refused(decision.message);
+    if (member.place?.role === 'instructor' && member.place.assistant === assistant) return { kind: 'done' };
     // The room lists no instructors, so nobody could grant them minutes or admit their browser.
     if ((await countWriting(transaction, cohortId, account.id)).size > 0)
       return refused(`${account.name} is sitting an exam in this cohort. Appoint them once it ends.`);
     await transaction.membership.upsert({
       where: { cohortId_accountId: { cohortId, accountId: account.id } },
-      create: { cohortId, accountId: account.id, role: 'instructor', joinedAt: now() },
-      update: { role: 'instructor', leftAt: null },
+      create: { cohortId, accountId: account.id, role: 'instructor', assistant, joinedAt: now() },
+      update: { role: 'instructor', assistant, leftAt: null },
     });
     const kept = { by: actor.id, cohort: cohortId, about: account.id };
-    await keepChange(transaction, { kind: 'instructor-appointed', detail: {}, ...kept });
+    await keepChange(transaction, { kind: 'instructor-appointed', detail: { assistant }, ...kept });
     return { kind: 'done' };
   });
 }
 
-async function findCandidate(actor: Actor, cohortId: string, email: string): Promise<CohortDone<{ account: Account }>> {
-  const managing = mayManageCohort(actor, await roleIn(cohortId, actor.id));
-  if (managing.kind === 'denied') return refused(managing.message);
+async function findCandidate(
+  actor: Actor,
+  cohortId: string,
+  email: string,
+): Promise<CohortDone<{ account: Account; role: Role }>> {
+  const refusal = await refusalToLead(actor, cohortId);
+  if (refusal) return refusal;
   const account = await database().account.findUnique({ where: { email, removedAt: null } });
   if (account === null) return refused('No account uses this email. Ask them to create an account first.');
+  const role = await roleIn(cohortId, account.id);
   const decision = mayBeAppointed(account, mailIsOn());
-  return decision.kind === 'denied' ? refused(decision.message) : { kind: 'done', account };
+  if (decision.kind === 'denied' && role !== 'instructor') return refused(decision.message);
+  return { kind: 'done', account, role };
 }
 
 /** Removes the actor as a learner. Their terms decide what stays with the cohort (kept-work.ts). */
@@ -140,8 +157,7 @@ export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone>
 /** Stops instructing a cohort. */
 export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
   holdCohort(cohortId, 'whole', async (transaction) => {
-    const role = await roleIn(cohortId, actor.id, transaction);
-    const decision = mayStepDown(role, await countInstructors(transaction, cohortId, actor.id));
+    const decision = mayStepDown(await readDeparting(cohortId, actor.id, transaction));
     if (decision.kind === 'denied') return refused(decision.message);
     await end(transaction, cohortId, actor.id);
     const kept = { by: actor.id, cohort: cohortId, about: actor.id };
@@ -152,25 +168,14 @@ export const stepDown = (actor: Actor, cohortId: string): Promise<CohortDone> =>
 /** Dismisses a learner or another instructor. A learner's submitted work stays with the cohort, as if they had left. */
 export const dismissMember = (actor: Actor, cohortId: string, accountId: string): Promise<CohortDone> =>
   holdCohort(cohortId, 'whole', async (transaction) => {
-    const instructors = await countInstructors(transaction, cohortId, accountId);
-    const role = await roleIn(cohortId, accountId, transaction);
-    const own = await roleIn(cohortId, actor.id, transaction);
-    const decision = mayDismiss(actor, own, { id: accountId, role }, instructors);
+    const member = await readDeparting(cohortId, accountId, transaction);
+    const decision = mayDismiss(actor, await placeIn(cohortId, actor.id, transaction), member);
     if (decision.kind === 'denied') return refused(decision.message);
     await end(transaction, cohortId, accountId);
-    const kind = role === 'learner' ? 'learner-dismissed' : 'instructor-dismissed';
+    const kind = member.place!.role === 'learner' ? 'learner-dismissed' : 'instructor-dismissed';
     await keepChange(transaction, { kind, detail: {}, by: actor.id, cohort: cohortId, about: accountId });
     return { kind: 'done' };
   });
-
-/**
- * Call it under the cohort's lock, so that two who step down at once cannot leave it without an instructor. A removed
- * account can replace nobody, so it counts only if it is the one `leaving`.
- */
-function countInstructors(transaction: Prisma.TransactionClient, cohortId: string, leaving: string): Promise<number> {
-  const account = { OR: [{ removedAt: null }, { id: leaving }] };
-  return transaction.membership.count({ where: { cohortId, role: 'instructor', leftAt: null, account } });
-}
 
 async function end(transaction: Prisma.TransactionClient, cohortId: string, accountId: string): Promise<void> {
   await transaction.membership.update({

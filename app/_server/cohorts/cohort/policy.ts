@@ -6,9 +6,9 @@ import type { Actor } from '#server/requests/session/actor.ts';
 /** A user's role in a cohort. Null if they never joined or have left. */
 export type Role = 'learner' | 'instructor' | null;
 
-/** Only operators create cohorts. Instructors are appointed to existing ones. */
-export const mayMakeCohort = (actor: Actor): Decision =>
-  actor.operator ? allowed : denied('Only an operator can create cohorts.');
+/** `leadsOne` is whether the actor is an instructor, and no mere assistant, in any open or archived cohort. */
+export const mayMakeCohort = (actor: Actor, leadsOne: boolean): Decision =>
+  actor.operator || leadsOne ? allowed : denied('Only an instructor or an operator can create cohorts.');
 
 /** A cohort's managers are its instructors and the operator, who appoints them. */
 export const mayManageCohort = (actor: Actor, role: Role): Decision =>
@@ -45,23 +45,36 @@ export function mayBeAppointed(
   );
 }
 
-/** `instructors` is how many the cohort has. One must remain to review the learners' prose. */
-export function mayStepDown(role: Role, instructors: number): Decision {
-  if (role !== 'instructor') return denied('You aren’t an instructor in this cohort.');
-  return instructors > 1
-    ? allowed
-    : denied('You’re the only instructor. Appoint another one first, or archive the cohort.');
+/** A member whose role is about to end or change. */
+export interface Departing {
+  id: string;
+  place: StaffPlace;
+  /** Whether no other instructor could then change the course or the staff. */
+  isLastInstructor: boolean;
 }
 
-/** A cohort's managers may dismiss its learners and its other instructors. */
-export function mayDismiss(actor: Actor, own: Role, member: { id: string; role: Role }, instructors: number): Decision {
-  const manages = mayManageCohort(actor, own);
+export function mayStepDown({ place, isLastInstructor }: Departing): Decision {
+  if (place?.role !== 'instructor') return denied('You aren’t an instructor in this cohort.');
+  return isLastInstructor
+    ? denied('You’re the only instructor. Appoint another one first, or archive the cohort.')
+    : allowed;
+}
+
+/** Whether the actor may take an instructor's or an assistant's role from a member. */
+export function mayDemote(actor: Actor, own: StaffPlace, member: Departing): Decision {
+  const leads = mayLeadCohort(actor, own);
+  return leads.kind === 'allowed' && member.isLastInstructor
+    ? denied('They’re the only instructor. Appoint another one first.')
+    : leads;
+}
+
+/** All of a cohort's managers may dismiss its learners. */
+export function mayDismiss(actor: Actor, own: StaffPlace, member: Departing): Decision {
+  const manages = mayManageCohort(actor, own?.role ?? null);
   if (manages.kind === 'denied') return manages;
-  if (member.role === null) return denied('They’re no longer in this cohort.');
+  if (!member.place) return denied('They’re no longer in this cohort.');
   if (member.id === actor.id) return denied('To leave, step down as an instructor.');
-  return member.role === 'learner' || instructors > 1
-    ? allowed
-    : denied('They’re the only instructor. Appoint another one first.');
+  return member.place.role === 'learner' ? allowed : mayDemote(actor, own, member);
 }
 
 /**

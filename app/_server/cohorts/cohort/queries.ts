@@ -8,12 +8,14 @@ import { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
-import { mayManageCohort, type Role } from './policy.ts';
+import { mayLeadCohort, mayManageCohort, type Role } from './policy.ts';
 
 export type CohortRow = {
   id: string;
   name: string;
   role: Role;
+  /** Whether the actor is an instructor here who may change neither the course nor the staff. */
+  assistant: boolean;
   learners: number;
   archived: boolean;
   /** The zone's IANA name. */
@@ -22,7 +24,7 @@ export type CohortRow = {
   joinCode: string | null;
 };
 
-export type CohortDetail = CohortRow & Members;
+export type CohortDetail = CohortRow & Members & { leads: boolean };
 
 export type Members = {
   members: Member[];
@@ -36,6 +38,7 @@ export type Member = {
   name: string;
   email: string;
   role: 'learner' | 'instructor';
+  assistant: boolean;
   joinedAt: Date;
   /** Their account was removed: they cannot sign in until an operator restores it. */
   removed: boolean;
@@ -62,7 +65,7 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
   const cohorts = await database().cohort.findMany({
     where: { id, ...listedFor(actor) },
     include: {
-      memberships: { where: { ...present, accountId: actor.id }, select: { role: true } },
+      memberships: { where: { ...present, accountId: actor.id }, select: { role: true, assistant: true } },
       _count: { select: { memberships: { where: { ...present, role: 'learner', account: { removedAt: null } } } } },
     },
     orderBy: [{ archivedAt: { sort: 'asc', nulls: 'first' } }, { name: 'asc' }, { id: 'asc' }],
@@ -74,6 +77,7 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
       id,
       name,
       role,
+      assistant: memberships[0]?.assistant ?? false,
       archived: archivedAt !== null,
       timeZone: storedZone(timeZone),
       learners: _count.memberships,
@@ -89,7 +93,7 @@ export async function pageCohorts(
 ): Promise<Omit<CohortRow, 'learners' | 'joinCode'>[]> {
   const cohorts = await database().cohort.findMany({
     where: { id: { gt: after }, ...listedFor(actor) },
-    include: { memberships: { where: { ...present, accountId: actor.id }, select: { role: true } } },
+    include: { memberships: { where: { ...present, accountId: actor.id }, select: { role: true, assistant: true } } },
     orderBy: { id: 'asc' },
     take,
   });
@@ -97,6 +101,7 @@ export async function pageCohorts(
     id,
     name,
     role: memberships[0]?.role ?? null,
+    assistant: memberships[0]?.assistant ?? false,
     archived: archivedAt !== null,
     timeZone: storedZone(timeZone),
   }));
@@ -107,14 +112,14 @@ export const selectOptionalCohort = cache(async (actor: Actor, id: string): Prom
   if (!isUuid(id)) return null;
   const [cohort] = await listCohorts(actor, id);
   if (cohort === undefined || mayManageCohort(actor, cohort.role).kind === 'denied') return null;
-  return { ...cohort, ...(await readMembers(id)) };
+  return { ...cohort, leads: mayLeadCohort(actor, cohort).kind === 'allowed', ...(await readMembers(id)) };
 });
 
 /** `among` narrows them to some accounts. Checks no policy. */
 export async function readMembers(id: string, among?: readonly string[]): Promise<Members> {
   const query = Prisma.sql`
-    select a.id, a.name, a.email, m.role::text, ${ms('m."joinedAt"')} as "joinedMs", a."removedAt" is not null as removed,
-      m.role = 'learner' and ${sharesGrades} as shares, examined,
+    select a.id, a.name, a.email, m.role::text, m.assistant, ${ms('m."joinedAt"')} as "joinedMs",
+      a."removedAt" is not null as removed, m.role = 'learner' and ${sharesGrades} as shares, examined,
       m.role = 'learner' and m."gradesStaySince" is not null as "gradesStay", ${ms('m."leftAt"')} as "leftMs"
     from "Membership" m join "Account" a on a.id = m."accountId"
     cross join lateral (select m.role = 'learner' and m."accountId" in (${examinedIn(id, among)}) as examined) as exams
@@ -123,12 +128,13 @@ export async function readMembers(id: string, among?: readonly string[]): Promis
     order by m.role desc, m."joinedAt", a.id`;
   const detail: Members = { members: [], former: [] };
   for (const row of await readBulk<MemberRow>(database(), query)) {
-    const { name, email, role, removed, shares, gradesStay, examined, joinedMs, leftMs } = row;
+    const { name, email, role, assistant, removed, shares, gradesStay, examined, joinedMs, leftMs } = row;
     const member = {
       id: row.id,
       name,
       email,
       role,
+      assistant,
       removed,
       shares,
       gradesStay,

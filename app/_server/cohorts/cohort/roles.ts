@@ -2,14 +2,30 @@
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import type { Role } from './policy.ts';
+import type { Departing, Role, StaffPlace } from './policy.ts';
 
 type Source = Pick<Prisma.TransactionClient, 'membership'>;
 
-/** A user's current role in a cohort. Pass `from` to read inside a transaction. */
-export const roleIn = async (cohortId: string, accountId: string, from: Source = database()): Promise<Role> =>
-  (await from.membership.findFirst({ where: { cohortId, accountId, leftAt: null }, select: { role: true } }))?.role ??
-  null;
+/** A user's current membership of a cohort. Pass `from` to read inside a transaction. */
+export const placeIn = (cohortId: string, accountId: string, from: Source = database()): Promise<StaffPlace> =>
+  from.membership.findFirst({ where: { cohortId, accountId, leftAt: null }, select: { role: true, assistant: true } });
+
+export const roleIn = async (cohortId: string, accountId: string, from?: Source): Promise<Role> =>
+  (await placeIn(cohortId, accountId, from))?.role ?? null;
+
+/** Matches the memberships of instructors who are no assistants. */
+export const leading = { role: 'instructor', assistant: false, leftAt: null } as const;
+
+/**
+ * Call it under the cohort's lock, so that two who act at once cannot leave it without an instructor. Neither an
+ * assistant nor a removed account replaces one.
+ */
+export async function readDeparting(cohortId: string, id: string, from: Source): Promise<Departing> {
+  const place = await placeIn(cohortId, id, from);
+  if (place?.role !== 'instructor' || place.assistant) return { id, place, isLastInstructor: false };
+  const others = { cohortId, ...leading, account: { id: { not: id }, removedAt: null } };
+  return { id, place, isLastInstructor: (await from.membership.count({ where: others })) === 0 };
+}
 
 /** Whether this actor currently instructs the learner, regardless of any submitted text. */
 export async function instructsLearner(actor: Actor, accountId: string): Promise<boolean> {

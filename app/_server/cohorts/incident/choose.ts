@@ -10,7 +10,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { changeCourse, type Unconfirmed } from '../assignment/change-course.ts';
 import { confirmationSchema } from '../assignment/preview.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
+import { refusalToLead } from '../cohort/managed.ts';
 import { readChoices } from './select-choice.ts';
 
 const slugs = z.array(z.string().max(fieldLimits.incident)).max(200);
@@ -32,8 +32,7 @@ export const choose = (actor: Caller, given: unknown): Promise<Chosen> =>
     {
       schema: choiceSchema,
       invalid: 'This page is out of date. Reload it and try again.',
-      find: { subject: (actor, { cohort }) => selectManagedCohort(actor, cohort), orSay: missing.cohort },
-      act: saveChoice,
+      act: async (actor, choice) => (await refusalToLead(actor, choice.cohort)) ?? saveChoice(actor, choice),
     },
     actor,
     given,

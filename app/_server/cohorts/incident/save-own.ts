@@ -13,7 +13,7 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
 import { changeCourse } from '../assignment/change-course.ts';
-import { selectManagedCohort } from '../cohort/managed.ts';
+import { refusalToLead } from '../cohort/managed.ts';
 import { readChoices } from './select-choice.ts';
 import { fieldsOf, versionOf } from './select-own.ts';
 
@@ -34,8 +34,8 @@ export const saveOwn = (actor: Caller, given: unknown): Promise<OwnSaved> =>
   answerJson(
     {
       schema: saveSchema,
-      find: { subject: (actor, { cohort }) => selectManagedCohort(actor, cohort), orSay: missing.cohort },
-      act: (actor, { cohort, edited, fields }) =>
+      act: async (actor, { cohort, edited, fields }) =>
+        (await refusalToLead(actor, cohort)) ??
         changeCourse({ cohort }, async (transaction) => {
           const choices = await readChoices(transaction, cohort);
           const saving = { by: actor.id, cohort, fields };

@@ -6,6 +6,7 @@ import { missing, refused } from '#server/refusal.ts';
 import type { Outcome } from '#server/requests/request/form-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { changeCourse } from '../assignment/change-course.ts';
+import { refusalToLead } from '../cohort/managed.ts';
 import { readChoices } from './select-choice.ts';
 import { selectOptionalEdited } from './select-own.ts';
 
@@ -13,6 +14,8 @@ export async function setWithdrawn(actor: Actor, id: string, withdrawn: boolean)
   const incident = await selectOptionalEdited(actor, id);
   if (incident === null) return refused(missing.incident);
   const { cohortId: cohort, fields } = incident;
+  const refusal = await refusalToLead(actor, cohort);
+  if (refusal) return refusal;
   const done = { kind: 'done', message: withdrawn ? 'Withdrawn.' : 'Learners can start it again.' } as const;
   return changeCourse({ cohort }, async (transaction) => {
     const choices = await readChoices(transaction, cohort);

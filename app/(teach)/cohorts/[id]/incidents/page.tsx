@@ -28,7 +28,7 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
     ...choice,
     name: incidentName(choice.slug, titles),
     report: own ? null : incidentTitle(choice.slug),
-    edit: own && `/cohorts/${cohort.id}/incidents/${own.id}`,
+    edit: own && cohort.leads ? `/cohorts/${cohort.id}/incidents/${own.id}` : null,
   }));
   return (
     <>
@@ -45,7 +45,7 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
           rows={rows}
           personal={personal}
           analysesFromElsewhere={analysesFromElsewhere}
-          archived={cohort.archived}
+          readOnly={cohort.archived || !cohort.leads}
         />
       </main>
     </>

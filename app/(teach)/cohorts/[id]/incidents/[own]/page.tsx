@@ -26,7 +26,7 @@ export async function generateMetadata({ params }: OwnIncidentPageProps): Promis
 export default async function OwnIncidentPage({ params }: OwnIncidentPageProps) {
   const [{ id, own }, actor] = await Promise.all([params, requireTeacher()]);
   const [cohort, incident] = await Promise.all([selectManagedCohort(actor, id), selectOptionalEdited(actor, own)]);
-  if (cohort === null || (own !== 'new' && incident?.cohortId !== cohort.id)) notFound();
+  if (!cohort?.leads || (own !== 'new' && incident?.cohortId !== cohort.id)) notFound();
   return (
     <>
       <TopBar person={actor} />

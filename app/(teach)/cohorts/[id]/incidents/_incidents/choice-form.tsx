@@ -37,14 +37,14 @@ interface ChoiceFormProps {
   rows: readonly ChoiceRow[];
   personal: CohortIncidents['personal'];
   analysesFromElsewhere: number;
-  archived: boolean;
+  readOnly: boolean;
 }
 
-export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, archived }: ChoiceFormProps) {
+export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, readOnly }: ChoiceFormProps) {
   const { shown, personalTicked, dirty, saved, pending, refusal, preview, tick, tickPersonal, save, decline } =
     useTicks(cohort, rows, personal.ticked);
-  const own = shown.filter(({ edit }) => edit);
-  const published = shown.filter(({ edit }) => !edit);
+  const own = shown.filter(({ report }) => report === null);
+  const published = shown.filter(({ report }) => report !== null);
   const allPublished = published.every(({ ticked }) => ticked);
   const onTick = (slug: string, ticked: boolean) => tick([slug], ticked);
   const loss = lossWords(rows, shown, analysesFromElsewhere);
@@ -56,10 +56,10 @@ export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, arch
         save();
       }}
     >
-      <fieldset disabled={archived} className="min-w-0">
+      <fieldset disabled={readOnly} className="min-w-0">
         <div className="mt-6 flex items-center justify-between gap-4">
           <h2>Your own</h2>
-          {!archived && (
+          {!readOnly && (
             <Link className={buttonClass()} href={`/cohorts/${cohort}/incidents/new`}>
               <Plus {...smallIcon} /> Add an incident
             </Link>
@@ -69,29 +69,33 @@ export function ChoiceForm({ cohort, rows, personal, analysesFromElsewhere, arch
           <ChoiceTable rows={own} onTick={onTick} />
         ) : (
           <p className="mt-1 max-w-[68ch] text-13 text-ink-2">
-            Set an outage that your learners know. Only this cohort sees it.
+            {readOnly ? 'None.' : 'Set an outage that your learners know. Only this cohort sees it.'}
           </p>
         )}
         <PersonalTick ticked={personalTicked} analyses={personal.analyses} onTick={tickPersonal} />
         <div className="mt-8 flex items-center justify-between gap-4">
           <h2>Published</h2>
-          <Button
-            onClick={() =>
-              tick(
-                published.map(({ slug }) => slug),
-                !allPublished,
-              )
-            }
-          >
-            {allPublished ? 'Untick all' : 'Tick all'}
-          </Button>
+          {!readOnly && (
+            <Button
+              onClick={() =>
+                tick(
+                  published.map(({ slug }) => slug),
+                  !allPublished,
+                )
+              }
+            >
+              {allPublished ? 'Untick all' : 'Tick all'}
+            </Button>
+          )}
         </div>
         <ChoiceTable rows={published} onTick={onTick} />
       </fieldset>
       <div className="incidents-save">
-        <Button type="submit" look="primary" size="big" disabled={archived} aria-disabled={pending}>
-          {pending ? 'Saving' : 'Save choice'}
-        </Button>
+        {!readOnly && (
+          <Button type="submit" look="primary" size="big" aria-disabled={pending}>
+            {pending ? 'Saving' : 'Save choice'}
+          </Button>
+        )}
         <p role="status" className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2 text-13">
           <span className="text-ink-2">
             {shown.filter(({ ticked }) => ticked).length} of {shown.length} ticked{dirty && ', not saved yet'}.

@@ -8,7 +8,7 @@ export interface ChoiceRow extends Choosable {
   name: string;
   /** The report's title. Null for an own incident, which has only a name. */
   report: string | null;
-  /** The address of an own incident's form. */
+  /** The address of an own incident's form. Null for an assistant too. */
   edit: string | null;
   ticked: boolean;
   analysedBy: number;

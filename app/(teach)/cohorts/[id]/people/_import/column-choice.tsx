@@ -11,7 +11,7 @@ import {
   type LegacyEncoding,
   type Reading,
 } from '#contract/roster/row.ts';
-import { Select } from './select.tsx';
+import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
 
 export interface ChoiceProps {
   choice: Choice;

@@ -5,7 +5,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import { plainName } from '#contract/roster/compare.ts';
 import type { Person } from '#contract/roster/person.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
-import { Select } from '../_import/select.tsx';
+import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
 
 export function CorrectFields({ person }: { person: Person }) {
   const isSettled = person.place === 'learner' && person.account?.email === person.email;

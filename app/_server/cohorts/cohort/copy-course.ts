@@ -1,0 +1,129 @@
+/** Copies a cohort's course for another term. Nothing about its people goes along. */
+import { findKata } from '#content/catalogue.ts';
+import { isFirstOfKata, rowsOf, type StoredCourse } from '#content/course/course.ts';
+import { columnsOf, termsOf } from '#content/course/stored-terms.ts';
+import { defaultTerms, fieldOf, termNames, termsFrom, type Terms } from '#content/course/terms.ts';
+import { ownIdOf, ownSlug } from '#content/katas/outage-postmortem/own-incident.ts';
+import { wallSchema } from '#contract/teaching/wall-schema.ts';
+import { dayMs } from '#contract/time-units.ts';
+import { now } from '#domain/clock.ts';
+import type { Cohort, OwnIncident, Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { createCohort, type CohortDone } from './cohorts.ts';
+import { refusalToLead } from './managed.ts';
+
+/** A course's dates as days, such as `2027-02-12`, in order. Removed assignments have none. */
+const daysOf = (stored: StoredCourse): string[] =>
+  rowsOf(stored)
+    .flatMap((row) => (row.isSet ? wallsOf(termsOf(row, stored)) : []))
+    .map((wall) => wall.slice(0, 10))
+    .toSorted();
+
+const wallsOf = (terms: Terms): string[] =>
+  termNames.flatMap((name) => (fieldOf(name).input === 'date' && terms[name] ? String(terms[name]) : []));
+
+const daysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / dayMs;
+
+/** It counts in UTC, whose clocks never change, so the time of day stays. */
+const shifted = (wall: string, days: number): string =>
+  new Date(Date.parse(`${wall}Z`) + days * dayMs).toISOString().slice(0, 16);
+
+/** The rows of a copy, under today's rules and without secrets. */
+const copiedRows = (stored: StoredCourse, days: number) =>
+  rowsOf(stored).flatMap((row) => {
+    const { kata, number, isSet } = row;
+    const terms = termsOf(row, stored);
+    // Without a row, a required kata would count as set.
+    if (!isSet)
+      return isFirstOfKata(row) && findKata(kata)!.required ? { kata, number, isSet, title: terms.title } : [];
+    const copied = termsFrom((name) => {
+      const { input, secret } = fieldOf(name);
+      if (secret) return defaultTerms[name];
+      return input === 'date' && terms[name] ? shifted(String(terms[name]), days) : terms[name];
+    });
+    return { kata, number, isSet, ...columnsOf(copied) };
+  });
+
+/**
+ * Creates a cohort with the course of `source`, which may be archived. The course's first date falls on `firstDay`, such
+ * as `2027-02-12`, and the others move by as many days. `createCohort` says when a repeated call returns the same cohort.
+ */
+export async function copyCohort(
+  actor: Actor,
+  { source, name, firstDay }: { source: string; name: string; firstDay?: string },
+): Promise<CohortDone<{ id: string }>> {
+  const refusal = await refusalToLead(actor, source);
+  if (refusal) return refusal;
+  const from = await database().cohort.findUniqueOrThrow({
+    where: { id: source },
+    include: {
+      assignments: true,
+      ruleNotes: { omit: { cohortId: true } },
+      // A withdrawn incident stays only for the sake of its analyses, and the copy has none.
+      ownIncidents: { where: { withdrawnAt: null }, orderBy: { id: 'asc' } },
+    },
+  });
+  const dates = daysOf(from);
+  if (dates.length > 0 && firstDay === undefined) return refused('Choose the day of the course’s first date.');
+  const days = dates.length > 0 ? daysBetween(dates[0]!, firstDay!) : 0;
+  if (!dates.every((day) => wallSchema.safeParse(shifted(`${day}T00:00`, days)).success))
+    return refused('Choose a day that keeps all the dates between 2000 and 2099.');
+
+  const { timeZone, closedUntilPass, personalIncidents } = from;
+  return createCohort(actor, { name, from: from.name }, async (transaction, cohort) => {
+    const { id } = await transaction.cohort.create({
+      data: {
+        ...cohort,
+        timeZone,
+        closedUntilPass,
+        personalIncidents,
+        assignments: { createMany: { data: copiedRows(from, days) } },
+        ruleNotes: { createMany: { data: from.ruleNotes } },
+      },
+    });
+    await copyIncidents(transaction, from, id);
+    return { id };
+  });
+}
+
+async function copyIncidents(
+  transaction: Prisma.TransactionClient,
+  from: Cohort & { ownIncidents: OwnIncident[] },
+  cohortId: string,
+): Promise<void> {
+  const slugs = new Map<string, string>();
+  // One at a time, because pages list them in the order of their ids.
+  for (const { id, title, url, text, key } of from.ownIncidents) {
+    const copy = await transaction.ownIncident.create({ data: { cohortId, title, url, text, key, createdAt: now() } });
+    slugs.set(ownSlug(id), ownSlug(copy.id));
+  }
+  const incidents = from.incidents.flatMap((slug) => (ownIdOf(slug) === null ? slug : (slugs.get(slug) ?? [])));
+  await transaction.cohort.update({ where: { id: cohortId }, data: { incidents } });
+}
+
+/** A course that the form offers to copy. */
+export interface CopySource {
+  id: string;
+  name: string;
+  /** Null if it has no dates. `days` counts from its first date to its last. */
+  dates: { suggested: string; days: number } | null;
+}
+
+/** Suggests the first day that keeps the weekdays and follows both today and the course's end. Checks no policy. */
+export async function listCopySources(ids: string[]): Promise<CopySource[]> {
+  const cohorts = await database().cohort.findMany({
+    where: { id: { in: ids } },
+    include: { assignments: true },
+    orderBy: [{ name: 'asc' }, { id: 'asc' }],
+  });
+  const today = now().toISOString().slice(0, 10);
+  return cohorts.map(({ id, name, ...stored }) => {
+    const dates = daysOf(stored);
+    if (dates[0] === undefined) return { id, name, dates: null };
+    const days = daysBetween(dates[0], dates.at(-1)!);
+    const weeks = Math.floor(Math.max(days, daysBetween(dates[0], today)) / 7) + 1;
+    return { id, name, dates: { suggested: shifted(`${dates[0]}T00:00`, weeks * 7).slice(0, 10), days } };
+  });
+}
