@@ -100,6 +100,22 @@ test('homework, a midterm and a final on one kata each need their own work', () 
   expect(pointsOf([pass, passAt(day(1))])).toEqual([20, 40, 0]);
 });
 
+test('an exam’s work is never the homework’s, so its pass is not after the close, and its minutes move no date', () => {
+  const sittingOn = (count: number) => sat(1, { assignment: `${raft}--2`, startedMs: day(count) });
+  const pass = submission(begunAt(day(35), raft, { id: sittingOn(35).attempt }), { at: new Date(day(35) + minuteMs) });
+  expect(gradeOf([pass], { sittings: [sittingOn(35)] })).toMatchObject({ points: 0, outside: undefined });
+
+  const granted = [5, 15].map((count) => ({
+    kata: raft,
+    startedMs: day(count),
+    minutes: count,
+    atMs: 1,
+    cohortIds: null,
+  }));
+  expect(gradeOf([], { granted }).movedMinutes).toBe(15);
+  expect(gradeOf([], { granted, sittings: [sittingOn(15)] }).movedMinutes).toBe(0);
+});
+
 test('adjusted points keep their share when the worth changes', () => {
   const pointsOf = (points: number, outOf: number, worth: number) => {
     const adjustments = [{ id: '', assignment: raft, points, outOf, dueMs: null, reason: '', atMs: 0, fraction: 0 }];

@@ -3,11 +3,11 @@ import type { WorkItem } from '../standing/work.ts';
 import { takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Enrolment } from './enrolment.ts';
 import { earnsPoints } from './incident-choice.ts';
-import { isPast, windowOf, type OwnWindow } from './window.ts';
+import { isPast, otherSittings, windowOf, type OwnWindow } from './window.ts';
 
 /** The part of that which differs between learners. */
 export interface Scope extends Pick<OwnWindow, 'opensMs' | 'closesMs'> {
-  /** The ids of their attempts at the course's exams on the same kata, which earn only those exams' points. */
+  /** The ids of their attempts at the course's exams, which earn only those exams' points. */
   sittings: readonly string[];
 }
 
@@ -18,7 +18,7 @@ export const scopeOf = (
 ): Scope => ({
   opensMs,
   closesMs,
-  sittings: learner.sittings.flatMap((one) => (one.assignment === assignment.id ? [] : one.attempt)),
+  sittings: otherSittings(assignment, learner).map(({ attempt }) => attempt),
 });
 
 /** The kata's work in the assignment's languages, or on the course's incidents, whenever it was done. */
@@ -32,11 +32,14 @@ export const ofAssignment = (work: readonly WorkItem[], assignment: Assignment, 
   );
 
 export const inScope = (work: readonly WorkItem[], scope: Scope): WorkItem[] =>
-  work.filter((item) => !scope.sittings.includes(item.attempt?.id ?? '') && outsideOf(item, work, scope) === null);
+  work.filter((item) => outsideOf(item, work, scope) === null);
 
-/** Where an item lies outside the window. Null if it is inside. */
-export function outsideOf(item: WorkItem, work: readonly WorkItem[], scope: Scope): 'early' | 'after-close' | null {
+type Outside = 'in-exam' | 'early' | 'after-close';
+
+/** Why an item is out of scope. Null if it counts. No other dates could make an exam's work count. */
+export function outsideOf(item: WorkItem, work: readonly WorkItem[], scope: Scope): Outside | null {
   if (item.attempt === null) return null;
+  if (scope.sittings.includes(item.attempt.id)) return 'in-exam';
   if (item.attempt.startedAt.getTime() < (scope.opensMs ?? -Infinity)) return 'early';
   const isInTime = ({ at }: WorkItem): boolean => !isPast(scope.closesMs, at.getTime());
   // An instructor may return a text after the close, so a revision has the date of its first version.

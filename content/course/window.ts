@@ -3,7 +3,7 @@ import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { findKata } from '../catalogue.ts';
 import type { Assignment, Dates } from './course.ts';
-import type { Enrolment, Granted } from './enrolment.ts';
+import type { Enrolment, Granted, Sitting } from './enrolment.ts';
 
 /** Work earns points if its attempt began at `opensMs` or later, and it was submitted before the close. */
 export interface OwnWindow extends Dates {
@@ -19,17 +19,18 @@ export type Lateness = 'not-late' | 'overdue' | 'late' | 'excused';
 
 /** Each date is the learner's own, or else their section's, or else the usual one. exam.ts does the same for an exam. */
 export function windowOf(assignment: Assignment, learner: Enrolment): OwnWindow {
-  const { id, kata, earlier } = assignment;
+  const { id, earlier } = assignment;
   const others = learner.windows.filter((one) => one.assignment === id);
   const dateOf = (name: keyof Dates): number | null =>
     others.find((one) => one[name] !== null)?.[name] ?? assignment[name];
-  const moved = (setMs: number): number => setMs + minutesFor(kata, setMs, learner) * minuteMs;
+  const opensMs = earlier ? null : dateOf('opensMs');
+  const moved = (setMs: number): number => setMs + minutesFor(assignment, opensMs, setMs, learner) * minuteMs;
 
   const setClosesMs = earlier ? null : dateOf('closesMs');
   const setDueMs = dateOf('dueMs') ?? setClosesMs;
   const dueMs = setDueMs && moved(setDueMs);
   return {
-    opensMs: earlier ? null : dateOf('opensMs'),
+    opensMs,
     dueMs,
     // Nothing closes before it is due, so a later due time alone is an extension.
     closesMs: setClosesMs && Math.max(moved(setClosesMs), dueMs!),
@@ -39,13 +40,21 @@ export function windowOf(assignment: Assignment, learner: Enrolment): OwnWindow 
   };
 }
 
+/** An exam that became homework keeps its own sittings, as ordinary attempts. */
+export const otherSittings = ({ id }: Assignment, learner: Enrolment): Sitting[] =>
+  learner.sittings.filter(({ assignment }) => assignment !== id);
+
 /** The most that one attempt gets. A sum would let a learner with extra time move the date by starting again. */
-function minutesFor(kata: string, setMs: number, learner: Enrolment): number {
+function minutesFor(assignment: Assignment, opensMs: number | null, setMs: number, learner: Enrolment): number {
+  const { kata } = assignment;
   const extra = extraMinutesOf(learner.extra, findKata(kata)!.limitMinutes);
   const granted = learner.granted.filter((one) => one.kata === kata && isOfCohort(one, learner));
   if (granted.length === 0) return extra;
 
+  const sittings = otherSittings(assignment, learner);
   const perAttempt = [...Map.groupBy(granted, ({ startedMs }) => startedMs)].map(([startedMs, grants]) => {
+    // An attempt that cannot earn these points moves no date.
+    if (startedMs < (opensMs ?? -Infinity) || sittings.some((one) => one.startedMs === startedMs)) return 0;
     const minutes = grants.reduce((sum, one) => sum + one.minutes, 0);
     // An attempt that is late even with them must not excuse an earlier one.
     return startedMs <= setMs + minutes * minuteMs ? minutes : 0;

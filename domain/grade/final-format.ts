@@ -1,7 +1,7 @@
 /**
  * What `Membership.finalGrades` holds. Later versions must read what this one stored, so a new field must be optional,
- * and no value may go. It holds no names and no text: an adjustment's reason stays in its own row. Moments are in ms
- * since 1970.
+ * and no value may go. It holds no names, and no text but titles: an adjustment's reason stays in its own row. Moments
+ * are in ms since 1970.
  */
 import { z } from 'zod';
 import { findKata } from '#content/catalogue.ts';
