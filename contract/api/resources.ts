@@ -45,6 +45,7 @@ export const cohortSchema = z.object({
   id: z.uuid(),
   name: z.string(),
   role: z.enum(['learner', 'instructor']).nullable().describe('Null for an operator who is not a member.'),
+  assistant: z.boolean().describe('True for an `instructor` who may change neither the course nor the staff.'),
   archived: z.boolean(),
   timeZone: z.string(),
 });
@@ -71,17 +72,30 @@ const examSchema = z.object({
   submission: z.uuid().nullable().describe('The best one that arrived in time.'),
 });
 
+const assignmentId = z
+  .string()
+  .describe('The kata’s slug for its first assignment, then `raft-election--2` and so on.');
+
 const withheldSchema = z.object({
+  assignment: assignmentId,
   kata: z.string(),
   why: z.string().describe('`verdict`, `our-error`, an exam’s running `attempt` or open `window`, or `not-shared`.'),
 });
 
 const gradeSchema = z.object({
+  assignment: assignmentId,
   kata: z.string(),
+  title: z.string(),
   points: z.number(),
   state: z.enum(['met', 'in-review', 'returned', 'no-sentence', 'open']),
   metAt: time.nullable(),
+  opensAt: time.nullable().describe('This learner’s own, like `dueAt` and `closesAt`. Earlier attempts earn nothing.'),
   dueAt: time.nullable(),
+  closesAt: time.nullable().describe('Later work earns nothing.'),
+  outside: z
+    .string()
+    .optional()
+    .describe('`early` or `after-close`, if work outside the window would have earned more.'),
   lateness: z.enum(['not-late', 'overdue', 'late', 'excused']).describe('`overdue`: the work is still missing.'),
   earned: z.number().optional().describe('What the work earns without adjustments.'),
   missing: z.array(z.string()).optional().describe('What the work lacks, such as `pass`, `sentence` or `review`.'),
@@ -93,9 +107,9 @@ const gradeSchema = z.object({
   adjustments: z
     .array(adjustmentSchema)
     .optional()
-    .describe('Oldest first. The latest points and the latest due time count.'),
+    .describe('Oldest first. The latest points count, and are scaled to today’s worth.'),
   movedMinutes: z.number().optional().describe('How far extra and granted minutes have moved `dueAt`.'),
-  exam: examSchema.optional().describe('Present if the kata is an exam.'),
+  exam: examSchema.optional().describe('Present if the assignment is supervised.'),
 });
 
 export const gradebookRowSchema = z.object({
@@ -110,14 +124,26 @@ export const gradebookRowSchema = z.object({
     .enum(['not joined', 'left', 'not shared', 'pending'])
     .nullable()
     .describe('Why `total` and `grades` are null.'),
-  total: z.number().nullable(),
-  grades: z.array(gradeSchema).nullable(),
-  withheld: z.array(withheldSchema).optional().describe('Present if `grades` is null only because of these katas.'),
+  total: z.number().nullable().describe('Of all assignments, including those in `furtherGrades`.'),
+  grades: z.array(gradeSchema).nullable().describe('One for each of `katas`, in that order.'),
+  withheld: z
+    .array(withheldSchema)
+    .optional()
+    .describe('Present if `grades` is null only because of these katas, or of `furtherWithheld`.'),
   otherGrades: z.array(gradeSchema).optional().describe('Beside `withheld`: the grades in the other katas.'),
+  furtherGrades: z
+    .array(gradeSchema)
+    .describe('Those in a kata’s second and later assignments, unless they are withheld.'),
+  furtherWithheld: z.array(withheldSchema).describe('Such assignments whose grades are withheld.'),
 });
 
 export const gradebookSchema = z.object({
-  katas: z.array(z.object({ kata: z.string(), points: z.number() })).describe('The set katas, and what each is worth.'),
+  katas: z
+    .array(z.object({ kata: z.string(), points: z.number() }))
+    .describe('Each set kata’s first assignment, and its worth.'),
+  assignments: z
+    .array(z.object({ assignment: assignmentId, kata: z.string(), title: z.string(), points: z.number() }))
+    .describe('All of them: those in `katas`, and then the further ones.'),
   ...pageSchema(gradebookRowSchema).shape,
 });
 

@@ -15,14 +15,14 @@ test('an archived cohort’s page shows its final grades, and offers the gradebo
   await archive();
   const page = await readPage(CohortPage, instructor, { params: { id } });
   expect(page.each('tr')).toEqual([
-    'Learner Total out of 25 Raft out of 20 etcd out of 5',
+    'Learner Total out of 25 Raft leader election out of 20 Leader election on etcd out of 5',
     'Ada 0 0 lacks only a review 0',
     'Ben 2.5 0 personal due time, not yet due 2.5 points adjusted',
     'Cy left 5 0 overdue 5',
     'Di Grades not kept',
   ]);
   expect(page.each('a').filter((words) => words.startsWith('Gradebook'))).toHaveLength(5);
-  expect(['Ada', 'Matrix as CSV'].flatMap(page.targetsOf)).toEqual([]);
+  expect(['Ada', 'Attempts as CSV'].flatMap(page.targetsOf)).toEqual([]);
 });
 
 test('a cohort that an earlier version archived shows no grades', async () => {

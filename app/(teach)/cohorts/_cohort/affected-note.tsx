@@ -1,5 +1,5 @@
 /** A warning about some learners' grades, with their names. */
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Affected } from '#server/summaries/gradebook/caveats.ts';
 
@@ -27,10 +27,15 @@ export function AffectedNote({ people, children }: { people: readonly Affected[]
 function Names({ people }: { people: readonly Affected[] }) {
   return (
     <ul className="list-disc pl-4 wrap-anywhere">
-      {people.map(({ name, katas }, index) => (
+      {people.map(({ name, titles }, index) => (
         <li key={index}>
           <bdi className="font-medium">{visibleText(name)}</bdi>
-          {katas.length > 0 && `: ${katas.join(', ')}`}
+          {titles.map((title, place) => (
+            <Fragment key={title}>
+              {place === 0 ? ': ' : ', '}
+              <bdi>{visibleText(title)}</bdi>
+            </Fragment>
+          ))}
         </li>
       ))}
     </ul>

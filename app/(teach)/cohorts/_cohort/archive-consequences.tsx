@@ -21,7 +21,7 @@ export function IfArchived({ kept, hidden, awaitingReview, awaitingVerdict, notY
         These points await an exam or a verdict. They’ll stay empty in every file:
       </AffectedNote>
       <AffectedNote people={notYetDue}>
-        These katas aren’t due yet. They’ll stay at 0 points, with no score in the platforms’ files:
+        These assignments aren’t due yet. They’ll stay at 0 points, with no score in the platforms’ files:
       </AffectedNote>
       <p>
         No one will be able to join, and instructors won’t see learners’ work. Learners with no other cohort will see

@@ -16,7 +16,7 @@ const otherLayouts: Record<Exclude<GradebookFile, 'gradebook.xlsx'>, string> = {
   'gradebook-brightspace.csv': 'for Brightspace',
 };
 
-const rawFiles = { matrix: 'Matrix', attempts: 'Attempts', submissions: 'Submissions' };
+const rawFiles = { attempts: 'Attempts', submissions: 'Submissions' };
 
 const unchecked: Checked = { kind: 'refused', message: 'Couldn’t check the grades. Reload the page and try again.' };
 

@@ -1,8 +1,7 @@
 /** An archived cohort's grades. Nothing links to a learner's page, because their work is hidden. */
-import { findKata } from '#content/catalogue.ts';
-import type { Lateness } from '#content/course/window.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
+import type { Lateness } from '#content/course/window.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { isGraded, type Gradebook, type GradebookRow, type Ungraded } from '#server/summaries/gradebook/gradebook.ts';
 import { exportedTotalOf, marksOf, pointsOf, stillHasTime } from '#server/summaries/gradebook/marks.ts';
@@ -10,14 +9,14 @@ import { LedgerHead, type Column } from '#ui/controls/ledger-head.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import './final-grades.css';
 
-export function FinalGrades({ gradebook: { katas, rows, atMs } }: { gradebook: Gradebook }) {
+export function FinalGrades({ gradebook: { assignments, rows, atMs } }: { gradebook: Gradebook }) {
   const columns = [
     'Learner',
-    columnOf('Total', totalOf(katas)),
-    ...katas.map((set) => columnOf(findKata(set.kata)!.shortTitle, set.points)),
+    columnOf('Total', totalOf(assignments)),
+    ...assignments.map(({ title, points }) => columnOf(title, points)),
   ];
   return (
-    <section className="min-w-0" data-crowded={katas.length > 4 || undefined}>
+    <section className="min-w-0" data-crowded={assignments.length > 4 || undefined}>
       <h2 id="final-grades">Final grades</h2>
       <p className="mt-1 mb-4 text-ink-2">
         Archived <Moment ms={atMs} />. Restore the cohort to change a grade or see learners’ work.
@@ -27,7 +26,7 @@ export function FinalGrades({ gradebook: { katas, rows, atMs } }: { gradebook: G
           <LedgerHead columns={columns} />
           <tbody>
             {rows.map((row) => (
-              <Row key={row.id} row={row} katas={katas.length} atMs={atMs} />
+              <Row key={row.id} row={row} assignments={assignments.length} atMs={atMs} />
             ))}
           </tbody>
         </table>
@@ -38,7 +37,7 @@ export function FinalGrades({ gradebook: { katas, rows, atMs } }: { gradebook: G
 
 const columnOf = (title: string, outOf: number): Column => [
   <span key={title}>
-    {title} <small>out of {outOf}</small>
+    <bdi>{visibleText(title)}</bdi> <small>out of {outOf}</small>
   </span>,
 ];
 
@@ -48,7 +47,7 @@ const ungradedWords: Record<Ungraded, string> = {
   'not shared': 'Grades not kept',
 };
 
-function Row({ row, katas, atMs }: { row: GradebookRow; katas: number; atMs: number }) {
+function Row({ row, assignments, atMs }: { row: GradebookRow; assignments: number; atMs: number }) {
   return (
     <tr>
       <th scope="row">
@@ -58,13 +57,13 @@ function Row({ row, katas, atMs }: { row: GradebookRow; katas: number; atMs: num
         <>
           <td className="font-semibold">{exportedTotalOf(row.grades)}</td>
           {row.grades.map((grade) => (
-            <td key={grade.kata}>
+            <td key={grade.assignment}>
               {pointsOf(grade)} <Marks marks={[...marksOf(grade), timingOf(grade, atMs)]} />
             </td>
           ))}
         </>
       ) : (
-        <td colSpan={katas + 1}>{ungradedWords[row.ungraded]}</td>
+        <td colSpan={assignments + 1}>{ungradedWords[row.ungraded]}</td>
       )}
     </tr>
   );

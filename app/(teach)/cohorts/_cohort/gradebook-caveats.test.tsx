@@ -14,6 +14,7 @@ function wordsFor(some: Partial<Caveats>): string {
     awaitingReview: [],
     lackingWriting: [],
     overtaken: [],
+    lateInFull: [],
     left: [],
     ungraded: 0,
     withoutId: [],
@@ -27,14 +28,15 @@ function wordsFor(some: Partial<Caveats>): string {
 
 it('the export warns of each gap in the grades, even if it affects one learner', () => {
   expect(wordsFor({})).toBe('');
-  const ada = [{ name: 'Ada', katas: ['Clocks', 'Raft'] }];
+  const ada = [{ name: 'Ada', titles: ['Clocks', 'Raft'] }];
   expect(wordsFor({ awaitingReview: ada })).toBe('They lack only a review for more points: Ada: Clocks, Raft');
   for (const gap of ['awaitingVerdict', 'hitByError', 'stillExamined', 'examsOnly'])
     expect(wordsFor({ [gap]: ada })).toMatch(/are empty.* Ada/);
   expect(wordsFor({ absent: ada })).toContain('get 0 for it: Ada');
   expect(wordsFor({ lackingWriting: ada })).toContain('only a sentence or a revision: Ada');
   expect(wordsFor({ overtaken: ada })).toContain('more than their adjusted points: Ada');
-  expect(wordsFor({ left: [{ name: 'Ada', katas: [] }] })).toMatch(/keep their grades: Ada$/);
+  expect(wordsFor({ lateInFull: ada })).toMatch(/late, but .* full points.* Ada/);
+  expect(wordsFor({ left: [{ name: 'Ada', titles: [] }] })).toMatch(/keep their grades: Ada$/);
   expect(wordsFor({ ungraded: 1 })).toContain('1 learner has no grades');
   expect(wordsFor({ withoutId: ada })).toMatch(/no student ID.* Ada/);
   for (const gap of ['offRoster', 'formulaLike']) expect(wordsFor({ [gap]: ada })).toMatch(/leave them out.* Ada/);
@@ -44,6 +46,6 @@ it('the export warns of each gap in the grades, even if it affects one learner',
 });
 
 it('the export names everyone, and folds a long list', () => {
-  const left = ['Ada', 'Ben', 'Cy', 'Di', 'Ed'].map((name) => ({ name, katas: [] }));
+  const left = ['Ada', 'Ben', 'Cy', 'Di', 'Ed'].map((name) => ({ name, titles: [] }));
   expect(wordsFor({ left })).toMatch(/Ada Ben Cy 2 more Di Ed$/);
 });

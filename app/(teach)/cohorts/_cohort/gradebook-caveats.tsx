@@ -47,6 +47,9 @@ function Named({ caveats }: { caveats: Caveats }) {
       <AffectedNote people={caveats.stillExamined}>
         They’re writing an exam or can still start it, so its points are empty or may change:
       </AffectedNote>
+      <AffectedNote people={caveats.lateInFull}>
+        They were late, but the platforms’ files give them full points. Adjust their points if lateness costs any:
+      </AffectedNote>
       <AffectedNote people={caveats.absent}>They were absent from an exam, and get 0 for it:</AffectedNote>
       <AffectedNote people={caveats.examsOnly}>
         They share only their exams, so their other points are empty:

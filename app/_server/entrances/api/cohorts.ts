@@ -1,13 +1,13 @@
 /** The operations about cohorts. */
+import { isFirstOfKata } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
-import { totalOf } from '#content/course/points.ts';
 import { pageOf } from '#contract/api/paging.ts';
 import { pageCohorts } from '#server/cohorts/cohort/queries.ts';
 import { missing, type Refused } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { downloadOf } from '#server/summaries/export/exported-file.ts';
 import { isGraded, type GradebookRow, type GradedRow, type Ungraded } from '#server/summaries/gradebook/gradebook.ts';
-import { isWithheld } from '#server/summaries/gradebook/marks.ts';
+import { exportedTotalOf, isWithheld } from '#server/summaries/gradebook/marks.ts';
 import { archived, selectCohortFile, selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { failure, failureOfLimit, type Handler, timeOf } from './handler.ts';
 
@@ -21,19 +21,37 @@ export const getGradebook: Handler<'getGradebook'> = async ({ actor }, { id, cur
   const found = await selectGradebook(actor, id, { after: cursor, take: limit + 1 });
   if (found.kind === 'refused') return failureOf(found);
   const { items, next } = pageOf(found.gradebook.rows, limit, (row) => row.id);
-  return { katas: [...found.gradebook.katas], items: items.map(rowOf), next };
+  const { assignments } = found.gradebook;
+  return {
+    katas: assignments.filter(isFirstOfKata),
+    assignments: assignments.map((one) => ({ ...one, assignment: one.id })),
+    items: items.map(rowOf),
+    next,
+  };
 };
 
 function rowOf(row: GradebookRow) {
+  const all = isGraded(row) ? row.grades : [];
+  const isFirst = ({ assignment: id, kata }: Grade): boolean => isFirstOfKata({ id, kata });
+  const first = listsOf(all.filter(isFirst));
+  const further = listsOf(all.filter((grade) => !isFirst(grade)));
+  const common = { ...row, furtherGrades: further.grades, furtherWithheld: further.withheld };
   if (!isGraded(row))
-    return { ...row, account: row.ungraded === 'not shared' ? row.id : null, total: null, grades: null };
-  const student = { ...row, account: row.left ? null : row.id };
-  const grades = row.grades.filter((grade) => !isWithheld(grade)).map(gradeOf);
-  const withheld = row.grades.filter(isWithheld).map(({ kata, pending }) => ({ kata, why: pending ?? 'not-shared' }));
-  if (withheld.length === 0) return { ...student, ungraded: null, total: totalOf(grades), grades };
-  // Released clients expect a number for every kata, in the course's order, or else no grades at all.
-  return { ...student, ungraded: ungradedOf(row), total: null, grades: null, withheld, otherGrades: grades };
+    return { ...common, account: row.ungraded === 'not shared' ? row.id : null, total: null, grades: null };
+
+  const student = { ...common, account: row.left ? null : row.id, total: exportedTotalOf(all) };
+  if (student.total !== null) return { ...student, ungraded: null, grades: first.grades };
+  // Released clients expect a total and a number for every kata, in the course's order, or else neither. So a further
+  // assignment holds `grades` back too, and `otherGrades` then has them all.
+  return { ...student, ungraded: ungradedOf(row), grades: null, withheld: first.withheld, otherGrades: first.grades };
 }
+
+const listsOf = (grades: readonly Grade[]) => ({
+  grades: grades.filter((grade) => !isWithheld(grade)).map(gradeOf),
+  withheld: grades
+    .filter(isWithheld)
+    .map(({ assignment, kata, pending }) => ({ assignment, kata, why: pending ?? 'not-shared' })),
+});
 
 function ungradedOf({ grades, left }: GradedRow): Ungraded | 'pending' {
   if (!grades.some(({ hidden }) => hidden)) return 'pending';
@@ -43,7 +61,9 @@ function ungradedOf({ grades, left }: GradedRow): Ungraded | 'pending' {
 const gradeOf = (grade: Grade) => ({
   ...grade,
   metAt: timeOf(grade.metMs),
+  opensAt: timeOf(grade.opensMs),
   dueAt: timeOf(grade.dueMs),
+  closesAt: timeOf(grade.closesMs),
   missing: [...grade.missing],
   adjustments: grade.adjustments.map(({ points, dueMs, reason, atMs }) => ({
     points,

@@ -42,7 +42,7 @@ it('the API gives a learner their standing, and their instructor every kind of r
 
   const { all } = await clientOf(instructor, 'read');
   expect(await all('/cohorts')).toEqual([
-    { id: cohortId, name: 'Autumn', role: 'instructor', archived: false, timeZone: 'Europe/Berlin' },
+    { id: cohortId, name: 'Autumn', role: 'instructor', assistant: false, archived: false, timeZone: 'Europe/Berlin' },
   ]);
   const rows = await all(`/cohorts/${cohortId}/gradebook`);
   const grades = [

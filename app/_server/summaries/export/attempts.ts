@@ -10,6 +10,7 @@ type Row = AttemptItem & {
   accountId: string;
   grantedMinutes: number;
   ownSitting: number | null;
+  ownExam: string | null;
   hints: number;
   submissions: number;
   passedAt: Date | null;
@@ -69,11 +70,13 @@ export const attempts: Table<Row> = {
     exam_sitting: ({ ownSitting }) => ownSitting,
     /** Only in an exam, of any cohort: later work counts neither towards the standard nor for ordinary points. */
     standard_deadline_at: ({ standardDeadlineAt }) => standardDeadlineAt ?? null,
+    /** Beside `exam_sitting`: the id of that exam's assignment, such as `raft-election--2`. */
+    exam_assignment: ({ ownExam }) => ownExam,
   },
   async read(learners, cohortId) {
     const rows = await database().$queryRaw<Row[]>`
       select a."accountId", a.id, a.kata, a.incident, a.mode::text as mode, a.number, a."startedAt",
-        "ownSitting", a."standardDeadlineAt",
+        "ownSitting", "ownExam", a."standardDeadlineAt",
         a."deadlineAt" - make_interval(mins => g."laterMinutes") as "deadlineAt", g."grantedMinutes",
         case when a."endedAt" < until then a."endedAt" end as "endedAt",
         case when a."endedAt" < until then a."end"::text end as "end",

@@ -7,14 +7,18 @@ import { database } from '#server/database.ts';
 
 /**
  * Joins the attempts `a` to `shown`, whose `since` and `until` bound the work. A member's are infinite. A former learner
- * has `hasLeft`, and only attempts at set katas. A sitting of the cohort's exams has `ownSitting`, and shows whole.
+ * has `hasLeft`, and only attempts at set katas. A sitting of the cohort's exams has `ownSitting` and `ownExam`, and
+ * shows whole.
  */
 export async function joinShown(learners: readonly Member[], cohortId: string): Promise<Prisma.Sql> {
   const { assignments } = await readCourse(database(), cohortId);
   return Prisma.sql`join "Membership" m on m."accountId" = a."accountId" and m."cohortId" = ${cohortId}::uuid
     and m."accountId" = any(${learners.map(({ id }) => id)}::uuid[])
   cross join lateral (select case when a."examCohortId" = m."cohortId" then a.sitting end as "ownSitting") as exam
-  cross join lateral (select m."leftAt" is not null and "ownSitting" is null as "hasLeft") as stay
+  cross join lateral (
+    select m."leftAt" is not null and "ownSitting" is null as "hasLeft",
+      case when "ownSitting" is not null then a.assignment end as "ownExam"
+  ) as stay
   join lateral (
     select case when "hasLeft" then m."joinedAt" else '-infinity' end as since,
       case when "hasLeft" then m."leftAt" else 'infinity' end as until

@@ -13,6 +13,7 @@ type Row = Pick<AttemptItem, 'mode' | 'number' | 'startedAt' | 'deadlineAt'> &
     by: 'learner' | 'deadline';
     brokenRules: string | null;
     judgedAt: Date | null;
+    ownExam: string | null;
   };
 
 export const submissions: Table<Row> = {
@@ -45,12 +46,15 @@ export const submissions: Table<Row> = {
     judged_at: ({ judgedAt }) => judgedAt,
     /** `process` if only that part of the kata was judged, as in clocks from memory. Otherwise empty. */
     part: ({ part }) => part,
+    /** The id of the assignment, such as `raft-election--2`, if the attempt is one of this cohort's exams. */
+    exam_assignment: ({ ownExam }) => ownExam,
   },
   async read(learners, cohortId) {
     const rows = await database().$queryRaw<Row[]>`
       select s."accountId", s.id, s."attemptId", s.kata, a.mode::text as mode, a.number, a."startedAt", a."deadlineAt",
         s.language, s."createdAt" as at, s.by::text as by, coalesce(s.outcome, s.state::text) as outcome,
-        s."brokenRules", s."pastedPercent", s."judgedAt", case when a.mode = 'from-memory' then s.verdict->>'part' end as part
+        s."brokenRules", s."pastedPercent", s."judgedAt", case when a.mode = 'from-memory' then s.verdict->>'part' end as part,
+        "ownExam"
       from "Submission" s join "Attempt" a on a.id = s."attemptId"
       ${await joinShown(learners, cohortId)}
       where s."createdAt" >= since and s."createdAt" < until

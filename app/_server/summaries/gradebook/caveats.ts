@@ -1,5 +1,5 @@
 /** What an instructor should know before they hand the grades in. Pure. */
-import { titleOf, type Grade } from '#content/course/grade.ts';
+import type { Grade } from '#content/course/grade.ts';
 import type { Clash } from './clashes.ts';
 import { isGraded, type Gradebook, type GradedRow } from './gradebook.ts';
 import { awaitsReview, isStillExamined, lacksOnlyWriting } from './marks.ts';
@@ -7,8 +7,8 @@ import { platformRowsOf } from './platform-rows.ts';
 
 export interface Affected {
   name: string;
-  /** Their titles. Empty if the matter concerns no single kata. */
-  katas: string[];
+  /** Empty if the matter concerns no single assignment. */
+  titles: string[];
 }
 
 /** Each list is by name, and each figure counts people. */
@@ -22,6 +22,8 @@ export interface Caveats {
   lackingWriting: Affected[];
   /** Their later work would earn more than their adjusted points. */
   overtaken: Affected[];
+  /** The platforms' files give them full points for late work, and cannot show that it was late. */
+  lateInFull: Affected[];
   /** Former members in the platforms' files, whom a platform may no longer know. */
   left: Affected[];
   ungraded: number;
@@ -46,6 +48,10 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
     awaitingReview: affectedAmong(graded, awaitsReview),
     lackingWriting: affectedAmong(graded, lacksOnlyWriting),
     overtaken: affectedAmong(graded, ({ adjusted }) => adjusted === 'overtaken'),
+    lateInFull: affectedAmong(
+      included,
+      ({ lateness, points, outOf }) => lateness === 'late' && points >= outOf && points > 0,
+    ),
     left: included.filter(({ left }) => left).map(onlyNamed),
     ungraded: rows.length - graded.length,
     withoutId: included.filter(({ studentId }) => usesIds && studentId === null).map(onlyNamed),
@@ -55,12 +61,15 @@ export function caveatsOf({ rows }: Gradebook): Caveats {
   };
 }
 
-const onlyNamed = ({ name }: GradedRow): Affected => ({ name, katas: [] });
+export const onlyNamed = ({ name }: GradedRow): Affected => ({ name, titles: [] });
 
 export const affectedAmong = (
   rows: readonly GradedRow[],
   applies: (grade: Grade, row: GradedRow) => boolean,
 ): Affected[] =>
   rows
-    .map((row) => ({ name: row.name, katas: row.grades.filter((grade) => applies(grade, row)).map(titleOf) }))
-    .filter(({ katas }) => katas.length > 0);
+    .map((row) => ({
+      name: row.name,
+      titles: row.grades.filter((grade) => applies(grade, row)).map(({ title }) => title),
+    }))
+    .filter(({ titles }) => titles.length > 0);

@@ -1,7 +1,6 @@
 import Papa from 'papaparse';
 import { readSheet } from 'read-excel-file/node';
 import { expect, test } from 'vitest';
-import { titleOf } from '#content/course/grade.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
@@ -11,7 +10,7 @@ import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
 import { clientOf } from '#server/entrances/api/testing/client.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { examKata, examMinute } from '#server/testing/exam.ts';
+import { examKata, examMinute, storeExam } from '#server/testing/exam.ts';
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
 import { adjustAs } from '../adjustment/testing/adjusting.ts';
 import { caveatsOf } from './caveats.ts';
@@ -93,6 +92,41 @@ test('no file and no answer gives a figure that may still rise, and the export w
   });
 });
 
+test('a further exam has fields and columns of its own, and released clients get a total only with all the grades', async () => {
+  const term = await someExamTerm();
+  const assignment = `${etcd}--2`;
+  await database().assignment.updateMany({
+    where: { cohortId: term.cohortId, kata: examKata },
+    data: { isSet: false },
+  });
+  await storeExam(term.cohortId, { kata: etcd, number: 2, title: 'Midterm' });
+  const ada = await term.member('Ada', { gradesStaySince: new Date(0) });
+  await judged(await pastAttempt(ada, { kata: etcd }), 5, pass);
+  const id = await judged(await term.sit(ada, { kata: etcd, assignment }), 10, pass, queued);
+  const client = await clientOf(term.instructor, 'read');
+  const answer = async () => (await client.ask(`/cohorts/${term.cohortId}/gradebook`)).body;
+
+  const first = [{ assignment: etcd, kata: etcd, points: 5 }];
+  const { katas, assignments, items } = await answer();
+  expect(katas).toEqual([{ kata: etcd, points: 5 }]);
+  expect(assignments).toEqual([
+    { ...first[0], title: 'Leader election on etcd' },
+    { assignment, kata: etcd, title: 'Midterm', points: 40 },
+  ]);
+  const waiting = { ungraded: 'pending', total: null, grades: null, withheld: [], otherGrades: first };
+  expect(items).toMatchObject([{ ...waiting, furtherGrades: [], furtherWithheld: [{ assignment, why: 'verdict' }] }]);
+
+  await database().submission.update({ where: { id }, data: { state: 'done', verdict: pass } });
+  const live = await answer();
+  const window = { opensAt: examMinute(0).toISOString(), closesAt: examMinute(60).toISOString() };
+  const furtherGrades = [{ assignment, title: 'Midterm', points: 40, ...window }];
+  expect(live.items).toMatchObject([{ ungraded: null, total: 45, grades: first, furtherGrades, furtherWithheld: [] }]);
+  for (const file of ['attempts.csv', 'submissions.csv'])
+    expect((await columnIn(term, file, 'exam_assignment')).toSorted()).toEqual(['', assignment]);
+  await archiveCohort(term.instructor, term.cohortId, true);
+  expect(await answer()).toEqual(live);
+});
+
 test('neither waiting homework nor a later exam holds a total back, but a platform gets no 0 for them', async () => {
   const term = await someExamTerm();
   const id = await judged(await pastAttempt(await term.member('Ada'), { kata: etcd }), 5, pass, queued);
@@ -102,7 +136,7 @@ test('neither waiting homework nor a later exam holds a total back, but a platfo
     );
   expect(await cells()).toEqual([['0'], [''], ['0']]);
   expect(await columnIn(term, 'gradebook.csv', 'note')).toEqual([expect.stringContaining('awaiting a verdict')]);
-  expect(await columnIn(term, 'gradebook-moodle.csv', titleOf({ kata: etcd }))).toEqual(['-']);
+  expect(await columnIn(term, 'gradebook-moodle.csv', 'Leader election on etcd')).toEqual(['-']);
   expect(await apiRowsOf(term)).toMatchObject([{ ungraded: null, total: 0 }]);
   await database().submission.update({ where: { id }, data: { state: 'done', verdict: pass } });
   expect(await cells()).toEqual([['5'], [''], ['5']]);
@@ -124,9 +158,8 @@ test.for<[string, object]>([
   expect(await columnIn(term, 'matrix.csv', 'election_on_etcd_passed')).not.toContain('true');
 
   const adjust = async (typed: object) => (await adjustAs(instructor, cohortId, [ada], typed)).kind;
-  expect(await adjust({ kata: etcd, points: '1' })).toBe('refused');
-  expect(await adjust({ kata: examKata, due: '2090-01-01T10:00' })).toBe('refused');
-  expect(await adjust({ kata: examKata, points: '30' })).toBe('done');
+  expect(await adjust({ assignment: etcd, points: '1' })).toBe('refused');
+  expect(await adjust({ assignment: examKata, points: '30' })).toBe('done');
   await archiveCohort(instructor, cohortId, true);
   expect(await columnIn(term, 'gradebook.csv', examPoints)).toEqual(['30']);
   expect(await columnIn(term, 'gradebook.csv', homeworkPoints)).toEqual(['']);

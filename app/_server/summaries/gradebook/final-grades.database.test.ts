@@ -93,18 +93,18 @@ test('before archiving, the instructor hears whose grades it hides, and whose ar
       data: { accountId, kata: raft, attemptId: ended.id, language: 'typescript', source: Buffer.from('') },
     });
   }
-  const katas = ['Raft leader election'];
+  const titles = ['Raft leader election'];
   expect(await previewArchiving(instructor, cohortId, true)).toEqual({
     kind: 'archive',
     kept: 3,
     pending: [],
-    hidden: [{ name: 'Di', katas: [] }],
-    awaitingReview: [{ name: 'Ada', katas }],
+    hidden: [{ name: 'Di', titles: [] }],
+    awaitingReview: [{ name: 'Ada', titles }],
     awaitingVerdict: [
-      { name: 'Ada', katas: ['Leader election on etcd'] },
-      { name: 'Di', katas },
+      { name: 'Ada', titles: ['Leader election on etcd'] },
+      { name: 'Di', titles },
     ],
-    notYetDue: [{ name: 'Ben', katas }],
+    notYetDue: [{ name: 'Ben', titles }],
   });
 });
 
@@ -161,6 +161,9 @@ test('final grades in the first stored format still open', async () => {
   const { cohortId, member } = await someTerm();
   const ada = await member('Ada', { finalGrades });
   const final = (await readFinalGrades(database(), cohortId))!;
-  expect(final.course).toEqual({ katas: [{ kata: raft, points: 20 }], zone: 'UTC' });
+  expect(final.course).toEqual({
+    assignments: [{ id: raft, kata: raft, title: 'Raft leader election', points: 20 }],
+    zone: 'UTC',
+  });
   expect(final.learners.get(ada.id)!.grades).toMatchObject(finalGrades.grades);
 });

@@ -3,7 +3,8 @@ import type { Assignment } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 
 export interface Gradebook {
-  katas: readonly Pick<Assignment, 'kata' | 'points'>[];
+  /** In the course's order, so each kata's first assignment comes before any further one. */
+  assignments: readonly Pick<Assignment, 'id' | 'kata' | 'title' | 'points'>[];
   /** The IANA name of the cohort's zone. */
   zone: string;
   /** When it was read or the cohort was archived, in ms since 1970. */
@@ -33,7 +34,7 @@ export interface Student {
 /** Why someone has no grades. That is not the same as having no points. */
 export type Ungraded = 'not joined' | 'left' | 'not shared';
 
-/** `grades` has one entry per set kata. */
+/** `grades` has one entry per assignment. */
 export type GradedRow = Student & { grades: readonly Grade[] };
 export type GradebookRow = GradedRow | (Student & { ungraded: Ungraded });
 

@@ -2,7 +2,7 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '#content/catalogue.ts';
-import { usualTerms } from '#content/course/course.ts';
+import { someAssignment } from '#content/testing/grade-in.ts';
 import type { Gradebook } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
 import { grade, someGradebook, zoe } from './testing/some-gradebook.ts';
@@ -11,6 +11,13 @@ type Layout = (gradebook: Gradebook) => string;
 
 const tableOf = (layout: Layout, more?: Partial<Gradebook>): string[][] =>
   Papa.parse<string[]>(layout(someGradebook(more)), { delimiter: ',', skipEmptyLines: true }).data;
+
+/** The headings from the first assignment's on. */
+function headingsOf(layout: Layout, ...titles: string[]): string[] {
+  const assignments = ['First', ...titles].map((title) => someAssignment('raft-election', { title }));
+  const [head] = tableOf(layout, { assignments, rows: [] });
+  return head!.slice(head!.findIndex((one) => one.startsWith('First')) + 1);
+}
 
 const raft = 'Raft leader election';
 const etcd = 'Leader election on etcd';
@@ -41,6 +48,18 @@ describe.each(Object.entries({ canvasCsv, moodleCsv, brightspaceCsv }))('%s', (_
     expect(table.at(-1)!.slice(at, at + 2)).toEqual([layout === moodleCsv ? '-' : '', '0']);
   });
 
+  test('an LMS file keeps each kata’s title as its heading', () => {
+    const titles = catalogue.map(({ title }) => title);
+    const headings = headingsOf(layout, ...titles).map((one) => one.replace(/ Points Grade <.*/, ''));
+    expect(headings.slice(0, titles.length)).toEqual(titles);
+  });
+
+  test('an LMS file makes no title a formula, an empty heading or another’s heading', () => {
+    const headings = headingsOf(layout, '=1+1', '<-1>', '@A1', 'a;=1', '<>', 'A <b>', 'A b', 'A\u202e');
+    expect(headings.filter((one) => /(^|;) *[=+\-@]|^ |^$|\u202e/.test(one))).toEqual([]);
+    expect(new Set(headings).size).toBe(headings.length);
+  });
+
   test('an LMS file starts no cell with a formula', () => {
     const rows = [
       { ...zoe, section: '@A1', name: '-1+1' },
@@ -63,10 +82,10 @@ describe('Canvas', () => {
     ]);
   });
 
-  test('Canvas mistakes no kata’s title for one of its own columns, or for an assignment’s id', () => {
-    const katas = catalogue.map(({ slug }) => ({ ...usualTerms, kata: slug }));
-    for (const title of tableOf(canvasCsv, { katas, rows: [] })[0]!.slice(5))
-      expect(title).not.toMatch(/(Current|Final|Override) (Score|Points|Grade)|\(\d+\)$/);
+  test('Canvas mistakes no title for one of its own columns, or for an assignment’s id', () => {
+    expect(
+      headingsOf(canvasCsv, 'Section', 'My Final Grade', 'Points Possible', 'Exam (2027)', 'Lab 1, part 2'),
+    ).toEqual(['Section [2]', 'My Final grade', 'Points possible', 'Exam [2027]', 'Lab 1, part 2']);
   });
 
   test('Canvas takes no learner for the row of maximums, or for the student whose name they chose', () => {
@@ -90,6 +109,10 @@ describe('Moodle', () => {
     ]);
   });
 
+  test('Moodle takes no title for markup, or for the column that identifies people', () => {
+    expect(headingsOf(moodleCsv, 'ID number', '<b>Exam')).toEqual(['ID number [2]', 'b Exam']);
+  });
+
   test('Moodle gets only addresses if nobody has an id', () => {
     expect(tableOf(moodleCsv, { rows: [withoutId] })).toEqual([
       ['Email address', raft, etcd],
@@ -110,6 +133,13 @@ describe('Brightspace', () => {
       ['OrgDefinedId', 'Username', ...items, 'End-of-Line Indicator'],
       ['#0012345', '', '20', '5', '#'],
       ['', '#formula@example.test', '', '0', '#'],
+    ]);
+  });
+
+  test('Brightspace takes no part of a title for an item’s type or properties', () => {
+    expect(headingsOf(brightspaceCsv, 'Lab, Text Grade <MaxPoints:1>')).toEqual([
+      'Lab Text grade MaxPoints:1 Points Grade <Numeric MaxPoints:20>',
+      'End-of-Line Indicator',
     ]);
   });
 

@@ -17,11 +17,11 @@
  *   https://www.brightspacehelp.usc.edu/instructors/import-grades
  *   https://kb.wisc.edu/page.php?id=4330
  */
-import { titleOf } from '#content/course/grade.ts';
 import { defuseFormulas } from '#contract/text/defuse-formulas.ts';
 import { csvLines, literalCsvLines } from '../export/formats.ts';
 import type { Gradebook, GradedRow } from './gradebook.ts';
 import { scoreOf } from './marks.ts';
+import { brightspaceHeadings, canvasHeadings, moodleHeadings } from './platform-headings.ts';
 import { platformRowsOf } from './platform-rows.ts';
 
 type ScoredRow = GradedRow & { scores: (number | null)[] };
@@ -32,8 +32,8 @@ const scoredRows = ({ rows, atMs }: Gradebook): ScoredRow[] =>
 /** Canvas tries `ID`, `SIS User ID`, `SIS Login ID` and then the name. `ID` is its own number, so it stays empty. */
 export const canvasCsv = (gradebook: Gradebook): string =>
   literalCsvLines([
-    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...gradebook.katas.map(titleOf)],
-    ['Points Possible', null, null, null, null, ...gradebook.katas.map(({ points }) => points)],
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', ...canvasHeadings(gradebook)],
+    ['Points Possible', null, null, null, null, ...gradebook.assignments.map(({ points }) => points)],
     ...scoredRows(gradebook).map((row) => [
       canvasName(row),
       null,
@@ -56,7 +56,7 @@ export function moodleCsv(gradebook: Gradebook): string {
   const rows = scoredRows(gradebook);
   const keys = rows.some(({ studentId }) => studentId !== null) ? 2 : 1;
   return literalCsvLines([
-    [...['Email address', 'ID number'].slice(0, keys), ...gradebook.katas.map(titleOf)],
+    [...['Email address', 'ID number'].slice(0, keys), ...moodleHeadings(gradebook)],
     ...rows.map(({ email, studentId, scores }) => [
       ...[email, studentId ?? email].slice(0, keys),
       // Moodle's sign for "no grade", which an apostrophe would spoil.
@@ -76,7 +76,9 @@ export function brightspaceCsv(gradebook: Gradebook): string {
     Username: ({ studentId, username, email }: GradedRow) =>
       username ? `#${username}` : studentId === null ? `#${email}` : null,
   }).filter(([, keyOf]) => rows.length === 0 || rows.some(keyOf));
-  const items = gradebook.katas.map((set) => `${titleOf(set)} Points Grade <Numeric MaxPoints:${set.points}>`);
+  const items = brightspaceHeadings(gradebook).map(
+    (name, index) => `${name} Points Grade <Numeric MaxPoints:${gradebook.assignments[index]!.points}>`,
+  );
   return csvLines([
     [...keys.map(([heading]) => heading), ...items, 'End-of-Line Indicator'],
     ...rows.map((row) => [...keys.map(([, keyOf]) => keyOf(row)), ...row.scores, '#']),

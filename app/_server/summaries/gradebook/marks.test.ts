@@ -25,7 +25,17 @@ const plain = (...work: WorkItem[]): Grade => gradeIn(raft, work, { dueMs });
 const partly = (...work: WorkItem[]): Grade => gradeIn(raft, work, { dueMs, partial: true });
 
 function adjusted(to: Partial<Adjustment>, ...work: WorkItem[]): Grade {
-  const adjustment = { id: '', kata: raft, points: null, dueMs: null, reason: 'Ill', atMs: 0, fraction: 0, ...to };
+  const adjustment = {
+    id: '',
+    assignment: raft,
+    points: null,
+    outOf: 20,
+    dueMs: null,
+    reason: 'Ill',
+    atMs: 0,
+    fraction: 0,
+    ...to,
+  };
   return gradeIn(raft, work, { dueMs, adjustments: [adjustment] });
 }
 
@@ -46,7 +56,21 @@ test.for<[string, Grade, (number | null)[], string[]]>([
   ['an adjusted 0', adjusted({ points: 0 }, passed), [0, 0], ['points adjusted']],
   ['an adjusted 0 in review', adjusted({ points: 0 }, passed, waiting), [0, 0], ['points adjusted']],
   ['work after an adjustment', adjusted({ points: 7.5 }, passed, explained), [7.5, 7.5], [overtaken]],
-  ['a personal due time', adjusted({ dueMs: dueMs + 60_000 }), [null, null], ['personal due time']],
+  [
+    'a personal due time',
+    grade(raft, { dueMs: dueMs + 60_000, isPersonal: true }),
+    [null, null],
+    ['personal due time'],
+  ],
+  ['an old final grade’s personal due time', adjusted({ dueMs }), [null, 0], ['personal due time']],
+  ['homework that has not opened', grade(raft, { opensMs: dueMs + 60_000, dueMs: null }), [null, 0], []],
+  [
+    'an early pass',
+    grade(raft, { dueMs, outside: 'early' }),
+    [null, 0],
+    ['work begun before the opening did not count'],
+  ],
+  ['a pass after the close', grade(raft, { outside: 'after-close' }), [0, 0], ['work after the close did not count']],
 ])('the gradebook scores and marks %s', ([, one, scores, marks]) => {
   expect([scoreOf(one, dueMs + 59_999), scoreOf(one, dueMs + 60_000)]).toEqual(scores);
   expect(marksOf(one)).toEqual(marks);
@@ -62,18 +86,18 @@ test('a share awaits review only if it lacks nothing else', () => {
   ]);
 });
 
-test('a note keeps the released phrases whole, and then names each mark’s kata', () => {
-  const grades = [partly(halfway, waiting), grade(etcd, { adjusted: 'yes' })];
+test('a note keeps the released phrases whole, and then names each mark’s assignment', () => {
+  const grades = [partly(halfway, waiting), grade(etcd, { title: 'Up, left, down', adjusted: 'yes' })];
   const file = plainCsv(someGradebook({ rows: [{ ...zoe, left: true, grades }] }));
   expect(Papa.parse<{ note: string }>(file, { header: true }).data[0]!.note.split(', ')).toEqual([
     'left',
     'awaiting review',
     'Raft leader election: one share lacks only a review',
-    'Leader election on etcd: points adjusted',
+    'Up left down: points adjusted',
   ]);
 });
 
-test('the export names whose points wait for what, and in which kata', () => {
+test('the export names whose points wait for what, and in which assignment', () => {
   const row = (name: string, first: Grade) => ({ ...zoe, name, grades: [first, grade(etcd)] });
   const rows = [
     row('Ada', partly(halfway, waiting)),
@@ -81,13 +105,31 @@ test('the export names whose points wait for what, and in which kata', () => {
     row('Cy', adjusted({ points: 1 }, passed, explained)),
     { ...row('Di', adjusted({ points: 1 }, passed, waiting)), left: true },
   ];
-  const katas = ['Raft leader election'];
+  const titles = ['Raft leader election'];
   expect(caveatsOf(someGradebook({ rows }))).toMatchObject({
-    awaitingReview: [{ name: 'Ada', katas }],
-    lackingWriting: [{ name: 'Ben', katas }],
-    overtaken: [{ name: 'Cy', katas }],
+    awaitingReview: [{ name: 'Ada', titles }],
+    lackingWriting: [{ name: 'Ben', titles }],
+    overtaken: [{ name: 'Cy', titles }],
     left: [{ name: 'Di' }],
   });
+});
+
+test('the export names the late learners whom a platform’s file gives full points', () => {
+  const late = (name: string, more: Partial<Grade>) => ({
+    ...zoe,
+    id: name,
+    name,
+    email: name,
+    studentId: name,
+    grades: [grade(raft, { points: 20, lateness: 'late', ...more })],
+  });
+  const rows = [
+    late('Ada', {}),
+    late('Ben', { points: 15, adjusted: 'yes' }),
+    late('Cy', { lateness: 'excused' }),
+    { ...late('Di', {}), offRoster: true },
+  ];
+  expect(caveatsOf(someGradebook({ rows })).lateInFull).toEqual([{ name: 'Ada', titles: ['Raft leader election'] }]);
 });
 
 test('all five files hold a former member’s points, with their decimals and an exact total', async () => {

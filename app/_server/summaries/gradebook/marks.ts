@@ -1,9 +1,9 @@
 /** What a gradebook says beside a grade, and when it gives a platform no score. Pure. */
-import { latenessOf } from '#content/course/window.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import { lacksFigure, type Pending } from '#content/course/pending.ts';
 import { totalOf } from '#content/course/points.ts';
+import { isPast } from '#content/course/window.ts';
 
 /** Whether an acceptance alone would raise the points. It never changes adjusted ones. */
 export const awaitsReview = ({ adjusted, state, shares }: Grade): boolean =>
@@ -16,9 +16,11 @@ export const lacksOnlyWriting = ({ adjusted, state }: Grade): boolean =>
 const hasNothing = ({ points, adjusted, state }: Grade): boolean =>
   points === 0 && adjusted === 'no' && state !== 'met';
 
-/** Whether the learner has no points yet, but still had time at `atMs`. */
+/** Whether the learner has no points yet, but the opening or the due time was still ahead at `atMs`. */
 export const stillHasTime = (grade: Grade, atMs: number): boolean =>
-  hasNothing(grade) && !grade.exam && grade.dueMs !== null && latenessOf(null, grade, atMs) === 'not-late';
+  hasNothing(grade) && !grade.exam && (isUnopened(grade, atMs) || (grade.dueMs !== null && !isPast(grade.dueMs, atMs)));
+
+export const isUnopened = ({ opensMs }: Grade, atMs: number): boolean => opensMs !== null && atMs < opensMs;
 
 /** Null if an exam has no figure yet, or the grade is not the cohort's to see. */
 export const pointsOf = (grade: Grade): number | null => (lacksFigure(grade) || grade.hidden ? null : grade.points);
@@ -32,8 +34,8 @@ export const exportedTotalOf = (grades: readonly Grade[]): number | null =>
 export const isStillExamined = ({ pending }: Grade): boolean => pending === 'attempt' || pending === 'window';
 
 /**
- * What a platform gets. Learners would see a 0 in their running grade, so it waits for the due time, the verdict and
- * the review. Homework's other figures never wait: an empty cell could erase those of an earlier import.
+ * What a platform gets. Learners would see a 0 in their running grade, so it waits for the opening, the due time, the
+ * verdict and the review. Homework's other figures never wait: an empty cell could erase those of an earlier import.
  */
 export function scoreOf(grade: Grade, atMs: number): number | null {
   const isUndecided = grade.state === 'in-review' || grade.pending !== undefined;
@@ -49,6 +51,11 @@ const pendingMarks: Record<Pending, string> = {
   'exam-ahead': 'exam not yet open',
 };
 
+const outsideMarks: Record<NonNullable<Grade['outside']>, string> = {
+  early: 'work begun before the opening did not count',
+  'after-close': 'work after the close did not count',
+};
+
 function examMarksOf({ exam }: Grade): string[] {
   if (exam?.state === 'missed') return ['absent'];
   if (!exam?.sitting) return [];
@@ -57,14 +64,16 @@ function examMarksOf({ exam }: Grade): string[] {
   return marks;
 }
 
-/** No mark has a comma, which separates a row's notes. None quotes a reason, because files get passed on. */
+/** No mark quotes a reason, because files get passed on. */
 export function marksOf(grade: Grade): string[] {
   if (grade.hidden) return ['not shared'];
   const marks = examMarksOf(grade);
   if (grade.pending) marks.push(pendingMarks[grade.pending]);
   if (grade.adjusted === 'yes') marks.push('points adjusted');
   if (grade.adjusted === 'overtaken') marks.push(`points adjusted (later work would earn ${grade.earned})`);
-  if (grade.adjustments.some(({ dueMs }) => dueMs !== null)) marks.push('personal due time');
+  // Final grades from earlier versions have only the adjustment.
+  if (grade.isPersonal || grade.adjustments.some(({ dueMs }) => dueMs !== null)) marks.push('personal due time');
+  if (grade.outside) marks.push(outsideMarks[grade.outside]);
   if (awaitsReview(grade))
     marks.push(grade.state === 'in-review' ? 'lacks only a review' : 'one share lacks only a review');
   if (lacksOnlyWriting(grade)) marks.push(`lacks only ${missingWords(grade.missing)}`);

@@ -1,8 +1,9 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { readSheet } from 'read-excel-file/node';
 import { expect, test } from 'vitest';
+import { someAssignment } from '#content/testing/grade-in.ts';
 import { plainCsv } from './plain.ts';
-import { someGradebook, zoe } from './testing/some-gradebook.ts';
+import { grade, someGradebook, zoe } from './testing/some-gradebook.ts';
 import { workbookOf } from './workbook.ts';
 
 test('the CSV file has each learner’s points, dates on the cohort’s clocks, and lateness', () => {
@@ -14,6 +15,20 @@ test('the CSV file has each learner’s points, dates on the cohort’s clocks, 
     '1E5,01,Never Came,never@example.test,,not joined,,,,,,,25,Europe/Berlin',
     '',
   ]);
+});
+
+test('a kata’s further assignments come after every released column, and the totals cover them', async () => {
+  const midterm = someAssignment('raft-election', { id: 'raft-election--2', title: '=Midterm\u202e', points: 40 });
+  const gradebook = someGradebook({
+    assignments: [...someGradebook().assignments, midterm],
+    rows: [{ ...zoe, grades: [...zoe.grades, grade(midterm.kata, { points: 32 })] }],
+  });
+  const [head, row] = plainCsv(gradebook).split('\r\n');
+  const [releasedHead] = plainCsv(someGradebook()).split('\r\n');
+  expect(head).toBe(`${releasedHead},raft_election__2_points,raft_election__2_met_at,raft_election__2_late`);
+  expect(row).toMatch(/,57,,20,.*,65,Europe\/Berlin,32,,yes$/);
+  const [headings, cells] = await readSheet(Buffer.from(await workbookOf(gradebook)));
+  expect([headings!.at(-3), cells!.at(-3)]).toEqual(['=Midterm⟨U+202E⟩\npoints out of 40', 32]);
 });
 
 test('the workbook keeps ids as text, and has numbers and dates as such', async () => {

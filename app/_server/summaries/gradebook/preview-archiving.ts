@@ -1,5 +1,7 @@
 /** What archiving or restoring a cohort would do to its grades. Changes nothing. */
+import type { Grade } from '#content/course/grade.ts';
 import { lacksFigure } from '#content/course/pending.ts';
+import { isPast } from '#content/course/window.ts';
 import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { readFinalGrades } from '#domain/grade/final-grades.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
@@ -9,9 +11,9 @@ import { selectOptionalCohort, type CohortDetail } from '#server/cohorts/cohort/
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { affectedAmong, type Affected } from './caveats.ts';
+import { affectedAmong, onlyNamed, type Affected } from './caveats.ts';
 import { isGraded, type Gradebook } from './gradebook.ts';
-import { awaitsReview, stillHasTime } from './marks.ts';
+import { awaitsReview, isUnopened, stillHasTime } from './marks.ts';
 import { selectGradebook } from './select-gradebook.ts';
 
 export interface ArchivePreview {
@@ -58,19 +60,24 @@ async function previewArchive(cohort: CohortDetail, { rows, atMs }: Gradebook): 
   return {
     kind: 'archive',
     kept: kept.length,
-    hidden: hidden.map(({ name }) => ({ name, katas: [] })),
+    hidden: hidden.map(onlyNamed),
     awaitingReview: affectedAmong(graded, awaitsReview),
     awaitingVerdict: affectedAmong(
       graded,
-      ({ kata, state, adjusted, exam, hidden: isHidden }, { id }) =>
-        !exam && !isHidden && state !== 'met' && adjusted === 'no' && (unfinished.get(id)?.includes(kata) ?? false),
+      (grade, { id }) => canRise(grade, atMs) && (unfinished.get(id)?.includes(grade.kata) ?? false),
     ),
     pending: affectedAmong(kept, lacksFigure),
     notYetDue: affectedAmong(kept, (grade, { left }) => !left && stillHasTime(grade, atMs)),
   };
 }
 
-/** By account id: the katas with a running clock, or with a timed submission that has no lasting verdict yet. */
+/** Whether it is homework whose points a verdict could still raise. */
+function canRise(grade: Grade, atMs: number): boolean {
+  if (grade.exam || grade.hidden || grade.state === 'met' || grade.adjusted !== 'no') return false;
+  return grade.pending !== undefined || !(isUnopened(grade, atMs) || isPast(grade.closesMs, atMs));
+}
+
+/** By account id: the katas with a running clock, or a timed submission without a lasting verdict, outside its exams. */
 async function readUnfinished(cohortId: string): Promise<Map<string, string[]>> {
   const rows = await database().$queryRaw<{ id: string; katas: string[] }[]>`
     select m."accountId" as id, array_agg(a.kata) as katas
@@ -79,7 +86,7 @@ async function readUnfinished(cohortId: string): Promise<Map<string, string[]>> 
       select "attemptId", min("createdAt") as at from "Submission"
       where state in ('queued', 'running') or "rejudgeAt" is not null group by 1
     ) as unjudged on unjudged."attemptId" = a.id
-    where m."cohortId" = ${cohortId}::uuid
+    where m."cohortId" = ${cohortId}::uuid and a."examCohortId" is distinct from m."cohortId"
       and (a."endedAt" is null and m."leftAt" is null or unjudged.at < coalesce(m."leftAt", 'infinity'))
     group by 1`;
   return new Map(rows.map(({ id, katas }) => [id, katas]));

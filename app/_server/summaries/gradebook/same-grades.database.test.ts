@@ -67,7 +67,7 @@ async function someCohort(): Promise<string> {
     return { kata, isSet: index > 2 || random.chance(0.8), points: 2 ** index, due };
   });
   const members = learners.map(({ id }) => ({ accountId: id, role: 'learner' as const, sharesSince: now }));
-  const excuses = learners.map(({ id }) => ({ accountId: id, kata: random.pick(katas), excusedAt: now }));
+  const excuses = learners.map(({ id }) => ({ accountId: id, assignment: random.pick(katas), excusedAt: now }));
   const { id } = await database().cohort.create({
     data: {
       name: 'A course',

@@ -46,7 +46,8 @@ export async function selectGradebook(
     // On the earlier terms, sharing ends with archiving, or with leaving between the two reads.
     return final ? { ...one, ungraded: 'not shared' } : { ...one, left: true, ungraded: 'left' };
   });
-  return { kind: 'found', cohortName: cohort.name, gradebook: { katas: course.katas, zone: course.zone, atMs, rows } };
+  const { assignments, zone } = course;
+  return { kind: 'found', cohortName: cohort.name, gradebook: { assignments, zone, atMs, rows } };
 }
 
 const files = {

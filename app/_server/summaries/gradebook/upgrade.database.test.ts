@@ -13,6 +13,7 @@ import { someActor } from '#server/testing/database.ts';
 import { selectGradebook, selectGradebookFile } from './select-gradebook.ts';
 
 const cohortId = '01a2bfc7-e825-711b-bba0-a211b9969128';
+const examCohortId = '01a2cde9-a7e8-7235-91e3-7eada8d84a46';
 const ada = `(select "accountId" from "Invitation" where "studentId" = '007101' and "cohortId" = '${cohortId}')`;
 
 const rowsIn = (csv: string) => Papa.parse<Record<string, string>>(csv.trim(), { header: true }).data;
@@ -46,13 +47,32 @@ test('92a27e30’s gradebooks stay as released', async () => {
   await upgrade('92a27e30');
   const cohorts = {
     homework: cohortId,
-    exam: '01a2cde9-a7e8-7235-91e3-7eada8d84a46',
+    exam: examCohortId,
     archived: '01a2cdf3-5cff-779e-8a7b-c27344575322',
   };
   for (const [name, id] of Object.entries(cohorts)) {
     const released = await readFile(`prisma/testing/released/92a27e30-gradebook-${name}.csv`, 'utf8');
     expect(await gradebookOf(id), name).toEqual(rowsIn(released));
   }
+});
+
+test('a running exam goes on, and 92a27e30’s adjustments survive an edit of their assignments', async () => {
+  await upgrade('92a27e30', [
+    `update "Attempt" set "endedAt" = null, "end" = null, "deadlineAt" = '2027-01-01 00:30Z'
+    where sitting = 1 and "accountId" = (select id from "Account" where email = 'rae@example.org')`,
+  ]);
+  const rowOf = async (name: string) => (await gradebookOf(examCohortId)).find((row) => row['name'] === name);
+  const running = await database().attempt.findMany({ where: { examCohortId, endedAt: null } });
+  expect(running).toMatchObject([{ assignment: 'raft-election' }]);
+  expect(await rowOf('Rae Rowan')).toMatchObject({ note: 'Raft leader election: exam in progress' });
+
+  const edit = (kata: string, data: object) =>
+    database().assignment.updateMany({ where: { cohortId: examCohortId, kata }, data });
+  expect(await rowOf('Quin Quince')).toMatchObject({ election_on_etcd_points: '7.25' });
+  await edit('election-on-etcd', { title: 'Leases', points: 20 });
+  expect(await rowOf('Quin Quince')).toMatchObject({ election_on_etcd_points: '14.5' });
+  await edit('payments-on-redis', { title: 'Redis' });
+  expect(await rowOf('Pia Pine')).toMatchObject({ payments_on_redis_late: 'no', note: 'Redis: personal due time' });
 });
 
 test('0bcd02d5’s gradebook stays as released, except that extra time is no longer late', async () => {

@@ -7,17 +7,21 @@ import { plainColumns, type PlainCell } from './plain.ts';
 export const workbookType = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 
 const dateFormat = 'yyyy-mm-dd hh:mm';
-const headingLook = { fontWeight: 'bold', wrap: true, height: 32, bottomBorderStyle: 'thin' } as const;
+const headingLook = { fontWeight: 'bold', wrap: true, bottomBorderStyle: 'thin' } as const;
 /** In characters. */
 const widthMax = 40;
+/** In points. */
+const lineHeight = 16;
 
 export async function workbookOf(gradebook: Gradebook): Promise<Uint8Array<ArrayBuffer>> {
   const columns = plainColumns(gradebook);
   const rows = gradebook.rows.map((row) => columns.map((column) => column.cellOf(row)));
   const cellsIn = (index: number) => rows.map((row) => row[index]!);
+  const titleLines = Math.max(1, ...gradebook.assignments.map(({ title }) => Math.ceil(title.length / (widthMax - 2))));
+  const height = (titleLines + 1) * lineHeight;
   const headings = columns.map(({ heading }, index): Cell => {
     const align = cellsIn(index).some((cell) => typeof cell === 'number') ? 'right' : 'left';
-    return { value: heading, align, ...headingLook };
+    return { ...textCell(heading), align, height, ...headingLook };
   });
   const file = writeExcelFile([headings, ...rows.map((row) => row.map(typed))], {
     sheet: 'Gradebook',
@@ -29,9 +33,10 @@ export async function workbookOf(gradebook: Gradebook): Promise<Uint8Array<Array
 }
 
 /** A spreadsheet never computes a text cell, and the format `@` keeps it text even after an edit. */
+const textCell = (text: string) => ({ value: visibleText(text), type: String, format: '@' });
+
 function typed(cell: PlainCell): Cell {
-  if (typeof cell === 'string')
-    return { value: visibleText(cell), type: String, format: '@', wrap: cell.length > widthMax };
+  if (typeof cell === 'string') return { ...textCell(cell), wrap: cell.length > widthMax };
   return cell instanceof Date ? { value: cell, type: Date, format: dateFormat, align: 'left' } : cell;
 }
 

@@ -21,8 +21,8 @@ export async function someEndOfTerm() {
   const adjustment = { cohortId, accountId: ben.id, reason: 'Ben was ill.', fraction: 0, createdAt: new Date(october) };
   await database().adjustment.createMany({
     data: [
-      { ...adjustment, kata: etcd, points: 2.5 },
-      { ...adjustment, kata: raft, due: '2098-01-01T12:00' },
+      { ...adjustment, assignment: etcd, points: 2.5, outOf: 5 },
+      { ...adjustment, assignment: raft, due: '2098-01-01T12:00' },
     ],
   });
   const api = await clientOf(instructor, 'read');

@@ -1,6 +1,7 @@
 /** A small gradebook with every kind of row, for tests of its files. */
-import { usualTerms } from '#content/course/course.ts';
+import { findKata } from '#content/catalogue.ts';
 import type { Grade } from '#content/course/grade.ts';
+import { someAssignment } from '#content/testing/grade-in.ts';
 import type { Gradebook, GradebookRow, Student } from '../gradebook.ts';
 
 const raft = 'raft-election';
@@ -8,7 +9,9 @@ const etcd = 'election-on-etcd';
 const dueMs = Date.parse('2026-10-25T22:59Z');
 
 export const grade = (kata: string, more: Partial<Grade> = {}): Grade => ({
+  assignment: kata,
   kata,
+  title: findKata(kata)!.title,
   outOf: kata === raft ? 20 : 5,
   points: 0,
   earned: 0,
@@ -19,7 +22,10 @@ export const grade = (kata: string, more: Partial<Grade> = {}): Grade => ({
   adjustments: [],
   metMs: null,
   submittedMs: null,
+  opensMs: null,
   dueMs,
+  closesMs: null,
+  isPersonal: false,
   movedMinutes: 0,
   excused: false,
   lateness: 'overdue',
@@ -68,10 +74,7 @@ const rows: GradebookRow[] = [
 ];
 
 export const someGradebook = (more: Partial<Gradebook> = {}): Gradebook => ({
-  katas: [
-    { ...usualTerms, kata: raft, points: 20 },
-    { ...usualTerms, kata: etcd, points: 5 },
-  ],
+  assignments: [someAssignment(raft), someAssignment(etcd, { points: 5 })],
   zone: 'Europe/Berlin',
   atMs: Date.parse('2026-12-01T12:00Z'),
   rows,
