@@ -36,8 +36,8 @@ const addExam = `
   select id, 'logical-clocks', '2026-03-01T10:00', '2026-03-01T11:00', 30, 'HERON' from "Cohort";
   insert into "ExamWindow" (id, "cohortId", kata, "accountId", opens, closes, sitting)
   select gen_random_uuid(), "cohortId", kata, id, opens, due, 2 from "Assignment", "Account";
-  insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "deadlineAt", "limitSeconds", "contentHash", "examCohortId", sitting, "sessionId")
-  select gen_random_uuid(), a.id, kata, 'timed', 1, now(), now(), 1800, '', c.id, sitting, gen_random_uuid()
+  insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "deadlineAt", "limitSeconds", "contentHash", "examCohortId", assignment, sitting, "sessionId")
+  select gen_random_uuid(), a.id, kata, 'timed', 1, now(), now(), 1800, '', c.id, kata, sitting, gen_random_uuid()
   from "Account" a, "Cohort" c, (values ('logical-clocks', 2), ('payments-on-redis', null)) as exam (kata, sitting);
   insert into "ExamBrowser" select id, "sessionId", now(), now() from "Attempt" where sitting is not null`;
 

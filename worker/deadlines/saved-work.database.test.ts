@@ -201,7 +201,9 @@ it.each([
   await first.end('finish');
   await first.judgeAll();
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
-  await database().otherWindow.create({ data: { cohortId: exam.cohort, kata, accountId: exam.actor.id, ...window } });
+  await database().otherWindow.create({
+    data: { cohortId: exam.cohort, assignment: kata, accountId: exam.actor.id, ...window },
+  });
 
   const resit = await sit(exam, judge, 120);
   await resit.type('typescript', ...saves);

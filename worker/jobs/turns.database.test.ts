@@ -117,7 +117,13 @@ describe('urgent jobs', () => {
   }
   async function examinee(name: string, over = {}): Promise<Learner> {
     const cohort = await database.cohort.create({ data: { name, joinCode: randomUUID() } });
-    return timed(name, { examCohortId: cohort.id, sitting: 1, sessionId: randomUUID(), ...over });
+    return timed(name, {
+      examCohortId: cohort.id,
+      assignment: 'logical-clocks',
+      sitting: 1,
+      sessionId: randomUUID(),
+      ...over,
+    });
   }
   const wait = (id: string, ms: number) => backdateJob(database, id, ms);
 

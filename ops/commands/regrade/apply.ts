@@ -107,9 +107,9 @@ async function notePass(transaction: Transaction, { accountId, was, keepsAttempt
 const logPoints = (transaction: Transaction, effects: readonly PointEffect[]): Promise<void> =>
   keepChanges(
     transaction,
-    effects.map(({ cohort, learner, kata, earned, adjusted, to }) => ({
+    effects.map(({ cohort, learner, kata, title, earned, adjusted, to }) => ({
       kind: 'points-regraded',
-      detail: { kata, ...earned, adjusted: adjusted ? to : null },
+      detail: { kata, title, ...earned, adjusted: adjusted ? to : null },
       by: null,
       cohort: cohort.id,
       about: learner.id,

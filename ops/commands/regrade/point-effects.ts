@@ -1,7 +1,7 @@
 /** What new verdicts do to points. It adds them to the work in memory, so it neither writes nor locks. */
 import type { Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
-import { gradesOf } from '#content/course/grade.ts';
+import { gradesOf, type Grade } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
@@ -20,9 +20,8 @@ export interface Graded {
   work: readonly WorkItem[];
 }
 
-export interface PointEffect extends Pick<Graded, 'cohort' | 'learner'> {
-  kata: string;
-  outOf: number;
+export interface PointEffect
+  extends Pick<Graded, 'cohort' | 'learner'>, Pick<Grade, 'assignment' | 'kata' | 'title' | 'outOf'> {
   /** The points. They are equal if an adjustment stands. */
   from: number;
   to: number;
@@ -48,7 +47,9 @@ export async function readGraded(database: PrismaClient, waiting: readonly Waiti
   for (const cohort of cohorts) {
     const course = await readCourse(database, cohort.id);
     const enrolments = await readEnrolments(database, { id: cohort.id, zone: course.zone }, ids);
-    const work = await readWork(database, await readVersions(database, [...enrolments.keys()]), course);
+    const work = await readWork(database, await readVersions(database, [...enrolments.keys()]), [
+      { course, enrolments },
+    ]);
     for (const learner of learners) {
       const enrolment = enrolments.get(learner.id);
       if (enrolment) graded.push({ cohort, learner, course, enrolment, work: work.get(learner.id)! });
@@ -70,7 +71,9 @@ export function pointEffects(graded: readonly Graded[], waiting: readonly Waitin
       return {
         cohort,
         learner,
+        assignment: grade.assignment,
         kata: grade.kata,
+        title: grade.title,
         outOf: grade.outOf,
         from: old.points,
         to: grade.points,

@@ -160,7 +160,7 @@ it('an adjustment stands, and the preview and the log say so', async () => {
     data: {
       cohortId: cohort,
       accountId: learner.id,
-      kata,
+      assignment: kata,
       points: 0,
       fraction: 0,
       reason: 'Copied',
@@ -216,11 +216,19 @@ it('a verdict with a conversation on a step keeps all but its stages', async () 
 
 it('a regrade raises an exam’s points, even after the standard’s limit and for a learner who never shared', async () => {
   await stored(error, 20);
-  await storeExam(cohort, { points: 10 });
-  const sitting = { examCohortId: cohort, sitting: 1, sessionId: randomUUID(), standardDeadlineAt: startedAt };
+  await storeExam(cohort, { number: 2, title: 'Midterm', points: 10, partial: true });
+  const assignment = `${kata}--2`;
+  const sitting = {
+    examCohortId: cohort,
+    assignment,
+    sitting: 1,
+    sessionId: randomUUID(),
+    standardDeadlineAt: startedAt,
+  };
   await database().attempt.update({ where: { id: attempt }, data: sitting });
   await database().membership.updateMany({ where: { cohortId: cohort }, data: { sharesSince: null } });
-  await regrade(holding(3));
-  expect(await pointsIn(cohort)).toBe(6);
-  expect((await logOf(cohort)).join()).toMatch(/from 0 to 6/);
+  expect((await regrade(holding(3))).points).toMatchObject([{ assignment, kata, title: 'Midterm', from: 0, to: 6 }]);
+  const { grades } = (await readGrades(database(), cohort)).learners.get(learner.id)!;
+  expect(grades.find((grade) => grade.assignment === assignment)!.points).toBe(6);
+  expect((await logOf(cohort)).join()).toMatch(/Midterm.* from 0 to 6/);
 });

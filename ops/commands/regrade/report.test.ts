@@ -52,7 +52,9 @@ it('the report says whose points change and where an adjustment stands, with eac
   const risen = {
     cohort: { id: '1', name: 'Spring\u001b[2J\r\nterm' },
     learner: { id: '2', name: '\u202eAda\u2028Lovelace\u0007', email: 'ada@example.test' },
+    assignment: 'raft-election',
     kata: 'raft-election',
+    title: 'Raft',
     outOf: 20,
     from: 0,
     to: 6.67,

@@ -64,11 +64,11 @@ export function reportText(report: Report): string {
 }
 
 /** The figures come first, so that a name cannot pass for them. */
-function effectText({ learner, kata, outOf, from, to, adjusted, earned }: PointEffect): string {
+function effectText({ learner, assignment, outOf, from, to, adjusted, earned }: PointEffect): string {
   const change = adjusted
     ? `stays at the adjusted ${to} of ${outOf} (the work goes from ${earned.from} to ${earned.to})`
     : `from ${from} to ${to} of ${outOf}`;
-  return `  ${kata}, ${change}: ${personText(learner)}`;
+  return `  ${assignment}, ${change}: ${personText(learner)}`;
 }
 
 function pointsSummary(points: readonly PointEffect[]): string {

@@ -91,7 +91,7 @@ it('tokens stop 30 days after a sign-on, or at once for an unlinked account if p
 
 it('a sign-on session lasts through an exam that it began after its end', async () => {
   const session = await someSession(hour(12));
-  const sitting = { examCohortId: await cohortOf(), sitting: 1, sessionId: session.id };
+  const sitting = { examCohortId: await cohortOf(), assignment: 'logical-clocks', sitting: 1, sessionId: session.id };
   await someAttempt(database(), session.accountId, { ...timed(13, 15), ...sitting });
   expect(await withClock(hour(15), () => actorOf(session, 'seated'))).not.toBeNull();
   expect(await withClock(hour(16), () => actorOf(session, 'seated'))).toBeNull();
