@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { adjustmentSchema, type TypedAdjustment } from './adjustment.ts';
 
 const someLearner = () => ({ id: randomUUID(), mark: '', points: 0 });
-const usual = { cohort: randomUUID(), kata: 'raft', learners: [someLearner()], points: '1', due: '', reason: 'Why.' };
+const usual = { cohort: randomUUID(), assignment: 'raft', learners: [someLearner()], points: '1', reason: 'Why.' };
 const read = (typed: Partial<TypedAdjustment>) => adjustmentSchema.safeParse({ ...usual, ...typed });
 const faultOf = (typed: Partial<TypedAdjustment>) => read(typed).error?.issues[0]?.message;
 
@@ -27,14 +27,8 @@ test.each(['1,000', '1.000', '1 000'])('the site does not guess what “%s” me
 );
 
 test('blank points are not 0', () => {
-  expect(read({ points: ' ', due: '2028-02-29T00:00' }).data).toMatchObject({ points: null, due: '2028-02-29T00:00' });
-  expect(faultOf({ points: ' ' })).toBe('Enter points, a due date or both.');
+  expect(faultOf({ points: ' ' })).toBe('Enter the points.');
 });
-
-test.each(['2027-02-29T10:00', '0027-02-01T10:00', '2027-02-01T24:00', '2027-02-01T', '2027-02-01T10:00Z'])(
-  '“%s” is no due time',
-  (due) => expect(faultOf({ due })).toMatch(/^Enter a due date/),
-);
 
 test('a reason is one short paragraph that shows something', () => {
   expect(read({ reason: ' Ill.\r\n\r\nSee\0\tnote. ' }).data?.reason).toBe('Ill. See note.');

@@ -1,5 +1,5 @@
 'use client';
-/** Opens the dialog that sets points or a due time. Closing it keeps what was typed. */
+/** Opens the dialog that sets points. Closing it keeps what was typed. */
 import { useId, useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -12,21 +12,26 @@ interface AdjustButtonProps {
   cohort: string;
   /** Without one, the instructor picks learners in the dialog. */
   learner?: { id: string; name: string };
-  /** The slug that is chosen at first. */
-  kata?: string;
+  /** The ids of the assignment that is chosen at first, and of the learners who start ticked. */
+  assignment?: string;
+  learners?: readonly string[];
   /** Whether the key A opens it. */
   hotkey?: boolean;
 }
 
-export function AdjustButton({ cohort, learner, kata = '', hotkey = false }: AdjustButtonProps) {
+export function AdjustButton({ cohort, learner, assignment = '', learners, hotkey = false }: AdjustButtonProps) {
   const id = useId();
   const [open, setOpen] = useState(false);
-  const [typed, setTyped] = useState({ ...blank, kata });
-  useKeys({ a: hotkey ? () => setOpen(true) : undefined });
+  const [typed, setTyped] = useState({ ...blank, assignment });
+  const show = () => {
+    if (learners) setTyped({ ...typed, assignment, ticked: new Set(learners) });
+    setOpen(true);
+  };
+  useKeys({ a: hotkey ? show : undefined });
   const close = () => setOpen(false);
   return (
     <>
-      <Button aria-haspopup="dialog" aria-keyshortcuts={hotkey ? 'A' : undefined} onClick={() => setOpen(true)}>
+      <Button aria-haspopup="dialog" aria-keyshortcuts={hotkey ? 'A' : undefined} onClick={show}>
         Adjust
         {hotkey && (
           <kbd className="max-wide:hidden" translate="no" aria-hidden>
@@ -36,11 +41,15 @@ export function AdjustButton({ cohort, learner, kata = '', hotkey = false }: Adj
       </Button>
       {open && (
         // It hangs from the top, so that no field moves when it grows.
-        <Modal label={{ id }} onClose={close} className="mt-[4dvh] max-h-none w-[38rem]">
+        <Modal
+          label={{ id }}
+          onClose={close}
+          className="mt-[4dvh] max-h-none w-[38rem] text-left text-14 whitespace-normal"
+        >
           {/* A press on the dialog's own scrollbar would count as a click outside. */}
           <div className="max-h-[92dvh] overflow-y-auto p-5">
             <h2 id={id} className="wrap-anywhere">
-              {kata ? 'Adjust points' : 'Adjust points or a due time'}
+              Adjust points
               {learner && (
                 <>
                   {' '}
@@ -51,7 +60,7 @@ export function AdjustButton({ cohort, learner, kata = '', hotkey = false }: Adj
             <AdjustDialog
               cohort={cohort}
               account={learner?.id}
-              firstField={kata ? 'points' : 'kata'}
+              firstField={assignment ? 'points' : 'assignment'}
               typed={typed}
               onType={(more) => setTyped((before) => ({ ...before, ...more }))}
               onClose={close}

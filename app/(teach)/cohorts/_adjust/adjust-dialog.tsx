@@ -10,7 +10,7 @@ import { AdjustForm, type AdjustFormProps } from './adjust-form.tsx';
 import { answered } from './answered.ts';
 import { Batches } from './batches.tsx';
 
-export function AdjustDialog(props: Omit<AdjustFormProps, 'choices' | 'kata' | 'reload'>) {
+export function AdjustDialog(props: Omit<AdjustFormProps, 'choices' | 'assignment' | 'reload'>) {
   const { cohort, account, typed, onClose } = props;
   const [choices, setChoices] = useState<Choices | Refused | null>(null);
   const reload = useCallback(async () => {
@@ -21,11 +21,13 @@ export function AdjustDialog(props: Omit<AdjustFormProps, 'choices' | 'kata' | '
   useEffect(() => void reload(), [reload]);
 
   if (choices?.kind === 'found' && choices.learners.length > 0) {
-    const kata = choices.katas.find((one) => one.kata === typed.kata || choices.katas.length === 1);
+    const assignment = choices.assignments.find(
+      ({ id }) => id === typed.assignment || choices.assignments.length === 1,
+    );
     return (
       <>
-        <AdjustForm {...props} choices={choices} kata={kata} reload={reload} />
-        {kata && <Batches cohort={cohort} kata={kata} today={choices.today} reload={reload} />}
+        <AdjustForm {...props} choices={choices} assignment={assignment} reload={reload} />
+        {assignment && <Batches cohort={cohort} assignment={assignment} today={choices.today} reload={reload} />}
       </>
     );
   }

@@ -1,21 +1,19 @@
 'use client';
-/** The points, the due time and the reason. */
+/** The points and the reason. */
 import { useId } from 'react';
 import { reasonLengthMax, type AdjustmentFault } from '#contract/teaching/adjustment.ts';
-import { placeOf } from '#contract/teaching/zones.ts';
-import type { KataChoice } from '#server/summaries/adjustment/select-choices.ts';
+import type { AssignmentChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
-import { timeIn, type Typed } from './typed.ts';
+import type { Typed } from './typed.ts';
 
 interface AdjustFieldsProps {
   typed: Typed;
-  kata: KataChoice | undefined;
-  zone: string;
+  assignment: AssignmentChoice | undefined;
   invalid: AdjustmentFault['field'] | undefined;
   onType: (more: Partial<Typed>) => void;
 }
 
-export function AdjustFields({ typed, kata, zone, invalid, onType }: AdjustFieldsProps) {
+export function AdjustFields({ typed, assignment, invalid, onType }: AdjustFieldsProps) {
   const id = useId();
   const about = (field: AdjustmentFault['field']) => ({
     'aria-invalid': invalid === field,
@@ -23,63 +21,24 @@ export function AdjustFields({ typed, kata, zone, invalid, onType }: AdjustField
   });
   return (
     <>
-      <div className="grid grid-cols-1 gap-x-5 gap-y-3 wide:grid-cols-[13rem_1fr]">
-        <div>
-          <label className="field">
-            <span className="field-label">Points{kata && `, out of ${kata.points}`}</span>
-            {/* A number field would drop a comma or a point, depending on the browser's language. */}
-            <input
-              name="points"
-              className="input"
-              inputMode="decimal"
-              autoComplete="off"
-              placeholder="Unchanged"
-              value={typed.points}
-              onChange={({ target }) => onType({ points: target.value })}
-              {...about('points')}
-            />
-          </label>
-          <p id={`${id}-points`} className="hint">
-            They replace what the work earns, and{' '}
-            {kata?.exam ? 'stand until a resit is judged' : 'later work won’t change them'}.
-          </p>
-        </div>
-        {kata?.exam ? (
-          <p className="hint wide:mt-6">
-            An exam has no personal due time. To give a learner another window or a resit, go to the exam’s room.
-          </p>
-        ) : (
-          <div>
-            <div className="grid grid-cols-[minmax(0,5fr)_minmax(0,4fr)] gap-2">
-              <label className="field">
-                <span className="field-label">Due date</span>
-                <input
-                  name="due"
-                  type="date"
-                  min="2000-01-01"
-                  max="2099-12-31"
-                  className="input px-2"
-                  value={typed.day}
-                  onChange={({ target }) => onType({ day: target.value })}
-                  {...about('due')}
-                />
-              </label>
-              <label className="field">
-                <span className="field-label">Time</span>
-                <input
-                  type="time"
-                  className="input px-2"
-                  value={timeIn(typed, kata)}
-                  onChange={({ target }) => onType({ time: target.value })}
-                  {...about('due')}
-                />
-              </label>
-            </div>
-            <p id={`${id}-due`} className="hint">
-              Leave both empty to keep the due time. Times are {placeOf(zone)}, and extra minutes come on top.
-            </p>
-          </div>
-        )}
+      <div>
+        <label className="field max-w-52">
+          <span className="field-label">Points{assignment && `, out of ${assignment.points}`}</span>
+          {/* A number field would drop a comma or a point, depending on the browser's language. */}
+          <input
+            name="points"
+            className="input"
+            inputMode="decimal"
+            autoComplete="off"
+            value={typed.points}
+            onChange={({ target }) => onType({ points: target.value })}
+            {...about('points')}
+          />
+        </label>
+        <p id={`${id}-points`} className="hint">
+          They replace what the work earns, and{' '}
+          {assignment?.supervised ? 'stand until a resit is judged' : 'later work won’t change them'}.
+        </p>
       </div>
       <div>
         <label className="field-label" htmlFor={id}>

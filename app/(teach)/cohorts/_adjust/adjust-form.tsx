@@ -1,5 +1,5 @@
 'use client';
-/** Chooses a kata and learners, and saves their adjustment. */
+/** Chooses an assignment and learners, and saves their adjustment. */
 import { ChevronDown } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState, useTransition, type FormEvent } from 'react';
@@ -7,7 +7,7 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { AdjustmentFault } from '#contract/teaching/adjustment.ts';
 import { counted } from '#contract/text/counted.ts';
 import { adjustGrades } from '#server/summaries/adjustment/actions.ts';
-import type { Choices, KataChoice } from '#server/summaries/adjustment/select-choices.ts';
+import type { Choices, AssignmentChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
@@ -26,7 +26,7 @@ export interface AdjustFormProps {
   firstField: AdjustmentFault['field'];
   choices: Choices;
   /** Undefined until the instructor chooses one. */
-  kata: KataChoice | undefined;
+  assignment: AssignmentChoice | undefined;
   typed: Typed;
   onType: (more: Partial<Typed>) => void;
   reload: () => Promise<void>;
@@ -45,7 +45,7 @@ export function AdjustForm({
   account,
   firstField,
   choices,
-  kata,
+  assignment,
   typed,
   onType,
   reload,
@@ -70,9 +70,9 @@ export function AdjustForm({
   const save = (event: FormEvent) => {
     event.preventDefault();
     if (sending || outcome?.kind === 'saved') return;
-    if (kata === undefined) return refuse({ field: 'kata', message: 'Choose a kata.' });
-    const request = requestOf(cohort, typed, kata, chosen);
-    const fault = faultOf(request, kata);
+    if (assignment === undefined) return refuse({ field: 'assignment', message: 'Choose an assignment.' });
+    const request = requestOf(cohort, typed, assignment, chosen);
+    const fault = faultOf(request, assignment);
     if (fault) return refuse(fault);
     setOutcome(null);
     startSending(async () => {
@@ -80,31 +80,31 @@ export function AdjustForm({
       // After a lost answer the request must stay the same, so that the server knows it for a repeat.
       if (answer !== unreachable) await reload();
       if (answer.kind === 'refused') return setOutcome(answer);
-      onType({ ...blank, kata: kata.kata });
+      onType({ ...blank, assignment: assignment.id });
       setOutcome({ kind: 'saved', count: chosen.length });
       router.refresh();
-      // The page of a learner with grades shows the result. Elsewhere only this dialog does.
-      if (account !== undefined && request.learners[0]!.points !== null) onClose();
+      // A learner's own page shows the result. Elsewhere only this dialog does.
+      if (account !== undefined) onClose();
     });
   };
 
   return (
     <form ref={form} onSubmit={save} className="mt-3 grid grid-cols-1 gap-3">
       <label className="field">
-        <span className="field-label">Kata</span>
+        <span className="field-label">Assignment</span>
         <span className="select w-full">
           <select
-            name="kata"
+            name="assignment"
             className="h-10 w-full text-14"
-            value={kata?.kata ?? ''}
-            onChange={({ target }) => type({ kata: target.value })}
+            value={assignment?.id ?? ''}
+            onChange={({ target }) => type({ assignment: target.value })}
           >
             <option value="" disabled>
-              Choose a kata
+              Choose an assignment
             </option>
-            {choices.katas.map((one) => (
-              <option key={one.kata} value={one.kata}>
-                {one.title}
+            {choices.assignments.map((one) => (
+              <option key={one.id} value={one.id}>
+                {visibleText(one.title)}
               </option>
             ))}
           </select>
@@ -112,17 +112,22 @@ export function AdjustForm({
         </span>
       </label>
       {account === undefined ? (
-        <LearnerPicker choices={choices} kata={kata} typed={typed} onTick={(ticked) => type({ ticked })} />
+        <LearnerPicker
+          learners={choices.learners}
+          assignment={assignment}
+          typed={typed}
+          onTick={(ticked) => type({ ticked })}
+        />
       ) : (
         <p className="-mt-1 flex min-h-5 flex-wrap items-baseline gap-x-2 text-13" aria-live="polite">
-          {kata && (
+          {assignment && (
             <>
-              Now: <PresentGrade learner={chosen[0]!} kata={kata} today={choices.today} />
+              Now: <PresentGrade learner={chosen[0]!} assignment={assignment} />
             </>
           )}
         </p>
       )}
-      <AdjustFields typed={typed} kata={kata} zone={choices.zone} invalid={refusal?.field} onType={type} />
+      <AdjustFields typed={typed} assignment={assignment} invalid={refusal?.field} onType={type} />
       <RefusalNote ref={reveal} message={refusal && visibleText(refusal.message)} className="wrap-anywhere" />
       <div className="flex flex-wrap items-center gap-2">
         <Button type="submit" look="primary" aria-disabled={sending}>
@@ -135,7 +140,7 @@ export function AdjustForm({
               Saved for {counted(outcome.count, 'learner')}.
             </span>
           )}
-          {kata && <span className="text-ochre">{lossWords(typed, kata, chosen)}</span>}
+          {assignment && <span className="text-ochre">{lossWords(typed, assignment, chosen)}</span>}
         </p>
       </div>
     </form>

@@ -1,25 +1,25 @@
 'use client';
-/** A kata's earlier adjustments. One Undo covers all the learners who were adjusted together. */
+/** An assignment's earlier adjustments. One Undo covers all the learners who were adjusted together. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
-import type { Batch, KataChoice } from '#server/summaries/adjustment/select-choices.ts';
+import type { Batch, AssignmentChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Moment } from '#ui/time/moment.tsx';
 import { adjustmentWords } from './adjustment-words.ts';
 import { Undoable } from './undoable.tsx';
 
 interface BatchesProps {
   cohort: string;
-  kata: KataChoice;
+  assignment: AssignmentChoice;
   today: string;
   reload: () => Promise<void>;
 }
 
-export function Batches({ cohort, kata: { kata, batches }, today, reload }: BatchesProps) {
+export function Batches({ cohort, assignment: { id, batches }, today, reload }: BatchesProps) {
   return (
     <section tabIndex={-1} aria-label="Earlier adjustments" className="mt-5 text-13 outline-none">
       <h3 className="side-head text-13">Earlier adjustments</h3>
-      {batches.length === 0 && <p className="pt-2 text-ink-3">None for this kata.</p>}
+      {batches.length === 0 && <p className="pt-2 text-ink-3">None for this assignment.</p>}
       <ul className="lines">
         {batches.map((batch) => {
           const words = adjustmentWords(batch.points, batch.due && wallWords(batch.due, today));
@@ -27,7 +27,7 @@ export function Batches({ cohort, kata: { kata, batches }, today, reload }: Batc
             <li key={batch.atMs} className="block">
               <Undoable
                 name={`${words}, for ${whoIn(batch)}`}
-                target={{ cohort, kata, adjustments: batch.ids }}
+                target={{ cohort, assignment: id, adjustments: batch.ids }}
                 onUndone={reload}
               >
                 <p className="font-medium">{words}</p>

@@ -5,7 +5,7 @@ import { useState, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
-import type { Choices, KataChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
+import type { AssignmentChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import { plain } from '../_board/board-view.ts';
@@ -13,23 +13,26 @@ import { PresentGrade } from './present-grade.tsx';
 import type { Typed } from './typed.ts';
 
 interface LearnerPickerProps {
-  choices: Choices;
-  kata: KataChoice | undefined;
+  learners: readonly LearnerChoice[];
+  assignment: AssignmentChoice | undefined;
   typed: Typed;
   onTick: (ticked: ReadonlySet<string>) => void;
 }
 
-export function LearnerPicker({ choices: { learners, today }, kata, typed, onTick }: LearnerPickerProps) {
+export function LearnerPicker({ learners, assignment, typed, onTick }: LearnerPickerProps) {
   const [find, setFind] = useState('');
   const [section, setSection] = useState('');
   const [focused, setFocused] = useState('');
+  // A group that came ticked stands at the top, where the instructor can check it.
+  const [first] = useState(typed.ticked);
   const sections = sectionsAmong(learners.map((one) => one.section));
   const shown = learners.filter((one) => (section === '' || listsSection(one.section, section)) && matches(one, find));
+  shown.sort((one, other) => Number(first.has(other.id)) - Number(first.has(one.id)));
   const tabStop = shown.find(({ id }) => id === focused) ?? shown[0];
   const isTicked = ({ id }: LearnerChoice) => typed.ticked.has(id);
   const ticked = learners.filter(isTicked);
   const unseen = ticked.length - shown.filter(isTicked).length;
-  const unshared = ticked.filter(({ katas }) => kata && katas[kata.kata]!.points === null);
+  const unshared = ticked.filter(({ grades }) => assignment && grades[assignment.id]!.points === null);
   const tick = (some: readonly LearnerChoice[], on: boolean) => {
     const after = on ? [...ticked, ...some] : ticked.filter((one) => !some.includes(one));
     onTick(new Set(after.map(({ id }) => id)));
@@ -104,17 +107,13 @@ export function LearnerPicker({ choices: { learners, today }, kata, typed, onTic
                 </span>
                 <bdi className="block truncate text-12 text-ink-3">{visibleText(learner.email)}</bdi>
               </span>
-              {kata && (
-                <span className="grid flex-none justify-items-end">
-                  <PresentGrade learner={learner} kata={kata} today={today} />
-                </span>
-              )}
+              {assignment && <PresentGrade learner={learner} assignment={assignment} />}
             </label>
           </li>
         ))}
         {shown.length === 0 && <li className="px-1 py-3 text-ink-2">No learner matches.</li>}
       </ul>
-      {typed.points.trim() !== '' && unshared.length > 0 && (
+      {unshared.length > 0 && (
         <p className="note note-ochre mt-2 flex-wrap items-center justify-between py-2">
           Only learners who share their work can get points.
           <Button onClick={() => tick(unshared, false)}>Untick {counted(unshared.length, 'learner')}</Button>

@@ -5,6 +5,7 @@
  */
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition, type ReactNode } from 'react';
+import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { counted } from '#contract/text/counted.ts';
 import { undoAdjustments, undoExcuse } from '#server/summaries/adjustment/actions.ts';
 import { Button } from '#ui/controls/button.tsx';
@@ -12,7 +13,7 @@ import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { answered } from './answered.ts';
 import { reveal } from './reveal.ts';
 
-export type UndoTarget = { cohort: string; kata: string } & ({ adjustments: string[] } | { account: string });
+export type UndoTarget = AssignmentKey & ({ adjustments: string[] } | { account: string });
 
 interface UndoableProps {
   /** Tells the Undo buttons apart, for screen readers. */

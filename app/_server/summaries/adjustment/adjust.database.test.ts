@@ -40,8 +40,8 @@ const due = '2020-11-01T12:00';
 
 const save = (people: { id: string }[], typed: Typed) => adjustAs(term.instructor, cohort, people, typed);
 const choices = async () => (await selectChoices(term.instructor, { cohort })) as Choices;
-const batches = async () => (await choices()).katas[0]!.batches;
-const takeBack = (adjustments: string[], by = term.instructor) => undo(by, { cohort, kata: raft, adjustments });
+const batches = async () => (await choices()).assignments[0]!.batches;
+const takeBack = (adjustments: string[], by = term.instructor) => undo(by, { cohort, assignment: raft, adjustments });
 const gradeOf = async ({ id }: Actor) => (await readGrades(database(), cohort)).learners.get(id)!.grades[0]!;
 const stored = () => database().adjustment.count({ where: { cohortId: cohort } });
 const logOf = ({ id }: Actor) => database().change.findMany({ where: { aboutId: id }, orderBy: { id: 'asc' } });
@@ -59,13 +59,12 @@ async function finish(learner: Actor): Promise<void> {
 
 test('an instructor adjusts several learners, and the log says what each had before', async () => {
   await finish(ada);
-  expect(await save([ada, ben], { points: '7,5', due, reason: 'Shared code.' })).toEqual(done);
-  const dueMs = Date.parse('2020-11-01T11:00Z');
-  expect(await gradeOf(ada)).toMatchObject({ points: 7.5, earned: 20, adjusted: 'yes', dueMs, lateness: 'not-late' });
+  expect(await save([ada, ben], { points: '7,5', reason: 'Shared code.' })).toEqual(done);
+  expect(await gradeOf(ada)).toMatchObject({ points: 7.5, earned: 20, adjusted: 'yes' });
   const detail = {
     kata: raft,
     points: { from: 20, to: 7.5 },
-    due: { from: courseDue, to: due },
+    title: 'Raft leader election',
     reason: 'Shared code.',
   };
   expect(await logOf(ada)).toMatchObject([
@@ -73,7 +72,7 @@ test('an instructor adjusts several learners, and the log says what each had bef
   ]);
   expect(await logOf(ben)).toMatchObject([{ detail: { points: { from: 0, to: 7.5 } } }]);
   expect(await ownLists['adjustments']!(ada.id)).toMatchObject([
-    { cohort: { name: 'Autumn' }, kata: raft, points: 7.5, due, reason: 'Shared code.' },
+    { cohort: { name: 'Autumn' }, kata: raft, points: 7.5, reason: 'Shared code.' },
   ]);
 });
 
@@ -104,28 +103,37 @@ const changeRaft = (data: Prisma.AssignmentUpdateManyMutationInput) =>
   database().assignment.updateMany({ where: { cohortId: cohort, kata: raft }, data });
 
 test.each<[string, () => Promise<unknown>, string]>([
-  ['a colleague’s adjustment', () => save([ben], { due }), 'changed for Ben.'],
+  ['a colleague’s adjustment', () => save([ben], { points: '0' }), 'changed for Ben.'],
   ['new points from work', () => finish(ben), 'changed for Ben.'],
   ['a higher worth', () => changeRaft({ points: 40 }), 'changed for Ada and 1 other.'],
   ['a lower worth', () => changeRaft({ points: 4 }), 'worth 4 points'],
-  ['a later opening', () => changeRaft({ opens: due }), 'Enter a later due time'],
-  ['the kata’s removal', () => changeRaft({ isSet: false }), 'no longer in the course'],
-  ['another zone', () => database().cohort.update({ where: { id: cohort }, data: { timeZone: 'UTC' } }), 'changed'],
+  ['the assignment’s removal', () => changeRaft({ isSet: false }), 'no longer in the course'],
 ])('a dialog that missed %s saves nothing', async (_what, meanwhile, words) => {
-  const press = await opened([ada, ben], { points: '5', due });
+  const press = await opened([ada, ben], { points: '5' });
   await meanwhile();
   expect(await press()).toEqual(refusal(words));
   expect(await gradeOf(ada)).toMatchObject({ adjustments: [] });
   expect(await logOf(ada)).toEqual([]);
 });
 
-test('neither new points nor other adjustments hold up a due time', async () => {
-  const press = await opened([ada], { due });
-  await finish(ada);
-  await save([ben], { due });
-  await save([ada], { kata: etcd, points: '5' });
+test('each assignment of a kata has its own adjustments', async () => {
+  await database().assignment.create({ data: { cohortId: cohort, kata: raft, number: 2, title: 'Again', points: 10 } });
+  const press = await opened([ada], { points: '15' });
+  await save([ben], { points: '1' });
+  await save([ada], { assignment: `${raft}--2`, points: '5' });
   expect(await press()).toEqual(done);
-  expect(await gradeOf(ada)).toMatchObject({ points: 20, adjusted: 'no', lateness: 'not-late' });
+  expect((await choices()).learners[0]!.grades).toMatchObject({
+    [raft]: { points: 15 },
+    [`${raft}--2`]: { points: 5 },
+  });
+  expect((await logOf(ada))[0]).toMatchObject({ detail: { kata: raft, title: 'Again' } });
+});
+
+test('the dialog shows adjusted points scaled to today’s worth', async () => {
+  await save([ada], { points: '18' });
+  await changeRaft({ points: 10 });
+  expect(await batches()).toMatchObject([{ points: 9 }]);
+  expect((await choices()).learners[0]!.grades[raft]).toMatchObject({ points: 9 });
 });
 
 async function eraseBen(transaction: Prisma.TransactionClient): Promise<void> {
@@ -158,24 +166,22 @@ test.each<[string, (transaction: Prisma.TransactionClient) => Promise<unknown>, 
   expect(await stored()).toBe(0);
 });
 
-test('a former member gets points only if their grades stay, and a private member only a due time', async () => {
+test('a former member gets points only if their grades stay, and a private member none', async () => {
   const leftAt = new Date();
   const stays = await term.member('Cy', { leftAt, gradesStaySince: new Date(0) });
   const gone = await term.member('Di', { leftAt, gradesStaySince: null });
   const unshared = await term.member('Ed', { sharesSince: null, gradesStaySince: null });
   await term.invite('Cy', '1', { accountId: stays.id });
   await finish(unshared);
-  expect(await save([ada, gone], { due })).toEqual(refusal('no longer in this cohort'));
+  expect(await save([ada, gone], { points: '5' })).toEqual(refusal('no longer in this cohort'));
   expect(await save([ada, unshared], { points: '5' })).toEqual(refusal('Leave out Ed.'));
   await save([stays], { points: '20' });
-  await save([unshared], { due });
   expect((await choices()).learners).toMatchObject([
-    { name: 'Ada', left: false, katas: { [raft]: { points: 0, due: courseDue, adjusted: false } } },
+    { name: 'Ada', left: false, grades: { [raft]: { points: 0, adjusted: false } } },
     { name: 'Ben' },
-    { name: 'Cy', left: true, section: 'A', katas: { [raft]: { points: 20, adjusted: true } } },
-    { name: 'Ed', katas: { [raft]: { points: null, due, adjusted: false } } },
+    { name: 'Cy', left: true, section: 'A', grades: { [raft]: { points: 20, adjusted: true } } },
+    { name: 'Ed', grades: { [raft]: { points: null, adjusted: false } } },
   ]);
-  expect(await logOf(unshared)).toMatchObject([{ detail: { points: null } }]);
 });
 
 test('nobody changes their own grade, or another cohort’s', async () => {
@@ -188,13 +194,14 @@ test('nobody changes their own grade, or another cohort’s', async () => {
   expect(await selectChoices(operator, { cohort })).toMatchObject({ learners: [{ name: 'Ben' }] });
   const other = await someTerm();
   await database().membership.create({ data: { cohortId: other.cohortId, accountId: ada.id, role: 'learner' } });
-  await undo(other.instructor, { cohort: other.cohortId, kata: raft, adjustments: ids });
+  await undo(other.instructor, { cohort: other.cohortId, assignment: raft, adjustments: ids });
   expect(await stored()).toBe(1);
 });
 
-test('undoing a batch brings back what each learner had, and keeps a later adjustment', async () => {
+test('undoing an earlier version’s batch brings back what each learner had, and keeps a later adjustment', async () => {
   await save([ada], { points: '12' });
-  await save([ada, ben], { points: '1', due, reason: 'A slip.' });
+  await save([ada, ben], { points: '1', reason: 'A slip.' });
+  await database().adjustment.updateMany({ where: { cohortId: cohort, points: 1 }, data: { due } });
   await save([ben], { points: '3' });
   const slip = (await batches())[1]!;
   expect(slip).toMatchObject({ names: ['Ada', 'Ben'], points: 1, due, reason: 'A slip.' });
@@ -206,16 +213,16 @@ test('undoing a batch brings back what each learner had, and keeps a later adjus
 });
 
 test('a stored excuse holds until it is undone, and the other excuses stay', async () => {
-  const excuse = { cohortId: cohort, accountId: ada.id, kata: raft, excusedAt: new Date(0) };
+  const excuse = { cohortId: cohort, accountId: ada.id, assignment: raft, excusedAt: new Date(0) };
   const others = [
     { ...excuse, accountId: ben.id },
-    { ...excuse, kata: etcd },
+    { ...excuse, assignment: etcd },
     { ...excuse, cohortId: (await someTerm()).cohortId },
   ];
   await database().excuse.createMany({ data: [excuse, ...others] });
   expect(await gradeOf(ada)).toMatchObject({ lateness: 'excused' });
   expect(await ownLists['excusedLateness']!(ada.id)).toHaveLength(3);
-  const press = () => withdrawExcuse(term.instructor, { cohort, kata: raft, account: ada.id });
+  const press = () => withdrawExcuse(term.instructor, { cohort, assignment: raft, account: ada.id });
   await Promise.all([press(), press()]);
   expect(await gradeOf(ada)).toMatchObject({ lateness: 'overdue' });
   expect(await logOf(ada)).toMatchObject([{ kind: 'excuse-withdrawn', detail: { kata: raft } }]);
@@ -225,7 +232,7 @@ test('a stored excuse holds until it is undone, and the other excuses stay', asy
 test('an open cohort’s page notices an adjustment and its undoing', async () => {
   const pulse = () => withClock(new Date(0), () => selectOptionalPulse(term.instructor, cohort));
   const before = await pulse();
-  await save([ada], { due });
+  await save([ada], { points: '5' });
   const adjusted = await pulse();
   await takeBack((await batches())[0]!.ids);
   expect([before, await pulse()]).not.toContain(adjusted);
@@ -240,7 +247,7 @@ test('a whole class takes as many statements as two learners', async () => {
     data: many.map(({ id }) => ({ cohortId: cohort, accountId: id, role: 'learner', sharesSince: new Date() })),
   });
   async function costOf(people: { id: string }[]): Promise<number[]> {
-    const saving = await statementsOf(await opened(people, { points: '5', due }));
+    const saving = await statementsOf(await opened(people, { points: '5' }));
     const { ids } = (await batches())[0]!;
     expect(ids).toHaveLength(people.length);
     const undoing = await statementsOf(() => takeBack(ids));

@@ -8,7 +8,7 @@ import { missing, refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 
 export const archived = refused('This cohort is archived. Restore it first.');
-export const notSet = refused('This kata is no longer in the course.');
+export const notSet = refused('This assignment is no longer in the course.');
 
 /**
  * Runs `change` while nobody can archive the cohort, change its course, adjust its grades or erase these learners.

@@ -1,7 +1,6 @@
 /** What the Adjust dialog shows. It asks when it opens, so no page pays for it. Dates are wall-clock times. */
 import { z } from 'zod';
 import type { Assignment } from '#content/course/course.ts';
-import { titleOf } from '#content/course/grade.ts';
 import { now } from '#domain/clock.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
@@ -10,21 +9,12 @@ import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listStudents } from '../gradebook/students.ts';
 import { archived } from './hold-grades.ts';
-import {
-  adjustmentsIn,
-  gradeIn,
-  isAdjustable,
-  markOf,
-  readLearners,
-  typedDueIn,
-  type Learner,
-} from './read-learners.ts';
+import { adjustmentsIn, gradeIn, isAdjustable, markOf, readLearners, type Learner } from './read-learners.ts';
 
-/** What a learner has in one kata. */
+/** What a learner has in one assignment. */
 interface Present {
   /** Null if they do not share their work. */
   points: number | null;
-  due: string | null;
   /** Whether an instructor has set the points. */
   adjusted: boolean;
   /** The dialog sends it back, so that the server notices a change in between. */
@@ -38,8 +28,8 @@ export interface LearnerChoice {
   studentId: string | null;
   section: string | null;
   left: boolean;
-  /** By slug. */
-  katas: Readonly<Record<string, Present>>;
+  /** By the assignment's id. */
+  grades: Readonly<Record<string, Present>>;
 }
 
 /** Adjustments that were saved together. */
@@ -47,23 +37,23 @@ export interface Batch {
   ids: string[];
   /** Of its first few learners. */
   names: string[];
+  /** Scaled to today's worth. */
   points: number | null;
+  /** Only earlier versions set one here. */
   due: string | null;
   reason: string;
   atMs: number;
 }
 
-export interface KataChoice extends Assignment {
-  title: string;
+export interface AssignmentChoice extends Pick<Assignment, 'id' | 'title' | 'points' | 'supervised'> {
   /** Newest first. */
   batches: Batch[];
 }
 
 export interface Choices {
   kind: 'found';
-  zone: string;
   today: string;
-  katas: KataChoice[];
+  assignments: AssignmentChoice[];
   /** By name. */
   learners: LearnerChoice[];
 }
@@ -91,9 +81,11 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
     .toSorted((one, other) => byName.compare(one.name, other.name) || byName.compare(one.email, other.email));
   return {
     kind: 'found',
-    zone: course.zone,
     today: wallAt(now().getTime(), course.zone),
-    katas: course.katas.map((set) => ({ ...set, title: titleOf(set), batches: batchesOf(others, set) })),
+    assignments: course.assignments.map((assignment) => {
+      const { id, title, points, supervised } = assignment;
+      return { id, title, points, supervised, batches: batchesOf(others, assignment, course.zone) };
+    }),
     learners: others.filter(isAdjustable).map((learner) => ({
       id: learner.id,
       name: learner.name,
@@ -101,23 +93,27 @@ export async function selectChoices(actor: Actor, given: z.infer<typeof choicesS
       studentId: rostered.get(learner.id)?.studentId ?? null,
       section: rostered.get(learner.id)?.section ?? null,
       left: learner.leftMs !== null,
-      katas: Object.fromEntries(course.katas.map((set) => [set.kata, presentOf(learner, set, course.zone)])),
+      grades: Object.fromEntries(
+        course.assignments.map((assignment) => [assignment.id, presentOf(learner, assignment)]),
+      ),
     })),
   };
 }
 
-const presentOf = (learner: Learner, set: Assignment, zone: string): Present => ({
-  points: gradeIn(learner, set)?.points ?? null,
-  due: typedDueIn(learner, set),
-  adjusted: (gradeIn(learner, set)?.adjustments ?? adjustmentsIn(learner, set)).some(({ points }) => points !== null),
-  mark: markOf(learner, set, zone),
+const presentOf = (learner: Learner, assignment: Assignment): Present => ({
+  points: gradeIn(learner, assignment)?.points ?? null,
+  adjusted: (gradeIn(learner, assignment)?.adjustments ?? adjustmentsIn(learner, assignment)).some(
+    ({ points }) => points !== null,
+  ),
+  mark: markOf(learner, assignment),
 });
 
 /** They include learners who have gone, or a mistake would come back when one of those rejoins. */
-function batchesOf(learners: readonly Learner[], set: Assignment): Batch[] {
-  const rows = learners.flatMap((learner) => adjustmentsIn(learner, set).map((one) => ({ ...one, learner })));
+function batchesOf(learners: readonly Learner[], assignment: Assignment, zone: string): Batch[] {
+  const rows = learners.flatMap((learner) => adjustmentsIn(learner, assignment).map((one) => ({ ...one, learner })));
   const batches = [...Map.groupBy(rows, ({ atMs }) => atMs).values()].map((together): Batch => {
-    const { points, due, reason, atMs } = together[0]!;
+    const { points, dueMs, reason, atMs } = together[0]!;
+    const due = dueMs === null ? null : wallAt(dueMs, zone);
     const names = together.flatMap(({ learner }) => (isAdjustable(learner) ? learner.name : [])).slice(0, namesMax);
     return { ids: together.map(({ id }) => id), names, points, due, reason, atMs };
   });

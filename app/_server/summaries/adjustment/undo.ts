@@ -1,22 +1,19 @@
 /** Takes adjustments back, and the excuses of earlier versions. A repeat succeeds, and changes and logs nothing. */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
+import { findAssignment, type Assignment } from '#content/course/course.ts';
 import { learnersMax } from '#contract/teaching/adjustment.ts';
+import { assignmentKeySchema } from '#contract/teaching/assignment-key.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { keepChange, keepChanges, type NewChange } from '#domain/change/keep-change.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
-import { missing } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdGrades, notSet } from './hold-grades.ts';
-import { adjustmentsIn, gradeIn, readLearners, typedDueIn } from './read-learners.ts';
+import { adjustmentsIn, gradeIn, readLearners, type Learner } from './read-learners.ts';
 
-const ofKata = z.object({
-  cohort: z.uuid(missing.cohort),
-  kata: z.string(missing.kata).refine((slug) => findKata(slug) !== undefined, missing.kata),
-});
-
-export const undoSchema = ofKata.extend({
+export const undoSchema = assignmentKeySchema.extend({
   adjustments: z
     .array(z.uuid('Adjustment not found.'))
     .max(learnersMax, `Undo at most ${grouped(learnersMax)} adjustments at a time.`),
@@ -24,30 +21,32 @@ export const undoSchema = ofKata.extend({
 
 /** Names rows by their ids, so it never takes back what a colleague has saved since. */
 export async function undo(actor: Actor, given: z.infer<typeof undoSchema>): Promise<CohortDone> {
-  const { cohort: cohortId, kata } = given;
-  const where = { cohortId, kata, id: { in: given.adjustments } };
+  const { cohort: cohortId } = given;
+  const where = { cohortId, assignment: given.assignment, id: { in: given.adjustments } };
   const rows = await database().adjustment.findMany({ where, select: { id: true, accountId: true } });
   const accountIds = rows.map(({ accountId }) => accountId);
   return holdGrades(actor, cohortId, accountIds, async (transaction) => {
     const before = await readLearners(transaction, cohortId, accountIds);
-    const set = before.course.katas.find((one) => one.kata === kata);
-    if (set === undefined) return notSet;
+    const assignment = findAssignment(before.course, given.assignment);
+    if (assignment === undefined) return notSet;
     const undone = rows.flatMap(({ id, accountId }) => {
       const learner = before.learners.get(accountId);
-      const adjustment = learner && adjustmentsIn(learner, set).find((one) => one.id === id);
+      const adjustment = learner && adjustmentsIn(learner, assignment).find((one) => one.id === id);
       return adjustment ? { ...adjustment, learner } : [];
     });
     await transaction.adjustment.deleteMany({ where: { id: { in: undone.map(({ id }) => id) } } });
 
     const after = await readLearners(transaction, cohortId, accountIds);
-    const changes = undone.map(({ learner: was, points, due, reason }): NewChange => {
+    const { zone } = after.course;
+    const changes = undone.map(({ learner: was, points, dueMs, reason }): NewChange => {
       const is = after.learners.get(was.id)!;
-      const from = gradeIn(was, set);
-      const to = gradeIn(is, set);
+      const from = gradeIn(was, assignment);
+      const to = gradeIn(is, assignment);
       const detail = {
-        kata,
+        kata: assignment.kata,
+        title: assignment.title,
         points: points !== null && from && to ? { from: from.points, to: to.points } : null,
-        due: due === null ? null : { from: typedDueIn(was, set), to: typedDueIn(is, set) },
+        due: dueMs === null ? null : { from: typedDueIn(was, assignment, zone), to: typedDueIn(is, assignment, zone) },
         reason,
       };
       return { kind: 'adjustment-undone', detail, by: actor.id, cohort: cohortId, about: was.id };
@@ -57,21 +56,26 @@ export async function undo(actor: Actor, given: z.infer<typeof undoSchema>): Pro
   });
 }
 
-export const excuseSchema = ofKata.extend({ account: z.uuid('Learner not found.') });
+/** The due time as an instructor typed it, without the learner's extra minutes. */
+function typedDueIn({ windows }: Learner, { id, due }: Assignment, zone: string): string | null {
+  const other = windows.find(({ assignment, dueMs }) => assignment === id && dueMs !== null);
+  return other ? wallAt(other.dueMs!, zone) : due;
+}
+
+export const excuseSchema = assignmentKeySchema.extend({ account: z.uuid('Learner not found.') });
 
 export const withdrawExcuse = (
   actor: Actor,
-  { cohort, kata, account }: z.infer<typeof excuseSchema>,
+  { cohort, assignment: id, account }: z.infer<typeof excuseSchema>,
 ): Promise<CohortDone> =>
   holdGrades(actor, cohort, [account], async (transaction) => {
-    const { count } = await transaction.excuse.deleteMany({ where: { cohortId: cohort, accountId: account, kata } });
+    const assignment = findAssignment(await readCourse(transaction, cohort), id);
+    if (assignment === undefined) return notSet;
+    const { count } = await transaction.excuse.deleteMany({
+      where: { cohortId: cohort, accountId: account, assignment: id },
+    });
+    const detail = { kata: assignment.kata, title: assignment.title };
     if (count > 0)
-      await keepChange(transaction, {
-        kind: 'excuse-withdrawn',
-        detail: { kata },
-        by: actor.id,
-        cohort,
-        about: account,
-      });
+      await keepChange(transaction, { kind: 'excuse-withdrawn', detail, by: actor.id, cohort, about: account });
     return { kind: 'done' };
   });

@@ -1,4 +1,5 @@
 /** Adjusts grades as the dialog does. */
+import { findAssignment } from '#content/course/course.ts';
 import { adjustmentSchema, type TypedAdjustment } from '#contract/teaching/adjustment.ts';
 import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
 import { database } from '#server/database.ts';
@@ -6,18 +7,18 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { adjust } from '../adjust.ts';
 import { gradeIn, markOf, readLearners } from '../read-learners.ts';
 
-type Typed = Partial<Pick<TypedAdjustment, 'kata' | 'points' | 'due' | 'reason'>>;
+type Typed = Partial<Pick<TypedAdjustment, 'assignment' | 'points' | 'reason'>>;
 type People = readonly { id: string }[];
 
-/** What a dialog that opened now would send. The kata is Raft, unless `typed` names another. */
+/** What a dialog that opened now would send. The assignment is Raft, unless `typed` names another. */
 export async function typedFor(cohort: string, people: People, typed: Typed): Promise<TypedAdjustment> {
-  const fields = { cohort, kata: 'raft-election', points: '', due: '', reason: 'Appeal upheld.', ...typed };
+  const fields = { cohort, assignment: 'raft-election', points: '', reason: 'Appeal upheld.', ...typed };
   const { course, learners } = await readLearners(database(), cohort);
-  const set = course.katas.find(({ kata }) => kata === fields.kata);
+  const assignment = findAssignment(course, fields.assignment);
   const seen = people.map(({ id }) => {
     const learner = learners.get(id);
-    if (!learner || !set) return { id, mark: '', points: null };
-    return { id, mark: markOf(learner, set, course.zone), points: gradeIn(learner, set)?.points ?? null };
+    if (!learner || !assignment) return { id, mark: '', points: null };
+    return { id, mark: markOf(learner, assignment), points: gradeIn(learner, assignment)?.points ?? null };
   });
   return { ...fields, learners: seen };
 }
