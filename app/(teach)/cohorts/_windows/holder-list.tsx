@@ -1,19 +1,20 @@
 'use client';
-/** The sections, and the learners who have a window of their own. A search finds the others. */
+/** The sections, and the learners who have dates of their own. A search finds the others. */
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { grouped } from '#contract/text/counted.ts';
+import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { plain } from '../_board/board-view.ts';
-import { hasUnusedWindow, spanWords, type Holder } from './holders.ts';
+import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
 
 interface HolderListProps {
   holders: readonly Holder[];
-  today: string;
+  windows: Windows;
   onChoose: (key: string) => void;
 }
 
 const shownMax = 50;
 
-export function HolderList({ holders, today, onChoose }: HolderListProps) {
+export function HolderList({ holders, windows, onChoose }: HolderListProps) {
   const search = useRef<HTMLInputElement>(null);
   const [find, setFind] = useState('');
   useEffect(() => search.current?.focus(), []);
@@ -58,7 +59,7 @@ export function HolderList({ holders, today, onChoose }: HolderListProps) {
                 <bdi className="block truncate text-12 text-ink-3">{holder.detail}</bdi>
               </span>{' '}
               <span className="max-w-3/5 text-right">
-                {holder.window && spanWords(holder.window, today)}{' '}
+                {holder.window && datesWords(holder.window, windows)}{' '}
                 <span className="block text-12 text-ink-3">{stateWords(holder)}</span>
               </span>
             </button>
@@ -68,7 +69,7 @@ export function HolderList({ holders, today, onChoose }: HolderListProps) {
           <li className="px-1 py-3 text-ink-2">
             {words.length > 0
               ? 'Nobody matches.'
-              : 'Everyone has the usual window. Find a learner to give them another, or a resit. Sections come from the roster.'}
+              : 'Everyone has the usual dates. Find a learner to give them others. Sections come from the roster.'}
           </li>
         )}
         {found.length > shownMax && (
@@ -80,7 +81,7 @@ export function HolderList({ holders, today, onChoose }: HolderListProps) {
 }
 
 function stateWords(holder: Holder): string {
-  if (holder.window === null) return holder.next > 1 ? 'has started or sat it' : 'no window of their own';
-  const kind = holder.window.sitting > 1 ? 'resit' : 'own window';
+  if (holder.window === null) return holder.next > 1 ? 'has started or sat it' : 'no dates of their own';
+  const kind = holder.window.sitting > 1 ? 'resit' : 'own dates';
   return hasUnusedWindow(holder) ? kind : `${kind}, used`;
 }

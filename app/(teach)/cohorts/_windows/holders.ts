@@ -1,25 +1,20 @@
-/** Sections and learners as the dialog lists them, with what another window would mean for each. Pure. */
+/** Sections and learners as the dialog lists them, with what other dates would mean for each. Pure. */
+import type { WallDates } from '#content/course/course.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { listsSection } from '#contract/roster/sections.ts';
-import { arrivalMinutes, type WindowKey } from '#contract/teaching/exam-window.ts';
+import type { WindowKey } from '#contract/teaching/other-window.ts';
 import { counted } from '#contract/text/counted.ts';
-import { minutesAfter, timeOf, wallWords } from '#contract/text/wall-time.ts';
-import type { OtherWindow } from '#server/summaries/exam-window/read-holders.ts';
-import type { Windows } from '#server/summaries/exam-window/select-windows.ts';
+import { timeOf, wallWords } from '#contract/text/wall-time.ts';
+import type { SectionHolder } from '#server/summaries/other-window/read-holders.ts';
+import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
 
-export type Span = Windows['usual'];
-
-export interface Holder {
+export interface Holder extends SectionHolder {
   /** A learner's is their account's id. */
   key: string;
   for: WindowKey['for'];
-  name: string;
   /** Tells namesakes apart. */
   detail: string;
-  window: OtherWindow | null;
-  /** The window that applies without their own. */
-  inherited: Span;
   /** The number of the sitting that a new window would be for. */
   next: number;
   notes: readonly string[];
@@ -27,10 +22,10 @@ export interface Holder {
 
 export const holdersOf = (windows: Windows): Holder[] => [
   ...windows.sections.map((section) => ofSection(section, windows)),
-  ...windows.learners.map((learner) => ofLearner(learner, windows)),
+  ...windows.learners.map(ofLearner),
 ];
 
-function ofSection({ name, window }: Windows['sections'][number], { learners, usual }: Windows): Holder {
+function ofSection({ name, window, inherited }: SectionHolder, { learners }: Windows): Holder {
   const members = learners.filter(({ section }) => listsSection(section, name));
   const shared = members.filter(({ section }) => section !== name);
   const started = members.filter(({ sittings }) => sittings > 0).length;
@@ -38,11 +33,11 @@ function ofSection({ name, window }: Windows['sections'][number], { learners, us
   const unplaced = learners.filter((one) => one.section === null && one.sittings === 0 && one.window === null).length;
   const notes = [
     shared.length > 0 &&
-      `This includes ${counted(shared.length, 'learner')} in several sections, such as “${listedNames([shared[0]!.section!])}”. If more than one has a window, the latest applies.`,
+      `This includes ${counted(shared.length, 'learner')} in several sections, such as “${listedNames([shared[0]!.section!])}”. If more than one has other dates, the latest apply.`,
     unplaced > 0 &&
-      `The usual window applies to ${counted(unplaced, 'learner')} without a section. Match them to the roster under Invite people.`,
+      `The usual dates apply to ${counted(unplaced, 'learner')} without a section. Match them to the roster under Invite people.`,
     started > 0 && `This changes nothing for ${counted(started, 'learner')} who already started the exam.`,
-    apart > 0 && `This changes nothing for ${counted(apart, 'learner')} with a window of their own.`,
+    apart > 0 && `The personal dates of ${counted(apart, 'learner')} come first.`,
   ];
   return {
     key: `section:${name}`,
@@ -50,13 +45,13 @@ function ofSection({ name, window }: Windows['sections'][number], { learners, us
     name: `Section “${visibleText(name)}”`,
     detail: counted(members.length, 'learner'),
     window,
-    inherited: usual,
+    inherited,
     next: 1,
     notes: notes.filter((note) => note !== false),
   };
 }
 
-function ofLearner(learner: Windows['learners'][number], { sections, usual }: Windows): Holder {
+function ofLearner(learner: Windows['learners'][number]): Holder {
   const notes = [
     learner.isWriting
       ? 'They are sitting the exam now. You can allow a resit once it ends.'
@@ -65,7 +60,7 @@ function ofLearner(learner: Windows['learners'][number], { sections, usual }: Wi
     learner.isAdjusted &&
       (learner.sittings > 0
         ? 'A resit also replaces their adjusted points.'
-        : 'Their points are adjusted. Undo that on their page, or the exam won’t change them.'),
+        : 'Their points are adjusted. Undo that on their page, or their work won’t change them.'),
   ];
   return {
     key: learner.id,
@@ -73,29 +68,21 @@ function ofLearner(learner: Windows['learners'][number], { sections, usual }: Wi
     name: visibleText(learner.name),
     detail: visibleText(learner.email),
     window: learner.window,
-    inherited: sectionWindowOf(learner.section, sections) ?? usual,
+    inherited: learner.inherited,
     next: learner.sittings + 1,
     notes: notes.filter((note) => note !== false),
   };
 }
 
-/** Follows `windowPrecedence` in domain/grade/exam-windows.ts. */
-function sectionWindowOf(cell: string | null, sections: Windows['sections']): Span | undefined {
-  const own = sections.flatMap(({ name, window }) => (window && listsSection(cell, name) ? { name, ...window } : []));
-  own.sort((one, other) => other.opens.localeCompare(one.opens) || other.closes.localeCompare(one.closes));
-  return own.find(({ name }) => name === cell) ?? own[0];
-}
-
 export const hasUnusedWindow = ({ window, next }: Holder): boolean => window?.sitting === next;
 
-/** From now, for long enough. It never opens a window early or closes one early, unless the instructor says so. */
-export function suggestedSpan(holder: Holder, { today, minutes }: Windows): Span {
-  const fromNow = { opens: today, closes: minutesAfter(today, minutes + arrivalMinutes) };
-  if (holder.next > 1 && !hasUnusedWindow(holder)) return fromNow;
-  const { opens, closes } = holder.window ?? holder.inherited;
-  return opens > today || closes >= fromNow.closes ? { opens, closes } : fromNow;
-}
-
 /** "Fri 12 Feb, 09:00 to 09:45" */
-export const spanWords = ({ opens, closes }: Span, today: string): string =>
+export const spanWords = ({ opens, closes }: { opens: string; closes: string }, today: string): string =>
   `${wallWords(opens, today)} to ${closes.startsWith(opens.slice(0, 10)) ? timeOf(closes) : wallWords(closes, today)}`;
+
+/** An exam's span, or "opens Mon 1 Feb, 09:00; due Fri 12 Feb, 23:59". */
+export function datesWords(dates: WallDates, { minutes, names, today }: Windows): string {
+  if (minutes !== null) return spanWords({ opens: dates.opens!, closes: dates.closes! }, today);
+  const words = names.flatMap((name) => (dates[name] ? `${name} ${wallWords(dates[name], today)}` : []));
+  return words.join('; ') || 'none';
+}

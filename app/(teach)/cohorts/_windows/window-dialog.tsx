@@ -1,33 +1,41 @@
 'use client';
-/** An exam's other windows and resits. It loads them when it opens, so that its page carries no list of learners. */
-import { useCallback, useEffect, useId, useState } from 'react';
-import type { ExamKey } from '#contract/teaching/exam-window.ts';
+/** An assignment's other dates and resits. It loads them when it opens, so that its page carries no list of learners. */
+import { useCallback, useEffect, useId, useRef, useState } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
+import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import type { Refused } from '#server/refusal.ts';
-import { loadWindows } from '#server/summaries/exam-window/actions.ts';
-import type { Windows } from '#server/summaries/exam-window/select-windows.ts';
+import { loadWindows } from '#server/summaries/other-window/actions.ts';
+import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { answered } from '../_adjust/answered.ts';
 import { HolderList } from './holder-list.tsx';
-import { holdersOf, spanWords } from './holders.ts';
+import { datesWords, holdersOf } from './holders.ts';
 import { WindowForm } from './window-form.tsx';
 
-interface WindowDialogProps extends ExamKey {
+interface WindowDialogProps extends AssignmentKey {
   /** The only learner. Without one, the instructor picks a section or a learner in the dialog. */
   account?: string;
   onClose: () => void;
 }
 
-export function WindowDialog({ cohort, kata, account, onClose }: WindowDialogProps) {
+export function WindowDialog({ cohort, assignment, account, onClose }: WindowDialogProps) {
   const id = useId();
   const { refreshNow } = useRefresh();
   const [answer, setAnswer] = useState<Windows | Refused | null>(null);
   const [chosen, setChosen] = useState(account);
   const [told, setTold] = useState('');
-  const reload = useCallback(async () => setAnswer(await answered(loadWindows({ cohort, kata }))), [cohort, kata]);
+  const closeButton = useRef<HTMLButtonElement>(null);
+  const reload = useCallback(
+    async () => setAnswer(await answered(loadWindows({ cohort, assignment }))),
+    [cohort, assignment],
+  );
   useEffect(() => void reload(), [reload]);
+  useEffect(() => {
+    if (account && told) closeButton.current?.focus();
+  }, [account, told]);
 
   const windows = answer?.kind === 'found' ? answer : null;
   const holders = windows ? holdersOf(windows) : [];
@@ -36,40 +44,54 @@ export function WindowDialog({ cohort, kata, account, onClose }: WindowDialogPro
     setChosen(key);
     setTold('');
   };
-  const leave = account === undefined ? () => choose() : onClose;
-  const finish = (message: string) => {
-    leave();
-    setTold(message);
+  const cancel = account === undefined ? () => choose() : onClose;
+  const finish = (message: string, moved = '') => {
+    // Even one learner's dialog stays open, if it must say that points have moved.
+    if (account !== undefined && moved === '') onClose();
+    setChosen(undefined);
+    setTold(`${message} ${moved}`);
     refreshNow();
   };
   return (
-    <Modal label={{ id }} onClose={onClose} className="mt-[8dvh] max-h-none w-[34rem]">
+    <Modal
+      label={{ id }}
+      onClose={onClose}
+      className="mt-[8dvh] max-h-none w-[34rem] text-left text-14 whitespace-normal"
+    >
       <div className="max-h-[88dvh] overflow-y-auto p-5">
         <h2 id={id} className="wrap-anywhere">
-          {holder ? `${holder.next > 1 ? 'A resit' : 'Another window'} for ` : 'Other windows'}
+          {holder ? `${holder.next > 1 ? 'A resit' : 'Other dates'} for ` : 'Other dates'}
           <bdi>{holder?.name}</bdi>
         </h2>
-        <p className="mt-1 text-13 text-ink-2">
+        <p className="mt-1 text-13 wrap-anywhere text-ink-2">
           {answer === null && 'Loading…'}
-          {windows && `${windows.title}. The usual window is ${spanWords(windows.usual, windows.today)}.`}
+          {windows && (
+            <>
+              <bdi>{visibleText(windows.title)}</bdi>. Usual dates: {datesWords(windows.usual, windows)}.
+            </>
+          )}
         </p>
         {answer?.kind === 'refused' && <RefusalNote message={answer.message} className="mt-3" />}
         {windows && holder && (
           <WindowForm
-            exam={{ cohort, kata }}
+            of={{ cohort, assignment }}
             windows={windows}
             holder={holder}
             reload={reload}
             onDone={finish}
-            onCancel={leave}
+            onCancel={cancel}
           />
         )}
-        {windows && !holder && <HolderList holders={holders} today={windows.today} onChoose={choose} />}
+        {windows && !holder && !account && <HolderList holders={holders} windows={windows} onChoose={choose} />}
         <div className={`flex items-center gap-3 ${holder ? '' : 'mt-4'}`}>
           {answer?.kind === 'refused' && <Button onClick={() => void reload()}>Try again</Button>}
-          {!holder && <Button onClick={onClose}>Close</Button>}
+          {!holder && (
+            <Button ref={closeButton} onClick={onClose}>
+              Close
+            </Button>
+          )}
           <p role="status" className="text-13 font-medium">
-            {told}
+            {windows && account && chosen && !holder ? 'This learner is no longer in the cohort.' : told}
           </p>
         </div>
       </div>

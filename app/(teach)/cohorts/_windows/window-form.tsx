@@ -1,110 +1,119 @@
 'use client';
-/** One section's or learner's window. For a learner who has sat the exam, it is a resit. */
-import { useEffect, useRef, useState, useTransition, type SubmitEvent } from 'react';
+/** One section's or learner's other dates. For a learner who has sat an exam, they are a resit. */
+import { useEffect, useId, useRef, useState, useTransition, type SubmitEvent } from 'react';
+import { fieldOf } from '#content/course/terms.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { shortWindowWords, type ExamKey } from '#contract/teaching/exam-window.ts';
+import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
+import { closeAfter, minutesBetween, shortWindowWords } from '#contract/teaching/window-length.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
-import { minutesAfter, minutesBetween } from '#contract/text/wall-time.ts';
-import type { CohortDone } from '#server/cohorts/cohort/cohorts.ts';
-import { removeExamWindow, setExamWindow } from '#server/summaries/exam-window/actions.ts';
-import type { Windows } from '#server/summaries/exam-window/select-windows.ts';
+import { wallWords } from '#contract/text/wall-time.ts';
+import { removeOtherWindow, setOtherWindow } from '#server/summaries/other-window/actions.ts';
+import type { WindowChanged } from '#server/summaries/other-window/change-window.ts';
+import type { DateName } from '#server/summaries/other-window/other-dates.ts';
+import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { answered, unreachable } from '../_adjust/answered.ts';
-import { hasUnusedWindow, spanWords, suggestedSpan, type Holder } from './holders.ts';
+import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
+import { suggestedDates } from './suggested-dates.ts';
 
 interface WindowFormProps {
-  exam: ExamKey;
+  of: AssignmentKey;
   windows: Windows;
   holder: Holder;
   reload: () => Promise<void>;
-  onDone: (message: string) => void;
+  /** `moved` says what happened to anybody's points. */
+  onDone: (message: string, moved: string | undefined) => void;
   onCancel: () => void;
 }
 
-export function WindowForm({ exam, windows, holder, reload, onDone, onCancel }: WindowFormProps) {
+export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: WindowFormProps) {
+  const { minutes, names, zone, today } = windows;
+  const id = useId();
   const form = useRef<HTMLFormElement>(null);
-  const [span, setSpan] = useState(() => suggestedSpan(holder, windows));
-  const [closeFollows, setCloseFollows] = useState(true);
-  const [length] = useState(minutesBetween(span.opens, span.closes));
+  const [dates, setDates] = useState(() => suggestedDates(holder, windows));
+  // An exam's close follows its opening, until the instructor enters one.
+  const [length, setLength] = useState(minutes && minutesBetween(dates.opens!, dates.closes!, zone));
   const [refusal, setRefusal] = useState<string | null>(null);
   const [sending, startSending] = useTransition();
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
-  const key = { ...exam, for: holder.for };
+  const key = { ...of, for: holder.for };
   const resit = holder.next > 1 ? holder.next : undefined;
   const isUnused = hasUnusedWindow(holder);
 
-  const send = (request: () => Promise<CohortDone>, message: string) => {
+  const send = (request: () => Promise<WindowChanged>, message: string) => {
     if (sending) return;
     startSending(async () => {
       const answer = await answered(request());
       if (answer !== unreachable) await reload();
       if (answer.kind === 'refused') setRefusal(visibleText(answer.message));
-      else onDone(message);
+      else onDone(message, answer.moved);
     });
   };
   const save = (event: SubmitEvent) => {
     event.preventDefault();
-    send(() => setExamWindow({ ...key, ...span, resit }), 'Saved.');
+    send(() => setOtherWindow({ ...key, ...dates, resit }), 'Saved.');
   };
-  const open = (opens: string) => setSpan({ opens, closes: closeFollows ? minutesAfter(opens, length) : span.closes });
-  const close = (closes: string) => {
-    setSpan({ ...span, closes });
-    setCloseFollows(false);
+  const enter = (name: DateName, wall: string) => {
+    const closes = name === 'opens' && length !== null ? closeAfter(wall, length, zone) : dates.closes;
+    setDates({ ...dates, closes, [name]: wall || null });
+    if (name === 'closes') setLength(null);
   };
   return (
     <form ref={form} onSubmit={save} className="mt-3 grid grid-cols-1 gap-3 text-13">
-      {isUnused && <p>They now have {spanWords(holder.window!, windows.today)}.</p>}
+      {isUnused && <p>Their own dates: {datesWords(holder.window!, windows)}.</p>}
       {holder.notes.map((note) => (
         <p key={note}>{note}</p>
       ))}
-      <div>
-        <div className="grid grid-cols-1 gap-3 wide:grid-cols-2">
-          <WallField label="Opens" value={span.opens} onChange={open} />
-          <WallField label="Closes" value={span.closes} onChange={close} />
-        </div>
-        <p className="hint">
-          Times are {placeOf(windows.zone)}. The exam lasts {counted(windows.minutes, 'minute')}, and extra time comes
-          on top.{' '}
-          <span aria-live="polite" className="text-ochre">
-            {shortWindowWords(span.opens, span.closes, windows.minutes)}
-          </span>
-        </p>
+      <div className="grid grid-cols-1 gap-3 wide:grid-cols-2">
+        {names.map((name) => (
+          <div key={name}>
+            <label className="field">
+              <span className="field-label">{fieldOf(name).label}</span>
+              <input
+                type="datetime-local"
+                required={minutes !== null}
+                min="2000-01-01T00:00"
+                max="2099-12-31T23:59"
+                className="input px-2"
+                aria-describedby={minutes === null ? `${id}-${name}` : undefined}
+                value={dates[name] ?? ''}
+                onChange={({ target }) => enter(name, target.value)}
+              />
+            </label>
+            {minutes === null && (
+              <p id={`${id}-${name}`} className="hint">
+                If empty: {holder.inherited[name] ? wallWords(holder.inherited[name], today) : 'none'}
+              </p>
+            )}
+          </div>
+        ))}
       </div>
+      <p className="hint mt-0">
+        Times are {placeOf(zone)}, and extra time comes on top.{' '}
+        {names.length === 3 && 'A due time after the close extends the close. '}
+        {minutes !== null && `The exam lasts ${counted(minutes, 'minute')}. `}
+        <span aria-live="polite" className="text-ochre">
+          {minutes !== null && shortWindowWords(dates.opens ?? '', dates.closes ?? '', minutes, zone)}
+        </span>
+      </p>
       <RefusalNote message={refusal} className="wrap-anywhere" />
       <div className="flex flex-wrap gap-2">
         <Button type="submit" look="primary" aria-disabled={sending}>
-          {resit && !isUnused ? 'Allow a resit' : 'Save window'}
+          {resit && !isUnused ? 'Allow a resit' : 'Save dates'}
         </Button>
         <Button onClick={onCancel}>Cancel</Button>
         {isUnused && (
           <Button
             className="wide:ml-auto"
             aria-disabled={sending}
-            onClick={() => send(() => removeExamWindow(key), 'Removed.')}
+            onClick={() => send(() => removeOtherWindow(key), 'Removed.')}
           >
-            {resit ? 'Withdraw the resit' : 'Remove window'}
+            {resit ? 'Withdraw the resit' : 'Remove dates'}
           </Button>
         )}
       </div>
     </form>
-  );
-}
-
-function WallField({ label, value, onChange }: { label: string; value: string; onChange: (wall: string) => void }) {
-  return (
-    <label className="field">
-      <span className="field-label">{label}</span>
-      <input
-        type="datetime-local"
-        required
-        min="2000-01-01T00:00"
-        max="2099-12-31T23:59"
-        className="input px-2"
-        value={value}
-        onChange={({ target }) => onChange(target.value)}
-      />
-    </label>
   );
 }

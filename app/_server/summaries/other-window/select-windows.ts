@@ -1,50 +1,53 @@
-/** What the dialog for an exam's other windows shows. */
-import { findKata } from '#content/catalogue.ts';
-import type { ExamKey } from '#contract/teaching/exam-window.ts';
-import { now } from '#domain/clock.ts';
+/** What the dialog for an assignment's other dates shows. */
+import { findAssignment, type WallDates } from '#content/course/course.ts';
+import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
+import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { archived } from '../adjustment/hold-grades.ts';
+import { archived, notSet } from '../adjustment/hold-grades.ts';
+import { dateNamesOf, firstDates, type DateName } from './other-dates.ts';
 import { readLearnerHolders, readSectionHolders, type LearnerHolder, type SectionHolder } from './read-holders.ts';
 
 export interface Windows {
   kind: 'found';
   title: string;
-  minutes: number;
+  /** An exam's duration. Null for homework. */
+  minutes: number | null;
+  /** The dates that can differ. */
+  names: readonly DateName[];
   zone: string;
   /** Wall-clock times in that zone. */
   today: string;
-  usual: { opens: string; closes: string };
+  usual: WallDates;
   sections: readonly SectionHolder[];
   learners: readonly (LearnerHolder & { section: string | null })[];
 }
 
-export const noExam = refused('This kata isn’t an exam in this cohort.');
-
-export async function selectWindows(actor: Actor, key: ExamKey): Promise<Windows | Refused> {
+export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<Windows | Refused> {
   const cohort = await selectManagedCohort(actor, key.cohort);
   if (cohort === null) return refused(missing.cohort);
   if (cohort.archived) return archived;
-  const { katas, zone } = await readCourse(database(), cohort.id);
-  const set = katas.find(({ kata }) => kata === key.kata);
-  if (!set?.exam) return noExam;
+  const course = await readCourse(database(), cohort.id);
+  const assignment = findAssignment(course, key.assignment);
+  if (assignment === undefined) return notSet;
   const [sections, learners, sectionOf] = await Promise.all([
-    readSectionHolders(database(), key),
-    readLearnerHolders(database(), key),
+    readSectionHolders(database(), cohort.id, assignment),
+    readLearnerHolders(database(), cohort.id, assignment),
     readSections(cohort.id),
   ]);
   return {
     kind: 'found',
-    title: findKata(set.kata)!.title,
-    minutes: set.exam.minutes,
-    zone,
-    today: wallAt(now().getTime(), zone),
-    usual: { opens: set.opens!, closes: set.due! },
+    title: assignment.title,
+    minutes: assignment.examMinutes,
+    names: dateNamesOf(assignment),
+    zone: course.zone,
+    today: wallAt(now().getTime(), course.zone),
+    usual: firstDates([assignment]),
     sections,
     learners: learners.map((learner) => ({ ...learner, section: sectionOf.get(learner.id) ?? null })),
   };

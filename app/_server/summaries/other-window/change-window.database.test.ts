@@ -1,8 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { holdersOf, suggestedSpan } from '#app/(teach)/cohorts/_windows/holders.ts';
-import { newWindowSchema, type NewWindow } from '#contract/teaching/exam-window.ts';
+import { holdersOf } from '#app/(teach)/cohorts/_windows/holders.ts';
+import { suggestedDates } from '#app/(teach)/cohorts/_windows/suggested-dates.ts';
+import { newWindowSchema, type NewWindow } from '#contract/teaching/other-window.ts';
 import { withClock } from '#domain/clock.ts';
+import { readGrades } from '#domain/grade/read-grades.ts';
 import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
 import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
@@ -11,7 +13,8 @@ import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
+import { examKata as assignment, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
+import { pass, raft, someTerm } from '../gradebook/testing/term.ts';
 import { removeWindow, setWindow } from './change-window.ts';
 import { selectWindows, type Windows } from './select-windows.ts';
 
@@ -37,7 +40,7 @@ async function someExam(cell = 'Lab 2') {
     ],
   });
   await storeExam(cohort);
-  const key = { cohort, kata, for: { account: accountId } };
+  const key = { cohort, assignment, for: { account: accountId } };
   return {
     cohort,
     instructor,
@@ -80,7 +83,7 @@ it.for([
 
 it('a learner in two sections waits for the later window, unless their whole cell has one', async () => {
   const { cohort, instructor, set, state } = await someExam('Design and Lab 2');
-  const holders = async () => holdersOf((await selectWindows(instructor, { cohort, kata })) as Windows);
+  const holders = async () => holdersOf((await selectWindows(instructor, { cohort, assignment })) as Windows);
   await set({ for: { section: 'Design' } });
   expect(await state()).toMatchObject({ kind: 'due' });
   await set({ for: section, ...evening });
@@ -121,18 +124,18 @@ it('neither an outdated page nor a click during a resit allows a further one', a
   expect(await state()).toEqual({ kind: 'due', number: 3 });
 });
 
-it('only a manager gives a window, to somebody else in the cohort, for an exam and a time to come', async () => {
+it('only a manager gives a window, to somebody else in the cohort, for an exam’s time to come', async () => {
   const { cohort, instructor, learner, set } = await someExam();
   expect(await set({}, learner)).toBe('Cohort not found.');
-  expect(await set({}, { ...learner, operator: true })).toBe('You can’t change your own window.');
+  expect(await set({}, { ...learner, operator: true })).toBe('You can’t change your own dates.');
   expect(await set({ for: { account: instructor.id } })).toBe('This learner isn’t in the cohort.');
   expect(await set({ for: { section: 'Lab\0' } })).toBe('This section isn’t in the cohort.');
-  expect(await set({ kata: 'raft-election' })).toContain('isn’t an exam');
+  expect(await set({ assignment: 'raft-election--2' })).toContain('no longer in the course');
   expect(await set({ resit: 2 })).toContain('Only a learner who has sat');
   expect(await set({ opens: '2026-03-01T11:00', closes: '2026-03-01T11:59' })).toContain('already over');
   for (const opens of ['', '2026-02-30T10:00', '1999-03-01T10:00', '2026-03-01T10:00Z'])
     await expect(set({ opens })).rejects.toThrow('between 2000 and 2099');
-  await expect(set({ opens: span.closes })).rejects.toThrow('must close after it opens');
+  expect(await set({ opens: span.closes })).toContain('must close after it opens');
   await archiveCohort(instructor, cohort, true);
   expect(await set()).toContain('is archived');
   expect(await database().otherWindow.count({ where: { cohortId: cohort } })).toBe(0);
@@ -141,9 +144,9 @@ it('only a manager gives a window, to somebody else in the cohort, for an exam a
 it('the dialog suggests a window from now, but never one that opens the exam early', async () => {
   const { cohort, instructor, learner, set } = await someExam();
   const shown = async (key: string) => {
-    const windows = (await withClock(noon, () => selectWindows(instructor, { cohort, kata }))) as Windows;
+    const windows = (await withClock(noon, () => selectWindows(instructor, { cohort, assignment }))) as Windows;
     const holder = holdersOf(windows).find((one) => one.key === key)!;
-    return { ...holder, ...suggestedSpan(holder, windows) };
+    return { ...holder, ...suggestedDates(holder, windows) };
   };
   expect(await shown(learner.id)).toMatchObject({ ...span, next: 1 });
   await set({ for: section, ...evening });
@@ -151,4 +154,47 @@ it('the dialog suggests a window from now, but never one that opens the exam ear
   await storeSitting(learner, cohort, ended);
   expect(await shown(learner.id)).toMatchObject({ ...span, next: 2 });
   expect((await shown('section:Lab 2')).notes).toEqual([expect.stringContaining('1 learner who already started')]);
+});
+
+it('a midterm’s sitting and resit leave a final on the same kata alone', async () => {
+  const { cohort, learner, set } = await someExam();
+  await storeExam(cohort, { number: 2, title: 'Final' });
+  await storeSitting(learner, cohort, ended);
+  expect(await set({ resit: 2 })).toBe('done');
+  expect(await set({ assignment: `${assignment}--2` })).toBe('done');
+  expect(await database().otherWindow.count({ where: { cohortId: cohort } })).toBe(2);
+});
+
+it('other dates forgive late homework, and the answer says whose points moved', async () => {
+  const { cohortId: cohort, instructor, member, invite } = await someTerm();
+  const terms = { title: 'Raft', closes: '2020-10-26T23:59' };
+  await database().assignment.updateMany({ where: { cohortId: cohort, id: raft }, data: terms });
+  const ada = await member('Ada');
+  await invite('Ada', '1', { accountId: ada.id });
+  await pass(ada, raft, '2020-10-30T10:00Z');
+  const own = { cohort, assignment: raft, for: { account: ada.id } };
+  const later = { opens: null, due: '2020-11-01T12:00', closes: null };
+  expect(await setWindow(instructor, { ...own, ...later })).toEqual({
+    kind: 'done',
+    moved: 'This changed their points from 0 to 20.',
+  });
+  const all = { ...own, for: { section: 'A' } };
+  expect(await setWindow(instructor, { ...all, ...later })).toEqual({ kind: 'done' });
+  expect(await removeWindow(instructor, own)).toEqual({ kind: 'done' });
+  expect(await removeWindow(instructor, all)).toMatchObject({ moved: 'This lowered the points of 1 learner.' });
+});
+
+it('an earlier version’s personal due time is the learner’s window, and goes without its points', async () => {
+  const { cohortId: cohort, instructor, member } = await someTerm();
+  const { id } = await member('Ada');
+  const due = '2020-11-01T12:00';
+  const row = { cohortId: cohort, accountId: id, assignment: raft, due, reason: 'Ill.', fraction: 0, createdAt: noon };
+  await database().adjustment.createMany({ data: [row, { ...row, points: 5, outOf: 20 }] });
+  const key = { cohort, assignment: raft };
+  expect(await selectWindows(instructor, key)).toMatchObject({ names: ['due'], learners: [{ window: { due } }] });
+  await removeWindow(instructor, { ...key, for: { account: id } });
+  expect((await readGrades(database(), cohort)).learners.get(id)!.grades[0]).toMatchObject({
+    isPersonal: false,
+    adjustments: [{ points: 5, dueMs: null }],
+  });
 });

@@ -1,0 +1,60 @@
+/** The transaction around every change to a section's or a learner's other dates. */
+import { findAssignment, type Assignment, type Course } from '#content/course/course.ts';
+import type { WindowKey } from '#contract/teaching/other-window.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
+import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { archived, notSet } from '../adjustment/hold-grades.ts';
+import { readLearnerHolders, readSectionHolders, type LearnerHolder, type SectionHolder } from './read-holders.ts';
+
+/** A section or a learner. A section has no sittings, so its window is always for the first. */
+interface Holder extends SectionHolder, Pick<LearnerHolder, 'sittings' | 'isWriting'> {
+  section: string | null;
+  accountId: string | null;
+}
+
+export interface Held {
+  transaction: Prisma.TransactionClient;
+  cohortId: string;
+  course: Course;
+  assignment: Assignment;
+  holder: Holder;
+}
+
+/** Runs `change` while nobody can start an exam, change the course or archive its cohort. */
+export async function holdWindow<Answer>(
+  actor: Actor,
+  key: WindowKey,
+  change: (held: Held) => Promise<Answer | Refused>,
+): Promise<Answer | Refused> {
+  const { cohort: cohortId } = key;
+  if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort);
+  return holdCohort<Answer | Refused>(cohortId, 'grades', async (transaction, isOpen) => {
+    if (!isOpen) return archived;
+    const course = await readCourse(transaction, cohortId);
+    const assignment = findAssignment(course, key.assignment);
+    if (assignment === undefined) return notSet;
+    const holder = await findHolder(transaction, key, assignment);
+    if (!holder) return refused(`This ${'account' in key.for ? 'learner' : 'section'} isn’t in the cohort.`);
+    if (holder.accountId === actor.id) return refused('You can’t change your own dates.');
+    if (holder.isWriting)
+      return refused(`${holder.name} is sitting this exam now. Grant them minutes, or wait until it ends.`);
+    return change({ transaction, cohortId, course, assignment, holder });
+  });
+}
+
+async function findHolder(
+  transaction: Prisma.TransactionClient,
+  { cohort, for: whom }: WindowKey,
+  assignment: Assignment,
+): Promise<Holder | undefined> {
+  if ('account' in whom) {
+    const [learner] = await readLearnerHolders(transaction, cohort, assignment, [whom.account]);
+    return learner && { ...learner, section: null, accountId: learner.id };
+  }
+  const section = (await readSectionHolders(transaction, cohort, assignment)).find(({ name }) => name === whom.section);
+  return section && { ...section, section: section.name, accountId: null, sittings: 0, isWriting: false };
+}
