@@ -1,18 +1,35 @@
-/** Every closed page leads here during an exam. Only a browser that must wait to be admitted stays. */
+/**
+ * Every page that an exam closes leads here. Before the start, this page offers it. Afterwards only a browser that must
+ * wait to be admitted stays.
+ */
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
 import { requireActor } from '#server/requests/session/session.ts';
+import { listOffers, selectOptionalTrial } from '#server/work/exam/offer.ts';
 import { selectWait } from '#server/work/seat/queries.ts';
 import { checkNumberOf } from '#server/work/seat/waiting.ts';
 import { StatePage } from '#ui/shell/state-page.tsx';
+import { StartPage } from './_start/start-page.tsx';
 import { WaitingPanel } from './waiting-panel.tsx';
 
-export const metadata: Metadata = { title: 'Waiting to be admitted' };
+interface ExamPageProps {
+  /** A trial's cohort and assignment. */
+  searchParams: Promise<{ trial?: unknown; assignment?: unknown }>;
+}
 
-export default async function ExamPage() {
-  const { seat, sessionId, name } = await requireActor('open');
-  if (!seat) redirect('/');
+export async function generateMetadata(): Promise<Metadata> {
+  return { title: (await requireActor('open')).seat ? 'Waiting to be admitted' : 'Exam' };
+}
+
+export default async function ExamPage({ searchParams }: ExamPageProps) {
+  const [actor, query] = await Promise.all([requireActor('open'), searchParams]);
+  const { seat, sessionId, name } = actor;
+  if (!seat) {
+    const trial = await selectOptionalTrial(actor, query.trial, query.assignment);
+    const offers = trial ? [trial] : await listOffers(actor);
+    return offers.length > 0 ? <StartPage actor={actor} offers={offers} /> : redirect('/');
+  }
   if (seat.isHere) redirect(`/katas/${seat.kata}`);
   const { cohort, waiting } = await selectWait(seat);
   return (

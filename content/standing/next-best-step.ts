@@ -210,7 +210,7 @@ function modeOf({ requirement, evidence, clock }: RequirementStanding): Mode {
   const passes = evidence
     .filter((one) => one.kind === 'attempt')
     .filter(({ attempt, submission }) => submission.outcome === 'passed' && !isGivenUp(attempt));
-  if (passes.length === 0 && clock !== 'urgent') return 'practice';
+  if (passes.length === 0 && clock !== 'urgent' && clock !== 'again') return 'practice';
   const modes = passes.filter(({ counting }) => counting.kind === 'counts').map(({ attempt }) => attempt.mode);
   const needsMemory = requirement.demand === 'two-passes-one-from-memory' && !modes.includes('from-memory');
   return needsMemory && modes.length > 0 ? 'from-memory' : 'timed';

@@ -65,8 +65,8 @@ export interface RequirementStanding {
   evidence: readonly Evidence[];
   /** One sentence on the work that is left. Null once the requirement is met. */
   missing: string | null;
-  /** Set by a course whose points depend on an attempt with a clock. `urgent`: they are nearly due. */
-  clock?: 'needed' | 'urgent';
+  /** Set by a course whose points depend on an attempt with a clock. `urgent`: they are nearly due. `again`: a pass came too early. */
+  clock?: 'needed' | 'urgent' | 'again';
 }
 
 export interface Distinction {

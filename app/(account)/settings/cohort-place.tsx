@@ -105,7 +105,7 @@ function FinalGrade({ grades }: { grades: Place['finalGrades'] }) {
       <ul className="list-disc pl-5 wrap-anywhere">
         {grades.map(({ title, points, reason }) => (
           <li key={title}>
-            {points} for {title}
+            {points} for <bdi>{visibleText(title)}</bdi>
             {reason && (
               <>
                 , set by an instructor: “<bdi>{visibleText(reason)}</bdi>”

@@ -115,7 +115,7 @@ it('a default cohort’s home keeps one list, and adds only its points', async (
 it('the home page gives the reasons for adjustments, except during an attempt from memory', async () => {
   const cohortId = await cohortOf();
   const learner = await learnerIn(cohortId);
-  const about = { cohortId, accountId: learner.id, kata: 'logical-clocks', fraction: 0 };
+  const about = { cohortId, accountId: learner.id, assignment: 'logical-clocks', fraction: 0 };
   await database().adjustment.createMany({
     data: [
       { ...about, points: 0, reason: 'Replaced', createdAt: new Date(1) },

@@ -3,7 +3,7 @@
 import { attemptNewsSchema } from '#contract/attempt/attempt-events.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
 import { hourMs } from '#contract/time-units.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { useEventStream } from '#ui/browser/use-event-stream.ts';
 import { TurnPage } from './turn-page.tsx';
 
@@ -13,13 +13,13 @@ const askAgainMs = 20_000;
 const reopenMsMax = reopenHoursMax * hourMs;
 
 interface AfterExamProps {
-  stakes: readonly Stake[];
+  grades: readonly OwnGrade[];
   /** Whether the page follows an unjudged submission, and refreshes itself at its verdict. */
   hearsVerdict?: boolean;
 }
 
-export function AfterExam({ stakes, hearsVerdict = false }: AfterExamProps) {
-  const [last] = stakes
+export function AfterExam({ grades, hearsVerdict = false }: AfterExamProps) {
+  const [last] = grades
     .flatMap(({ exam, readMs }) => (exam?.sat && readMs - exam.sat.endedMs < reopenMsMax ? exam.sat : []))
     .toSorted((one, other) => other.endedMs - one.endedMs);
   useEventStream(last ? `/api/attempts/${last.attempt}/events` : null, (news) => {
@@ -27,6 +27,6 @@ export function AfterExam({ stakes, hearsVerdict = false }: AfterExamProps) {
     if (attemptNewsSchema.safeParse(news).data?.state.kind === 'open') location.replace('/exam');
   });
   if (hearsVerdict) return null;
-  const awaited = stakes.find(({ exam }) => exam?.awaits);
+  const awaited = grades.find(({ exam }) => exam?.awaits);
   return awaited && <TurnPage atMs={awaited.readMs + askAgainMs} readMs={awaited.readMs} />;
 }

@@ -1,9 +1,9 @@
 /** Tells a learner what an exam is worth, when it is, and how it went. Pure. */
 import { counted } from '#contract/text/counted.ts';
-import type { ExamStake } from '#server/cohorts/assignment/exam-stake.ts';
+import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
 import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
-import { inCohort, scoreWords } from './stake-words.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { inCohort, quotedLabel, scoreWords } from './grade-words.ts';
 import type { DateWords } from './use-date-words.ts';
 
 export const earningRule = (byStages: boolean): string =>
@@ -14,43 +14,44 @@ export const resitRule = 'The resit’s grade replaces your earlier one, even if
 /** "today, 10:00 (11:00 Berlin time)" */
 export const bothTimes = ({ when, there }: DateWords): string => (there ? `${when} (${there})` : when);
 
+/** "Exam resit “Midterm” in Spring" */
+export const examName = (grade: OwnGrade): string =>
+  `${grade.exam?.isResit ? 'Exam resit' : 'Exam'}${quotedLabel(grade)}${inCohort(grade)}`;
+
 /** Two sentences or more. The `lead` stands out. */
-export function examWords(
-  stake: Stake,
-  exam: ExamStake,
-  wordsOf: (date: DateAt) => DateWords,
-): { lead: string; rest: string } {
-  const name = `${exam.isResit ? 'Exam resit' : 'Exam'}${inCohort(stake)}`;
-  const isSet = stake.adjustedPoints !== null;
-  const worth = `${name}: ${isSet ? scoreWords(stake) : counted(stake.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
+export function examWords(grade: ExamGrade, wordsOf: (date: DateAt) => DateWords): { lead: string; rest: string } {
+  const { exam } = grade;
+  const name = examName(grade);
+  const isSet = grade.adjustedPoints !== null;
+  const worth = `${name}: ${isSet ? scoreWords(grade) : counted(grade.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
   const closes = bothTimes(wordsOf(exam.closes));
-  const practice = 'Practice earns no points.';
+  const practice = grade.kata === null ? '' : 'Practice earns no points.';
   switch (exam.state) {
     case 'upcoming': {
       const window = `It opens ${bothTimes(wordsOf(exam.opens))} and closes ${closes}.`;
-      const earlier = exam.isResit && !exam.awaits ? `So far you have ${scoreWords(stake)}. ` : '';
-      return { lead: worth, rest: `${window} ${earlier}${practice}` };
+      const earlier = exam.isResit && !exam.awaits ? `So far you have ${scoreWords(grade)}. ` : '';
+      return { lead: worth, rest: `${window} ${earlier}${practice || 'You’ll see its kata when you start.'}` };
     }
     case 'due':
     case 'running':
       return { lead: worth, rest: `It is open now, and closes ${closes}.` };
     case 'missed':
-      if (isSet) return { lead: `${name}: ${scoreWords(stake)}.`, rest: practice };
+      if (isSet) return { lead: `${name}: ${scoreWords(grade)}.`, rest: practice };
       return {
         lead: `${name}: missed.`,
         rest: `It closed ${closes}. Only your instructor can give you another window. ${practice}`,
       };
     case 'sat': {
-      const { result, why } = resultWords(stake, exam);
+      const { result, why } = resultWords(grade);
       return { lead: `${name}: ${result}.`, rest: `${why} ${practice}`.trim() };
     }
   }
 }
 
 /** Gives no figure while one is awaited, because a learner would take it for their grade. */
-function resultWords(stake: Stake, exam: ExamStake): { result: string; why: string } {
-  const { shares, state, adjustedPoints } = stake;
-  const result = scoreWords(stake);
+function resultWords(grade: ExamGrade): { result: string; why: string } {
+  const { exam, shares, state, adjustedPoints } = grade;
+  const result = scoreWords(grade);
   if (adjustedPoints !== null) return { result, why: '' };
   if (exam.awaits === 'verdict')
     return { result: 'being judged', why: 'Your work arrived in time, and your points will appear here.' };

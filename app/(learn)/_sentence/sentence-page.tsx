@@ -1,14 +1,14 @@
 /** Answers a sentence's own addresses. It leads to the page after the pass, and stands in while there is none. */
 import { notFound, redirect } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
-import { isWorthShowing } from '#server/cohorts/assignment/stake.ts';
+import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectSolutionAccess } from '#server/work/solution/access.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { selectOptionalSentence } from '#server/work/writing/own-sentence.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
 import { TopBar } from '#ui/shell/top-bar.tsx';
-import { Stakes } from '../_course/stakes.tsx';
+import { Grades } from '../_course/grades.tsx';
 import { SentenceAndStep } from './sentence-and-step.tsx';
 import { milestonesSince } from './what-next.ts';
 
@@ -25,7 +25,7 @@ export async function sentencePage(actor: Actor, kata: string) {
       <KeepFresh />
       <main id="main" tabIndex={-1} className="page outline-none">
         <h1>{findKata(kata)!.title}</h1>
-        <Stakes stakes={progress.course.stakes[kata]!.filter(isWorthShowing)} />
+        <Grades grades={progress.course.grades[kata]!.filter(isWorthShowing)} />
         <SentenceAndStep account={actor.id} kata={kata} sentence={sentence} progress={progress} reached={reached} />
       </main>
     </>

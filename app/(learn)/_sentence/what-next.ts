@@ -6,7 +6,7 @@ import type { NextBestStep } from '#content/standing/standing.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { Progress } from '#server/work/standing/progress.ts';
 import type { OwnSentence } from '#server/work/writing/own-sentence.ts';
-import { canRise } from '../_course/at-stake.ts';
+import { canRise } from '../_course/open-points.ts';
 
 export interface WhatNext {
   /** Null if the sentence is all that is left. */
@@ -17,10 +17,10 @@ export interface WhatNext {
 
 /** The kata's open points come first, then its sentence, which is best written while the kata is fresh. */
 export function whatNext(progress: Progress, kata: string, sentence: OwnSentence | null): WhatNext {
-  const { requirements, katas } = progress.agenda;
+  const { requirements, katas } = progress.toDo;
   const isOwed = sentence?.now.kind === 'write' || sentence?.now.kind === 'check';
   const isElsewhere = ({ href }: NextBestStep) => !isOwed || href !== `/explanations/${kata}`;
-  const toPoints = progress.course.stakes[kata]?.some(canRise) ? stepForKata(requirements, katas, kata)?.step : null;
+  const toPoints = progress.course.grades[kata]?.some(canRise) ? stepForKata(requirements, katas, kata)?.step : null;
   if (toPoints && isElsewhere(toPoints)) return { step: toPoints, leads: 'step' };
   const steps = [nextStepOf(progress), ...nextSteps(requirements, katas).map(({ step }) => step)];
   return { step: steps.find(isElsewhere) ?? null, leads: isOwed ? 'sentence' : 'step' };

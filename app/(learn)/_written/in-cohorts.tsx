@@ -20,5 +20,5 @@ function meaningIn({ id, review }: CohortView, { kind, reviews }: WritingDetail)
       ? 'this argument earns no points until you submit a new one, which has no time limit'
       : 'this costs you no points';
   if (review === null && reviews.some(({ selfAssessed }) => !selfAssessed)) return 'it’s still awaiting review';
-  return `this version earns no points, because only an accepted one does`;
+  return `this version ${kind === 'explanation' ? 'doesn’t count' : 'earns no points'}, because only an accepted one does`;
 }

@@ -46,9 +46,9 @@ it('every page that a due exam closes says so, and leads to the exam', async () 
   ] as const;
   for (const [page, params] of pages) {
     const { text, targets } = await withClock(examMinute(5), () => readPage(page, learner, { params }));
-    expect(text, page.name).toMatch(/until you have sat your exam on [\w ]+etcd/);
+    expect(text, page.name).toMatch(/until you have sat your exam/);
     expect(text, page.name).not.toMatch(/Minute 1|majorities|from-memory attempt/);
-    expect(targets, page.name).toContain(`/katas/${kata}`);
+    expect(targets, page.name).toContain('/exam');
   }
   const params = Promise.resolve({ id: passed });
   const download = await withClock(examMinute(5), () => getSource(new Request('http://dojo.test/'), { params }));

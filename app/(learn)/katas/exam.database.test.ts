@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import ExamPage from '#app/exam/page.tsx';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { withClock } from '#domain/clock.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
@@ -30,6 +31,15 @@ async function setExam(terms: Parameters<typeof storeExam>[1] = {}) {
 
 const homeAt = (minute: number, reader: Actor) => withClock(examMinute(minute), () => readPage(HomePage, reader));
 
+const startAt = (minute: number, reader: Actor, href = '/exam') =>
+  withClock(examMinute(minute), () => readPage(ExamPage, reader, { href }));
+
+const redirectOf = (page: Promise<unknown>) =>
+  page.then(
+    () => null,
+    ({ digest }: { digest: string }) => digest.split(';')[2]!,
+  );
+
 /** `sent` is all that the browser gets for a workbench, shown or not. It is undefined on any other page. */
 async function kataAt(minute: number, reader: Actor, { slug = examKata, query = '' } = {}) {
   let sent: WorkbenchProps | undefined;
@@ -47,7 +57,7 @@ async function kataAt(minute: number, reader: Actor, { slug = examKata, query = 
 it('before an exam, a learner reads their own window, and that practice earns nothing', async () => {
   const { cohortId, learner } = await setExam();
   const window = { opens: '2026-03-01T14:00', closes: '2026-03-01T15:00' };
-  await database().otherWindow.create({ data: { cohortId, kata: examKata, accountId: learner.id, ...window } });
+  await database().otherWindow.create({ data: { cohortId, assignment: examKata, accountId: learner.id, ...window } });
   await judged(await pastAttempt(learner, { kata: examKata }), 5, pass);
   const start = await kataAt(5, learner);
   for (const { text } of [await homeAt(5, learner), start]) {
@@ -66,14 +76,12 @@ it('an open exam comes before overdue homework and a running clock, and closes i
   await database().assignment.create({ data: { cohortId, kata: 'raft-election', due: '2026-02-01T09:00' } });
   const clock = { mode: 'timed', startedAt: examMinute(0), limitSeconds: 1200, deadlineAt: examMinute(20) } as const;
   await someAttempt(database(), learner.id, { kata: sibling, ...clock });
-  const address = `/katas/${examKata}?exam=${cohortId}`;
   const home = await homeAt(5, learner);
-  expect(home.targetsOf('Go to the exam')).toEqual([address]);
+  expect(home.targetsOf('Go to the exam')).toEqual(['/exam']);
   expect(home.text).not.toMatch(/Next:|Continue/);
-  const closed = await kataAt(5, learner, { slug: sibling });
-  expect(closed.text).toContain('is closed for your exam');
-  expect(closed.targetsOf('Go to the exam')).toEqual([address]);
-  expect(closed.sent).toBeUndefined();
+  expect(await redirectOf(kataAt(5, learner, { slug: sibling }))).toBe('/exam');
+  expect(await redirectOf(kataAt(5, learner, { query: `exam=${cohortId}` }))).toBe('/exam');
+  expect(await redirectOf(kataAt(5, learner, { slug: 'raft-election' }))).toBeNull();
 });
 
 it('an exam’s start page has one button, the learner’s real time and the languages that earn points', async () => {
@@ -81,33 +89,29 @@ it('an exam’s start page has one button, the learner’s real time and the lan
   await database().cohort.update({ where: { id: cohortId }, data: { languages: ['javascript'] } });
   await database().membership.updateMany({ where: { accountId: learner.id }, data: { extraPercent: 50 } });
   await someAttempt(database(), learner.id, { kata: examKata });
-  const start = await kataAt(5, learner);
+  const start = await startAt(5, learner);
   expect(start.each('button').filter((words) => words.includes('Start'))).toEqual(['Start the exam']);
   expect(start.text).toMatch(/40 points Each stage earns a share.*45 minutes.*15 extra minutes.*11:15.*Room code/);
   expect(start.text).toContain('This attempt and its grade stay with');
   expect(start.text).not.toMatch(/OTTER|TypeScript/);
-  expect(start.sent).toBeUndefined();
-  expect((await kataAt(62.5, learner)).text).toContain('12 minutes The full 45 minutes would run past the close.');
-  expect((await kataAt(74.5, learner)).text).toContain('Under a minute');
+  expect((await startAt(62.5, learner)).text).toContain('12 minutes The full 45 minutes would run past the close.');
+  expect((await startAt(74.5, learner)).text).toContain('Under a minute');
 });
 
 it('an exam on clocks from memory names its one stage, and promises no shares', async () => {
   const slug = 'logical-clocks';
   const { learner } = await setExam({ kata: slug, examFromMemory: true, partial: true });
-  expect((await kataAt(5, learner, { slug })).text).toMatch(/Only a pass earns points.*From memory.*Process/);
+  expect((await startAt(5, learner)).text).toMatch(/Only a pass earns points.*From memory.*Process/);
 });
 
-it('of two exams on one kata, the one that closes first comes first, and each leads to the other', async () => {
+it('of two exams on one kata, the one that closes first comes first, and each has its start', async () => {
   const late = await setExam();
   const early = await setExam({ points: 25, due: '2026-03-01T10:45' });
   const learner = await learnerIn(late.cohortId, early.cohortId);
-  const first = await kataAt(5, learner);
-  expect(first.text).toContain('25 points');
-  expect(first.targets).toContain(`/katas/${examKata}?exam=${late.cohortId}`);
-  expect((await kataAt(5, learner, { query: `exam=${late.cohortId}` })).text).toContain('40 points');
+  expect((await startAt(5, learner)).text).toMatch(/25 points.*Start the exam.*40 points.*Start the exam/);
   await storeSitting(learner, late.cohortId);
   const running = await kataAt(5, learner);
-  expect(running.sent?.stakes.map(({ outOf }) => outOf)).toEqual([40]);
+  expect(running.sent?.grades.map(({ outOf }) => outOf)).toEqual([40]);
   expect(running.text).toContain('Contract');
 });
 
@@ -179,9 +183,9 @@ it('a resit says that it replaces the grade, and claims no points of the first s
   const { cohortId, learner } = await setExam();
   await judged(await storeSitting(learner, cohortId, ended), 5, pass);
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
-  await database().otherWindow.create({ data: { cohortId, kata: examKata, accountId: learner.id, ...window } });
+  await database().otherWindow.create({ data: { cohortId, assignment: examKata, accountId: learner.id, ...window } });
   expect((await homeAt(90, learner)).text).toMatch(/Exam resit: 40 points.*So far you have 40 of 40 points/);
-  expect((await kataAt(120, learner)).text).toContain('replaces your earlier one, even if it is lower');
+  expect((await startAt(120, learner)).text).toContain('replaces your earlier one, even if it is lower');
   await storeSitting(learner, cohortId, { sitting: 2, startedAt: examMinute(120), deadlineAt: examMinute(150) });
   const { text } = await kataAt(121, learner);
   expect(text).toContain('Exam resit: 40 points.');
@@ -191,16 +195,42 @@ it('a resit says that it replaces the grade, and claims no points of the first s
 it('only a manager gets a trial, which leads back to the course before, during and after it', async () => {
   const { cohortId, instructor, learner } = await setExam();
   const query = `trial=${cohortId}`;
-  for (const other of [learner, await someActor()])
+  const address = `/exam?${query}&assignment=${examKata}`;
+  for (const other of [learner, await someActor()]) {
     expect((await kataAt(-60, other, { query })).text).not.toContain('Start the exam');
+    expect(await redirectOf(startAt(-60, other, address))).toBe('/');
+  }
+  for (const asked of [query, `exam=${cohortId}&assignment=${examKata}`])
+    expect(await redirectOf(kataAt(-60, instructor, { query: asked }))).toBe(address);
   await judged(await pastAttempt(instructor, { kata: examKata }), 7, pass);
-  const before = await kataAt(-60, instructor, { query });
+  const before = await startAt(-60, instructor, address);
   expect(before.text).toMatch(/trial, without a grade.*30 minutes.*Start the exam/);
   const { id } = await storeSitting(instructor, cohortId, { sitting: null, sessionId: null });
   const during = await kataAt(5, instructor);
-  expect(during.text).toMatch(/Exam: 40 points.*trial, without a grade/);
+  expect(during.text).toMatch(/Exam “.*”: 40 points.*trial, without a grade/);
   expect(during.sent?.submissions).toEqual([]);
   await database().attempt.update({ where: { id }, data: ended });
   for (const page of [before, during, await kataAt(31, instructor)])
-    expect(page.targetsOf('Back to the course')).toEqual([`/cohorts/${cohortId}/dates`]);
+    expect(page.targetsOf('Back to the course')).toEqual([`/cohorts/${cohortId}/course`]);
+});
+
+it('a final on the midterm’s kata has its own title, starts from the starter and hides the midterm’s code', async () => {
+  const { cohortId, learner } = await setExam({ title: 'Midterm' });
+  await storeExam(cohortId, {
+    number: 2,
+    title: 'Final',
+    points: 60,
+    opens: '2026-03-01T12:00',
+    due: '2026-03-01T13:00',
+  });
+  const midterm = await judged(await storeSitting(learner, cohortId, ended), 7, pass);
+  expect((await kataAt(31, learner)).text).toMatch(/Your exam “.Midterm.” is over.*Exam “.Midterm.”: 40 of 40 points/);
+  expect((await kataAt(31, learner)).html).not.toContain('Final');
+  expect(await redirectOf(kataAt(120, learner, { slug: 'raft-election' }))).toBe('/exam');
+  const final = { assignment: `${examKata}--2`, startedAt: examMinute(120), deadlineAt: examMinute(150) };
+  await storeSitting(learner, cohortId, final);
+  const { text, sent } = await kataAt(121, learner, { query: `submission=${midterm}` });
+  expect(text).toMatch(/Exam “.Final.”: 60 points/);
+  expect(sent).toMatchObject({ submissions: [], shown: null, grades: [{ title: 'Final', points: 0 }] });
+  expect(JSON.stringify(sent?.work)).not.toContain('Minute 7');
 });

@@ -2,6 +2,7 @@
 import { type DefaultTreeAdapterTypes as Tree, parseFragment } from 'parse5';
 
 export interface PageText {
+  html: string;
   /** All the words, with single spaces. */
   text: string;
   /** The words of each element with this tag, such as `tr`, `li` or `button`. */
@@ -39,6 +40,7 @@ export function pageTextOf(html: string): PageText {
   const page = parseFragment(html);
   const tagged = (tag: string): Tree.Element[] => elementsIn(page).filter(({ tagName }) => tagName === tag);
   return {
+    html,
     text: wordsOf(page),
     each: (tag) => tagged(tag).map(wordsOf),
     targets: tagged('a').flatMap((link) => attributeOf(link, 'href') ?? []),

@@ -16,8 +16,8 @@ export function WhatJoiningMeans() {
         <p>{neverSeen}</p>
         <p>
           Instructors review your written work, so you no longer check it yourself. You’ll see the model answer once
-          they accept it. Analyses and sentences that you’ve already checked earn the cohort’s points once they accept
-          those too.
+          they accept it. Analyses and sentences that you’ve already checked count in the cohort once they accept those
+          too.
         </p>
         <p>You can leave the cohort in Settings.</p>
       </div>

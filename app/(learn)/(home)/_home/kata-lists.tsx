@@ -1,12 +1,14 @@
 /** The katas' rows: in one list, or the course's first if it leaves out a required kata. */
-import { StakeChanges } from '#app/(learn)/_course/stake-changes.tsx';
+import { GradeChanges } from '#app/(learn)/_course/grade-changes.tsx';
+import { keyOf } from '#app/(learn)/_course/grade-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { numberOf, parentOf } from '#content/kata-definition/numbering.ts';
 import { isVariant, kataFamily, variantsOf } from '#content/kata-definition/variants.ts';
 import { familySteps, type FamilyStep } from '#content/standing/family-steps.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
-import { isWorthShowing } from '#server/cohorts/assignment/stake.ts';
+import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { KataDate } from './kata/kata-date.tsx';
 import { Points, Total } from './kata/kata-points.tsx';
 import { KataRow, type Row } from './kata/kata-row.tsx';
@@ -31,6 +33,7 @@ export function KataLists({ home }: { home: Home }) {
           </div>
         </div>
         <List home={home} katas={set} />
+        <SecretExams home={home} />
       </section>
       {others.length > 0 && (
         <section aria-labelledby="others" className="mt-10">
@@ -44,6 +47,20 @@ export function KataLists({ home }: { home: Home }) {
     </>
   );
 }
+
+/** The exams that keep their kata secret, and so stand in no kata's row. */
+const SecretExams = ({ home }: { home: Home }) =>
+  home.course.exams
+    .filter(({ kata }) => kata === null)
+    .map((grade) => (
+      <div key={keyOf(grade)} className="grid gap-1.5 border-b border-line py-5 pl-8 wide:pl-11">
+        <h2 className="text-17 wrap-anywhere">
+          <bdi>{visibleText(grade.title)}</bdi>
+        </h2>
+        <Points grade={{ ...grade, label: null }} />
+        <GradeChanges grade={{ ...grade, label: null }} />
+      </div>
+    ));
 
 /** A variant stands in its kata's row if the list holds both. A sequel has steps of its own, and so a row. */
 function List({ home, katas }: { home: Home; katas: readonly Kata[] }) {
@@ -84,22 +101,24 @@ function rowOf(home: Home, kata: Kata): Row {
   const { summaries, course } = home;
   const { slug } = kata;
   const date = course.dates[slug];
-  const stakes = course.stakes[slug]!;
+  const grades = course.grades[slug]!;
   const languages = course.languages[slug]!.map((one) => languageTraits[one].name);
-  const terms = stakes.length > 0 && (
+  // Titled assignments name their own languages.
+  const isRestricted = languages.length < kata.languages.length && grades.every(({ label }) => label === null);
+  const terms = grades.length > 0 && (
     <>
-      {stakes.filter(isWorthShowing).map((stake) => (
-        <Points key={stake.cohortId} stake={stake} />
+      {grades.filter(isWorthShowing).map((grade) => (
+        <Points key={keyOf(grade)} grade={grade} />
       ))}
-      {languages.length < kata.languages.length && <p className="text-13">In {withOr.format(languages)}</p>}
-      {date && <KataDate date={date} mixed={course.mixed} />}
-      {stakes.map((stake) => (
-        <StakeChanges key={stake.cohortId} stake={stake} />
+      {isRestricted && <p className="text-13">In {withOr.format(languages)}</p>}
+      {date && <KataDate date={date} mixed={course.mixed} titled={grades.length > 1} />}
+      {grades.map((grade) => (
+        <GradeChanges key={keyOf(grade)} grade={grade} />
       ))}
     </>
   );
-  const optional = !kata.required && stakes.length === 0 && (isVariant(kata) || !course.narrowed);
-  const isDue = stakes.some(({ exam }) => exam?.state === 'due');
+  const optional = !kata.required && grades.length === 0 && (isVariant(kata) || !course.narrowed);
+  const isDue = grades.some(({ exam }) => exam?.state === 'due');
   return {
     kata,
     summary: summaries[slug]!,

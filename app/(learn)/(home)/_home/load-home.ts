@@ -15,7 +15,7 @@ import { selectOwnRecord } from '#server/summaries/record/queries.ts';
 import { selectProgress, type CohortStanding } from '#server/work/standing/progress.ts';
 import { selectOptionalSubmission } from '#server/work/submission/queries.ts';
 import { type KataSummary, summariseKata } from './kata/kata-summary.ts';
-import { nextStep, type Examined, type NextStep } from './next/next-step.ts';
+import { nextStep, type NextStep } from './next/next-step.ts';
 
 export interface Home {
   /** The catalogue, with this learner's own limits. */
@@ -37,21 +37,15 @@ export interface Home {
   violation: Violation | null;
   work: readonly WorkItem[];
   course: CourseProgress;
-  /** The one that closes first comes first. */
-  exams: readonly Examined[];
 }
 
 export async function loadHome(actor: Actor): Promise<Home> {
   const [progress, record] = await Promise.all([selectProgress(actor), selectOwnRecord(actor)]);
-  const { read, katas, standing, cohorts, course, agenda, at } = progress;
+  const { read, katas, standing, cohorts, course, toDo, at } = progress;
   const summaries = Object.fromEntries(katas.map((kata) => [kata.slug, summariseKata(kata, read, at)]));
-  const exams = Object.values(course.stakes)
-    .flat()
-    .flatMap((stake) => (stake.exam ? { stake, exam: stake.exam } : []))
-    .toSorted((one, other) => one.exam.closes.atMs - other.exam.closes.atMs);
-  const next = nextStep({ katas, summaries, work: read.work, step: nextStepOf(progress), exams });
+  const next = nextStep({ katas, summaries, work: read.work, step: nextStepOf(progress), exams: course.exams });
   const mend = next.kind === 'advance' ? next.mend : null;
-  const neededFor = (slug: string) => stepForKata(agenda.requirements, agenda.katas, slug)?.step ?? null;
+  const neededFor = (slug: string) => stepForKata(toDo.requirements, toDo.katas, slug)?.step ?? null;
   return {
     katas,
     summaries,
@@ -59,7 +53,6 @@ export async function loadHome(actor: Actor): Promise<Home> {
     next,
     record: record?.token ?? null,
     course,
-    exams,
     needed: Object.fromEntries(katas.map(({ slug }) => [slug, neededFor(slug)])),
     milestones: milestonesOf(read.work, katas),
     cohorts: cohorts.map(({ name }) => name),

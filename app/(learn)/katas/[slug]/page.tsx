@@ -1,4 +1,4 @@
-/** The page of a kata: its start page, its exam's, or during an attempt the prompt, the editor and the verdict. */
+/** The page of a kata: its start page, or during an attempt the prompt, the editor and the verdict. */
 import type { Metadata } from 'next';
 import { cookies } from 'next/headers';
 import { notFound, redirect } from 'next/navigation';
@@ -11,10 +11,9 @@ import { selectOpenAttempt, selectPracticeWork } from '#server/work/attempt/quer
 import { startClock } from '#server/work/attempt/start-clock.ts';
 import { selectLastLanguage } from '#server/work/attempt/work.ts';
 import { selectDueMark } from '#server/work/exam/due.ts';
+import { selectWayToExam } from '#server/work/exam/way-to-exam.ts';
 import { requestRun, submitSolution } from '#server/work/submission/actions.ts';
 import { RuleGuideProvider } from '#ui/prompt/rule-links.tsx';
-import { chooseOffers } from './_exam/choose-offers.ts';
-import { ExamPage } from './_exam/exam-page.tsx';
 import { renderOpening } from './_opening/render-opening.tsx';
 import { layoutCookie, readLayout } from './_workbench/layout/pane-layout.ts';
 import { asksAbout, readAsked } from './_workbench/props/asked.ts';
@@ -28,7 +27,7 @@ import { Workbench } from './_workbench/workbench.tsx';
 interface WorkbenchPageProps {
   params: Promise<{ slug: string }>;
   searchParams: Promise<
-    Partial<Record<'submission' | 'start' | 'about' | 'language' | 'exam' | 'trial', string | string[]>>
+    Partial<Record<'submission' | 'start' | 'about' | 'language' | 'exam' | 'trial' | 'assignment', string | string[]>>
   >;
 }
 
@@ -53,15 +52,15 @@ export default async function WorkbenchPage({ params, searchParams }: WorkbenchP
   const actor = await requireActor('seated');
   if (actor.seat && actor.seat.kata !== kata.slug) redirect(`/katas/${actor.seat.kata}`);
   const query = await searchParams;
-  const [attempt, offers, dueMark, cookieStore] = await Promise.all([
+  const [attempt, wayToExam, dueMark, cookieStore] = await Promise.all([
     selectOpenAttempt(actor, kata.slug),
-    chooseOffers(actor, kata.slug, query),
+    selectWayToExam(actor, kata.slug, query),
     actor.seat ? null : selectDueMark(actor.id),
     cookies(),
   ]);
   // An exam has begun or ended since the gate let the actor in, so it must decide again.
   if (Boolean(actor.seat) !== (attempt?.exam?.isTrial === false)) redirect(`/katas/${kata.slug}`);
-  if (offers.length > 0) return <ExamPage actor={actor} kata={kata} offers={offers} dueMark={dueMark} />;
+  if (wayToExam !== null) redirect(wayToExam);
 
   const { texts, answer, ...context } = attempt?.exam
     ? await selectExamContext(actor, kata, attempt, query.submission)

@@ -1,6 +1,6 @@
 /** The fourth kata's front page: why it exists, the outages to choose from, and the task. */
-import { Stakes } from '#app/(learn)/_course/stakes.tsx';
-import { listStakes } from '#server/work/standing/stakes.ts';
+import { Grades } from '#app/(learn)/_course/grades.tsx';
+import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { catalogue, findKata } from '#content/catalogue.ts';
@@ -23,10 +23,10 @@ export default async function ChoosePage() {
   const kata = findKata(slug);
   if (kata?.status !== 'open') notFound();
   const actor = await requireActor();
-  const [{ prompt }, choice, stakes] = await Promise.all([
+  const [{ prompt }, choice, grades] = await Promise.all([
     readKataTexts(slug),
     selectIncidents(actor),
-    listStakes(actor, slug),
+    listOwnGrades(actor, slug),
   ]);
   const task = promptParts(prompt);
   return (
@@ -38,7 +38,7 @@ export default async function ChoosePage() {
             Kata {numberOf(kata, catalogue)} · {kata.title}
           </p>
           <h1 className="mt-1">{task.title}</h1>
-          <Stakes stakes={stakes} />
+          <Grades grades={grades} />
           <Opening folded={choice.isSolved || choice.open !== null} />
         </div>
         <div className="start-panel static">

@@ -39,7 +39,7 @@ export function KataSection({ of, suggested }: { of: KataLevels; suggested: bool
           </Link>
         )}
         {access.kind !== 'shown' && (
-          <Link href={`/katas/${closingKata(of)}`} className={buttonClass()}>
+          <Link href={wayOn(of)} className={buttonClass()}>
             {waysOn[access.kind]}
             <span className="sr-only">: {name}</span>
           </Link>
@@ -56,10 +56,10 @@ export function KataSection({ of, suggested }: { of: KataLevels; suggested: bool
   );
 }
 
-/** The kata whose exam, clock or missing pass closes the levels. It may be another of the family. */
-function closingKata({ kata, access }: KataLevels): string {
-  if (access.kind === 'exam') return access.exam;
-  return access.kind === 'attempt-open' ? access.attempt.kata : kata;
+/** Leads to the exam, clock or missing pass that closes the levels. A clock may be another kata's of the family. */
+function wayOn({ kata, access }: KataLevels): string {
+  if (access.kind === 'exam') return '/exam';
+  return `/katas/${access.kind === 'attempt-open' ? access.attempt.kata : kata}`;
 }
 
 function LevelTable({ kata, access, levels }: KataLevels) {

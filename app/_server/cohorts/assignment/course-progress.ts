@@ -1,16 +1,16 @@
 /** A learner's dates and points in their cohorts' courses. The gradebook counts with the same functions. Pure. */
 import { catalogue } from '#content/catalogue.ts';
-import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
 import { totalOf } from '#content/course/points.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { bestLanguages } from './earning-languages.ts';
+import type { ExamProgress } from './exam-progress.ts';
 import { lockedUntil } from './lock.ts';
-import { nextDateOf, type DatedWork, type NextDate } from './next-date.ts';
-import { setting, type OwnCourse } from './own-course.ts';
+import { nextDateOf, type NextDate } from './next-date.ts';
+import { assignmentsOn, dateIn, type OwnCourse } from './own-course.ts';
 import { dueMarkOf, examClosing, nextTurn, ownExamsOf, type Turn } from './own-exams.ts';
-import { stakeOf, type Stake } from './stake.ts';
+import { ownGradesOf, type OwnGrade } from './own-grade.ts';
 
 export interface Score {
   /** The cohort's name. */
@@ -19,6 +19,9 @@ export interface Score {
   possible: number;
 }
 
+export type ExamGrade = OwnGrade & { exam: ExamProgress };
+
+/** Whatever goes by kata leaves out an exam whose kata is secret. */
 export interface CourseProgress {
   /** The slugs of the katas that any of the cohorts sets. */
   set: readonly string[];
@@ -32,8 +35,10 @@ export interface CourseProgress {
   mixed: boolean;
   /** One per cohort. */
   scores: readonly Score[];
-  /** By slug, for every kata: one per cohort that sets it. */
-  stakes: Readonly<Record<string, readonly Stake[]>>;
+  /** By slug, for every kata: one per assignment. */
+  grades: Readonly<Record<string, readonly OwnGrade[]>>;
+  /** The one that closes first comes first. */
+  exams: readonly ExamGrade[];
   /** The slugs of the katas that are closed until the learner has sat an exam. */
   closed: readonly string[];
   turn: Turn | null;
@@ -44,46 +49,49 @@ export interface CourseProgress {
 /** `katas` have the languages on offer. */
 export function courseProgressOf(
   courses: readonly OwnCourse[],
-  { work, attempts }: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
+  read: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
   nowMs: number,
   katas: readonly Kata[] = catalogue,
 ): CourseProgress {
-  const graded = courses.map((course) => ({ course, grades: gradesOf(work, course, course.enrolment, nowMs) }));
-  const dated = graded.map(({ course, grades }) => grades.flatMap((one) => datedWork(course, one, nowMs)));
-  const dates = [...Map.groupBy(dated.flat(), ({ kata }) => kata)].flatMap(([kata, all]) => {
-    const date = nextDateOf(all, lockedUntil(courses, kata, nowMs), nowMs);
+  const all = ownGradesOf(courses, read, nowMs);
+  const slugs = catalogue.map(({ slug }) => slug);
+  const set = slugs.filter((slug) => all.some(({ kata }) => kata === slug));
+  const dated = all
+    .filter(({ exam }) => exam === null)
+    .map((grade) => ({ ...grade, opens: grade.opens ?? earlierOpening(courses, grade) }))
+    .filter(({ opens, due }) => opens !== null || due !== null);
+  const dates = [...Map.groupBy(dated, ({ kata }) => kata!)].flatMap(([kata, some]) => {
+    const date = nextDateOf(some, lockedUntil(courses, kata, nowMs), nowMs);
     return date === null ? [] : [[kata, date] as const];
   });
-  const set = catalogue.map(({ slug }) => slug).filter((slug) => setting(courses, slug).length > 0);
-  const scores = graded.map(({ course, grades }) => scoreOf(course, grades));
-  const narrowed = courses.length > 0 && catalogue.some(({ slug, required }) => required && !set.includes(slug));
-  const reader = { inSeveral: courses.length > 1, attempts, nowMs };
-  const stakes = graded.flatMap(({ course, grades }) => grades.map((grade) => stakeOf(grade, course, reader)));
   const exams = ownExamsOf(courses, nowMs);
   return {
     set,
-    narrowed,
+    narrowed: courses.length > 0 && catalogue.some(({ slug, required }) => required && !set.includes(slug)),
     languages: Object.fromEntries(katas.map((kata) => [kata.slug, bestLanguages(courses, kata)])),
     dates: Object.fromEntries(dates),
-    mixed: dated.filter(({ length }) => length > 0).length > 1,
-    scores,
-    stakes: Object.fromEntries(catalogue.map(({ slug }) => [slug, stakes.filter(({ kata }) => kata === slug)])),
-    closed: catalogue.map(({ slug }) => slug).filter((slug) => examClosing(exams, slug) !== null),
+    mixed: new Set(dated.map(({ cohortId }) => cohortId)).size > 1,
+    scores: courses.map((course) => scoreOf(course, all)),
+    grades: Object.fromEntries(slugs.map((slug) => [slug, all.filter(({ kata }) => kata === slug)])),
+    exams: all
+      .filter((grade): grade is ExamGrade => grade.exam !== null)
+      .toSorted((one, other) => one.exam.closes.atMs - other.exam.closes.atMs || one.title.localeCompare(other.title)),
+    closed: slugs.filter((slug) => examClosing(exams, slug) !== null),
     turn: nextTurn(exams, nowMs),
     dueMark: courses.length === 0 ? null : dueMarkOf(exams),
   };
 }
 
-/** Empty if the cohort gives the kata no date. An exam's window is part of its stake. */
-function datedWork(course: OwnCourse, grade: Grade, nowMs: number): (DatedWork & { kata: string })[] {
-  const { kata, lateness, exam } = grade;
-  if (exam) return [];
-  const { opens, due } = course.terms.get(kata)!;
-  return opens === null && due === null ? [] : [{ kata, opens, due, owed: owesWork(grade, nowMs), lateness }];
+/** Under the earlier rules an opening limits no points, so a grade lacks it. Learners still see it. */
+function earlierOpening(courses: readonly OwnCourse[], { kata, cohortId, title }: OwnGrade) {
+  const { course, assignment } = assignmentsOn(courses, kata!).find(
+    (one) => one.course.enrolment.cohortId === cohortId && one.assignment.title === title,
+  )!;
+  return assignment.opensMs === null ? null : dateIn(course, assignment.opensMs);
 }
 
-const scoreOf = (course: OwnCourse, grades: readonly Grade[]): Score => ({
-  cohort: course.cohort,
-  earned: totalOf(grades),
-  possible: totalOf(course.katas),
+const scoreOf = ({ cohort, enrolment, assignments }: OwnCourse, all: readonly OwnGrade[]): Score => ({
+  cohort,
+  earned: totalOf(all.filter(({ cohortId }) => cohortId === enrolment.cohortId)),
+  possible: totalOf(assignments),
 });

@@ -3,7 +3,7 @@ import { takesLanguage, type Assignment } from '#content/course/course.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
-import { assignmentsOn, type OwnCourse } from './own-course.ts';
+import { assignmentsOn, labelOf, type OwnCourse } from './own-course.ts';
 
 /** "TypeScript or Python". Null if all of the kata's languages earn the assignment's points. */
 export function earningWords(assignment: Assignment, { languages }: Kata): string | null {
@@ -28,7 +28,8 @@ export function languageWarnings(courses: readonly OwnCourse[], kata: Kata): Par
     const refusing = assignmentsOn(courses, kata.slug).find(({ assignment }) => !takesLanguage(assignment, language));
     if (refusing === undefined) return [];
     const { course, assignment } = refusing;
-    const where = courses.length > 1 ? `\u2068${visibleText(course.cohort)}\u2069` : 'your course';
+    const named = [labelOf(refusing), courses.length > 1 ? course.cohort : null].filter((one) => one !== null);
+    const where = named.map((one) => `\u2068${visibleText(one)}\u2069`).join(' in ') || 'your course';
     const { name } = languageTraits[language];
     const advice = kata.languages.some((one) => takesLanguage(assignment, one))
       ? `Use ${earningWords(assignment, kata)}.`

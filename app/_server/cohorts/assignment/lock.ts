@@ -1,5 +1,6 @@
 /** Whether a learner's cohorts let them start an attempt at a kata, or work on in an open one. Pure. */
 import type { Kata } from '#content/kata-definition/kata.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
@@ -25,7 +26,7 @@ export function mayPractise(courses: readonly OwnCourse[], { slug }: Kata, nowMs
   const exam = examClosing(ownExamsOf(courses, nowMs), slug);
   if (exam === null) return allowed;
   return denied(
-    `This kata is closed until you’ve sat your exam “${exam.assignment.title}”. Start the exam from the home page.`,
+    `This kata is closed until you’ve sat your exam “${visibleText(exam.assignment.title)}”. Start the exam from the home page.`,
   );
 }
 

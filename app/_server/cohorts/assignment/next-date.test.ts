@@ -2,14 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
-import {
-  inOrderOfDates,
-  nextDateOf,
-  type CohortDates,
-  type DateAt,
-  type DatedWork,
-  type NextDate,
-} from './next-date.ts';
+import { inOrderOfDates, nextDateOf, type DateAt, type DatedWork, type NextDate } from './next-date.ts';
+
+type CohortDates = Pick<DatedWork, 'opens' | 'due'>;
 
 const at = (atMs: number | null, cohort = 'Spring'): DateAt | null =>
   atMs === null ? null : { atMs, wall: '', zone: 'UTC', cohort };
@@ -19,6 +14,9 @@ const dates = (opens: number | null, due: number | null, cohort?: string) => ({
 });
 const owing = (now: number, one: CohortDates): DatedWork => ({
   ...one,
+  closes: null,
+  label: null,
+  phase: 'open',
   owed: true,
   lateness: one.due !== null && one.due.atMs <= now ? 'overdue' : 'not-late',
 });
@@ -72,7 +70,13 @@ it('a learner owes work for a half-met requirement, but not for a met one', () =
 });
 
 it('the kata that is due first comes first, and unopened katas come last', () => {
-  const date = (kind: NextDate['kind'], atMs: number): NextDate => ({ kind, due: null, ...at(atMs)! });
+  const date = (kind: NextDate['kind'], atMs: number): NextDate => ({
+    kind,
+    due: null,
+    closes: null,
+    label: null,
+    ...at(atMs)!,
+  });
   const ordered = inOrderOfDates(requirementsOf([]), {
     'logical-clocks': date('opens', 5),
     'outage-postmortem': date('due', 9),

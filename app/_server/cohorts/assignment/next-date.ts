@@ -13,47 +13,56 @@ export interface DateAt {
   cohort: string;
 }
 
-/** One cohort's dates for a kata. */
-export type CohortDates = Readonly<Record<'opens' | 'due', DateAt | null>>;
-
-/** How a learner stands with those dates. `owed`: some of the work is not submitted yet. */
-export interface DatedWork extends CohortDates {
+/** How a learner stands with one homework's dates. `owed`: some of the work is not submitted yet. */
+export interface DatedWork extends Record<'opens' | 'due' | 'closes', DateAt | null> {
+  label: string | null;
+  phase: 'early' | 'open' | 'closed';
   owed: boolean;
   lateness: Lateness;
 }
 
 export type NextDate = {
-  /** `late`: work is still missing. `opens` and `locked` hold the opening date, and the others the due date. */
-  kind: 'opens' | 'locked' | 'due' | 'late' | 'submitted-late' | 'excused';
+  /** `late`: work is still missing. `opens` and `locked` hold the opening, `closed` the close, and the others the due date. */
+  kind: 'opens' | 'locked' | 'due' | 'late' | 'submitted-late' | 'excused' | 'closed';
   /** The due date of a kata that has not opened yet. */
   due: DateAt | null;
+  /** The close, while work is owed. */
+  closes: DateAt | null;
+  /** The assignment's, as in an `OwnGrade`. */
+  label: string | null;
 } & DateAt;
 
 export const earliest = (dates: readonly (DateAt | null)[]): DateAt | null =>
   dates.filter((one) => one !== null).toSorted((one, other) => one.atMs - other.atMs)[0] ?? null;
 
-/** Whether any of these cohorts has opened the kata. */
-export const hasOpened = (dates: readonly CohortDates[], nowMs: number): boolean =>
-  dates.some(({ opens }) => opens === null || opens.atMs <= nowMs);
-
 /**
- * The earliest date that still concerns a learner in these cohorts: missing work first, then work ahead, then lateness
- * that is past mending. `lock` is the end of the kata's lock, if it has one.
+ * The earliest date that still concerns a learner in a kata's assignments: missing work first, then work ahead, then
+ * what is past mending. `lock` is the end of the kata's lock, if it has one.
  */
 export function nextDateOf(all: readonly DatedWork[], lock: DateAt | null, nowMs: number): NextDate | null {
-  const ahead = all.filter(({ owed, lateness }) => owed && lateness === 'not-late');
-  const dueOf = (some: readonly DatedWork[]) => earliest(some.map(({ due }) => due));
-  const dueIf = (wanted: Lateness) => dueOf(all.filter(({ lateness }) => lateness === wanted));
-  if (lock !== null) return { kind: 'locked', due: dueOf(ahead), ...lock };
-  const opens = hasOpened(all, nowMs) ? null : earliest(ahead.map((one) => one.opens));
-  if (opens !== null) return { kind: 'opens', due: dueOf(ahead), ...opens };
-  const dates = [
-    ['late', dueIf('overdue')],
-    ['due', dueOf(ahead)],
-    ['submitted-late', dueIf('late')],
-    ['excused', dueIf('excused')],
-  ] as const;
-  return dates.flatMap(([kind, date]) => (date === null ? [] : { kind, due: null, ...date }))[0] ?? null;
+  const owed = all.filter((one) => one.owed);
+  const ahead = owed.filter(({ lateness }) => lateness === 'not-late');
+  const due = earliest(ahead.map((one) => one.due));
+  if (lock !== null) return { kind: 'locked', due, closes: null, label: null, ...lock };
+
+  const first = (kind: NextDate['kind'], some: readonly DatedWork[], name: 'opens' | 'due' | 'closes') => {
+    const date = earliest(some.map((one) => one[name]));
+    const work = some.find((one) => one[name] === date);
+    if (!date || !work) return null;
+    const closes = work.owed ? work.closes : null;
+    return { kind, due: kind === 'opens' ? work.due : null, closes, label: work.label, ...date };
+  };
+  const that = (lateness: Lateness) => all.filter((one) => one.lateness === lateness);
+  const [closed, late] = [true, false].map((is) => that('overdue').filter(({ phase }) => (phase === 'closed') === is));
+  const hasOpened = owed.some(({ opens }) => opens === null || opens.atMs <= nowMs);
+  return (
+    first('opens', hasOpened ? [] : ahead, 'opens') ??
+    first('late', late!, 'due') ??
+    first('due', ahead, 'due') ??
+    first('submitted-late', that('late'), 'due') ??
+    first('excused', that('excused'), 'due') ??
+    first('closed', closed!, 'closes')
+  );
 }
 
 /** Sorts requirements by their katas' due dates. Katas without a date follow, and those that open later come last. */
@@ -65,7 +74,8 @@ export function inOrderOfDates(
     const date = katas.length === 1 ? dates[katas[0]!] : undefined;
     // Work that can still just be in time comes before work that is late already.
     if (date?.kind === 'due' && clock === 'urgent') return [-1, date.atMs];
-    return date === undefined ? [1, 0] : [date.kind === 'opens' || date.kind === 'locked' ? 2 : 0, date.atMs];
+    if (date === undefined || date.kind === 'closed') return [1, 0];
+    return [date.kind === 'opens' || date.kind === 'locked' ? 2 : 0, date.atMs];
   };
   return requirements.toSorted((one, other) => {
     const [group, atMs] = rank(one);

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { expect, it } from 'vitest';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { database } from '#server/database.ts';
 import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
-import { clockOf, selectOptionalPlan } from './select-plan.ts';
 
 withServerDatabase();
 
@@ -46,7 +46,7 @@ it('a learner sees their own excuse, and nobody else’s', async () => {
       joinCode: randomUUID(),
       assignments: { create: { kata, due: '2020-01-01T12:00' } },
       memberships: { create: learners.map(({ id }) => ({ accountId: id, role: 'learner' as const })) },
-      excuses: { create: { accountId: learners[0]!.id, kata, excusedAt: new Date() } },
+      excuses: { create: { accountId: learners[0]!.id, assignment: kata, excusedAt: new Date() } },
     },
   });
   const kinds = learners.map(async (learner) => (await selectProgress(learner)).course.dates[kata]?.kind);
@@ -83,5 +83,5 @@ it.each([
   expect((await selectOptionalBoard(instructor, id))!.columns.map(({ due }) => due)).toContainEqual(
     expect.objectContaining({ atMs }),
   );
-  expect(clockOf((await selectOptionalPlan(instructor, id))!.plan.zone).zone).toBe(zone);
+  expect((await readCourse(database(), id)).zone).toBe(zone);
 });

@@ -1,4 +1,5 @@
 /** The courses of a learner's cohorts. */
+import { findKata } from '#content/catalogue.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { knowsKata } from '#content/course/exam.ts';
@@ -44,3 +45,10 @@ export const assignmentsOn = (courses: readonly OwnCourse[], kata: string): OwnA
       .filter((assignment) => assignment.kata === kata && knowsKata(assignment, course.enrolment))
       .map((assignment) => ({ course, assignment })),
   );
+
+/** An assignment's title. Null if its kata's title says as much, because it is the same and the kata is set once. */
+export function labelOf({ course, assignment }: OwnAssignment): string | null {
+  const { kata, title } = assignment;
+  const known = assignmentsOn([course], kata);
+  return known.length === 1 && known[0]!.assignment === assignment && title === findKata(kata)!.title ? null : title;
+}

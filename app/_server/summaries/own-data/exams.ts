@@ -18,16 +18,3 @@ export async function exams(accountId: string): Promise<object[]> {
   });
   return rows.map(({ id, examCohort, ...row }) => ({ attemptId: id, cohort: examCohort, ...row }));
 }
-
-export const otherWindows = (accountId: string): Promise<object[]> =>
-  database().otherWindow.findMany({
-    where: { accountId },
-    orderBy: { opens: 'asc' },
-    select: {
-      cohort: { select: { name: true, timeZone: true } },
-      kata: true,
-      opens: true,
-      closes: true,
-      sitting: true,
-    },
-  });

@@ -8,7 +8,8 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { Draft } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { exams, otherWindows } from './exams.ts';
+import { adjustments, cohorts, excusedLateness, otherWindows } from './courses.ts';
+import { exams } from './exams.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;
 
@@ -24,21 +25,7 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
       where: { accountId },
       select: { issuer: true, subject: true, email: true, directoryId: true, linkedAt: true, signedOnAt: true },
     }),
-  cohorts: (accountId) =>
-    database().membership.findMany({
-      where: { accountId },
-      select: {
-        cohort: { select: { name: true } },
-        role: true,
-        joinedAt: true,
-        leftAt: true,
-        sharesSince: true,
-        gradesStaySince: true,
-        finalGrades: true,
-        extraPercent: true,
-        extraMinutes: true,
-      },
-    }),
+  cohorts,
   tokens: (accountId) =>
     database().personalToken.findMany({
       where: { accountId },
@@ -66,24 +53,8 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
       where: { OR: [{ accountId }, { invitation: { accountId } }] },
       select: { kind: true, email: true, state: true, createdAt: true, triedAt: true, problem: true },
     }),
-  adjustments: (accountId) =>
-    database().adjustment.findMany({
-      where: { accountId },
-      orderBy: { createdAt: 'asc' },
-      select: {
-        cohort: { select: { name: true, timeZone: true } },
-        kata: true,
-        points: true,
-        due: true,
-        reason: true,
-        createdAt: true,
-      },
-    }),
-  excusedLateness: (accountId) =>
-    database().excuse.findMany({
-      where: { accountId },
-      select: { cohort: { select: { name: true } }, kata: true, excusedAt: true },
-    }),
+  adjustments,
+  excusedLateness,
   otherWindows,
   exams,
   attempts,

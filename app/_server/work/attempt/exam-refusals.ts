@@ -1,4 +1,4 @@
-/** How exams restrict work: a sitting belongs to one session, and an exam that is due closes its kata's family. */
+/** How exams restrict work: a sitting belongs to one session, and an exam that is due closes katas. */
 import { findKata } from '#content/catalogue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { mayPractise } from '#server/cohorts/assignment/lock.ts';

@@ -72,7 +72,10 @@ export async function selectWork(
  * The language that the next attempt opens in: the editor's last one for this kata, or else for any kata. Null if the
  * learner has used none of this kata's.
  */
-export async function selectLastLanguage(actor: Actor, kata: Kata): Promise<Language | null> {
+export async function selectLastLanguage(
+  actor: Actor,
+  kata: Pick<Kata, 'slug' | 'languages'>,
+): Promise<Language | null> {
   const [newest] = await database().$select<{ language: Language }[]>`
     select work.language from "Attempt" attempt, lateral (
       (select language, "savedAt" as at from "Draft" where "attemptId" = attempt.id order by revision desc limit 1)

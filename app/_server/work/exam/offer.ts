@@ -1,29 +1,38 @@
-/** The exam that a kata's page offers to start: a learner's own, or a manager's trial. */
+/** The exams that the start page offers: a learner's own, or a manager's trial. */
 import { findKata } from '#content/catalogue.ts';
-import type { Course, Exam } from '#content/course/course.ts';
-import type { Language } from '#contract/language/languages.ts';
+import { examModeOf, findAssignment, takesLanguage, type Assignment } from '#content/course/course.ts';
+import { earnsByStages, knowsKata } from '#content/course/exam.ts';
+import type { Mode } from '#contract/attempt/attempt.ts';
+import { languages, type Language } from '#contract/language/languages.ts';
 import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
-import { earnsByStages } from '#server/cohorts/assignment/exam-stake.ts';
 import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
 import { dateIn, ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
-import { examsOfFamily, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
 import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
 import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
 import { database } from '#server/database.ts';
 import { isOffered } from '#server/people/account/offered-languages.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
+import { asksForRoomCode } from './room-code.ts';
 
-export interface ExamOffer extends Exam {
+export interface ExamOffer {
   kind: 'exam' | 'resit' | 'trial';
   cohort: { id: string; name: string };
-  kata: string;
+  title: string;
+  /** Null while the exam keeps its kata secret. No other field then depends on the kata. */
+  kata: string | null;
   points: number;
+  /** False while the kata is secret. */
   byStages: boolean;
   /** Those that earn the points, and that the site offers. */
   languages: readonly Language[];
+  minutes: number;
+  mode: Exclude<Mode, 'practice'>;
+  hints: boolean;
+  asksForCode: boolean;
   extraMinutes: number;
   /** With the extra time. A trial has no window. */
   closes: DateAt | null;
@@ -31,46 +40,63 @@ export interface ExamOffer extends Exam {
   readMs: number;
 }
 
-/**
- * The learner's exams that close this kata until they are sat. The one that closes first comes first. Costs no query on
- * a page that has read their memberships.
- */
-export async function listOffers(learner: Actor, kata: string): Promise<ExamOffer[]> {
+/** The exams that the learner may start now. The one that closes first comes first. */
+export async function listOffers(learner: Actor): Promise<ExamOffer[]> {
   const courses = ownCoursesOf(await listOwnMemberships(learner.id));
-  const readMs = now().getTime();
-  return examsOfFamily(ownExamsOf(courses, readMs), kata).flatMap((exam): ExamOffer[] => {
-    const { course, state, extraMinutes } = exam;
-    if (state.kind !== 'due') return [];
-    const kind = state.number > 1 ? 'resit' : 'exam';
-    const cohort = { id: course.enrolment.cohortId, name: course.cohort };
-    const closes = dateIn(course, exam.closesMs);
-    return [{ ...termsIn(course, exam.kata, learner)!, kind, cohort, extraMinutes, closes, readMs }];
-  });
+  const due = ownExamsOf(courses, now().getTime()).filter(({ state }) => state.kind === 'due');
+  return Promise.all(
+    due.map(async ({ course, assignment, state, extraMinutes, closesMs }) => {
+      const cohort = { id: course.enrolment.cohortId, name: course.cohort };
+      const terms = await termsOf(learner, cohort, assignment, knowsKata(assignment, course.enrolment));
+      const kind = 'number' in state && state.number > 1 ? 'resit' : 'exam';
+      return { ...terms, kind, extraMinutes, closes: dateIn(course, closesMs) };
+    }),
+  );
 }
 
-/** Null unless the actor manages this open cohort without learning in it, and it sets the kata as an exam. */
-export async function selectOptionalTrial(actor: Actor, cohortId: unknown, kata: string): Promise<ExamOffer | null> {
-  if (typeof cohortId !== 'string' || !isUuid(cohortId)) return null;
-  const role = (await listOwnMemberships(actor.id)).find(({ id }) => id === cohortId.toLowerCase())?.role ?? null;
+/** Null unless the actor manages this open cohort without learning in it, and the assignment is one of its exams. */
+export async function selectOptionalTrial(
+  actor: Actor,
+  cohortId: unknown,
+  id: unknown,
+  hasBegun = false,
+): Promise<ExamOffer | null> {
+  if (typeof cohortId !== 'string' || !isUuid(cohortId) || typeof id !== 'string') return null;
+  const role = (await listOwnMemberships(actor.id)).find((one) => one.id === cohortId.toLowerCase())?.role ?? null;
   if (role === 'learner' || mayManageCohort(actor, role).kind === 'denied') return null;
   const cohort = await database().cohort.findFirst({
     where: { id: cohortId, archivedAt: null },
     select: { id: true, name: true },
   });
   if (cohort === null) return null;
-  const terms = termsIn(await readCourse(database(), cohort.id), kata, actor);
-  return terms && { ...terms, kind: 'trial', cohort, extraMinutes: 0, closes: null, readMs: now().getTime() };
+  const assignment = findAssignment(await readCourse(database(), cohort.id), id);
+  if (!assignment?.supervised) return null;
+  const terms = await termsOf(actor, cohort, assignment, hasBegun || assignment.examNamed);
+  return { ...terms, kind: 'trial', extraMinutes: 0, closes: null };
 }
 
-/** The exam that one of the actor's trials tried. Null if they can no longer try it. */
+/** The exam that one of the actor's trials tried, with its kata. Null if they can no longer try it. */
 export async function selectOptionalTried(actor: Actor, attempt: string): Promise<ExamOffer | null> {
   const row = await database().attempt.findFirst({ where: { id: attempt, accountId: actor.id, sitting: null } });
-  return row && selectOptionalTrial(actor, row.examCohortId, row.kata);
+  return row && selectOptionalTrial(actor, row.examCohortId, row.assignment, true);
 }
 
-function termsIn(course: Course, kata: string, actor: Actor) {
-  const set = course.katas.find((one) => one.kata === kata);
-  if (!set?.exam) return null;
-  const languages = examLanguages(findKata(kata)!, course.languages).filter((one) => isOffered(actor, one));
-  return { ...set.exam, kata, points: set.points, byStages: earnsByStages(set), languages };
-}
+/** The languages in which an exam may be started. A secret kata's own would give it away. */
+export const startLanguages = (assignment: Assignment, isNamed: boolean): readonly Language[] =>
+  isNamed
+    ? examLanguages(findKata(assignment.kata)!, assignment)
+    : languages.filter((one) => takesLanguage(assignment, one));
+
+const termsOf = async (actor: Actor, cohort: ExamOffer['cohort'], assignment: Assignment, isNamed: boolean) => ({
+  cohort,
+  title: assignment.title,
+  kata: isNamed ? assignment.kata : null,
+  points: assignment.points,
+  byStages: isNamed && earnsByStages(assignment),
+  languages: startLanguages(assignment, isNamed).filter((one) => isOffered(actor, one)),
+  minutes: assignment.examMinutes!,
+  mode: examModeOf(assignment),
+  hints: assignment.examHints,
+  asksForCode: await asksForRoomCode(cohort.id, assignment.id),
+  readMs: now().getTime(),
+});

@@ -1,10 +1,8 @@
 /** Starts a learner's sitting of an exam, or a manager's trial of it. Two concurrent starts create one attempt. */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
 import { findAssignment } from '#content/course/course.ts';
 import { languageSchema } from '#contract/language/languages.ts';
 import { fieldLengthMax } from '#contract/site/form-state.ts';
-import { examLanguages } from '#domain/attempt/exam-languages.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
@@ -18,6 +16,7 @@ import { attemptDetail } from '../attempt/detail.ts';
 import { lockNewest, takeExamTurn } from '../attempt/open.ts';
 import { mayUseLanguage } from '../attempt/policy.ts';
 import { begunPath, mayStartIn, type Started, type StartPosted } from '../attempt/start.ts';
+import { startLanguages } from './offer.ts';
 import { isSameTrial, openExam } from './open-exam.ts';
 import { limitingGuesses, roomCodeRefusal } from './room-code.ts';
 import { readAdmission } from './admission.ts';
@@ -70,7 +69,7 @@ async function startOrResume(transaction: Prisma.TransactionClient, actor: Actor
   if (admission.kind === 'refused') return admission;
 
   const { assignment } = admission;
-  const languages = examLanguages(findKata(assignment.kata)!, assignment);
+  const languages = startLanguages(assignment, assignment.examNamed || (admission.sitting ?? 1) > 1);
   const decision = input.language && mayUseLanguage(languages, input.language);
   if (decision?.kind === 'denied') return refused(decision.message);
   const refusal = await roomCodeRefusal(transaction, { ...input, assignment: assignment.id });

@@ -14,8 +14,8 @@ export type SolutionAccess =
   | { kind: 'attempt-open'; attempt: AttemptItem }
   /** One of the learner's cohorts keeps them closed until a pass. */
   | { kind: 'not-passed' }
-  /** `exam` is the kata of the exam that closes them. */
-  | { kind: 'exam'; exam: string };
+  /** An exam that is due or running closes them. */
+  | { kind: 'exam' };
 
 /** An instructor of an open cohort needs no pass, unless they also learn in one, where a pass may earn them credit. */
 export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(places).length > 0;
@@ -37,8 +37,7 @@ export function accessToSolutions(
   hidings: readonly Hiding[],
 ): SolutionAccess {
   const hiding = hidingOf(hidings, kata);
-  const exam = hiding && examBehind(hiding);
-  if (exam) return { kind: 'exam', exam };
+  if (hiding && examBehind(hiding)) return { kind: 'exam' };
   const attempt = clockInFamily(kata, attempts, hidings);
   if (attempt) return { kind: 'attempt-open', attempt };
   const pass = passesOf(kata, work).findLast(({ part }) => part === null) ?? null;

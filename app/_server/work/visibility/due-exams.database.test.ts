@@ -96,7 +96,7 @@ it('a learner with a due exam cannot read its family’s work as another cohort�
 it('a level and the download of one’s data name the exam that closes them', () =>
   inWindow(async () => {
     const { learner } = await candidate('election-on-etcd');
-    const message = expect.stringMatching(/until you have sat your exam on .*etcd\.$/);
+    const message = expect.stringMatching(/until you have sat your exam “.*etcd”\.$/);
     const level = await answerLevel(learner, { kata: 'raft-election', level: '1' });
     expect([level.status, await level.json()]).toMatchObject([403, { message }]);
     expect(await exportOwnData(learner)).toMatchObject({ status: 409, message });

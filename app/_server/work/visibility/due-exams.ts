@@ -16,7 +16,7 @@ function dueHidingsOf(memberships: readonly OwnMembership[]): ExamDue[] {
   const exams = ownExamsOf(ownCoursesOf(memberships), now().getTime());
   return catalogue.flatMap(({ slug: kata }) => {
     const exam = examClosing(exams, kata);
-    return exam ? { kind: 'exam-due', kata, exam: exam.assignment.kata } : [];
+    return exam ? { kind: 'exam-due', kata, exam: exam.assignment.title } : [];
   });
 }
 

@@ -4,6 +4,5 @@ import { selectDueExam } from './hiding.ts';
 
 /** An instructor may be a learner elsewhere. Their exam there closes this kata's rules and keys, as its page explains. */
 export async function leaveForExam(actor: Actor, kata: string): Promise<void> {
-  const due = await selectDueExam(actor, kata);
-  if (due) redirect(`/katas/${due.exam}`);
+  if (await selectDueExam(actor, kata)) redirect('/exam');
 }

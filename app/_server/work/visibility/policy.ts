@@ -1,5 +1,5 @@
 /** Who may see which work, as pure functions. Every query for work checks them. */
-import { findKata } from '#content/catalogue.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { allowed, denied, type Decision } from '#domain/decision.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 
@@ -18,7 +18,7 @@ interface OpenAttempt {
 export type Hiding =
   /** Hides everything about its kata that the learner should be recalling. */
   | ({ kind: 'from-memory' } & OpenAttempt)
-  /** The learner has yet to start the exam on the kata `exam`. Each kata of its family has such a hiding. */
+  /** The learner has yet to start the exam with the title `exam`. Each kata that it closes has such a hiding. */
   | { kind: 'exam-due'; kata: string; exam: string }
   /** Hides all other work, in every kata. */
   | ({ kind: 'sitting'; fromMemory: boolean } & OpenAttempt)
@@ -32,19 +32,16 @@ export const closingOf = (hidings: readonly Hiding[]): Hiding[] => hidings.filte
 export const hidingOf = (hidings: readonly Hiding[], kata: string): Hiding | undefined =>
   closingOf(hidings).find((hiding) => hiding.kind === 'sitting' || hiding.kata === kata);
 
-/** A comment on one kata may give away another, so an attempt hides them all. A due exam hides only its family's. */
+/** A comment on one kata may give away another, so an attempt hides them all. A due exam hides only those of the katas that it closes. */
 export const hidingOfComments = (hidings: readonly Hiding[], kata?: string): Hiding | undefined =>
   closingOf(hidings).find((hiding) => hiding.kind !== 'exam-due' || hiding.kata === kata);
 
-/** The kata of the learner's exam that causes a hiding, if one does. */
-export function examBehind(hiding: Hiding): string | null {
-  if (hiding.kind === 'exam-due') return hiding.exam;
-  return hiding.kind === 'sitting' ? hiding.kata : null;
-}
+/** Whether one of the learner's exams is behind a hiding. */
+export const examBehind = ({ kind }: Hiding): boolean => kind === 'exam-due' || kind === 'sitting';
 
 /** Completes a sentence such as "Comments are hidden". */
 export function howLong(hiding: Hiding): string {
-  if (hiding.kind === 'exam-due') return `until you have sat your exam on ${findKata(hiding.exam)!.title}`;
+  if (hiding.kind === 'exam-due') return `until you have sat your exam “${visibleText(hiding.exam)}”`;
   return hiding.kind === 'sitting' ? 'until your exam ends' : 'while your from-memory attempt is open';
 }
 

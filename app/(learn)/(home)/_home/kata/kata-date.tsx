@@ -1,6 +1,6 @@
 'use client';
 /** A kata's opening or due date in the reader's time zone, and in the cohort's if that differs. */
-import { CalendarCheck, CalendarClock, Clock, Lock } from 'lucide-react';
+import { CalendarCheck, CalendarClock, CalendarX, Clock, Lock } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useDateWords } from '#app/(learn)/_course/use-date-words.ts';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -22,11 +22,20 @@ const leads: Record<NextDate['kind'], [mark: ReactNode, verb: string]> = {
   late: [late('Late'), 'was due'],
   'submitted-late': [late('Submitted late'), 'was due'],
   excused: [<CalendarCheck key="excused" {...smallIcon} className="text-ink-3" />, 'Lateness excused, was due'],
+  closed: [<CalendarX key="closed" {...smallIcon} className="text-ink-3" />, 'Closed'],
 };
 
-/** `mixed`: the learner has dates from several cohorts, so this one names its cohort. */
-export function KataDate({ date, mixed }: { date: NextDate; mixed: boolean }) {
-  const { kind, atMs, due, cohort } = date;
+interface KataDateProps {
+  date: NextDate;
+  /** The learner has dates from several cohorts, so this one names its cohort. */
+  mixed: boolean;
+  /** The kata has several assignments, so the date names its own. */
+  titled: boolean;
+}
+
+export function KataDate({ date, mixed, titled }: KataDateProps) {
+  const { kind, atMs, due, closes, cohort, label } = date;
+  const names = [titled && label, mixed && cohort].filter((one) => typeof one === 'string');
   const wordsOf = useDateWords();
   const { when, there } = wordsOf(date);
   const [mark, verb] = leads[kind];
@@ -42,11 +51,12 @@ export function KataDate({ date, mixed }: { date: NextDate; mixed: boolean }) {
           {!there && '· '}due <time dateTime={new Date(due.atMs).toISOString()}>{wordsOf(due).when}</time>
         </span>
       )}
-      {mixed && (
-        <span className="min-w-0 text-12 wrap-anywhere text-ink-3">
-          for <bdi>{visibleText(cohort)}</bdi>
+      {closes && <span> · closes {closes.atMs === (due ?? date).atMs ? 'then' : wordsOf(closes).when}</span>}
+      {names.map((name, index) => (
+        <span key={index} className="min-w-0 text-12 wrap-anywhere text-ink-3">
+          {index === 0 ? 'for' : 'in'} <bdi>{visibleText(name)}</bdi>
         </span>
-      )}
+      ))}
     </p>
   );
 }

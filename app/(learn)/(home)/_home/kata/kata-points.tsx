@@ -1,26 +1,30 @@
-/** A learner's points in one cohort: for one kata, and in all. */
+/** A learner's points in one cohort: for one assignment, and in all. */
 import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
-import { inCohort, isUnscored, outlookWords, pointsWords } from '#app/(learn)/_course/stake-words.ts';
+import { inCohort, isUnscored, outlookWords, pointsWords, whyNotCounted } from '#app/(learn)/_course/grade-words.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { Score } from '#server/cohorts/assignment/course-progress.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import { Held } from '#ui/signs/status.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
 
-/** A kata without a score gives only its worth. */
-export function Points({ stake }: { stake: Stake }) {
-  if (stake.exam)
+/** An assignment without a score gives only its worth. One with a title has a line to itself. */
+export function Points({ grade }: { grade: OwnGrade }) {
+  const { label, languages } = grade;
+  const look = `min-w-0 text-13 ${label === null ? '' : 'basis-full'}`;
+  const condition = label !== null && languages !== null ? `In ${languages}.` : '';
+  if (grade.exam)
     return (
-      <p className="text-13" data-points={stake.points}>
-        <ExamLine stake={stake} exam={stake.exam} />
+      <p className={look} data-points={grade.points}>
+        <ExamLine grade={grade} /> {condition}
       </p>
     );
-  const words = isUnscored(stake) ? `${pointsWords(stake)} to earn` : pointsWords(stake);
-  const outlook = isUnscored(stake) ? '' : outlookWords(stake);
+  const words = isUnscored(grade) ? `${pointsWords(grade)} to earn` : pointsWords(grade);
+  const outlook = `${whyNotCounted(grade)} ${isUnscored(grade) ? condition : outlookWords(grade)}`.trim();
   return (
-    <p className="flex min-w-0 flex-wrap items-center gap-x-1.5 text-13" data-points={stake.points}>
-      {stake.points >= stake.outOf ? <Held small>{words}</Held> : words}
-      {stake.cohort !== null && <span className="text-12 wrap-anywhere text-ink-3">{inCohort(stake)}</span>}
+    <p className={`flex flex-wrap items-center gap-x-1.5 ${look}`} data-points={grade.points}>
+      {label !== null && <b className="min-w-0 wrap-anywhere">{listedNames([label])}: </b>}
+      {grade.points >= grade.outOf ? <Held small>{words}</Held> : words}
+      {grade.cohort !== null && <span className="text-12 wrap-anywhere text-ink-3">{inCohort(grade)}</span>}
       {outlook && <span className="text-ink-3"> {outlook}</span>}
     </p>
   );

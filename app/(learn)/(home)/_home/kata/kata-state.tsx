@@ -13,7 +13,7 @@ export interface KataStateProps {
   summary: KataSummary;
   /** The step that the course or the standard needs next, once the learner has something to build on. */
   needed: NextBestStep | null;
-  /** While the learner can start an `exam`, the rest of its family is `closed`. */
+  /** While the learner can start an `exam` that names this kata, other katas are `closed`. */
   access: 'usual' | 'exam' | 'closed';
 }
 
@@ -36,7 +36,7 @@ function wordsOf({ kata, summary: { running, practising, waitingSince }, needed,
         <Status tone="caution" glyph={Clock} small>
           Exam open
         </Status>{' '}
-        <Way kata={kata} act="Go to the exam" />
+        <Way kata={kata} act="Go to the exam" href="/exam" />
       </>
     );
   if (running)

@@ -3,19 +3,12 @@ import type { Kata } from '#content/kata-definition/kata.ts';
 import { wayInto } from '#content/standing/next-best-step.ts';
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
-import type { ExamStake } from '#server/cohorts/assignment/exam-stake.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { ExamGrade } from '#server/cohorts/assignment/course-progress.ts';
 import type { KataSummary } from '../kata/kata-summary.ts';
-
-/** A stake that only an exam earns. */
-export interface Examined {
-  stake: Stake;
-  exam: ExamStake;
-}
 
 export type NextStep =
   /** The learner can start an exam. */
-  | ({ kind: 'exam' } & Examined)
+  | { kind: 'exam'; grade: ExamGrade }
   /** A timed attempt is open. */
   | { kind: 'running'; kata: Kata; attempt: AttemptItem }
   /** The newest submission is being judged. */
@@ -30,12 +23,12 @@ interface Situation {
   work: readonly WorkItem[];
   step: NextBestStep;
   /** The one that closes first comes first. */
-  exams?: readonly Examined[];
+  exams?: readonly ExamGrade[];
 }
 
 export function nextStep({ katas, summaries, work, step, exams = [] }: Situation): NextStep {
   const due = exams.find(({ exam }) => exam.state === 'due');
-  if (due) return { kind: 'exam', ...due };
+  if (due) return { kind: 'exam', grade: due };
   const open = katas.filter((kata) => kata.status === 'open');
   for (const kata of open) {
     const attempt = summaries[kata.slug]?.running;

@@ -1,9 +1,9 @@
 /** The panel's text and button for each next step. */
 import type { ReactNode } from 'react';
-import { examAddress } from '#app/(learn)/_course/exam-address.ts';
 import { ExamLine } from '#app/(learn)/_course/exam-line.tsx';
-import { findKata, firstKata } from '#content/catalogue.ts';
+import { firstKata } from '#content/catalogue.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import type { Violation } from '#contract/verdict/verdict.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { Moment } from '#ui/time/moment.tsx';
@@ -19,16 +19,16 @@ export interface NextWords {
 export function nextWords(next: NextStep, violation: Violation | null): NextWords {
   switch (next.kind) {
     case 'exam': {
-      const { stake, exam } = next;
+      const { grade } = next;
       return {
-        title: `Now: ${findKata(stake.kata)!.title}`,
+        title: `Now: ${visibleText(grade.title)}`,
         text: (
           <>
-            <ExamLine stake={stake} exam={exam} /> You’ll see the rules before the clock starts.
+            <ExamLine grade={{ ...grade, label: null }} /> You’ll see the rules before the clock starts.
           </>
         ),
         act: 'Go to the exam',
-        href: examAddress(stake.kata, stake.cohortId),
+        href: '/exam',
       };
     }
     case 'running': {

@@ -1,7 +1,8 @@
 'use client';
 /** The start page's note on the newest attempt: how it ended, or the way back into it. */
 import { useRouter } from 'next/navigation';
-import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
+import { quotedLabel } from '#app/(learn)/_course/grade-words.ts';
+import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import { attemptName } from '#ui/attempt/mode-words.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
@@ -19,15 +20,16 @@ export const OpenPractice = ({ page: { kata, attempts } }: { page: WorkbenchProp
   </p>
 );
 
-export function LastExam({ page: { kata, attempts, onward, trial } }: { page: WorkbenchProps }) {
-  const { state, draftSubmitted, submissions, examKind, passed } = attempts[0]!;
+export function LastExam({ page: { kata, attempts, onward, trial, grades } }: { page: WorkbenchProps }) {
+  const { id, state, draftSubmitted, submissions, examKind, passed } = attempts[0]!;
+  const grade = grades.find(({ exam }) => exam?.sat?.attempt === id);
   const end = state.kind === 'ended' ? state.end : 'open';
   return (
-    <p className="note mt-4 block" data-last={end}>
+    <p className="note mt-4 block wrap-anywhere" data-last={end}>
       <b>
         {examKind === 'trial'
           ? 'Your trial is over, and has no grade.'
-          : 'Your exam is over, and the site is open again.'}
+          : `Your exam${grade ? quotedLabel(grade) : ''} is over, and the site is open again.`}
       </b>{' '}
       {end === 'expired' &&
         `Time ran out${draftSubmitted ? ', and the last version that arrived in time was submitted' : ''}. `}
@@ -68,7 +70,7 @@ export function LastAttempt({ page, onOvertime }: { page: WorkbenchProps; onOver
           }}
         >
           <input type="hidden" name="start" value="overtime" />
-          <Button type="submit">Continue in overtime{openPointsOf(page.stakes) !== 'none' && ' (no points)'}</Button>
+          <Button type="submit">Continue in overtime{openPointsOf(page.grades) !== 'none' && ' (no points)'}</Button>
         </form>
       )}
     </div>

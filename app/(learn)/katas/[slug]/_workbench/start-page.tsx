@@ -1,9 +1,9 @@
 'use client';
 /** A kata's page outside the workbench: how the last attempt ended, the opening, the task, and the form to start. */
 import { useRef, type ReactNode } from 'react';
-import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
+import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
-import { Stakes } from '#app/(learn)/_course/stakes.tsx';
+import { Grades } from '#app/(learn)/_course/grades.tsx';
 import type { Language } from '#contract/language/languages.ts';
 import { HiddenPrompt } from '#ui/attempt/hidden-prompt.tsx';
 import { Hints, type HintsHandle } from '#ui/attempt/hints/hints.tsx';
@@ -34,14 +34,14 @@ interface StartPageProps {
 }
 
 export function StartPage({ page, workbench, texts, verdict, onLanguage }: StartPageProps) {
-  const { kata, attempts, onward, asked, stakes, opening } = page;
+  const { kata, attempts, onward, asked, grades, opening } = page;
   const start = useSavedStart(page, workbench);
   // After an exam, its result comes before anything that the standard asks for.
   const afterExam = attempts[0]?.examKind !== undefined;
   // A link that asks for a mode has already chosen the next step.
   const step = asked.mode === null && !afterExam && !start.continues ? onward?.step : null;
   // The filled button stays with the form while this kata's points need another attempt.
-  const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions) && openPointsOf(stakes) === 'none';
+  const leadsOn = Boolean(step && attempts[0]?.passed && onward?.solutions) && openPointsOf(grades) === 'none';
   const isFolded = landsOnTask(page);
   return (
     <StartLayout
@@ -57,7 +57,7 @@ export function StartPage({ page, workbench, texts, verdict, onLanguage }: Start
             </p>
           )}
           {afterExam && <LastExam page={page} />}
-          <Stakes stakes={stakes} afterPass={attempts.some(({ passed }) => passed !== null)} />
+          <Grades grades={grades} afterPass={attempts.some(({ passed }) => passed !== null)} />
           {start.continues && <OpenPractice page={page} />}
           {!afterExam && !start.continues && <LastAttempt page={page} onOvertime={workbench.continueInOvertime} />}
           {step && <NextStepNote step={step} primary={leadsOn} className="mt-4" />}

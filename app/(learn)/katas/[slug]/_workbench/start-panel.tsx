@@ -1,8 +1,8 @@
 'use client';
 /** The start page's form: the language, the mode and the one button. */
 import { useMemo, useState } from 'react';
-import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
-import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
+import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
+import { WindowWarning } from '#app/(learn)/_course/window-warning.tsx';
 import type { Language } from '#contract/language/languages.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { clockTerms, codingOffers, extraText, modeNames } from '#ui/attempt/mode-words.ts';
@@ -27,14 +27,14 @@ export const firstLanguage = ({ asked, work, kata }: WorkbenchProps): Language =
   asked.language ?? work.language ?? kata.languages[0]!;
 
 export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
-  const { attempts, asked, extraMinutes, stakes } = page;
+  const { attempts, asked, extraMinutes, grades } = page;
   const kata = useMemo(() => ({ ...page.kata, languages: page.terms.offered }), [page.kata, page.terms.offered]);
   const language = firstLanguage(page);
   const [ahead, setAhead] = useState(language);
   const { waiting, begin } = useEditorFirst(kata, ahead, start.begin);
   const starting = start.starting ?? waiting;
-  const first = start.continues ? (asked.mode ?? 'practice') : firstMode(asked.mode, attempts, stakes);
-  const points = openPointsOf(stakes);
+  const first = start.continues ? (asked.mode ?? 'practice') : firstMode(asked.mode, attempts, grades);
+  const points = openPointsOf(grades);
   const limitMinutes = kata.limitMinutes + extraMinutes;
   const onLanguage = (chosen: Language) => {
     setAhead(chosen);
@@ -66,11 +66,11 @@ export function StartPanel({ page, start, plain, ...props }: StartPanelProps) {
       beside={beside}
       offers={codingOffers(kata, points)}
       points={points}
-      clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} />}
+      clockWarning={<WindowWarning grades={grades} limitMinutes={limitMinutes} />}
       warnings={page.terms.warnings}
       limitMinutes={limitMinutes}
       post={{ action: start.post, fields: { kata: kata.slug } }}
-      firstTime={attempts.length === 0 && !isUrgent(stakes)}
+      firstTime={attempts.length === 0 && !isUrgent(grades)}
       // This form replaces an exam's editor, where the same keys submit.
       keyed={points !== 'exam' && attempts[0]?.examKind === undefined}
     >

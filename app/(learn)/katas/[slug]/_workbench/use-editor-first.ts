@@ -12,7 +12,7 @@ type Start = (mode: Mode, language: Language | null) => Promise<unknown>;
  * Loads the editor while the learner reads, and holds back a start until it has loaded, so that no time is lost. Its
  * workers and icons follow, but hold nothing back: a learner can type without them.
  */
-export function useEditorFirst(kata: Kata, language: Language, start: Start) {
+export function useEditorFirst(kata: Pick<Kata, 'lineLimit'>, language: Language, start: Start) {
   /** Null once loading has finished. */
   const loading = useRef<Promise<void> | null>(null);
   const [waiting, setWaiting] = useState<Mode | null>(null);

@@ -3,8 +3,8 @@
 import { useRef, useState, type ReactNode, type RefObject } from 'react';
 import { flushSync } from 'react-dom';
 import { AfterExam } from '#app/(learn)/_course/after-exam.tsx';
-import { canRise } from '#app/(learn)/_course/at-stake.ts';
-import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
+import { canRise } from '#app/(learn)/_course/open-points.ts';
+import { GradesBar } from '#app/(learn)/_course/grades-bar.tsx';
 import { TurnPage } from '#app/(learn)/_course/turn-page.tsx';
 import { WatchDue } from '#app/(learn)/_course/watch-due.tsx';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
@@ -47,11 +47,11 @@ import { WorkbenchViewer } from './workbench-viewer.tsx';
 export function Workbench(props: WorkbenchProps) {
   const arrivals = useRef(0);
   useFreshPage();
-  const { attempt, stakes, shown } = props;
+  const { attempt, grades, shown } = props;
   return (
     <ExamSeat exam={attempt?.exam ? { attempt: attempt.id, trial: attempt.exam.isTrial } : null}>
       <AttemptDesk key={attempt?.id ?? 'none'} page={props} arrivals={arrivals} />
-      <AfterExam stakes={stakes} hearsVerdict={!attempt && shown !== null && shown.state.kind !== 'done'} />
+      <AfterExam grades={grades} hearsVerdict={!attempt && shown !== null && shown.state.kind !== 'done'} />
     </ExamSeat>
   );
 }
@@ -109,9 +109,9 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
                   buttons={<BarButtons {...buttons} />}
                 />
                 {active.attempt.exam ? (
-                  <ExamBar stake={page.stakes[0]} trial={page.trial} timeUp={workbench.timeUp} />
+                  <ExamBar grade={page.grades[0]} trial={page.trial} timeUp={workbench.timeUp} />
                 ) : (
-                  <StakesBar page={page} attempt={active.attempt} afterPass={workbench.passed} />
+                  <GradesBar page={page} attempt={active.attempt} afterPass={workbench.passed} />
                 )}
               </>
             }
@@ -140,7 +140,7 @@ function AttemptDesk({ page, arrivals }: { page: WorkbenchProps; arrivals: RefOb
       <WatchDue mark={page.dueMark} save={active?.draft.flush} />
       {help.dialog}
       <AttemptDialogs
-        hasPoints={page.stakes.some(canRise)}
+        hasPoints={page.grades.some(canRise)}
         kata={kata}
         workbench={workbench}
         ending={ending}
@@ -229,7 +229,7 @@ function WorkbenchPanes({ page, workbench, commands, front, side, ask }: Workben
       result={
         exam ? (
           row?.passed?.inTime && (
-            <ExamPass isTrial={exam.isTrial} stake={page.stakes[0]} lacksArgument={!workbench.finished} />
+            <ExamPass isTrial={exam.isTrial} grade={page.grades[0]} lacksArgument={!workbench.finished} />
           )
         ) : (
           <ResultLine

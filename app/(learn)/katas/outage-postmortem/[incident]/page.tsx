@@ -1,5 +1,5 @@
 /** One incident: its facts and, once an attempt is open, the six questions. */
-import { listStakes } from '#server/work/standing/stakes.ts';
+import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { findKata } from '#content/catalogue.ts';
@@ -54,7 +54,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const kata = findKata(slug);
   const shown = await selectOptionalShown(actor, incident);
   if (kata?.status !== 'open' || shown === null) notFound();
-  const [texts, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, stakes] =
+  const [texts, attempt, attempts, writings, extraMinutes, { lock }, stored, titles, withoutPoints, grades] =
     await Promise.all([
       readKataTexts(slug),
       selectOpenAttempt(actor, slug),
@@ -65,7 +65,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       isStored(actor, incident),
       selectIncidentTitles(actor),
       listWithoutPoints(actor, incident),
-      listStakes(actor, slug),
+      listOwnGrades(actor, slug),
     ]);
   const here = attempt?.incident === incident ? attempt : null;
   const elsewhere = attempt !== null && here === null && attempt.state.kind === 'open' ? attempt : null;
@@ -76,6 +76,9 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
   const pageAttempt = here && pageAttemptOf(kata, await startClock(here));
   const about = here?.state.kind === 'open' && asksAbout(query, pageAttempt);
   const starting = mayAnalyse(shown);
+  // A repeater's analyses from before the opening earn nothing, so the same incident is worth doing again.
+  const sinceMs = Math.max(...grades.map(({ clock, opens }) => (clock === 'needless' ? 0 : (opens?.atMs ?? 0))));
+  const recent = writings.filter(({ createdAt }) => createdAt.getTime() >= sinceMs);
   return (
     <AnalysisDesk
       account={actor.id}
@@ -84,7 +87,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       incident={{ slug: incident, title: incidentTitle(incident, titles) }}
       closed={starting.kind === 'denied' ? starting.message : null}
       withoutPoints={withoutPoints}
-      stakes={stakes}
+      grades={grades}
       titles={titles}
       attempt={pageAttempt}
       about={about}
@@ -98,7 +101,7 @@ export default async function AnalysisPage({ params, searchParams }: AnalysisPag
       lock={lock}
       submitted={writings.find(({ attemptId }) => attemptId === (here ?? last)?.id) ?? null}
       step={step?.kind === 'begin' && step.kata === slug ? null : step}
-      countsAlready={countsAlready(howFar(incident, writings, null))}
+      countsAlready={countsAlready(howFar(incident, recent, null))}
       opening={<Opening folded />}
       stored={stored}
       facts={<Facts shown={shown} editable={about || here?.state.kind !== 'open'} />}

@@ -1,9 +1,9 @@
 /** Reads what one learner can choose from. */
-import { courseOf } from '#content/course/course.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
-import { listOwnCohorts, type OwnMembership } from '#server/cohorts/cohort/own-memberships.ts';
+import { assignmentsOn, ownCoursesOf, type OwnCourse } from '#server/cohorts/assignment/own-course.ts';
+import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listOffers } from '#server/cohorts/incident/for-learner.ts';
 import { listPersonal } from '#server/cohorts/incident/select-personal.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
@@ -50,9 +50,11 @@ export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { 
     isFirst: writings.length === 0,
     isSolved: writings.some(({ state }) => state.kind === 'accepted'),
     inCohort: cohorts.length > 0,
-    withoutPoints: cohorts.filter(withholdsPoints).map(({ name }) => visibleText(name)),
+    withoutPoints: ownCoursesOf(cohorts)
+      .filter(withholdsPoints)
+      .map(({ cohort }) => visibleText(cohort)),
   };
 }
 
-const withholdsPoints = (cohort: OwnMembership): boolean =>
-  !cohort.personalIncidents && courseOf(cohort).katas.some((set) => set.kata === kata);
+const withholdsPoints = (course: OwnCourse): boolean =>
+  !course.personalIncidents && assignmentsOn([course], kata).length > 0;

@@ -1,20 +1,20 @@
 /** Appears above the verdict once an exam's attempt has passed. */
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 
 export const needlessArgument = 'The points need no argument. Only the completion standard does.';
 
 interface ExamPassProps {
   isTrial: boolean;
-  stake: Stake | undefined;
+  grade: OwnGrade | undefined;
   lacksArgument: boolean;
 }
 
-export function ExamPass({ isTrial, stake, lacksArgument }: ExamPassProps) {
+export function ExamPass({ isTrial, grade, lacksArgument }: ExamPassProps) {
   const earned = isTrial ? 'A learner would have earned the exam’s points.' : 'You have earned the exam’s points.';
   return (
     <div className="note note-held mb-4" role="status" data-result="passed">
       <p>
-        <b className="block">{stake?.adjustedPoints ? 'Your code has passed.' : earned} </b>
+        <b className="block">{grade?.adjustedPoints ? 'Your code has passed.' : earned} </b>
         No later submission can undo your pass. {lacksArgument && needlessArgument} Choose Finish the exam when you’re
         ready.
       </p>

@@ -1,7 +1,7 @@
 'use client';
 /** Keeps the list of submissions up to date. A verdict seldom changes anything else, so the page is seldom refreshed. */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import { mayRaise } from '#app/(learn)/_course/at-stake.ts';
+import { mayRaise } from '#app/(learn)/_course/open-points.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import { submissionListSchema, submissionsAddress, type SubmissionRow } from '#contract/job/submit.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
@@ -35,7 +35,7 @@ export function useSubmissionList(page: WorkbenchProps, followed: Followed<Submi
 
   const onList = useEffectEvent((rows: Rows | null) => {
     if (rows !== null) setFetched({ replaces: given, rows });
-    const earns = followed?.state.kind === 'done' && mayRaise(page.stakes, page.attempt?.mode, followed.state.verdict);
+    const earns = followed?.state.kind === 'done' && mayRaise(page.grades, page.attempt?.mode, followed.state.verdict);
     if (rows !== null && !earns && !outdatesPage(page, rows)) return;
     // Once per verdict, because a page that may no longer show it would be refreshed for ever.
     if (refreshedFor.current === missing) return;

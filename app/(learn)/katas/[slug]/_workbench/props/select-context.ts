@@ -7,9 +7,9 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { listKataAttempts, type AttemptRow } from '#server/summaries/history/attempts.ts';
 import { selectKataTexts, type AttemptDetail, type SeenTexts } from '#server/work/attempt/queries.ts';
 import { canAsk } from '#server/work/conversation/access.ts';
-import { selectOptionalTrial, selectOptionalTried } from '#server/work/exam/offer.ts';
+import { selectOptionalTried } from '#server/work/exam/offer.ts';
 import { mustPass, needsNoPass } from '#server/work/solution/policy.ts';
-import { listStakes } from '#server/work/standing/stakes.ts';
+import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import { attemptsMax } from './result.ts';
 import { selectOnward } from './select-onward.ts';
 import { selectShown, selectShownIn, type Shown } from './select-shown.ts';
@@ -17,7 +17,7 @@ import type { WorkbenchProps } from './workbench-props.ts';
 
 interface Context extends Pick<
   WorkbenchProps,
-  'attempts' | 'onward' | 'teaches' | 'solutionsOpen' | 'extraMinutes' | 'canAsk' | 'terms' | 'stakes' | 'trial'
+  'attempts' | 'onward' | 'teaches' | 'solutionsOpen' | 'extraMinutes' | 'canAsk' | 'terms' | 'grades' | 'trial'
 > {
   texts: SeenTexts;
   answer: Shown;
@@ -45,7 +45,7 @@ export async function selectContext(
   ]);
   const [newest] = attempts;
   // Only now, so that the points are never older than the verdict beside them.
-  const [onward, stakes] = await Promise.all([selectOnward(actor, newest), listStakes(actor, kata.slug)]);
+  const [onward, grades] = await Promise.all([selectOnward(actor, newest), listOwnGrades(actor, kata.slug)]);
   const trial = newest?.examKind === 'trial' ? await selectOptionalTried(actor, newest.id) : null;
   const places = await listOwnMemberships(actor.id);
   return {
@@ -55,7 +55,7 @@ export async function selectContext(
     extraMinutes,
     terms,
     onward,
-    stakes,
+    grades,
     trial,
     teaches: needsNoPass(places),
     solutionsOpen: !mustPass(places),
@@ -70,14 +70,14 @@ export async function selectExamContext(
   attempt: AttemptDetail,
   named: unknown,
 ): Promise<Context> {
-  const { cohort, isTrial, languages } = attempt.exam!;
+  const { isTrial, languages } = attempt.exam!;
   const attempts = await listKataAttempts(actor, kata.slug, attemptsMax);
   const [texts, answer, terms] = await Promise.all([
     selectKataTexts(actor, kata.slug),
     hasSubmittedNothing(attempts) ? nothingShown : selectShownIn(actor, attempt, named),
     selectStartTerms(actor, kata),
   ]);
-  const stakes = isTrial ? [] : await listStakes(actor, kata.slug);
+  const grades = isTrial ? [] : await listOwnGrades(actor, kata.slug);
   const offered = languages.filter((language) => terms.offered.includes(language));
   return {
     texts,
@@ -86,8 +86,8 @@ export async function selectExamContext(
     extraMinutes: 0,
     terms: { lock: null, turn: null, offered, best: offered.length > 0 ? offered : languages, warnings: {} },
     onward: null,
-    stakes: stakes.filter(({ cohortId }) => cohortId === cohort),
-    trial: isTrial ? await selectOptionalTrial(actor, cohort, kata.slug) : null,
+    grades: grades.filter(({ exam }) => exam?.state === 'running'),
+    trial: isTrial ? await selectOptionalTried(actor, attempt.id) : null,
     teaches: false,
     solutionsOpen: false,
     canAsk: false,

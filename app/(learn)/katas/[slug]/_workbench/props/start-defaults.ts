@@ -1,9 +1,9 @@
 /** What the start page offers first. Pure. */
-import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
+import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { minuteMs } from '#contract/time-units.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { Asked } from './asked.ts';
 
@@ -11,16 +11,16 @@ import type { Asked } from './asked.ts';
 export function firstMode(
   asked: Mode | null,
   attempts: readonly Pick<AttemptRow, 'passed'>[],
-  stakes: readonly Stake[] = [],
+  grades: readonly OwnGrade[] = [],
 ): Mode {
   if (asked !== null) return asked;
   // A clock would look like the exam.
-  if (openPointsOf(stakes) === 'exam') return 'practice';
-  if (openPointsOf(stakes) === 'from-memory') return 'from-memory';
-  return attempts.some(({ passed }) => passed !== null) || isUrgent(stakes) ? 'timed' : 'practice';
+  if (openPointsOf(grades) === 'exam') return 'practice';
+  if (openPointsOf(grades) === 'from-memory') return 'from-memory';
+  return attempts.some(({ passed }) => passed !== null) || isUrgent(grades) ? 'timed' : 'practice';
 }
 
-export const isUrgent = (stakes: readonly Stake[]): boolean => stakes.some(({ clock }) => clock === 'urgent');
+export const isUrgent = (grades: readonly OwnGrade[]): boolean => grades.some(({ clock }) => clock === 'urgent');
 
 /** The language last used, unless it is not among the `best` for the learner's points. */
 export const usualLanguage = (last: Language | null, best: readonly Language[]): Language =>

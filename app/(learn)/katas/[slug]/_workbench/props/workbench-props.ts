@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
 import type { Language } from '#contract/language/languages.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { StartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { ExamOffer } from '#server/work/exam/offer.ts';
@@ -65,7 +65,7 @@ export interface WorkbenchProps {
   /** The exams that the learner may start now (contract/exam/due.ts). Null if the page need not watch for others. */
   dueMark: string | null;
   /** In an exam, only its own. */
-  stakes: readonly Stake[];
+  grades: readonly OwnGrade[];
   /** Set if the newest attempt is an instructor's trial of an exam. */
   trial: ExamOffer | null;
   /** The mode and language in the URL. The page offers them first, but never starts an attempt by itself. */

@@ -1,10 +1,10 @@
 /** The pass in two lines, with its points and the steps that its family has reached. */
-import { Stakes } from '#app/(learn)/_course/stakes.tsx';
+import { Grades } from '#app/(learn)/_course/grades.tsx';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { familySteps, stepsReachedBy } from '#content/standing/family-steps.ts';
 import { awaitsWriter } from '#content/standing/standing.ts';
-import { isWorthShowing } from '#server/cohorts/assignment/stake.ts';
+import { isWorthShowing } from '#server/cohorts/assignment/own-grade.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
@@ -22,7 +22,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
   const argument = read.work.findLast(({ kind, attempt }) => kind === 'argument' && attempt?.id === pass.attempt.id);
   const fresh = stepsReachedBy(pass.attempt.id, read.work, kata, katas);
   const isWhole = typeof compared !== 'string' && !compared.unpassed;
-  const stakes = progress.course.stakes[kata.slug]!.filter(isWorthShowing);
+  const grades = progress.course.grades[kata.slug]!.filter(isWorthShowing);
   return (
     <header className="flex flex-wrap items-center gap-x-8 gap-y-4">
       <div className="min-w-0 grow basis-[30rem]">
@@ -51,7 +51,7 @@ export function PassedHead({ kata, passed }: { kata: Kata; passed: Passed }) {
           )}
           <Link href={`/katas/${kata.slug}`}>Back to the kata</Link>
         </p>
-        <Stakes stakes={stakes} afterPass />
+        <Grades grades={grades} afterPass />
       </div>
       <Steps steps={familySteps(read.work, kata, katas)} fresh={fresh} />
       {shortfall && <p className="note note-ochre w-full">{shortfall}</p>}

@@ -16,7 +16,7 @@ export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
       <p className="mt-1 text-ink-2">{text}</p>
       <p className="mt-4 flex flex-wrap justify-center gap-2">
         {why.kind === 'on-request' && <ShowSolutions primary />}
-        <Link href={`/katas/${to}`} className={buttonClass({ look: why.kind === 'on-request' ? 'plain' : 'primary' })}>
+        <Link href={to} className={buttonClass({ look: why.kind === 'on-request' ? 'plain' : 'primary' })}>
           {act}
         </Link>
       </p>
@@ -30,7 +30,6 @@ export const ShowSolutions = ({ primary = false }) => (
   </Link>
 );
 
-/** `to` is the kata that the button leads to. */
 function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | 'act' | 'to', string> {
   switch (why.kind) {
     case 'on-request':
@@ -38,28 +37,28 @@ function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | '
         title: 'See the solutions?',
         text: `They give away all of ${kata.title}. Looking costs you no progress, and your code stays as it is.`,
         act: 'Back to practice',
-        to: kata.slug,
+        to: `/katas/${kata.slug}`,
       };
     case 'not-passed':
       return {
         title: 'Solutions open after a pass',
         text: `A cohort that you joined keeps them closed until you pass ${kata.title}, in practice or against the clock.`,
         act: 'Open kata',
-        to: kata.slug,
+        to: `/katas/${kata.slug}`,
       };
     case 'exam':
       return {
         title: 'Solutions are closed for your exam',
-        text: `They stay closed until you have sat your exam on ${findKata(why.exam)!.title}, or its window has closed.`,
+        text: 'They stay closed until you have sat your exam, or its window has closed.',
         act: 'Go to the exam',
-        to: why.exam,
+        to: '/exam',
       };
     case 'attempt-open':
       return {
         title: 'Solutions are hidden during an attempt',
         text: `Your ${modeNames[why.attempt.mode].toLowerCase().replace(' ', '-')} attempt at ${findKata(why.attempt.kata)!.title} is still open. End it to see them.`,
         act: 'Continue attempt',
-        to: why.attempt.kata,
+        to: `/katas/${why.attempt.kata}`,
       };
   }
 }

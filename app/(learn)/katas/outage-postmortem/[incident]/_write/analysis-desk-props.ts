@@ -5,7 +5,7 @@ import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incide
 import type { NextBestStep } from '#content/standing/standing.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Work } from '#contract/attempt/newest-draft.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { Lock } from '#server/cohorts/assignment/start-terms.ts';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import type { WritingRow } from '#server/work/writing/queries.ts';
@@ -20,7 +20,7 @@ export interface AnalysisDeskProps {
   incident: { slug: string; title: string };
   /** Why no new attempt may start. Null if one may. */
   closed: string | null;
-  stakes: readonly Stake[];
+  grades: readonly OwnGrade[];
   /** The ids of the learner's cohorts in which this incident earns no points. */
   withoutPoints: readonly string[];
   titles: IncidentTitles;

@@ -1,6 +1,6 @@
 'use client';
 /** The desk for the fourth kata: the incident, the six answers and the checks. */
-import { StakesBar } from '#app/(learn)/_course/stakes-bar.tsx';
+import { GradesBar } from '#app/(learn)/_course/grades-bar.tsx';
 import { useRef, useState, type RefObject } from 'react';
 import { NoticeBar } from '#ui/announcement/notice-bar.tsx';
 import type { EndAs } from '#ui/attempt/end-dialog.tsx';
@@ -58,7 +58,7 @@ function AttemptDesk({ page, arrivals }: { page: AnalysisDeskProps; arrivals: Re
         head={
           <>
             <AttemptBar title={page.kata.title} href={href} active={active} buttons={button} />
-            <StakesBar page={page} attempt={active.attempt} />
+            <GradesBar page={page} attempt={active.attempt} />
           </>
         }
         tabs={tabsOf(state)}

@@ -1,7 +1,7 @@
 'use client';
 /** The form that starts an analysis of one incident, or continues its practice. */
-import { openPointsOf } from '#app/(learn)/_course/at-stake.ts';
-import { DueWarning } from '#app/(learn)/_course/due-warning.tsx';
+import { openPointsOf } from '#app/(learn)/_course/open-points.ts';
+import { WindowWarning } from '#app/(learn)/_course/window-warning.tsx';
 import { LockedStart } from '#app/(learn)/_course/locked-start.tsx';
 import { leastWordsForReview } from '#content/katas/outage-postmortem/findings.ts';
 import { clockTerms, extraText, type Offer, type OpenPoints } from '#ui/attempt/mode-words.ts';
@@ -27,7 +27,7 @@ const offersFor = (points: OpenPoints): Offer[] => [
 ];
 
 export function StartForm({ page, start }: { page: AnalysisDeskProps; start: AnalysisStart }) {
-  const { kata, about, extraMinutes, stakes } = page;
+  const { kata, about, extraMinutes, grades } = page;
   if (page.closed !== null)
     return (
       <>
@@ -39,7 +39,7 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
     );
   if (page.lock) return <LockedStart lock={page.lock} />;
   if (!mayStart(page)) return <p className="mt-2 text-ink-2">End your open analysis before you start another.</p>;
-  const points = openPointsOf(stakes);
+  const points = openPointsOf(grades);
   const offers = offersFor(points);
   const last = page.attempts[0]?.state;
   const wasLeft = last?.kind === 'ended' && last.end === 'abandoned';
@@ -58,7 +58,7 @@ export function StartForm({ page, start }: { page: AnalysisDeskProps; start: Ana
       continues={about}
       limitMinutes={limitMinutes}
       points={points}
-      clockWarning={<DueWarning stakes={stakes} limitMinutes={limitMinutes} />}
+      clockWarning={<WindowWarning grades={grades} limitMinutes={limitMinutes} />}
       starting={start.starting}
       onStart={(mode) => void start.begin(mode)}
       post={{ action: start.post, fields: { kata: kata.slug, incident: page.incident.slug } }}

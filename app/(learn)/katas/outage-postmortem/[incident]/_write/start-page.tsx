@@ -1,6 +1,6 @@
 'use client';
 /** An incident's page outside the desk: the incident and the task to read, and the form to start. */
-import { Stakes } from '#app/(learn)/_course/stakes.tsx';
+import { Grades } from '#app/(learn)/_course/grades.tsx';
 import type { AttemptRow } from '#server/summaries/history/attempts.ts';
 import { Hints } from '#ui/attempt/hints/hints.tsx';
 import { attemptName, nextAttemptName } from '#ui/attempt/mode-words.ts';
@@ -59,10 +59,10 @@ export function StartPage({ page, state }: StartPageProps) {
 function Notes({ page }: { page: AnalysisDeskProps }) {
   const { kata, elsewhere, step, countsAlready } = page;
   const [last] = page.attempts;
-  const withoutPoints = page.stakes.filter(({ cohortId }) => page.withoutPoints.includes(cohortId));
+  const withoutPoints = page.grades.filter(({ cohortId }) => page.withoutPoints.includes(cohortId));
   return (
     <>
-      <Stakes stakes={page.stakes} />
+      <Grades grades={page.grades} />
       {page.about && (
         <p className="note mt-4 block">
           <b>Your practice is open.</b> Go{' '}
@@ -87,7 +87,7 @@ function Notes({ page }: { page: AnalysisDeskProps }) {
         <p className="note note-ochre mt-4">
           <span className="wrap-anywhere">
             This incident goes towards the completion standard, but earns no points in{' '}
-            {listedNames(withoutPoints.map(({ cohort }) => cohort ?? 'your course'))}.{' '}
+            {listedNames([...new Set(withoutPoints.map(({ cohort }) => cohort ?? 'your course'))])}.{' '}
             <Link href={`/katas/${kata.slug}#incidents`}>See which incidents do</Link>.
           </span>
         </p>

@@ -2,13 +2,13 @@
 /** Says how an instructor has changed a learner's points or due time, and why. */
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import type { InForce, Stake } from '#server/cohorts/assignment/stake.ts';
-import { inCohort } from './stake-words.ts';
+import type { InForce, OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { forAssignment } from './grade-words.ts';
 import { useDateWords } from './use-date-words.ts';
 
 /** Shows nothing if the course's own terms apply. */
-export function StakeChanges({ stake }: { stake: Stake }) {
-  const { adjustedPoints, adjustedDue, due, movedMinutes, owed, lateness } = stake;
+export function GradeChanges({ grade }: { grade: OwnGrade }) {
+  const { adjustedPoints, adjustedDue, due, movedMinutes, owed, lateness } = grade;
   const wordsOf = useDateWords();
   const isMoved = movedMinutes > 0 && (owed || lateness === 'late');
   if (!adjustedPoints && !adjustedDue && !isMoved) return null;
@@ -16,13 +16,13 @@ export function StakeChanges({ stake }: { stake: Stake }) {
     <p className="w-full text-13 wrap-anywhere text-ink-2" data-adjusted>
       {adjustedPoints && (
         <>
-          An instructor set your points{inCohort(stake)}, so further work doesn’t change them.{' '}
+          An instructor set your points{forAssignment(grade)}, so further work doesn’t change them.{' '}
           {adjustedPoints.reason !== adjustedDue?.reason && <Reason {...adjustedPoints} />}
         </>
       )}
       {due && (adjustedDue || isMoved) && (
         <>
-          Your own due time{inCohort(stake)} is {wordsOf(due).when}
+          Your own due time{forAssignment(grade)} is {wordsOf(due).when}
           {movedMinutes > 0 && `, including your ${counted(movedMinutes, 'extra minute')}`}.{' '}
           {adjustedDue && <Reason {...adjustedDue} />}
         </>

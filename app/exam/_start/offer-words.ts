@@ -24,12 +24,15 @@ export function timeWords(
 
 /** Backticks in a `text` mark code. */
 export function rulesOf(
-  kata: Kata,
+  kata: Kata | null,
   { mode, hints }: Pick<ExamOffer, 'mode' | 'hints'>,
 ): { lead: string; text: string }[] {
   const given =
     mode === 'from-memory'
-      ? { lead: 'From memory.', text: `You get the contract’s types, but no task or hints. ${memoryTask(kata)}`.trim() }
+      ? {
+          lead: 'From memory.',
+          text: `You get the contract’s types, but no task or hints. ${memoryTask(kata ?? {})}`.trim(),
+        }
       : { lead: hints ? 'Hints are on.' : 'No hints.', text: 'You get the task, the contract and a fresh file.' };
   return [
     {

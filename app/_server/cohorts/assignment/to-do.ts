@@ -1,7 +1,9 @@
 /** Turns a learner's courses into what content/standing/next-best-step.ts chooses a step from. Pure. */
-import { inCourse } from '#content/course/course.ts';
+import type { Assignment } from '#content/course/course.ts';
+import { knowsKata } from '#content/course/exam.ts';
 import { countedIn } from '#content/course/grade.ts';
-import { askedOf, kataOf, syllabusOf } from '#content/course/requirements.ts';
+import { askedOf, isNeeded } from '#content/course/requirements.ts';
+import { inScope, ofAssignment, scopeOf } from '#content/course/scope.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import type { Requirement } from '#content/kata-definition/requirement.ts';
 import { isPersonalIncident } from '#content/katas/outage-postmortem/own-incident.ts';
@@ -12,50 +14,53 @@ import type { WorkItem, WritingItem } from '#content/standing/work.ts';
 import type { CourseProgress } from './course-progress.ts';
 import { earningWords } from './earning-languages.ts';
 import { inOrderOfDates } from './next-date.ts';
-import type { OwnCourse } from './own-course.ts';
-import type { Stake } from './stake.ts';
+import { assignmentsOn, type OwnAssignment, type OwnCourse } from './own-course.ts';
+import type { OwnGrade } from './own-grade.ts';
 
-export interface Agenda {
+export interface ToDo {
   /** The standard's requirements and those of a course's unfinished optional katas, in the order of their dates. */
   requirements: readonly RequirementStanding[];
   /** The catalogue as the courses see it: they require the set katas, and a locked or closed kata is still to come. */
   katas: readonly Kata[];
 }
 
-/** A cohort that sets a kata, and the learner's work as it counts it. */
-interface Asker {
-  course: OwnCourse;
-  stake: Stake;
+/** An assignment that asks for work, and the learner's work as it counts it. */
+interface Asker extends OwnAssignment {
+  grade: OwnGrade;
   counted: readonly WorkItem[];
 }
 
-/** Cohorts may count a text differently. Work stays on the agenda while any of them, or the standard, lacks it. */
-export function agendaOf(
+/** Assignments may count work differently. It stays to do while any of them, or the standard, lacks it. */
+export function toDoOf(
   courses: readonly OwnCourse[],
-  { stakes, dates, closed }: CourseProgress,
+  { grades, dates, closed }: CourseProgress,
   work: readonly WorkItem[],
   katas: readonly Kata[],
-): Agenda {
+): ToDo {
+  // Both lists are in the courses' order.
   const askersOf = (kata: string): Asker[] =>
-    stakes[kata]!.filter(followsWork).map((stake) => {
-      const course = courses.find(({ enrolment }) => enrolment.cohortId === stake.cohortId)!;
-      return { course, stake, counted: inCourse(countedIn(work, course.enrolment), course) };
+    assignmentsOn(courses, kata).flatMap(({ course, assignment }, index) => {
+      const grade = grades[kata]![index]!;
+      if (!followsWork(grade)) return [];
+      const own = ofAssignment(countedIn(work, course.enrolment), assignment, course);
+      return { course, assignment, grade, counted: inScope(own, scopeOf(assignment, course.enrolment)) };
     });
   const measure = (requirement: Requirement): RequirementStanding => {
     if (requirement.demand === 'explanations') {
       const sentences = requirement.katas.flatMap((kata) => {
-        const counts = [...askersOf(kata).map(({ counted }) => counted), work];
+        const counts = [...askersOf(kata).map(({ course }) => countedIn(work, course.enrolment)), work];
         const all = counts.map((counted) => standingOn({ ...requirement, katas: [kata] }, counted, katas));
         return counts[all.indexOf(strictest(all))]!.filter((item) => item.kata === kata);
       });
       return standingOn(requirement, sentences, katas);
     }
-    const askers = askersOf(requirement.katas[0]!);
+    // Before its opening, nothing that a learner does would count for an assignment.
+    const askers = askersOf(requirement.katas[0]!).filter(({ grade }) => grade.phase !== 'early');
     const inCohorts = askers.map((asker) => standingIn(asker, requirement, work, katas));
     return withPoints(strictest([...inCohorts, standingOn(requirement, work, katas)]), askers);
   };
   const isAsked = (kata: string): boolean =>
-    askersOf(kata).some(({ course }) => syllabusOf(course).requirements.map(kataOf).includes(kata));
+    askersOf(kata).some(({ course, assignment }) => isNeeded(assignment, { assignments: knownIn(course) }));
   // A met requirement stays while its kata's sentence is missing, because that makes the sentence the next step.
   const extras = katas
     .filter(({ slug, required }) => !required && isAsked(slug))
@@ -65,14 +70,18 @@ export function agendaOf(
     requirements: inOrderOfDates([...standard.map(measure), ...extras.flat()], dates),
     katas: katas.map((kata) => ({
       ...kata,
-      required: courses.length > 0 ? stakes[kata.slug]!.some(followsWork) : kata.required,
+      required: courses.length > 0 ? grades[kata.slug]!.some(followsWork) : kata.required,
       status: dates[kata.slug]?.kind === 'locked' || closed.includes(kata.slug) ? 'coming' : kata.status,
     })),
   };
 }
 
-/** A course asks for no more work on a kata once an instructor has set its points, and for none beside an exam. */
-const followsWork = ({ adjustedPoints, exam }: Stake): boolean => adjustedPoints === null && exam === null;
+/** Homework asks for no more work once an instructor has set its points, and after its close only for a revision. */
+const followsWork = ({ adjustedPoints, exam, phase, state }: OwnGrade): boolean =>
+  adjustedPoints === null && exam === null && (phase !== 'closed' || state === 'returned');
+
+const knownIn = ({ assignments, enrolment }: OwnCourse): Assignment[] =>
+  assignments.filter((one) => knowsKata(one, enrolment));
 
 const isUnmet = ({ state }: RequirementStanding): boolean => state !== 'met';
 
@@ -80,15 +89,17 @@ const strictest = (all: readonly RequirementStanding[]): RequirementStanding =>
   all.find(isOwed) ?? all.find(isUnmet) ?? all[0]!;
 
 function standingIn(
-  { course, stake, counted }: Asker,
+  asker: Asker,
   requirement: Requirement,
   work: readonly WorkItem[],
   katas: readonly Kata[],
 ): RequirementStanding {
+  const { assignment, grade, counted } = asker;
   const standing = standingOn(requirement, counted, katas);
-  if (stake.missing.includes('new-argument')) return withReturnedArgument(standing, counted);
-  const kata = katas.find(({ slug }) => slug === stake.kata)!;
-  return withCondition(standing, conditionOf(course, kata, work));
+  if (grade.missing.includes('new-argument')) return withReturnedArgument(standing, counted);
+  const kata = katas.find(({ slug }) => slug === assignment.kata)!;
+  const repeat = grade.outside === 'early' ? 'Work that you began before the opening earns no points.' : null;
+  return withCondition(withCondition(standing, repeat), conditionOf(asker, kata, work));
 }
 
 /** The standard takes any argument, but a cohort's return withholds its points. `work` is oldest first. */
@@ -104,14 +115,15 @@ function withReturnedArgument(standing: RequirementStanding, work: readonly Work
 }
 
 function withPoints(standing: RequirementStanding, askers: readonly Asker[]): RequirementStanding {
-  const clock = (['urgent', 'needed'] as const).find((one) => askers.some(({ stake }) => stake.clock === one));
-  return clock ? { ...standing, clock } : standing;
+  const clock = (['urgent', 'needed'] as const).find((one) => askers.some(({ grade }) => grade.clock === one));
+  const isRepeat = clock === 'needed' && askers.some(({ grade }) => grade.outside === 'early');
+  return clock ? { ...standing, clock: isRepeat ? 'again' : clock } : standing;
 }
 
 /** Tells a learner why work that meets the standard may not be enough. Null if the course takes any. */
-function conditionOf(course: OwnCourse, kata: Kata, work: readonly WorkItem[]): string | null {
+function conditionOf({ course, assignment }: Asker, kata: Kata, work: readonly WorkItem[]): string | null {
   if (kata.prose === 'analysis') return incidentsCondition(course, work);
-  const languages = earningWords(course, kata);
+  const languages = earningWords(assignment, kata);
   return languages && `Only ${languages} earns points.`;
 }
 

@@ -1,12 +1,11 @@
 /** Where a learner stands with an exam, as their own pages get it. Pure. */
-import { findKata } from '#content/catalogue.ts';
-import type { Assignment } from '#content/course/course.ts';
-import { examOf, type ExamState } from '#content/course/exam.ts';
+import { earnsByStages, knowsKata, type ExamState } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import type { DateAt } from './next-date.ts';
-import { dateIn, type OwnCourse } from './own-course.ts';
+import { dateIn } from './own-course.ts';
+import type { CourseExam } from './own-exams.ts';
 
-export interface ExamStake {
+export interface ExamProgress {
   state: ExamState['kind'];
   /** Whether the latest sitting, or the one to come, is a resit. */
   isResit: boolean;
@@ -16,6 +15,7 @@ export interface ExamStake {
   /** The close and the duration both include the learner's extra time. */
   closes: DateAt;
   minutes: number;
+  /** False while the kata is secret, because it depends on the kata. */
   byStages: boolean;
   /** Why an ended sitting has no result yet. */
   awaits: 'verdict' | 'our-error' | null;
@@ -23,16 +23,9 @@ export interface ExamStake {
   sat: { attempt: string; endedMs: number } | null;
 }
 
-/** From memory, a kata may ask for only one stage. */
-export const earnsByStages = ({ kata, partial, exam }: Assignment): boolean =>
-  partial && !(exam?.mode === 'from-memory' && findKata(kata)?.fromMemory);
-
-/** Null unless the kata is an exam. */
-export function examStakeOf(grade: Grade, course: OwnCourse, nowMs: number): ExamStake | null {
-  const { kata, pending } = grade;
-  const exam = examOf(kata, course, course.enrolment, nowMs);
-  if (exam === null) return null;
-  const { state } = exam;
+export function examProgressOf(grade: Grade, exam: CourseExam): ExamProgress {
+  const { pending } = grade;
+  const { state, course, assignment } = exam;
   const number = 'sitting' in state ? state.sitting.number : 'number' in state ? state.number : 1;
   return {
     state: state.kind,
@@ -45,7 +38,7 @@ export function examStakeOf(grade: Grade, course: OwnCourse, nowMs: number): Exa
     byStages:
       'sitting' in state && grade.shares
         ? grade.shares.stages > 1
-        : earnsByStages(course.katas.find((set) => set.kata === kata)!),
+        : knowsKata(assignment, course.enrolment) && earnsByStages(assignment),
     awaits: pending === 'verdict' || pending === 'our-error' ? pending : null,
     sat: state.kind === 'sat' ? { attempt: state.sitting.attempt, endedMs: state.sitting.endedMs! } : null,
   };

@@ -11,14 +11,16 @@ import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
 import { listedNames } from '#ui/text/listed-names.ts';
-import { useEditorFirst } from '../_workbench/use-editor-first.ts';
+import { useEditorFirst } from '#app/(learn)/katas/[slug]/_workbench/use-editor-first.ts';
 
 interface ExamFormProps {
-  kata: Kata;
+  /** Null while it is secret. */
+  kata: Kata | null;
   offer: ExamOffer;
   /** The language that is chosen at first. */
   usual: Language;
-  asksForCode: boolean;
+  /** Whether it has the page's filled button. */
+  leads: boolean;
 }
 
 const unanswered = {
@@ -26,7 +28,7 @@ const unanswered = {
   message: 'The server didn’t answer. Try again: if your exam has started, the button takes you to it.',
 } as const;
 
-export function ExamForm({ kata, offer, usual, asksForCode }: ExamFormProps) {
+export function ExamForm({ kata, offer, usual, leads }: ExamFormProps) {
   const staysId = useId();
   const code = useRef<HTMLInputElement>(null);
   const [posted, post] = useActionState(postExamStart, null);
@@ -35,12 +37,14 @@ export function ExamForm({ kata, offer, usual, asksForCode }: ExamFormProps) {
   const [language, setLanguage] = useState(first);
   const [sending, setSending] = useState(false);
   const { refresh } = useRefresh();
-  const { waiting, begin } = useEditorFirst(kata, language, async () => {
+  const { waiting, begin } = useEditorFirst(kata ?? {}, language, async () => {
     setSending(true);
     setRefusal(null);
-    const request = { cohort: offer.cohort.id, kata: kata.slug, code: code.current?.value, language };
+    const request = { cohort: offer.cohort.id, title: offer.title, code: code.current?.value, language };
     const answer = await beginExam(request).catch(() => unanswered);
-    if (answer.kind !== 'refused') return loadExam(language);
+    // A new document, so that no earlier page stays in the router's cache or the editor's memory.
+    if (answer.kind === 'elsewhere') return location.replace('/exam');
+    if (answer.kind !== 'refused') return location.replace(`/katas/${answer.attempt.kata}?language=${language}#begun`);
     setSending(false);
     setRefusal(answer.message);
     // An instructor may have added a code since the page loaded.
@@ -59,14 +63,17 @@ export function ExamForm({ kata, offer, usual, asksForCode }: ExamFormProps) {
       }}
     >
       <input type="hidden" name="cohort" value={offer.cohort.id} />
-      <input type="hidden" name="kata" value={kata.slug} />
+      <input type="hidden" name="title" value={offer.title} />
       <LanguageField languages={offer.languages} first={first} onChoose={setLanguage} />
-      {asksForCode && <CodeField ref={code} />}
+      {kata === null && offer.languages.length > 1 && (
+        <p className="mt-2 text-13 text-ink-2">If the kata isn’t available in this language, it opens in another.</p>
+      )}
+      {offer.asksForCode && <CodeField ref={code} />}
       <RefusalNote message={refusal} className="mt-3" />
       <div className="mt-5 flex flex-wrap items-center gap-x-4 gap-y-2">
         <Button
           type="submit"
-          look="primary"
+          look={leads ? 'primary' : 'plain'}
           size="big"
           className="max-wide:w-full"
           aria-disabled={busy}
@@ -113,14 +120,4 @@ function CodeField({ ref }: { ref: Ref<HTMLInputElement> }) {
       </div>
     </div>
   );
-}
-
-/**
- * Loads a new document, so that no earlier page stays in the router's cache or the editor's memory. The server sends a
- * second browser on to the waiting page.
- */
-function loadExam(language: Language): void {
-  // An address that differs only in its fragment would load nothing.
-  history.replaceState(history.state, '', location.pathname);
-  location.replace(`?language=${language}#begun`);
 }

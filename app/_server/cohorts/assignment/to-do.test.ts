@@ -3,9 +3,17 @@ import { catalogue, findKata } from '#content/catalogue.ts';
 import { nextBestStep, stepForKata } from '#content/standing/next-best-step.ts';
 import { requirementsOf } from '#content/standing/standard.ts';
 import type { InstructorReview, WorkItem } from '#content/standing/work.ts';
-import { accepted, argument, attempt, explanation, submission, waiting } from '#content/testing/work-items.ts';
+import {
+  accepted,
+  analysis,
+  argument,
+  attempt,
+  explanation,
+  submission,
+  waiting,
+} from '#content/testing/work-items.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
-import { agendaOf } from './agenda.ts';
+import { toDoOf } from './to-do.ts';
 import { courseProgressOf } from './course-progress.ts';
 import { bestLanguages, languageWarnings } from './earning-languages.ts';
 import type { OwnCourse } from './own-course.ts';
@@ -34,7 +42,7 @@ const reviewIn = (cohort: string, outcome: InstructorReview['outcome']): Instruc
 
 function see(courses: OwnCourse[], work: WorkItem[] = [], nowMs = daysOn(0)) {
   const course = courseProgressOf(courses, { work, attempts: [] }, nowMs);
-  const { requirements, katas } = agendaOf(courses, course, work, catalogue);
+  const { requirements, katas } = toDoOf(courses, course, work, catalogue);
   return { ...course, requirements, katas, step: nextBestStep(requirements, katas), date: course.dates[raft]?.kind };
 }
 
@@ -101,7 +109,9 @@ describe('the next step', () => {
 
   test.each([raft, etcd])('the next step passes over %s once an instructor has set its points', (kata) => {
     const terms = { [kata]: { due: wall(1) } };
-    const adjustments = [{ id: 'a', kata, points: 0, due: null, reason: 'Copied', atMs: 0, fraction: 0 }];
+    const adjustments = [
+      { id: 'a', assignment: kata, outOf: null, points: 0, due: null, reason: 'Copied', atMs: 0, fraction: 0 },
+    ];
     expect(see([someCourse(terms)]).step.kata).toBe(kata);
     expect(see([someCourse(terms, { adjustments })]).step.kata).toBe(clocks);
   });
@@ -156,7 +166,7 @@ describe('a due date', () => {
 test('a learner sees what their points still need, per cohort', () => {
   const spring = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: { points: 5 } });
   const evening = someCourse({ [raft]: { points: 7 } }, { name: 'Evening', languages: ['python'] });
-  const missing = [[], [pass], [pass, sentence], done].map((work) => see([spring], work).stakes[raft]![0]!.missing);
+  const missing = [[], [pass], [pass, sentence], done].map((work) => see([spring], work).grades[raft]![0]!.missing);
   expect(missing).toEqual([['pass', 'sentence'], ['sentence'], ['review'], []]);
   expect(see([spring, evening], done).scores).toMatchObject([
     { cohort: 'Spring', earned: 20, possible: 25 },
@@ -175,4 +185,50 @@ test('a kata opens in a language that earns points in every cohort, and warns ab
   });
   expect(languageWarnings([spring, evening], kata).typescript).toContain('Evening');
   expect(languageWarnings([evening], findKata(etcd)!)).toEqual({});
+});
+
+describe('a window', () => {
+  const drill = { title: 'Drill', points: 10, opens: wall(2), due: wall(5), closes: wall(7) };
+  const during = {
+    startedAt: new Date(daysOn(3)),
+    deadlineAt: new Date(daysOn(3.01)),
+    endedAt: new Date(daysOn(3.01)),
+  };
+
+  test('a repeater is led to a timed attempt once it opens, and earns the points without a new sentence', () => {
+    const courses = [someCourse({ ...others, [raft]: drill })];
+    expect(see(courses, done, daysOn(1))).toMatchObject({ date: 'opens', step: { kata: clocks } });
+    expect(see(courses, done, daysOn(3))).toMatchObject({
+      grades: { [raft]: [{ points: 0, outside: 'early', label: 'Drill' }] },
+      step: { href: `/katas/${raft}?start=timed`, text: expect.stringContaining('before the opening') },
+    });
+    const again = see(courses, [pass, submission(attempt(raft, 'timed', during))], daysOn(4));
+    expect(again).toMatchObject({ scores: [{ earned: 10 }], step: { kind: 'explain', kata: raft } });
+  });
+
+  test('a repeater earns the points by analysing the same incidents again', () => {
+    const analyses = (more = {}) =>
+      ['one', 'two'].map((incident) => {
+        const reviews = [reviewIn('Spring', 'accepted')];
+        return analysis(attempt(outage, 'timed', { incident, ...more }), { incident, review: accepted, reviews });
+      });
+    const old = analyses({ startedAt: new Date(daysOn(0)), deadlineAt: new Date(daysOn(0.04)) });
+    const courses = [someCourse({ [outage]: drill })];
+    expect(see(courses, old, daysOn(3)).step.kata).toBe(outage);
+    expect(see(courses, [...old, ...analyses(during)], daysOn(4)).grades[outage]).toMatchObject([{ points: 10 }]);
+  });
+
+  test('closed homework asks for no more work, and the kata’s next assignment takes its place', () => {
+    const first = { ...others, [etcd]: drill, [raft]: unset };
+    expect(see([someCourse(first)], [], daysOn(6))).toMatchObject({
+      dates: { [etcd]: { kind: 'late', closes: { wall: drill.closes } } },
+      step: { kata: etcd },
+    });
+    expect(see([someCourse(first)], [], daysOn(8))).toMatchObject({
+      dates: { [etcd]: { kind: 'closed' } },
+      step: { kata: clocks },
+    });
+    const both = someCourse({ ...first, [`${etcd}--2`]: { title: 'Again', opens: wall(9), due: wall(12) } });
+    expect(see([both], [], daysOn(8)).dates[etcd]).toMatchObject({ kind: 'opens', label: 'Again' });
+  });
 });

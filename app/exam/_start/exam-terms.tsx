@@ -9,7 +9,7 @@ import type { ExamOffer } from '#server/work/exam/offer.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import { rulesOf, timeWords } from './offer-words.ts';
 
-export function ExamTerms({ kata, offer }: { kata: Kata; offer: ExamOffer }) {
+export function ExamTerms({ kata, offer }: { kata: Kata | null; offer: ExamOffer }) {
   const wordsOf = useDateWords();
   const { time, why, isCut } = timeWords(offer, useRunningTime(offer.readMs));
   return (
@@ -17,7 +17,8 @@ export function ExamTerms({ kata, offer }: { kata: Kata; offer: ExamOffer }) {
       <div className="grid grid-cols-2 gap-x-6 text-13 text-ink-2">
         <p>
           <b className="block text-20 text-ink">{counted(offer.points, 'point')} </b>
-          {earningRule(offer.byStages)} {kata.prose === 'argument' && 'The points need no argument.'}
+          {kata ? earningRule(offer.byStages) : 'You’ll see the kata, and how it earns points, when you start.'}{' '}
+          {kata?.prose === 'argument' && 'The points need no argument.'}
         </p>
         <p>
           <b className={`block text-20 ${isCut ? 'text-ochre' : 'text-ink'}`}>{time} </b>

@@ -4,19 +4,20 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { stagesOf } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import type { Stake } from '#server/cohorts/assignment/stake.ts';
+import type { DateAt } from '#server/cohorts/assignment/next-date.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
 import type { OpenPoints } from '#ui/attempt/mode-words.ts';
 import { phaseOf, type PageAttempt } from '#ui/attempt/page-attempt.ts';
 
-const needsClock = ({ clock }: Stake): boolean => clock !== 'needless';
+const needsClock = ({ clock }: OwnGrade): boolean => clock !== 'needless';
 
 /** Whether the learner's ordinary work can still raise the points. */
-export const canRise = ({ points, outOf, adjustedPoints, exam }: Stake): boolean =>
-  points < outOf && adjustedPoints === null && !exam;
+export const canRise = ({ points, outOf, adjustedPoints, exam, phase, state }: OwnGrade): boolean =>
+  points < outOf && adjustedPoints === null && !exam && (phase !== 'closed' || state === 'returned');
 
-export function openPointsOf(stakes: readonly Stake[]): OpenPoints {
-  const open = stakes.filter(needsClock);
-  if (open.length === 0) return stakes.some(({ exam }) => exam) ? 'exam' : 'none';
+export function openPointsOf(grades: readonly OwnGrade[]): OpenPoints {
+  const open = grades.filter(needsClock);
+  if (open.length === 0) return grades.some(({ exam }) => exam) ? 'exam' : 'none';
   if (open.every(({ missing }) => missing[0] === 'from-memory')) return 'from-memory';
   return open.some(({ shares }) => shares !== null) ? 'shares' : 'whole';
 }
@@ -25,11 +26,13 @@ export function openPointsOf(stakes: readonly Stake[]): OpenPoints {
 const isInPart = (kata: Pick<Kata, 'fromMemory'>, mode: Mode): boolean =>
   mode === 'from-memory' && Boolean(kata.fromMemory);
 
-/** Whether a clock that starts in time ends after the due minute. */
-export function runsPastDue(stake: Stake, startMs: number, endMs: number): boolean {
-  if (stake.due === null || stake.lateness !== 'not-late' || !needsClock(stake)) return false;
-  const lateMs = stake.due.atMs + minuteMs;
-  return startMs < lateMs && endMs > lateMs;
+/** The gravest limit whose minute a clock would start before and end after. */
+export function limitPassed(grade: OwnGrade, startMs: number, endMs: number): 'close' | 'due time' | null {
+  if (!needsClock(grade)) return null;
+  const passes = (date: DateAt | null) =>
+    date !== null && startMs < date.atMs + minuteMs && endMs > date.atMs + minuteMs;
+  if (passes(grade.closes)) return 'close';
+  return grade.lateness === 'not-late' && passes(grade.due) ? 'due time' : null;
 }
 
 /** What the attempt is about. */
@@ -41,28 +44,30 @@ export interface Subject {
 
 /** Why this attempt earns nothing, or less than a learner would expect. Null if there is no such reason. */
 export function cautionFor(
-  stake: Stake,
+  grade: OwnGrade,
   attempt: Pick<PageAttempt, 'mode' | 'state' | 'startedAt' | 'deadlineAt'>,
   { kata, withoutPoints }: Subject,
 ): string | null {
   const { mode, startedAt, deadlineAt } = attempt;
-  if (stake.exam) return 'This attempt isn’t the exam.';
-  if (stake.adjustedPoints !== null) return 'An instructor set your points, so further work doesn’t change them.';
-  if (!canRise(stake)) return null;
+  if (grade.exam) return 'This attempt isn’t the exam.';
+  if (grade.adjustedPoints !== null) return 'An instructor set your points, so further work doesn’t change them.';
+  if (!canRise(grade)) return null;
   if (deadlineAt === null) return 'Practice earns no points.';
-  if (withoutPoints?.includes(stake.cohortId)) return 'This incident earns no points.';
+  if (withoutPoints?.includes(grade.cohortId)) return 'This incident earns no points.';
   if (phaseOf(attempt) !== 'open') return 'Work after the time limit earns no points.';
-  if (runsPastDue(stake, startedAt, deadlineAt)) return 'The clock runs past the due time.';
-  const lacksShares = stake.shares !== null && stake.shares.held < stake.shares.stages;
+  if (startedAt < (grade.opens?.atMs ?? 0)) return 'This attempt began before the opening, so it earns no points.';
+  const limit = limitPassed(grade, startedAt, deadlineAt);
+  if (limit !== null) return `The clock runs past the ${limit}.`;
+  const lacksShares = grade.shares !== null && grade.shares.held < grade.shares.stages;
   return lacksShares && isInPart(kata, mode) ? 'From memory, stages earn no shares.' : null;
 }
 
 /** Whether a verdict may have raised the points, so that the page must ask for them again. */
-export function mayRaise(stakes: readonly Stake[], mode: Mode | undefined, verdict: Verdict): boolean {
+export function mayRaise(grades: readonly OwnGrade[], mode: Mode | undefined, verdict: Verdict): boolean {
   if (mode === 'practice') return false;
   const held = stagesOf(verdict).filter(({ outcome }) => outcome === 'held').length;
-  return stakes
-    .filter((stake) => needsClock(stake) || (stake.exam?.state === 'running' && !stake.exam.isResit))
+  return grades
+    .filter((grade) => needsClock(grade) || (grade.exam?.state === 'running' && !grade.exam.isResit))
     .some(
       ({ shares, exam }) =>
         verdict.kind === 'passed' || ((exam?.byStages ?? shares !== null) && held > (shares?.held ?? 0)),

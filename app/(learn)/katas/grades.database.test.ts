@@ -10,7 +10,7 @@ import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass, pastAttempt, untimed } from '#server/testing/stored-work.ts';
 import { startClock } from '#server/work/level/testing/player.ts';
 import { cohortOf, learnerIn, writtenBy } from '#server/work/review/testing/classroom.ts';
-import { listStakes } from '#server/work/standing/stakes.ts';
+import { listOwnGrades } from '#server/work/standing/own-grades.ts';
 import WorkbenchPage from './[slug]/page.tsx';
 import PassedPage from './[slug]/passed/page.tsx';
 import AnalysisPage from './outage-postmortem/[incident]/page.tsx';
@@ -52,12 +52,12 @@ it('a course in Python opens Redis in Python, and gives its points for no other 
   const start = await read();
   expect(start.checked()).toContain('python');
   expect(start.text).toContain('The code must be in Python.');
-  const stakeAfter = async (language: string) => {
+  const gradeAfter = async (language: string) => {
     await judged(await pastAttempt(learner, { kata: redis }), 5, pass, { language });
-    return listStakes(learner, redis);
+    return listOwnGrades(learner, redis);
   };
-  expect(await stakeAfter('typescript')).toMatchObject([{ points: 0 }]);
-  expect(await stakeAfter('python')).toMatchObject([{ points: 20 }]);
+  expect(await gradeAfter('typescript')).toMatchObject([{ points: 0 }]);
+  expect(await gradeAfter('python')).toMatchObject([{ points: 20 }]);
 });
 
 it('near the due time the start page selects the clock, and warns that it would run past', async () => {
@@ -134,13 +134,13 @@ it('each cohort gets a line, and an attempt from memory is not sent an adjustmen
   });
   await database().membership.create({ data: { cohortId: evening, accountId: learner.id, role: 'learner' } });
   const adjustment = { points: 12.5, reason: 'Persist the vote', fraction: 0, createdAt: new Date(0) };
-  await database().adjustment.create({ data: { cohortId, accountId: learner.id, kata: raft, ...adjustment } });
+  await database().adjustment.create({ data: { cohortId, accountId: learner.id, assignment: raft, ...adjustment } });
   expect((await read()).text).toMatch(
     /12.5 of 20 points in .Autumn.*further work doesn’t change them. Reason: “Persist the vote” 1 point in .Evening.\. To earn it/,
   );
   await startClock(learner, raft, 'from_memory');
   expect((await read()).text).toContain('further work doesn’t change them');
-  expect(JSON.stringify(await listStakes(learner, raft))).not.toContain('Persist');
+  expect(JSON.stringify(await listOwnGrades(learner, raft))).not.toContain('Persist');
 });
 
 it('the outage kata’s pages give its points, and say that an incident earns none', async () => {
@@ -166,7 +166,7 @@ it.each([{ points: 0 }, { isSet: false }])('a kata with %o says nothing of point
 it('points cost one statement besides the memberships, and none unless a cohort sets the kata', async () => {
   const { learner } = await setKata(raft);
   const alone = await someActor();
-  expect(await statementsOf(() => listStakes(learner, raft))).toHaveLength(2);
-  expect(await statementsOf(() => listStakes(learner, redis))).toHaveLength(1);
-  expect(await statementsOf(() => listStakes(alone, raft))).toHaveLength(1);
+  expect(await statementsOf(() => listOwnGrades(learner, raft))).toHaveLength(2);
+  expect(await statementsOf(() => listOwnGrades(learner, redis))).toHaveLength(1);
+  expect(await statementsOf(() => listOwnGrades(alone, raft))).toHaveLength(1);
 });

@@ -1,0 +1,73 @@
+/** Tells a learner what their points are, and what the rest depend on. Pure. */
+import { missingWords } from '#content/course/missing-words.ts';
+import { counted, grouped } from '#contract/text/counted.ts';
+import type { OwnGrade } from '#server/cohorts/assignment/own-grade.ts';
+import { listedNames } from '#ui/text/listed-names.ts';
+
+/** Whether the kata still needs an attempt, and neither work nor an instructor has given it a score. */
+export const isUnscored = ({ points, state, adjustedPoints, phase }: OwnGrade): boolean =>
+  points === 0 && state === 'open' && adjustedPoints === null && phase !== 'closed';
+
+/** "12.5 of 20 points". */
+export const scoreWords = ({ points, outOf }: OwnGrade): string => `${grouped(points)} of ${counted(outOf, 'point')}`;
+
+/** "20 points" at first, because "0 of 20" would read as a mark. */
+export const pointsWords = (grade: OwnGrade): string =>
+  isUnscored(grade) ? counted(grade.outOf, 'point') : scoreWords(grade);
+
+/** " in Spring". Empty for a learner with one cohort. */
+export const inCohort = ({ cohort }: OwnGrade): string => (cohort === null ? '' : ` in ${listedNames([cohort])}`);
+
+/** " “Midterm”". Empty if the kata's title says as much. */
+export const quotedLabel = ({ label }: Pick<OwnGrade, 'label'>): string =>
+  label === null ? '' : ` “${listedNames([label])}”`;
+
+/** " for “Drill 2” in Spring", with only the parts that tell this assignment from others. */
+export const forAssignment = (grade: OwnGrade): string =>
+  `${grade.label === null ? '' : ` for${quotedLabel(grade)}`}${inCohort(grade)}`;
+
+/** A title is unique in its course. */
+export const keyOf = ({ cohortId, title }: OwnGrade): string => `${cohortId} ${title}`;
+
+/** Leads in the due time. Null once that no longer concerns the learner. */
+export function dueVerb({ lateness, owed, phase }: OwnGrade): string | null {
+  switch (lateness) {
+    case 'not-late':
+      return owed ? 'due' : null;
+    case 'overdue':
+      return phase === 'closed' ? null : 'overdue since';
+    case 'late':
+      return 'submitted late, was due';
+    case 'excused':
+      return null;
+  }
+}
+
+const outsideWords = {
+  early: 'Work that you began before the opening doesn’t count.',
+  'after-close': 'Work that you submitted after the close doesn’t count.',
+};
+
+/** Why work that would have earned more did not. Empty if there is none. */
+export const whyNotCounted = ({ outside }: OwnGrade): string => (outside ? outsideWords[outside] : '');
+
+/** What the remaining points depend on. Empty if nothing can change them. */
+export function outlookWords(grade: OwnGrade): string {
+  const { outOf, state, missing, shares, languages, adjustedPoints } = grade;
+  if (adjustedPoints !== null || missing.length === 0) return '';
+  if (grade.phase === 'closed' && state === 'open') return 'Further work earns no points.';
+  const only = missing.length === 1 ? missing[0] : null;
+  if (only === 'review') return 'An instructor has yet to review your written work.';
+  const condition = languages !== null && state === 'open' ? ` The code must be in ${languages}.` : '';
+  const them = outOf === 1 ? 'it' : 'them';
+  if (only === 'pass' && shares === null) return `Only a timed pass earns ${them}.${condition}`;
+  const lead = isUnscored(grade) && shares === null ? `To earn ${them}, you need` : 'Still missing:';
+  return `${sharesWords(shares)} ${lead} ${missingWords(missing)}.${condition}`.trim();
+}
+
+function sharesWords(shares: OwnGrade['shares']): string {
+  if (shares === null) return '';
+  if (shares.held === shares.stages) return 'You have every stage’s share.';
+  if (shares.held === 0) return 'In a timed attempt, each stage earns a share, up to the first that doesn’t pass.';
+  return `You have the ${shares.held === 1 ? 'share' : 'shares'} for ${shares.held} of ${shares.stages} stages.`;
+}

@@ -1,0 +1,128 @@
+/** A learner's grades as their own pages get them. None holds its assignment's id, which names the kata. Pure. */
+import { findKata } from '#content/catalogue.ts';
+import { findAssignment } from '#content/course/course.ts';
+import { knowsKata } from '#content/course/exam.ts';
+import { gradesOf, owesWork, type Grade } from '#content/course/grade.ts';
+import type { Shares } from '#content/course/shares.ts';
+import { isPast } from '#content/course/window.ts';
+import type { AttemptItem, WorkItem } from '#content/standing/work.ts';
+import { dayMs } from '#contract/time-units.ts';
+import { earningWords } from './earning-languages.ts';
+import { examProgressOf, type ExamProgress } from './exam-progress.ts';
+import type { DateAt } from './next-date.ts';
+import { dateIn, labelOf, type OwnCourse } from './own-course.ts';
+import { examsOver, ownExamsOf, type CourseExam } from './own-exams.ts';
+
+/** An adjustment that is in force. */
+export interface InForce {
+  /** Null during an attempt from memory or an exam, because it may describe earlier work. */
+  reason: string | null;
+}
+
+export interface OwnGrade extends Pick<
+  Grade,
+  'title' | 'points' | 'outOf' | 'state' | 'missing' | 'lateness' | 'movedMinutes' | 'outside'
+> {
+  /** Null while an exam keeps it secret. */
+  kata: string | null;
+  /** The title, unless the kata's own says as much. */
+  label: string | null;
+  cohortId: string;
+  /** The cohort's name. Null for a learner with only one. */
+  cohort: string | null;
+  /** Null without partial credit. */
+  shares: Pick<Shares, 'held' | 'stages'> | null;
+  /** "TypeScript or Python". Null if every language earns the points. */
+  languages: string | null;
+  /** The learner's own window for homework. An exam has its own. */
+  opens: DateAt | null;
+  due: DateAt | null;
+  closes: DateAt | null;
+  phase: 'early' | 'open' | 'closed';
+  /** Whether some of the work that the due time covers is not submitted yet. */
+  owed: boolean;
+  adjustedPoints: InForce | null;
+  adjustedDue: InForce | null;
+  /** Whether an ordinary attempt with a clock would earn points now. `urgent`: they are due within a day, or overdue. */
+  clock: 'needless' | 'needed' | 'urgent';
+  /** Null for homework. */
+  exam: ExamProgress | null;
+  /** When the server read it, in ms since 1970. */
+  readMs: number;
+}
+
+interface Reader {
+  /** Whether they learn in several cohorts. */
+  inSeveral: boolean;
+  attempts: readonly AttemptItem[];
+  exams: readonly CourseExam[];
+  nowMs: number;
+}
+
+/** In the courses' order, which follows the katas. So pick a kata's grades, or sort them, before a page gets them. */
+export function ownGradesOf(
+  courses: readonly OwnCourse[],
+  { work, attempts }: { work: readonly WorkItem[]; attempts: readonly AttemptItem[] },
+  nowMs: number,
+): OwnGrade[] {
+  const reader = { inSeveral: courses.length > 1, attempts, exams: ownExamsOf(courses, nowMs), nowMs };
+  return courses.flatMap((course) =>
+    gradesOf(work, course, course.enrolment, nowMs).map((grade) => ownGradeOf(grade, course, reader)),
+  );
+}
+
+function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
+  const { title, points, outOf, state, missing, lateness, movedMinutes, outside, shares, adjustments } = grade;
+  const { nowMs } = reader;
+  const assignment = findAssignment(course, grade.assignment)!;
+  const kata = knowsKata(assignment, course.enrolment) ? grade.kata : null;
+  const ownExam = reader.exams.find((one) => one.assignment === assignment && one.course === course);
+  const exam = ownExam ? examProgressOf(grade, ownExam) : null;
+  const phase = exam ? 'open' : phaseOf(grade, nowMs);
+  const dated = (atMs: number | null) => (exam || atMs === null ? null : dateIn(course, atMs));
+  const inForce = (reason?: string) => ({ reason: hidesReasons(kata, reader) ? null : (reason ?? null) });
+  const set = adjustments.findLast((one) => one.points !== null);
+  return {
+    kata,
+    title,
+    label: labelOf({ course, assignment }),
+    points,
+    outOf,
+    state,
+    missing,
+    lateness,
+    movedMinutes,
+    outside,
+    cohortId: course.enrolment.cohortId,
+    cohort: reader.inSeveral ? course.cohort : null,
+    shares: kata !== null && shares ? { held: shares.held, stages: shares.stages } : null,
+    languages: kata && earningWords(assignment, findKata(kata)!),
+    opens: dated(grade.opensMs),
+    due: dated(grade.dueMs),
+    closes: dated(grade.closesMs),
+    phase,
+    owed: owesWork(grade, nowMs),
+    // A resit will replace them.
+    adjustedPoints: !set || (exam?.isResit && exam.state !== 'sat') ? null : inForce(set.reason),
+    adjustedDue: grade.isPersonal ? inForce(adjustments.findLast((one) => one.dueMs !== null)?.reason) : null,
+    clock: exam || phase !== 'open' ? 'needless' : clockOf(grade, nowMs),
+    exam,
+    readMs: nowMs,
+  };
+}
+
+const phaseOf = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['phase'] =>
+  nowMs < (opensMs ?? 0) ? 'early' : isPast(closesMs, nowMs) ? 'closed' : 'open';
+
+/** A secret kata could be any, so whatever hides one kata's reasons hides its reasons too. */
+const hidesReasons = (kata: string | null, { exams, attempts }: Reader): boolean =>
+  (kata === null ? exams : examsOver(exams, kata)).some(({ state }) => ['due', 'running'].includes(state.kind)) ||
+  attempts.some((one) => one.kata === (kata ?? one.kata) && one.mode === 'from-memory' && one.end === null);
+
+function clockOf({ points, outOf, adjusted, state, dueMs, excused }: Grade, nowMs: number): OwnGrade['clock'] {
+  if (points >= outOf || adjusted !== 'no' || state !== 'open') return 'needless';
+  return dueMs !== null && !excused && dueMs - nowMs < dayMs ? 'urgent' : 'needed';
+}
+
+/** Homework that is worth nothing has no points to show, unless an instructor gave it some. An exam always shows. */
+export const isWorthShowing = ({ points, outOf, exam }: OwnGrade): boolean => outOf > 0 || points > 0 || exam !== null;

@@ -1,0 +1,101 @@
+/** What cohorts' courses hold about an account. An exam that keeps its kata secret appears by its title alone. */
+import { findKata } from '#content/catalogue.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+
+interface Named {
+  /** Null while it is secret. */
+  kata: string | null;
+  title: string;
+}
+
+/** Names the assignments of the account's cohorts. A removed exam stays secret too, because it may be restored. */
+async function selectNaming(accountId: string): Promise<(cohortId: string, id: string) => Named> {
+  const [rows, sittings] = await Promise.all([
+    database().assignment.findMany({ where: { cohort: { memberships: { some: { accountId } } } } }),
+    database().attempt.findMany({
+      where: { accountId, sitting: { not: null } },
+      select: { examCohortId: true, assignment: true },
+    }),
+  ]);
+  return (cohortId, id) => {
+    const row = rows.find((one) => one.cohortId === cohortId && one.id === id);
+    const kata = row?.kata ?? id;
+    if (!row?.title) return { kata, title: findKata(kata)?.title ?? kata };
+    const hasSat = sittings.some((one) => one.examCohortId === cohortId && one.assignment === id);
+    return { kata: row.examMinutes === null || row.examNamed || hasSat ? kata : null, title: row.title };
+  };
+}
+
+const about = { cohortId: true, assignment: true } as const;
+
+/** Replaces each row's assignment, whose id names the kata. */
+async function named(accountId: string, rows: readonly { cohortId: string; assignment: string }[]): Promise<object[]> {
+  const nameOf = await selectNaming(accountId);
+  return rows.map(({ cohortId, assignment, ...row }) => ({ ...row, ...nameOf(cohortId, assignment) }));
+}
+
+const cohort = { select: { name: true, timeZone: true } } as const;
+
+export const adjustments = async (accountId: string): Promise<object[]> =>
+  named(
+    accountId,
+    await database().adjustment.findMany({
+      where: { accountId },
+      orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
+      select: { cohort, ...about, points: true, outOf: true, due: true, reason: true, createdAt: true },
+    }),
+  );
+
+export const excusedLateness = async (accountId: string): Promise<object[]> =>
+  named(
+    accountId,
+    await database().excuse.findMany({
+      where: { accountId },
+      select: { cohort: { select: { name: true } }, ...about, excusedAt: true },
+    }),
+  );
+
+export const otherWindows = async (accountId: string): Promise<object[]> =>
+  named(
+    accountId,
+    await database().otherWindow.findMany({
+      where: { accountId },
+      orderBy: [{ opens: 'asc' }, { id: 'asc' }],
+      select: { cohort, ...about, opens: true, due: true, closes: true, sitting: true },
+    }),
+  );
+
+export async function cohorts(accountId: string): Promise<object[]> {
+  const nameOf = await selectNaming(accountId);
+  const rows = await database().membership.findMany({
+    where: { accountId },
+    select: {
+      cohortId: true,
+      cohort: { select: { name: true } },
+      role: true,
+      joinedAt: true,
+      leftAt: true,
+      sharesSince: true,
+      gradesStaySince: true,
+      finalGrades: true,
+      extraPercent: true,
+      extraMinutes: true,
+    },
+  });
+  return rows.map(({ cohortId, ...row }) => ({
+    ...row,
+    finalGrades: row.finalGrades && withoutSecrets(row.finalGrades, (id) => nameOf(cohortId, id)),
+  }));
+}
+
+/** A grade's place in the list and its number of stages would also give the kata away. */
+function withoutSecrets(stored: Prisma.JsonValue, nameOf: (id: string) => Named): object {
+  const final = stored as { grades: { assignment?: string; kata: string; title: string }[] };
+  const isSecret = ({ assignment, kata }: (typeof final.grades)[number]) => nameOf(assignment ?? kata).kata === null;
+  const secret = final.grades
+    .filter(isSecret)
+    .map((grade) => ({ ...grade, assignment: null, kata: null, shares: null }))
+    .toSorted((one, other) => one.title.localeCompare(other.title));
+  return { ...final, grades: [...final.grades.filter((grade) => !isSecret(grade)), ...secret] };
+}

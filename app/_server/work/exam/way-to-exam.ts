@@ -1,0 +1,23 @@
+/** When a kata's page gives way to the page that starts exams. */
+import { now } from '#domain/clock.ts';
+import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
+import { examClosing, ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import { listOwnMemberships } from '#server/cohorts/cohort/own-memberships.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectOptionalTrial } from './offer.ts';
+
+/**
+ * That page's address, if a due exam closes the kata or the query asks for a trial. `exam` and `trial` both name a
+ * cohort. A learner who follows an instructor's link to a trial gets their own page.
+ */
+export async function selectWayToExam(
+  actor: Actor,
+  kata: string,
+  { exam, trial = exam, assignment = kata }: { exam?: unknown; trial?: unknown; assignment?: unknown },
+): Promise<string | null> {
+  if (actor.seat) return null;
+  const exams = ownExamsOf(ownCoursesOf(await listOwnMemberships(actor.id)), now().getTime());
+  if (examClosing(exams, kata)) return '/exam';
+  const offer = await selectOptionalTrial(actor, trial, assignment);
+  return offer && `/exam?trial=${offer.cohort.id}&assignment=${assignment as string}`;
+}
