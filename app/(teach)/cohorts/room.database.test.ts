@@ -1,6 +1,7 @@
 /** An exam's room, and the way to it from its cohort's page. */
 import { randomUUID } from 'node:crypto';
 import { beforeAll, expect, it, vi } from 'vitest';
+import { findKata } from '#content/catalogue.ts';
 import { readStages } from '#content/kata-files/read-stages.ts';
 import { withClock } from '#domain/clock.ts';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
@@ -8,11 +9,11 @@ import { database } from '#server/database.ts';
 import { selectOptionalRoom } from '#server/summaries/room/select-room.ts';
 import { finished, report, someHall } from '#server/summaries/room/testing/hall.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { examKata as kata, examMinute, storeSitting } from '#server/testing/exam.ts';
+import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { readPage } from '#server/testing/read-page.tsx';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
 import { checkNumberOf } from '#server/work/seat/waiting.ts';
-import RoomPage from './[id]/exams/[kata]/page.tsx';
+import RoomPage from './[id]/exams/[assignment]/page.tsx';
 import CohortPage from './[id]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
@@ -23,7 +24,9 @@ const spare = randomUUID();
 const stages = (await readStages()).get(kata)!;
 
 const readAt = (minute: number, page = RoomPage) =>
-  withClock(examMinute(minute), () => readPage(page, hall.instructor, { params: { id: hall.cohort, kata } }));
+  withClock(examMinute(minute), () =>
+    readPage(page, hall.instructor, { params: { id: hall.cohort, assignment: kata } }),
+  );
 
 beforeAll(async () => {
   hall = await someHall();
@@ -44,7 +47,7 @@ beforeAll(async () => {
   await database().change.create({ data: rejoined });
   await hall.join('Ed', { joinedAt: examMinute(3), extraPercent: 50 });
   const { id: accountId } = await hall.join('Flo');
-  const window = { cohortId, kata, accountId, opens: '2026-03-02T09:00', closes: '2026-03-02T10:00' };
+  const window = { cohortId, assignment: kata, accountId, opens: '2026-03-02T09:00', closes: '2026-03-02T10:00' };
   await database().otherWindow.create({ data: window });
   await hall.join('Gone', { leftAt: examMinute(-5) });
   const invitation = { cohortId, name: 'Hal', email: 'hal@example.test', code: spare, invitedAt: examMinute(-90) };
@@ -59,13 +62,13 @@ it('the room lists everybody, with those who need the instructor first', async (
     `Check number ${checkNumberOf(spare)} Ben Unknown browser First browser silent since 10:12 Admit`,
     'Ben Silent since 10:12 · No stage judged yet 10:00 left Grant minutes',
     `Ada Stage 2 of ${stages.length}: ${stages[1]!.title} 10:00 left Grant minutes`,
-    'Ed Joined during the window (10:03) · 15 min of extra time Another window',
-    'Flo Window: Mon 2 Mar, 09:00 to 10:00 Another window',
+    'Ed Joined during the window (10:03) · 15 min of extra time Other dates',
+    'Flo Window: Mon 2 Mar, 09:00 to 10:00 Other dates',
     'Di Rejoined during the window (10:00) · Finished 10:05 Being judged Reopen Allow a resit',
     'Cy Left the cohort · Finished 10:05 40 of 40 points Reopen',
   ]);
   expect(page.text).toMatch(/1 person on the roster must join, or be matched to a learner above: .Hal/);
-  expect(page.targetsOf('Try it')).toEqual([`/katas/${kata}?trial=${hall.cohort}`]);
+  expect(page.targetsOf('Try it')).toEqual([`/katas/${kata}?exam=${hall.cohort}&assignment=${kata}`]);
 });
 
 it('a learner is absent once their own window closes, and done even if no worker has ended their attempt', async () => {
@@ -94,6 +97,22 @@ it('another cohort’s page offers no minutes for the exam', async () => {
 it('only an exam has a room, and only for its cohort’s managers', async () => {
   expect(await selectOptionalRoom(hall.instructor, hall.cohort, 'logical-clocks')).toBeNull();
   expect(await selectOptionalRoom((await someHall()).instructor, hall.cohort, kata)).toBeNull();
+});
+
+it('a final has a room of its own beside a midterm on its kata, and folds the kata away', async () => {
+  const { cohort, instructor, seat, grantAt } = await someHall();
+  const assignment = `${kata}--2`;
+  await storeExam(cohort, { number: 2, title: 'Final' });
+  await seat('Ada', finished);
+  const ben = await seat('Ben', { assignment });
+  expect((await grantAt(5, [ben])).kind).toBe('refused');
+  const page = await withClock(examMinute(5), () =>
+    readPage(RoomPage, instructor, { params: { id: cohort, assignment } }),
+  );
+  expect(page.each('h1')).toEqual(['Exam: Final']);
+  expect(page.each('h2')).toEqual(['Silent 1', 'Not started 1']);
+  expect(page.each('details')).toContain(`Show ${findKata(kata)!.title}`);
+  expect(page.targetsOf('Results')).toEqual([`/cohorts/${cohort}/assignments/${assignment}`]);
 });
 
 it('more learners cost the room no more statements', async () => {

@@ -4,7 +4,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
 
-/** The kata of the learner's latest exam. Null if they sat none, or the actor does not manage the cohort. */
+/** The id of the learner's latest exam. Null if they sat none, or the actor does not manage the cohort. */
 export async function selectOptionalLastExam(
   actor: Actor,
   cohortId: string,
@@ -14,7 +14,7 @@ export async function selectOptionalLastExam(
   const found = await database().attempt.findFirst({
     where: { accountId, examCohortId: cohortId, ...satFor(actor) },
     orderBy: { startedAt: 'desc' },
-    select: { kata: true },
+    select: { assignment: true },
   });
-  return found?.kata ?? null;
+  return found?.assignment ?? null;
 }

@@ -1,7 +1,8 @@
 /** One learner's exam as an instructor marks it: the grade, the last code and its verdict, and who comes next. */
-import { findKata } from '#content/catalogue.ts';
+import { findAssignment, type Assignment } from '#content/course/course.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { inTime } from '#domain/attempt/state.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
@@ -19,7 +20,7 @@ export interface Examinee {
 
 export interface MarkingPlace {
   cohort: ManagedCohort;
-  kata: string;
+  exam: Assignment;
   learner: Examinee;
   /** Everybody who has started the exam, in the room's order. */
   examinees: Examinee[];
@@ -43,34 +44,36 @@ export interface Marking {
 
 const byName = new Intl.Collator('en');
 
-/** Null unless the actor manages the open cohort, and the learner has started its exam in this kata. */
+/** Null unless the actor manages the open cohort, and the learner has started this exam of its course. */
 export async function selectOptionalMarkingPlace(
   actor: Actor,
-  { id, kata, account }: { id: string; kata: string; account: string },
+  { id, assignment, account }: { id: string; assignment: string; account: string },
 ): Promise<MarkingPlace | null> {
   const cohort = await selectManagedCohort(actor, id);
-  if (cohort === null || cohort.archived || !findKata(kata)) return null;
+  if (cohort === null || cohort.archived) return null;
+  const exam = findAssignment(await readCourse(database(), id), assignment);
+  if (!exam?.supervised) return null;
   const rows = await database().account.findMany({
     where: {
       removedAt: null,
       memberships: { some: { cohortId: id, role: 'learner' } },
-      attempts: { some: { examCohortId: id, kata, sitting: { not: null } } },
+      attempts: { some: { examCohortId: id, assignment, sitting: { not: null } } },
     },
     select: { id: true, name: true },
     orderBy: { id: 'asc' },
   });
   const examinees = rows.toSorted((one, other) => byName.compare(one.name, other.name));
   const learner = examinees.find((one) => one.id === account);
-  return learner ? { cohort, kata, learner, examinees } : null;
+  return learner ? { cohort, exam, learner, examinees } : null;
 }
 
-/** Null if the kata is no longer an exam. */
+/** Null if the assignment has just ceased to be an exam. */
 export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): Promise<Marking | null> {
-  const { cohort, kata, learner } = place;
+  const { cohort, exam, learner } = place;
   const [{ learners }, row] = await Promise.all([
     readGrades(database(), cohort.id, [learner.id]),
     database().attempt.findFirst({
-      where: { examCohortId: cohort.id, accountId: learner.id, kata, sitting: { not: null } },
+      where: { examCohortId: cohort.id, accountId: learner.id, assignment: exam.id, sitting: { not: null } },
       orderBy: { sitting: 'desc' },
       include: {
         submissions: {
@@ -82,10 +85,10 @@ export async function selectOptionalMarking(actor: Actor, place: MarkingPlace): 
       },
     }),
   ]);
-  const grade = learners.get(learner.id)?.grades.find((one) => one.kata === kata);
+  const grade = learners.get(learner.id)?.grades.find((one) => one.assignment === exam.id);
   if (row === null || !grade?.exam) return null;
   const [draft] = row.drafts;
-  const code = await selectCode(actor, { kata, attempt: row.id }, lastToShow(row.submissions)?.id);
+  const code = await selectCode(actor, { kata: exam.kata, attempt: row.id }, lastToShow(row.submissions)?.id);
   return {
     grade,
     attempt: { id: row.id, sitting: row.sitting!, submissions: row.submissions.length, hints: row.hintUses.length },

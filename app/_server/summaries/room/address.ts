@@ -1,2 +1,2 @@
 /** The address of an exam's room. Each learner's marking page lies below it. */
-export const roomAddress = (cohort: string, kata: string): string => `/cohorts/${cohort}/exams/${kata}`;
+export const roomAddress = (cohort: string, assignment: string): string => `/cohorts/${cohort}/exams/${assignment}`;

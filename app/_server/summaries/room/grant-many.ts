@@ -48,14 +48,14 @@ async function grantNow(actor: Actor, given: ExamGrant, { archived }: ManagedCoh
 const only = (wanted: Sitting['state'], sittings: readonly Sitting[]): Sitting[] =>
   sittings.filter(({ state }) => state === wanted);
 
-const listSittings = (actor: Actor, { cohort, kata, attempts, key }: ExamGrant): Promise<Sitting[]> =>
+const listSittings = (actor: Actor, { cohort, assignment, attempts, key }: ExamGrant): Promise<Sitting[]> =>
   database().$select`
     select own.id, name,
       case when exists (select from "Grant" where id = ${grantId(key, Prisma.sql`own.id`)}) then 'granted'
         when "endedAt" is null then 'running' else 'ended' end as state
     from "Attempt" as own join "Account" on "Account".id = "accountId"
-    where own.id in (select unnest(${uuids(attempts)})) and "examCohortId" = ${cohort}::uuid and kata = ${kata}
-      and sitting is not null and "accountId" <> ${actor.id}::uuid
+    where own.id in (select unnest(${uuids(attempts)})) and "examCohortId" = ${cohort}::uuid
+      and assignment = ${assignment} and sitting is not null and "accountId" <> ${actor.id}::uuid
     order by name`;
 
 /** Also locks the rows that the log points at, because its foreign keys would otherwise wait for them. */

@@ -1,7 +1,7 @@
 /** What granting minutes and reopening share. Both name their attempts, so they reach only those that the page showed. */
 import { z } from 'zod';
-import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
+import { assignmentKeySchema } from '#contract/teaching/assignment-key.ts';
 import { grouped } from '#contract/text/counted.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { missing, type Refused } from '#server/refusal.ts';
@@ -11,9 +11,7 @@ import { minutesSchema } from '#server/work/attempt/grant.ts';
 /** About as many as fit in a request (contract/access/body-limits.ts). */
 const attemptsMax = 20_000;
 
-export const moreTimeSchema = z.object({
-  cohort: z.uuid(missing.cohort).toLowerCase(),
-  kata: z.string().refine((slug) => findKata(slug) !== undefined, missing.kata),
+export const moreTimeSchema = assignmentKeySchema.extend({
   attempts: z
     .array(z.uuid(missing.attempt))
     .min(1, 'Choose at least one learner.')

@@ -22,7 +22,7 @@ interface Row extends SittingFacts {
 export type ExamLearner = Row & { enrolment: Enrolment };
 
 /** The cohort's learners, and former ones who have a sitting. */
-export async function readLearners(cohortId: string, kata: string, zone: string): Promise<ExamLearner[]> {
+export async function readLearners(cohortId: string, assignment: string, zone: string): Promise<ExamLearner[]> {
   const rows = await readBulk<Row & EnrolmentRow>(
     database(),
     Prisma.sql`
@@ -39,7 +39,8 @@ export async function readLearners(cohortId: string, kata: string, zone: string)
       join "Account" learner on learner.id = m."accountId"
       left join lateral (
         select * from "Attempt"
-        where "examCohortId" = m."cohortId" and "accountId" = m."accountId" and kata = ${kata} and sitting is not null
+        where "examCohortId" = m."cohortId" and "accountId" = m."accountId" and assignment = ${assignment}
+          and sitting is not null
         order by sitting desc limit 1) as a on true
       left join (
         select "aboutId", json_agg(${ms('at')} order by at) as "rejoinedMs" from "Change"

@@ -117,7 +117,7 @@ it('only a manager of the exam’s open cohort reopens an attempt, and never the
   expect(await other.reopenAt(40, [ada])).toEqual(refused(missing.attempt));
   expect((await hall.reopenAt(40, [ada], { ...ada.learner, operator: true })).message).toContain('your own exam');
   await storeExam(hall.cohort, { examMinutes: null });
-  expect(await hall.reopenAt(40, [ada])).toEqual(refused('This kata is no longer an exam.'));
+  expect(await hall.reopenAt(40, [ada])).toEqual(refused('This assignment is no longer an exam.'));
   await hall.archive();
   expect(await hall.reopenAt(40, [ada])).toEqual(refused('This cohort is archived.'));
 });

@@ -1,8 +1,10 @@
 /** Reopens sittings for some minutes from now. Each keeps its attempt, its browser, its work and its verdicts. */
+import { findAssignment } from '#content/course/course.ts';
 import { counted } from '#contract/text/counted.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { denied, type Decision } from '#domain/decision.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { tell } from '#domain/queue.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { eachWhenFree } from '#prisma/give-way.ts';
@@ -25,10 +27,10 @@ export const reopen = (caller: Caller, given: unknown): Promise<TimeGiven> =>
 
 /** Each learner gets a transaction and a full clock of their own. Repeating an interrupted request does the rest. */
 async function reopenEach(actor: Actor, input: MoreTime): Promise<TimeGiven> {
-  const { cohort, kata, attempts, minutes } = input;
+  const { cohort, assignment, attempts, minutes } = input;
   const sittings = await database().attempt.findMany({
-    where: { id: { in: attempts }, examCohortId: cohort, kata, sitting: { not: null } },
-    select: { id: true, accountId: true, account: { select: { name: true } } },
+    where: { id: { in: attempts }, examCohortId: cohort, assignment, sitting: { not: null } },
+    select: { id: true, accountId: true, kata: true, account: { select: { name: true } } },
     orderBy: { id: 'asc' },
   });
   if (sittings.length === 0) return refused(missing.attempt);
@@ -52,17 +54,17 @@ async function reopenEach(actor: Actor, input: MoreTime): Promise<TimeGiven> {
 async function reopenOne(
   transaction: Prisma.TransactionClient,
   actor: Actor,
-  { id, accountId }: Pick<Attempt, 'id' | 'accountId'>,
-  { cohort, kata, attempts, minutes }: MoreTime,
+  { id, accountId, kata }: Pick<Attempt, 'id' | 'accountId' | 'kata'>,
+  { cohort, assignment, attempts, minutes }: MoreTime,
 ): Promise<Decision> {
   const running = await takeExamTurn(transaction, accountId);
   const newest = await lockNewest(transaction, accountId, kata);
   const sitting = newest?.id === id ? newest : await lockAttempt(transaction, accountId, id);
   if (sitting === null || newest === null) return denied(missing.attempt);
-  const resits = { examCohortId: cohort, accountId, kata, sitting: { gt: sitting.sitting! } };
-  const exams = { cohortId: cohort, kata, isSet: true, examMinutes: { not: null } };
+  const resits = { examCohortId: cohort, accountId, assignment, sitting: { gt: sitting.sitting! } };
+  const exam = findAssignment(await readCourse(transaction, cohort), assignment);
   const facts = {
-    isExam: (await transaction.assignment.count({ where: exams })) > 0,
+    isExam: exam?.supervised ?? false,
     hasResat: (await transaction.attempt.count({ where: resits })) > 0,
     sitsAnother: running !== null && running.id !== id,
     isAlone: attempts.length === 1,
@@ -77,7 +79,7 @@ async function reopenOne(
   // This clock starts now, even if the learner never saw the task.
   const data = { ...reopenedTimes(sitting, minutes, at), number, leewayMs: null };
   await transaction.attempt.update({ where: { id }, data });
-  const detail = { kata, attempt: id, minutes };
+  const detail = { kata, title: exam!.title, attempt: id, minutes };
   await keepChange(transaction, { kind: 'exam-reopened', detail, by: actor.id, cohort, about: accountId });
   await tell(transaction, { kind: 'attempt', id });
   return decision;

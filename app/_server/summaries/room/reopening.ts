@@ -8,7 +8,7 @@ import type { Attempt } from '#prisma/generated/client.ts';
 type Sitting = AttemptTimes & Pick<Attempt, 'accountId' | 'standardDeadlineAt'>;
 
 interface Facts {
-  /** Whether the course still sets the kata as an exam. */
+  /** Whether the course still has the exam. */
   isExam: boolean;
   hasResat: boolean;
   sitsAnother: boolean;
@@ -20,7 +20,7 @@ interface Facts {
 export function mayReopen(actor: { id: string }, sitting: Sitting, facts: Facts, at: Date): Decision {
   const state = attemptState(sitting, at);
   if (sitting.accountId === actor.id) return denied('You can’t reopen your own exam.');
-  if (!facts.isExam) return denied('This kata is no longer an exam.');
+  if (!facts.isExam) return denied('This assignment is no longer an exam.');
   if (state.kind === 'open') return denied('They’re already writing.');
   if (facts.hasResat) return denied('They have started a resit since.');
   if (facts.sitsAnother) return denied('They’re sitting another exam now.');

@@ -1,6 +1,6 @@
 /** One learner's line in the room. It holds nothing of their other work. Pure. */
-import type { Course } from '#content/course/course.ts';
-import { examOf, type OwnExam } from '#content/course/exam.ts';
+import type { Assignment } from '#content/course/course.ts';
+import { examOf, otherExamWindow, type OwnExam } from '#content/course/exam.ts';
 import type { Grade } from '#content/course/grade.ts';
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { tryIn } from '#content/trouble/stored-try.ts';
@@ -32,8 +32,7 @@ export interface RoomRow {
 }
 
 export interface RoomTerms {
-  kata: string;
-  course: Course;
+  assignment: Assignment;
   stages: readonly { id: string }[];
   sections: ReadonlyMap<string, string>;
   gradeOf: (account: string) => Grade | undefined;
@@ -51,21 +50,20 @@ export function rowsOf(learners: readonly ExamLearner[], terms: RoomTerms): Room
 
 function rowOf(learner: ExamLearner, terms: RoomTerms): Omit<RoomRow, 'email'> {
   const { id, name, enrolment, verdict } = learner;
-  const { kata, course, nowMs } = terms;
-  const isOfKata = (one: { kata: string }): boolean => one.kata === kata;
-  const exam = examOf(kata, course, enrolment, nowMs)!;
+  const { assignment, nowMs } = terms;
+  const exam = examOf(assignment, enrolment, nowMs);
   const place = placeOf(exam, learner, nowMs);
-  const window = enrolment.windows.find(isOfKata);
+  const window = otherExamWindow(assignment, enrolment);
   const grade = place.kind === 'done' ? terms.gradeOf(id) : undefined;
   return {
     id,
     name,
     section: terms.sections.get(id) ?? null,
     place,
-    sittings: enrolment.sittings.findLast(isOfKata)?.number ?? 0,
+    sittings: enrolment.sittings.findLast((one) => one.assignment === assignment.id)?.number ?? 0,
     hasLeft: enrolment.leftMs !== null,
     arrival: arrivalOf(learner, exam),
-    window: window ? { opensMs: window.opensMs, closesMs: window.closesMs } : null,
+    window: window ? { opensMs: window.opensMs!, closesMs: window.closesMs! } : null,
     minutesAdded: 'attempt' in place ? learner.minutesGranted : exam.extraMinutes,
     stage: verdict && (verdict.outcome === 'passed' ? 'passed' : stageAt(tryIn(verdict), terms.stages)),
     grade: grade ? briefly(grade) : null,

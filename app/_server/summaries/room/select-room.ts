@@ -1,10 +1,9 @@
 /** Reads an exam's room, in a fixed number of queries. */
-import type { Exam } from '#content/course/course.ts';
+import { findAssignment, type Assignment } from '#content/course/course.ts';
 import { readStages } from '#content/kata-files/read-stages.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
-import { earnsByStages } from '#server/cohorts/assignment/exam-stake.ts';
 import { selectManagedCohort, type ManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
 import { database } from '#server/database.ts';
@@ -17,8 +16,7 @@ export type Waiter = WaitingBrowser & { learner: RoomRow };
 
 export interface Room {
   cohort: ManagedCohort;
-  kata: string;
-  exam: Exam & { points: number; partial: boolean; roomCode: string | null };
+  exam: Assignment & { roomCode: string | null };
   /** The usual one. */
   window: RoomWindow;
   zone: string;
@@ -32,37 +30,36 @@ export interface Room {
   nowMs: number;
 }
 
-/** Null unless the actor manages the cohort, it is open, and it sets the kata as an exam. */
-export async function selectOptionalRoom(actor: Actor, cohortId: string, kata: string): Promise<Room | null> {
+/** Null unless the actor manages the cohort, it is open, and the assignment is one of its exams. */
+export async function selectOptionalRoom(actor: Actor, cohortId: string, id: string): Promise<Room | null> {
   const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
   const course = await readCourse(database(), cohortId);
-  const isOfKata = (one: { kata: string }): boolean => one.kata === kata;
-  const set = course.katas.find(isOfKata);
-  if (!set?.exam) return null;
+  const assignment = findAssignment(course, id);
+  if (!assignment?.supervised) return null;
+  const isOfExam = (one: { assignment: string }): boolean => one.assignment === id;
 
   const nowMs = now().getTime();
-  const learners = await readLearners(cohortId, kata, course.zone);
-  const examined = learners.filter(({ enrolment }) => enrolment.sittings.some(isOfKata));
-  const accounts = examined.map(({ id }) => id);
-  const attempts = examined.map(({ enrolment }) => enrolment.sittings.findLast(isOfKata)!.attempt);
-  const [graded, waiting, sections, kataStages, assignment, unjoined] = await Promise.all([
+  const learners = await readLearners(cohortId, id, course.zone);
+  const examined = learners.filter(({ enrolment }) => enrolment.sittings.some(isOfExam));
+  const accounts = examined.map((learner) => learner.id);
+  const attempts = examined.map(({ enrolment }) => enrolment.sittings.findLast(isOfExam)!.attempt);
+  const [graded, waiting, sections, kataStages, stored, unjoined] = await Promise.all([
     readGrades(database(), cohortId, accounts, { course }),
     listWaiting(attempts),
     readSections(cohortId),
-    readStages(() => course.languages?.[0]),
-    database().assignment.findFirst({ where: { cohortId, kata }, select: { roomCode: true } }),
+    readStages(() => assignment.languages[0]),
+    database().assignment.findFirst({ where: { cohortId, id }, select: { roomCode: true } }),
     listUnjoined(cohortId),
   ]);
-  const stages = kataStages.get(kata) ?? [];
-  const gradeOf = (account: string) => graded.learners.get(account)?.grades.find(isOfKata);
-  const rows = rowsOf(learners, { kata, course, stages, sections, gradeOf, nowMs });
+  const stages = kataStages.get(assignment.kata) ?? [];
+  const gradeOf = (account: string) => graded.learners.get(account)?.grades.find(isOfExam);
+  const rows = rowsOf(learners, { assignment, stages, sections, gradeOf, nowMs });
   const writers = new Map(rows.flatMap((row) => (row.place.kind === 'writing' ? [[row.place.attempt, row]] : [])));
   return {
     cohort,
-    kata,
-    exam: { ...set.exam, points: set.points, partial: earnsByStages(set), roomCode: assignment?.roomCode ?? null },
-    window: course.windows.find(isOfKata)!,
+    exam: { ...assignment, roomCode: stored?.roomCode ?? null },
+    window: { opensMs: assignment.opensMs!, closesMs: assignment.closesMs! },
     zone: course.zone,
     stages: stages.map(({ title }) => title),
     rows,

@@ -2,13 +2,15 @@
 import type { Course } from '#content/course/course.ts';
 import { graceMs } from '#contract/attempt/attempt.ts';
 import { now } from '#domain/clock.ts';
-import { windowOf } from '#domain/grade/exam-windows.ts';
+import { datesOf } from '#domain/grade/other-windows.ts';
 import { database } from '#server/database.ts';
 import { listWaiting } from '#server/work/seat/waiting.ts';
 import type { RoomWindow } from './room-row.ts';
 
 export interface RoomSummary {
-  kata: string;
+  /** Its id. */
+  assignment: string;
+  title: string;
   /** A window that is open now, or else the next, or else the usual one. */
   window: RoomWindow;
   zone: string;
@@ -18,23 +20,33 @@ export interface RoomSummary {
 
 /** A cohort without exams costs no statement. */
 export async function listRoomSummaries(cohortId: string, course: Course): Promise<RoomSummary[]> {
-  if (course.windows.length === 0) return [];
+  const exams = course.assignments.filter(({ supervised }) => supervised);
+  if (exams.length === 0) return [];
   const { zone } = course;
   const nowMs = now().getTime();
   const isRunning = { sitting: { not: null }, endedAt: null, deadlineAt: { gte: new Date(nowMs - graceMs) } };
   const [others, running] = await Promise.all([
-    database().otherWindow.findMany({ where: { cohortId }, distinct: ['kata', 'opens', 'closes'] }),
-    database().attempt.findMany({ where: { examCohortId: cohortId, ...isRunning }, select: { id: true, kata: true } }),
+    database().otherWindow.findMany({
+      where: { cohortId, opens: { not: null }, closes: { not: null } },
+      distinct: ['assignment', 'opens', 'closes'],
+    }),
+    database().attempt.findMany({
+      where: { examCohortId: cohortId, ...isRunning },
+      select: { id: true, assignment: true },
+    }),
   ]);
   const waiters = await listWaiting(running.map(({ id }) => id));
   const awaited = new Set(waiters.map(({ attempt }) => attempt));
-  const unclosed = [...course.windows, ...others.map((stored) => windowOf(stored, zone))]
-    .filter(({ closesMs }) => closesMs > nowMs)
-    .toSorted((one, other) => one.opensMs - other.opensMs);
-  return course.windows.map((usual) => {
-    const { kata } = usual;
-    const own = running.filter((one) => one.kata === kata);
-    const window = unclosed.find((one) => one.kata === kata) ?? usual;
-    return { kata, window, zone, writing: own.length, waiting: own.filter(({ id }) => awaited.has(id)).length };
+  return exams.map((exam) => {
+    const isOfExam = ({ assignment }: { assignment: string | null }): boolean => assignment === exam.id;
+    const windows = [exam, ...others.filter(isOfExam).map((stored) => datesOf(stored, zone))].map(
+      ({ opensMs, closesMs }) => ({ opensMs: opensMs!, closesMs: closesMs! }),
+    );
+    const [next] = windows
+      .filter(({ closesMs }) => closesMs > nowMs)
+      .toSorted((one, other) => one.opensMs - other.opensMs);
+    const own = running.filter(isOfExam);
+    const waiting = own.filter(({ id }) => awaited.has(id)).length;
+    return { assignment: exam.id, title: exam.title, window: next ?? windows[0]!, zone, writing: own.length, waiting };
   });
 }

@@ -47,12 +47,13 @@ export async function addMinutes(
         "standardDeadlineAt" = case when "standardDeadlineAt" < least("deadlineAt", ${at}::timestamptz)
           then "standardDeadlineAt" else "standardDeadlineAt" + added end
       from granted where id = "attemptId"
-      returning id, "accountId", kata, ${telling('attempt', Prisma.sql`id`)}
+      returning id, "accountId", kata, "examCohortId", assignment, ${telling('attempt', Prisma.sql`id`)}
     ), logged as (
       insert into "Change" (id, at, "byId", "byName", "cohortId", "aboutId", "aboutName", kind, detail)
       select ${changeId()}, ${at}::timestamptz, ${by}::uuid, (select name from "Account" where id = ${by}::uuid),
         ${cohort ?? null}::uuid, "accountId", (select name from "Account" where id = "accountId"),
-        ${kind}::text, jsonb_build_object('kata', kata, 'attempt', id, 'minutes', ${minutes}::int)
+        ${kind}::text, jsonb_strip_nulls(jsonb_build_object('kata', kata, 'attempt', id, 'minutes', ${minutes}::int,
+          'title', (select title from "Assignment" exam where (exam."cohortId", exam.id) = ("examCohortId", assignment))))
       from extended
       -- PostgreSQL delivers a transaction's equal notifications once.
       returning case when "cohortId" is not null then ${telling('cohort', Prisma.sql`"cohortId"`)} end

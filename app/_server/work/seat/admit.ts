@@ -63,9 +63,11 @@ function moveSeat(actor: Actor, { attempt: id, session }: Admission, { accountId
       create: { id: first, accountId, endedAt },
       update: { endedAt },
     });
+    const exam = await transaction.assignment.findFirst({ where: { cohortId, id: attempt.assignment! } });
+    const detail = { kata: attempt.kata, title: exam?.title ?? undefined, attempt: attempt.id };
     await keepChange(transaction, {
       kind: 'browser-admitted',
-      detail: { kata: attempt.kata, attempt: attempt.id },
+      detail,
       by: actor.id,
       cohort: cohortId,
       about: accountId,

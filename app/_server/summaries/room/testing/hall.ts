@@ -4,7 +4,7 @@ import { withClock } from '#domain/clock.ts';
 import type { Attempt, Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { examKata as kata, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
+import { examKata as assignment, examMinute, storeExam, storeSitting } from '#server/testing/exam.ts';
 import { someClass } from '#server/work/announcement/testing/class.ts';
 import { grantToMany } from '../grant-many.ts';
 import { reopen } from '../reopen.ts';
@@ -21,7 +21,12 @@ export async function someHall() {
     await database().account.update({ where: { id: learner.id }, data: { name } });
     return learner;
   };
-  const tenMinutes = (sittings: Attempt[]) => ({ cohort, kata, attempts: sittings.map(({ id }) => id), minutes: 10 });
+  const tenMinutes = (sittings: Attempt[]) => ({
+    cohort,
+    assignment,
+    attempts: sittings.map(({ id }) => id),
+    minutes: 10,
+  });
   return {
     cohort,
     instructor,

@@ -20,7 +20,7 @@ let dev: Actor;
 
 const sat = (learner: Actor) => storeSitting(learner, term.cohortId, { endedAt: examMinute(30), end: 'expired' });
 const read = (learner: Actor, reader = term.instructor) =>
-  readPage(MarkingPage, reader, { params: { id: term.cohortId, kata, account: learner.id } });
+  readPage(MarkingPage, reader, { params: { id: term.cohortId, assignment: kata, account: learner.id } });
 
 beforeAll(async () => {
   term = await someTerm();
@@ -54,7 +54,11 @@ test('marking goes by name, and includes a learner who shared nothing and has le
 });
 
 test('the marking page shows adjusted points with their reason', async () => {
-  await adjustAs(term.instructor, term.cohortId, [ben], { kata, points: '32', reason: 'Only KEEPTTL is missing.' });
+  await adjustAs(term.instructor, term.cohortId, [ben], {
+    assignment: kata,
+    points: '32',
+    reason: 'Only KEEPTTL is missing.',
+  });
   const { text } = await read(ben);
   expect(text).toContain('Points 32 of 40');
   expect(text).toContain('Adjusted from 0: Only KEEPTTL is missing.');

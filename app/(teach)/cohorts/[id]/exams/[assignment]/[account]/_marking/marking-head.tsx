@@ -1,22 +1,23 @@
 /** Whose exam it is, with Adjust and the way to the next learner. */
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { Pager } from '#app/(teach)/cohorts/_cohort/pager.tsx';
-import { titleOf } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Examinee, MarkingPlace } from '#server/summaries/marking/select-marking.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 
 export function MarkingHead({ place }: { place: MarkingPlace }) {
-  const { cohort, kata, learner, examinees } = place;
-  const room = roomAddress(cohort.id, kata);
+  const { cohort, exam, learner, examinees } = place;
+  const room = roomAddress(cohort.id, exam.id);
   const index = examinees.indexOf(learner);
   const linked = (other: Examinee | undefined) => (other ? { name: other.name, href: `${room}/${other.id}` } : null);
   return (
     <div className="flex flex-wrap items-end justify-between gap-x-8 gap-y-4">
       <div className="min-w-0">
-        <p className="text-13">
-          <Link href={room}>Exam: {titleOf(place)}</Link>
+        <p className="text-13 wrap-anywhere">
+          <Link href={room}>
+            Exam: <bdi>{visibleText(exam.title)}</bdi>
+          </Link>
         </p>
         <h1 className="mt-1 wrap-anywhere">
           <bdi>{visibleText(learner.name)}</bdi>
@@ -28,7 +29,7 @@ export function MarkingHead({ place }: { place: MarkingPlace }) {
           next={linked(examinees[index + 1])}
           place={`${index + 1} of ${examinees.length}`}
         />
-        <AdjustButton key={learner.id} cohort={cohort.id} learner={learner} kata={kata} hotkey />
+        <AdjustButton key={learner.id} cohort={cohort.id} learner={learner} assignment={exam.id} hotkey />
       </div>
     </div>
   );

@@ -17,12 +17,12 @@ import { MarkingFacts } from './_marking/marking-facts.tsx';
 import { MarkingHead } from './_marking/marking-head.tsx';
 
 interface MarkingPageProps {
-  params: Promise<{ id: string; kata: string; account: string }>;
+  params: Promise<{ id: string; assignment: string; account: string }>;
 }
 
 export async function generateMetadata({ params }: MarkingPageProps): Promise<Metadata> {
   const place = await selectOptionalMarkingPlace(await requireTeacher(), await params);
-  return place ? titled(place.learner.name, 'Exam', place.cohort.name) : notFoundTitle;
+  return place ? titled(place.learner.name, place.exam.title, place.cohort.name) : notFoundTitle;
 }
 
 export default async function MarkingPage({ params }: MarkingPageProps) {
@@ -45,7 +45,7 @@ export default async function MarkingPage({ params }: MarkingPageProps) {
           {code.kind === 'none' && <p className="text-ink-2">No code has been submitted in this attempt.</p>}
           {code.kind === 'hidden' && <HiddenNotes hidings={[code.by]} />}
           {code.kind === 'submitted' && (
-            <RuleGuideProvider guide={await selectRuleGuide(actor, place.kata)}>
+            <RuleGuideProvider guide={await selectRuleGuide(actor, place.exam.kata)}>
               <CodeAndVerdict
                 key={code.submission.id}
                 subject={{

@@ -2,10 +2,12 @@
 import { phaseOf, zoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { ExportMenu } from '#app/(teach)/cohorts/_cohort/export-menu.tsx';
 import { SubpageHead } from '#app/(teach)/cohorts/_cohort/subpage-head.tsx';
-import { OtherWindowsButton } from '#app/(teach)/cohorts/_windows/other-windows-button.tsx';
-import { titleOf } from '#content/course/grade.ts';
+import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
+import { findKata } from '#content/catalogue.ts';
+import { earnsByStages } from '#content/course/exam.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { resultsAddress } from '#server/summaries/results/address.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import type { Room } from '#server/summaries/room/select-room.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
@@ -14,25 +16,29 @@ import { Link } from '#ui/controls/link.tsx';
 const phaseWords = { upcoming: 'not open yet', open: 'open now', closed: 'closed' };
 
 export function RoomHead({ room }: { room: Room }) {
-  const { cohort, kata, exam, window, zone, rows, nowMs } = room;
+  const { cohort, exam, window, zone, rows, nowMs } = room;
   const phase = phaseOf(window, nowMs);
+  const kata = findKata(exam.kata)!.title;
   const first = rows.find(({ sittings }) => sittings > 0);
   const isOver = phase === 'closed' && rows.every(({ place }) => place.kind !== 'writing');
   return (
     <header className="room-head">
-      <div className="min-w-0">
-        <SubpageHead cohort={cohort} title={`Exam: ${titleOf(room)}`} />
+      <div className="min-w-0 wrap-anywhere">
+        <SubpageHead cohort={cohort} title={`Exam: ${visibleText(exam.title)}`} />
       </div>
       <div className="room-buttons">
-        <Link href={`/katas/${kata}?trial=${cohort.id}`} className={buttonClass()}>
+        <Link href={`/katas/${exam.kata}?exam=${cohort.id}&assignment=${exam.id}`} className={buttonClass()}>
           Try it
         </Link>
-        <OtherWindowsButton cohort={cohort.id} kata={kata} />
+        <OtherDatesButton cohort={cohort.id} assignment={exam.id} />
+        <Link href={resultsAddress(cohort.id, exam.id)} className={buttonClass()}>
+          Results
+        </Link>
         {first && (
           <>
             <ExportMenu cohort={cohort.id} archived={false} />
             <Link
-              href={`${roomAddress(cohort.id, kata)}/${first.id}`}
+              href={`${roomAddress(cohort.id, exam.id)}/${first.id}`}
               className={buttonClass({ look: isOver ? 'primary' : 'plain' })}
             >
               Mark
@@ -62,9 +68,23 @@ export function RoomHead({ room }: { room: Room }) {
           </dd>
         </div>
         <div>
+          <dt>Kata</dt>
+          <dd>
+            {/* The hall may see this page on a projector, for the room code. */}
+            {exam.examNamed ? (
+              kata
+            ) : (
+              <details>
+                <summary className="cursor-pointer text-ai">Show</summary>
+                {kata}
+              </details>
+            )}
+          </dd>
+        </div>
+        <div>
           <dt>Rules</dt>
           <dd>
-            {rulesOf(exam)}. <Link href={`/cohorts/${cohort.id}/dates`}>Change</Link>
+            {rulesOf(exam)}. {cohort.leads && <Link href={`/cohorts/${cohort.id}/course?edit=${exam.id}`}>Change</Link>}
           </dd>
         </div>
       </dl>
@@ -72,9 +92,9 @@ export function RoomHead({ room }: { room: Room }) {
   );
 }
 
-const rulesOf = ({ minutes, mode, hints, points, partial }: Room['exam']): string =>
+const rulesOf = (exam: Room['exam']): string =>
   [
-    counted(minutes, 'minute'),
-    mode === 'from-memory' ? 'from memory' : `hints ${hints ? 'on' : 'off'}`,
-    `${counted(points, 'point')} ${partial ? 'by stages' : 'for a pass'}`,
+    counted(exam.examMinutes!, 'minute'),
+    exam.examFromMemory ? 'from memory' : `hints ${exam.examHints ? 'on' : 'off'}`,
+    `${counted(exam.points, 'point')} ${earnsByStages(exam) ? 'by stages' : 'for a pass'}`,
   ].join(', ');

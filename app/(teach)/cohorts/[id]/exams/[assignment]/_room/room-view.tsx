@@ -20,7 +20,7 @@ import { RoomTools } from './room-tools.tsx';
 import { WaitingList } from './waiting-list.tsx';
 
 export function RoomView({ room, address, notice }: { room: Room; address: string; notice: Notice | null }) {
-  const { cohort, kata, zone, nowMs } = room;
+  const { cohort, exam, zone, nowMs } = room;
   const { refresh } = useRefresh();
   const [filter, setFilter] = useState<Filter>({ section: '', find: '' });
   const [asked, setAsked] = useState<Asked | null>(null);
@@ -77,7 +77,7 @@ export function RoomView({ room, address, notice }: { room: Room; address: strin
       {asked && (
         <RoomDialog
           asked={asked}
-          exam={{ cohort: cohort.id, kata }}
+          exam={{ cohort: cohort.id, assignment: exam.id }}
           clock={clock}
           onDone={finish}
           onClose={() => setAsked(null)}

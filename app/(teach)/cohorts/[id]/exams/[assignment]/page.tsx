@@ -14,7 +14,7 @@ import { RoomView } from './_room/room-view.tsx';
 import './_room/room.css';
 
 interface RoomPageProps {
-  params: Promise<{ id: string; kata: string }>;
+  params: Promise<{ id: string; assignment: string }>;
 }
 
 export async function generateMetadata({ params }: RoomPageProps): Promise<Metadata> {
@@ -23,10 +23,10 @@ export async function generateMetadata({ params }: RoomPageProps): Promise<Metad
 
 export default async function RoomPage({ params }: RoomPageProps) {
   const actor = await requireTeacher();
-  const { id, kata } = await params;
+  const { id, assignment } = await params;
   // Read the pulse first. Anything that happens during rendering then changes it, and the page refreshes.
   const pulse = await selectOptionalPulse(actor, id);
-  const room = await selectOptionalRoom(actor, id, kata);
+  const room = await selectOptionalRoom(actor, id, assignment);
   if (room === null || pulse === null) notFound();
   const notice = await selectOptionalNotice(room.cohort);
   return (
@@ -34,7 +34,7 @@ export default async function RoomPage({ params }: RoomPageProps) {
       <TopBar person={actor} />
       <main id="main" tabIndex={-1} className="page room outline-none">
         <RoomHead room={room} />
-        <RoomView room={room} address={roomAddress(id, kata)} notice={notice} />
+        <RoomView room={room} address={roomAddress(id, assignment)} notice={notice} />
       </main>
       <LiveCohort cohort={id} pulse={pulse} />
     </>

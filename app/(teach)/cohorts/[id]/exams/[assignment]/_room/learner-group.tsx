@@ -77,7 +77,7 @@ function LearnerLine({ row, room, address, clock, onAsk }: Setting & { row: Room
         {canReopen(row) && offer('Reopen', 'for', { kind: 'reopen', row })}
         {!isWriting(row) &&
           !row.hasLeft &&
-          offer(row.place.kind === 'done' ? 'Allow a resit' : 'Another window', 'for', window)}
+          offer(row.place.kind === 'done' ? 'Allow a resit' : 'Other dates', 'for', window)}
       </p>
     </li>
   );

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { MinutesDialog } from '#app/(teach)/cohorts/_activity/minutes-dialog.tsx';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
-import type { ExamKey } from '#contract/teaching/exam-window.ts';
+import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
@@ -14,7 +14,7 @@ import type { DoneRow } from './groups.ts';
 import { LearnerName } from './learner-name.tsx';
 
 export interface DialogSetting {
-  exam: ExamKey;
+  exam: AssignmentKey;
   clock: ZoneClock;
   onDone: (answer: { kind: 'done'; message: string }) => void;
   onClose: () => void;
