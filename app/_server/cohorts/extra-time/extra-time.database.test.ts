@@ -6,8 +6,11 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { after, deadlineAt, kata, started, startedAt } from '#server/testing/attempt.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { storeExam } from '#server/testing/exam.ts';
 import { grant } from '#server/work/attempt/grant.ts';
 import { selectOpenAttempt } from '#server/work/attempt/queries.ts';
+import { selectOptionalPlace } from '../cohort/learner-place.ts';
+import { listTimeLimits } from './queries.ts';
 import { extraTimeSchema, setExtraTime } from './set-extra-time.ts';
 
 withServerDatabase();
@@ -68,6 +71,18 @@ describe('extra time in advance', () => {
     await database().membership.updateMany({ where: { cohortId: left.id }, data: { leftAt: new Date() } });
     await started(learner, 'timed');
     expect(await clockOf(learner)).toMatchObject({ granted: [10] });
+  });
+
+  it('the dialog lists an exam with its own minutes, and homework with another cohort’s extra time', async () => {
+    const learner = await someActor();
+    const { id, instructor } = await someCohort(learner);
+    await (await someCohort(learner)).give(50, 0);
+    await storeExam(id, { kata, number: 2, title: 'Final', examMinutes: 60 });
+    const limits = await listTimeLimits((await selectOptionalPlace(instructor, id, learner.id))!);
+    expect(limits.filter((one) => one.id.startsWith(kata))).toMatchObject([
+      { minutes: 20, elsewhere: 10 },
+      { title: 'Final', minutes: 60, elsewhere: 0 },
+    ]);
   });
 
   it('extra time stays after the account that set it is deleted', async () => {

@@ -1,8 +1,11 @@
 /** Finds a learner's extra time, for their pages and their next attempt. */
-import { catalogue } from '#content/catalogue.ts';
+import { catalogue, findKata } from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
 import { extraMinutesOf, type ExtraTime } from '#contract/teaching/extra-time.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import type { LearnerPlace } from '../cohort/learner-place.ts';
 import { listOwnMemberships, learnsIn, type OwnMembership } from '../cohort/own-memberships.ts';
 
 /** The extra time from each open cohort that gives the learner any. `by` is the account that set it. */
@@ -42,5 +45,26 @@ export async function selectOwnKatas({ id }: { id: string }): Promise<readonly K
   return catalogue.map((kata) => {
     const more = extras.map((extra) => extraMinutesOf(extra, kata.limitMinutes));
     return { ...kata, limitMinutes: kata.limitMinutes + Math.max(0, ...more) };
+  });
+}
+
+export interface TimeLimit {
+  /** The assignment's, as is the title. */
+  id: string;
+  title: string;
+  /** Without extra time. */
+  minutes: number;
+  /** The extra minutes that the learner's other cohorts give. An exam takes only its own cohort's. */
+  elsewhere: number;
+}
+
+/** One per assignment of the place's course. Only for its instructors, because it lists every exam. */
+export async function listTimeLimits({ id: account, cohort }: LearnerPlace): Promise<TimeLimit[]> {
+  const [course, memberships] = await Promise.all([readCourse(database(), cohort.id), listOwnMemberships(account)]);
+  const others = extraTimesOf(memberships.filter(({ id }) => id !== cohort.id));
+  return course.assignments.map(({ id, title, kata, examMinutes }) => {
+    if (examMinutes !== null) return { id, title, minutes: examMinutes, elsewhere: 0 };
+    const minutes = findKata(kata)!.limitMinutes;
+    return { id, title, minutes, elsewhere: Math.max(0, ...others.map((extra) => extraMinutesOf(extra, minutes))) };
   });
 }

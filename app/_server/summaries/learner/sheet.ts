@@ -1,6 +1,7 @@
 /** A learner's activity as their instructors see it. Takes a fixed number of queries and reads at most one trace. */
 import { catalogue } from '#content/catalogue.ts';
-import type { Measured } from '#content/course/measure.ts';
+import { takesLanguage, type Course } from '#content/course/course.ts';
+import { measure, type Measured } from '#content/course/measure.ts';
 import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
 import type { IncidentTitles } from '#content/katas/outage-postmortem/own-incident.ts';
 import { forCohort } from '#content/standing/cohort-count.ts';
@@ -11,9 +12,12 @@ import type { SubmissionItem, WorkItem, WritingItem } from '#content/standing/wo
 import { stageAt } from '#content/trouble/stage-reached.ts';
 import { stuckWords, type StuckWords } from '#content/trouble/stuck-words.ts';
 import type { Try } from '#content/trouble/stuck.ts';
+import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { isKept } from '#server/cohorts/cohort/kept-work.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
+import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { selectScores } from '#server/work/level/wins.ts';
 import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
@@ -22,7 +26,6 @@ import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submissio
 import { listHidings } from '#server/work/visibility/hiding.ts';
 import { closingOf, maySeeOldWork, type Hiding } from '#server/work/visibility/policy.ts';
 import { stageIn } from '../board/learner-row.ts';
-import { readSyllabus } from '../board/syllabus.ts';
 import type { Student } from '../gradebook/gradebook.ts';
 import { selectLearnerGrades, type LearnerGrades } from '../gradebook/learner-grades.ts';
 import { selectRosterEntry } from '../gradebook/students.ts';
@@ -53,9 +56,8 @@ export interface SheetAttempt extends ExamAttempt, Around {
 interface Work {
   /** As the cohort counts it. */
   standing: Standing;
-  /** Null if the cohort's course is just the standard. */
   course: LearnerGrades | null;
-  /** As on the board, without the katas that they have passed. */
+  /** Without the katas that they have passed. */
   stages: readonly KataStage[];
   /** The most urgent first. */
   stuck: readonly StuckWords[];
@@ -112,7 +114,7 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
   const isSeen = (kata: string, attempt = ''): boolean => maySeeOldWork(hidings, { kata, attempt }).kind === 'allowed';
   const seen = work.filter(({ kata, attempt }) => isSeen(kata, attempt?.id));
   const attempts = (await withExams(all, place.cohort.id)).filter((attempt) => isSeen(attempt.kata, attempt.id));
-  const sittings = attempts.filter(({ stays }) => stays).toReversed();
+  const sittings = attempts.filter(({ sittingOf }) => sittingOf).toReversed();
   const about = { entry, titles, absences, sittings, hidings, hidden: hidings.map(({ kata }) => kata) };
   if (leftAt !== null) return { ...about, attempts: [], work: null, ...(await selectKept(place, leftAt, seen)) };
   const submitted = seen.filter((item) => item.kind === 'submission');
@@ -129,11 +131,9 @@ export async function selectLearnerSheet(actor: Actor, place: LearnerPlace): Pro
     .toReversed();
   const rest = { ...about, writings: writings.toReversed(), kept: null };
   if (!shares) return { ...rest, attempts: sheet.filter(({ end }) => end === null).map(clockOf), work: null };
-  const [course, { measured, ...stuck }, allScores] = await Promise.all([
-    selectLearnerGrades(place),
-    selectStuck(place, submissions),
-    selectScores(place),
-  ]);
+  const whole = await readCourse(database(), place.cohort.id);
+  const [course, allScores] = await Promise.all([selectLearnerGrades(place, whole), selectScores(place)]);
+  const { measured, ...stuck } = await selectStuck(place, whole, course, submissions);
   const scores = allScores.filter(({ kata }) => isSeen(kata));
   const stages = stagesOf(measured, today).filter(({ kata }) => isSeen(kata));
   return { ...rest, attempts: sheet, work: { standing: standingOf(work), course, stages, scores, ...stuck } };
@@ -176,17 +176,23 @@ const clockOf = (attempt: SheetAttempt): SheetAttempt => ({
   savedAt: null,
 });
 
+/** It measures against only the assignments that `shown` names, or a secret exam's kata would stand out. */
 async function selectStuck(
   { id, cohort }: LearnerPlace,
+  whole: Course,
+  shown: LearnerGrades | null,
   tries: readonly SheetSubmission[],
 ): Promise<Pick<Work, 'stuck' | 'trouble'> & { measured: Measured }> {
-  const [facts, syllabus, titleIn] = await Promise.all([
-    listLearnerFacts(cohort.id, [id]),
-    readSyllabus(cohort.id),
-    readRuleTitles(),
-  ]);
-  const measured = syllabus.measure(facts.get(id)!);
-  const counted = tries.filter(({ language }) => syllabus.course.languages?.includes(language) ?? true);
+  const [facts, titleIn] = await Promise.all([listLearnerFacts(cohort.id, [id], whole), readRuleTitles()]);
+  const named = new Set(shown?.grades.map(({ assignment }) => assignment));
+  const assignments = whole.assignments.filter((one) => named.has(one.id));
+  const activity = facts.get(id)!;
+  const grades = activity.grades.filter(({ assignment }) => named.has(assignment));
+  const measured = measure({ ...activity, grades }, { ...whole, assignments }, now());
+  const counted = tries.filter(({ kata, language }) => {
+    const own = assignments.filter((one) => one.kata === kata);
+    return own.length === 0 || own.some((one) => takesLanguage(one, language));
+  });
   const titleOf: TitleOfRule = (kata, rule) =>
     titleIn(kata, rule, counted.findLast((one) => one.kata === kata)?.language);
   const failed = failedTryOf(measured.stuck, counted);

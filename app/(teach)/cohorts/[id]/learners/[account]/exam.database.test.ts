@@ -27,8 +27,8 @@ test('the board says where each learner stands with an exam, and nothing of thei
     'exam: writing',
     'exam: sat, 24 of 40 points',
   ]);
-  expect(rows[3]!.work).toMatchObject({ seenMs: null, cells: [{ hidden: true }, { tries: 0 }] });
-  expect(board.rules).toEqual([]);
+  expect(rows[3]!.work).toMatchObject({ seenMs: null, cells: [{ hidden: true }, { points: 24 }] });
+  expect(board.lesson).toBeNull();
 });
 
 test('the page of a learner who shares only an exam leads to its marking page', async () => {

@@ -3,10 +3,12 @@ import SharedPage from '#app/(learn)/shared/[cohort]/page.tsx';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '#app/(teach)/testing/work.ts';
 import { levelSets } from '#content/level-sets.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
+import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { etcd, explain, pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
+import { selectLearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import type { PageText } from '#server/testing/page-text.ts';
 import { keepWin } from '#server/work/level/wins.ts';
@@ -67,13 +69,50 @@ it('an instructor sees a late pass in the cohort’s time zone, and whether it i
   await explain(ben, '2020-10-26T10:00Z', term.instructor);
   const late = await read(ben);
   expect(section(late, 'Course')).toBe(
-    'Course 20 of 25 points Raft leader election20 of 20 Met Late Due Sun 25 Oct, 23:59 Submitted Mon 26 Oct, 11:00 Leader election on etcd0 of 5 Not met Missing: a timed pass Times are in Berlin.',
+    'Course 20 of 25 points Raft leader election20 of 20 Met Late Due Sun 25 Oct, 23:59 Submitted Mon 26 Oct, 11:00 1 try, best time 1:00 Other dates Leader election on etcd0 of 5 Not met Missing: a timed pass Other dates Times are in Berlin.',
   );
   expect(section(late, 'Written work')).toContain('Accepted by Somebody');
   await database().excuse.create({
-    data: { cohortId: term.cohortId, accountId: ben.id, kata: raft, excusedAt: minutesAgo(1) },
+    data: { cohortId: term.cohortId, accountId: ben.id, assignment: raft, excusedAt: minutesAgo(1) },
   });
   expect(section(await read(ben), 'Course')).toMatch(/Met Due .* Lateness excused Undo/);
+});
+
+it('an instructor sees a learner’s own dates, and why their pass does not count', async () => {
+  const cohortId = term.cohortId;
+  const terms = { title: 'Raft', closes: '2020-10-26T23:59' };
+  await database().assignment.updateMany({ where: { cohortId, id: raft }, data: terms });
+  await database().otherWindow.create({
+    data: { cohortId, assignment: raft, accountId: ben.id, opens: '2020-10-21T09:00' },
+  });
+  await pass(ben, raft, '2020-10-20T10:00Z');
+  expect(section(await read(ben), 'Course')).toContain(
+    'before the opening doesn’t count Opens Wed 21 Oct, 09:00 Due Sun 25 Oct, 23:59 Closes Mon 26 Oct, 23:59',
+  );
+});
+
+it('a learner’s own page is the same whichever kata an unnamed exam has', async () => {
+  const cohortId = term.cohortId;
+  await pass(ben, 'logical-clocks', '2020-10-20T10:00Z');
+  await fail(ben, await atWork(ben, 15), 4);
+  const exam = {
+    cohortId,
+    number: 2,
+    title: 'Final',
+    opens: '2099-01-01T09:00',
+    due: '2099-01-01T10:00',
+    examMinutes: 30,
+  };
+  async function seenWith(kata: string) {
+    await database().assignment.deleteMany({ where: { cohortId, title: 'Final' } });
+    await database().assignment.create({ data: { ...exam, kata } });
+    const sheet = await selectLearnerSheet(ben, (await selectOptionalPlace(ben, cohortId, ben.id))!);
+    const { text, targets } = await readThen(SharedPage, ben, { params: { cohort: cohortId } });
+    return { course: sheet.work!.course, stages: sheet.work!.stages, text, targets };
+  }
+  const first = await seenWith(raft);
+  expect(first.text).toContain('Final');
+  for (const kata of ['logical-clocks', 'payments-on-redis']) expect(await seenWith(kata)).toEqual(first);
 });
 
 it('timely work is not late, and earns nothing while it awaits review', async () => {
@@ -84,9 +123,9 @@ it('timely work is not late, and earns nothing while it awaits review', async ()
   expect(section(page, 'Written work')).toContain('Awaiting review');
 });
 
-it('an instructor sees each adjustment, and when the work or the course has overtaken it', async () => {
+it('an instructor sees each adjustment, and scaled, and when the work has overtaken it', async () => {
   const adjust = (points: string, reason: string) =>
-    adjustAs(term.instructor, term.cohortId, [ben], { kata: etcd, points, reason });
+    adjustAs(term.instructor, term.cohortId, [ben], { assignment: etcd, points, reason });
   await adjust('1', 'First\u202e try.');
   await adjust('4,5', 'Appeal.');
   expect(section(await read(ben), 'Course')).toMatch(
@@ -94,10 +133,10 @@ it('an instructor sees each adjustment, and when the work or the course has over
   );
   await pass(ben, etcd, '2020-10-20T10:00Z');
   expect((await read(ben)).text).toContain(
-    '4.5 of 5 Met Submitted Tue 20 Oct, 12:00 The work would now earn 5 points.',
+    '4.5 of 5 Met Submitted Tue 20 Oct, 12:00 1 try, best time 1:00 The work would now earn 5 points.',
   );
   await database().assignment.updateMany({ where: { cohortId: term.cohortId, kata: etcd }, data: { points: 4 } });
-  expect((await read(ben)).text).toContain('The kata is now worth only 4 points');
+  expect((await read(ben)).text).toContain('Set to 3.6 points');
 });
 
 it('a learner reads a reason, except during an attempt from memory, and can neither adjust nor undo', async () => {
@@ -105,7 +144,7 @@ it('a learner reads a reason, except during an attempt from memory, and can neit
   const readOwn = () => readThen(SharedPage, ben, { params: { cohort: term.cohortId } });
   const page = await readOwn();
   expect(page.text).toContain('Set to 15 points “Only the timer was wrong.”');
-  expect(page.each('button').join()).not.toMatch(/Adjust|Undo/);
+  expect(page.each('button').join()).not.toMatch(/Adjust|Undo|Other dates/);
   await someAttempt(database(), ben.id, {
     kata: raft,
     mode: 'from_memory',

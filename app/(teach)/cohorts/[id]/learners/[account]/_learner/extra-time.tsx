@@ -1,18 +1,19 @@
 'use client';
 /** Gives a learner extra time on every attempt that they start from now on. */
 import { useState } from 'react';
-import { catalogue } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { extraMinutesOf, minutesMax, percentMax } from '#contract/teaching/extra-time.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { setExtraTimeByForm } from '#server/cohorts/extra-time/actions.ts';
+import type { TimeLimit } from '#server/cohorts/extra-time/queries.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 
-export function ExtraTime({
-  place: { id, name, cohort, extra },
-}: {
+interface ExtraTimeProps {
   place: Pick<LearnerPlace, 'id' | 'name' | 'cohort' | 'extra'>;
-}) {
+  limits: readonly TimeLimit[];
+}
+
+export function ExtraTime({ place: { id, name, cohort, extra }, limits }: ExtraTimeProps) {
   return (
     <AskFirst
       label="Extra time"
@@ -25,21 +26,20 @@ export function ExtraTime({
       action={setExtraTimeByForm}
       fields={{ cohort: cohort.id, account: id }}
     >
-      <Fields saved={extra} />
+      <Fields saved={extra} limits={limits} />
     </AskFirst>
   );
 }
 
 const usualPercents = [25, 50, 100];
-const open = catalogue.filter(({ status }) => status === 'open');
 
-function Fields({ saved }: { saved: LearnerPlace['extra'] }) {
+function Fields({ saved, limits }: { saved: LearnerPlace['extra']; limits: readonly TimeLimit[] }) {
   const [percent, setPercent] = useState(String(saved.percent || ''));
   const [minutes, setMinutes] = useState(String(saved.minutes || ''));
   const extra = { percent: Number(percent), minutes: Number(minutes) };
   return (
     <>
-      <p>For every timed attempt they start from now on, extend the kata’s time limit by:</p>
+      <p>For every timed attempt they start from now on, extend the time limit by:</p>
       <div className="flex gap-4">
         <label className="field">
           <span className="field-label">Percent of the limit</span>
@@ -78,19 +78,27 @@ function Fields({ saved }: { saved: LearnerPlace['extra'] }) {
         </label>
       </div>
       <ul className="lines text-13">
-        {open.map(({ slug, title, limitMinutes }) => (
-          <li key={slug}>
-            <span className="grow">{title}</span>
-            <span className="num">
-              {limitMinutes + extraMinutesOf(extra, limitMinutes)}
-              <span className="unit">min</span>
-            </span>
-          </li>
-        ))}
+        {limits.map(({ id, title, minutes: usual, elsewhere }) => {
+          const here = extraMinutesOf(extra, usual);
+          return (
+            <li key={id}>
+              <span className="grow">
+                <bdi>{visibleText(title)}</bdi>
+                {elsewhere > here && <span className="block text-12 text-ink-3">Another cohort gives them more</span>}
+              </span>
+              <span className="num whitespace-nowrap">
+                <span className="text-ink-3">
+                  {usual} + {Math.max(here, elsewhere)} =
+                </span>{' '}
+                {usual + Math.max(here, elsewhere)}
+                <span className="unit">min</span>
+              </span>
+            </li>
+          );
+        })}
       </ul>
       <p className="text-13">
-        Their due times move by as much. This doesn’t extend an attempt that’s already open: use “Grant minutes” for
-        that. A learner in several cohorts gets the largest allowance.
+        Their due times and closes move too. To extend an attempt that’s already open, use “Grant minutes”.
       </p>
     </>
   );

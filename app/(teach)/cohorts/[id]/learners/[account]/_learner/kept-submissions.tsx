@@ -1,5 +1,5 @@
 /** A former learner's submissions. Their attempts may have gone on since, so this shows no timelines. */
-import { titleOf } from '#content/course/grade.ts';
+import { findKata } from '#content/catalogue.ts';
 import type { SubmissionItem } from '#content/standing/work.ts';
 import { partOnly } from '#content/words/verdict-titles.ts';
 import { inTime } from '#domain/attempt/state.ts';
@@ -32,11 +32,11 @@ export function KeptSubmissions({ kept: { submissions }, own }: { kept: KeptWork
 }
 
 function Line({ submission }: { submission: SubmissionItem }) {
-  const { id, attempt, at, usedMs, outcome, unfinished, headway, part } = submission;
+  const { id, kata, attempt, at, usedMs, outcome, unfinished, headway, part } = submission;
   return (
     <li>
       <span className="min-w-0 grow">
-        <Link href={`/submissions/${id}`}>{titleOf(submission)}</Link> {part !== null && partOnly(part)}
+        <Link href={`/submissions/${id}`}>{findKata(kata)?.title ?? kata}</Link> {part !== null && partOnly(part)}
         <span className="block text-12 text-ink-2">
           {attempt.standardDeadlineAt ? 'Exam' : modeNames[attempt.mode]}, attempt {attempt.number}, after{' '}
           {spanText(usedMs)}

@@ -5,6 +5,7 @@ import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { now } from '#domain/clock.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { listTimeLimits } from '#server/cohorts/extra-time/queries.ts';
 import { selectLearnerGrades } from '#server/summaries/gradebook/learner-grades.ts';
 import type { LearnerSheet, SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { PrintButton } from '#ui/controls/print-button.tsx';
@@ -53,10 +54,10 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
         <LearnerHead place={place} sheet={sheet} cohortHref={cohortHref} stuck={work?.stuck ?? []} />
         <div className="flex flex-none flex-wrap items-center gap-2 max-wide:items-end print:hidden">
           {pager}
-          {!place.own && (
+          {!place.own && (work ?? kept ?? exams) && (
             <AdjustButton key={place.id} cohort={place.cohort.id} learner={{ id: place.id, name: place.name }} />
           )}
-          {!place.own && !kept && <ExtraTime place={place} />}
+          {!place.own && !kept && <ExtraTime place={place} limits={await listTimeLimits(place)} />}
           <PrintButton />
         </div>
       </header>

@@ -1,5 +1,5 @@
 /** A learner's sittings of this cohort's exams. */
-import { titleOf } from '#content/course/grade.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import type { LearnerSheet } from '#server/summaries/learner/sheet.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { modeName } from '#ui/history/mode-name.ts';
@@ -19,9 +19,9 @@ export function Sittings({ sittings, own }: Pick<LearnerSheet, 'sittings'> & { o
       <ul className="lines">
         {sittings.map((sitting) => (
           <li key={sitting.id}>
-            <span className="min-w-0 grow">
+            <span className="min-w-0 grow wrap-anywhere">
               <Link href={`/attempts/${sitting.id}`}>
-                {modeName(sitting.mode, sitting.examKind)}: {titleOf(sitting)}
+                {modeName(sitting.mode, sitting.examKind)}: <bdi>{visibleText(sitting.sittingOf!)}</bdi>
               </Link>
             </span>
             <span className="flex-none text-12 text-ink-3">

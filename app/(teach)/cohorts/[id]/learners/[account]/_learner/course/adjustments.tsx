@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { adjustmentWords } from '#app/(teach)/cohorts/_adjust/adjustment-words.ts';
 import { Undoable, type UndoTarget } from '#app/(teach)/cohorts/_adjust/undoable.tsx';
 import type { Adjustment } from '#content/course/enrolment.ts';
-import { titleOf, type Grade } from '#content/course/grade.ts';
+import type { Grade } from '#content/course/grade.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
@@ -17,15 +17,15 @@ interface AdjustmentsProps {
 }
 
 export function Adjustments({ grade, withReasons, place, when }: AdjustmentsProps) {
-  const { kata, points, outOf, earned, adjusted, adjustments, excused } = grade;
+  const { assignment, title, earned, adjusted, adjustments, excused } = grade;
   const cohort = place.cohort.id;
-  const common = { title: titleOf(grade), own: place.own };
+  const common = { title: visibleText(title), own: place.own };
   const entries = adjustments.map((one, index) => (
     <Entry
       key={one.id}
       {...common}
       words={adjustmentWords(one.points, one.dueMs === null ? null : when(one.dueMs))}
-      target={{ cohort, kata, adjustments: [one.id] }}
+      target={{ cohort, assignment, adjustments: [one.id] }}
     >
       {withReasons && (
         <p>
@@ -47,13 +47,8 @@ export function Adjustments({ grade, withReasons, place, when }: AdjustmentsProp
           {place.own ? 'an instructor undoes' : 'you undo'} it.
         </p>
       )}
-      {points > outOf && (
-        <p className="note note-ochre mt-1 p-2 text-12">
-          The kata is now worth only {counted(outOf, 'point')}, but the adjustment still counts in full.
-        </p>
-      )}
       {entries.toReversed()}
-      {excused && <Entry {...common} words="Lateness excused" target={{ cohort, kata, account: place.id }} />}
+      {excused && <Entry {...common} words="Lateness excused" target={{ cohort, assignment, account: place.id }} />}
     </>
   );
 }
@@ -66,7 +61,7 @@ function replacedWords(one: Adjustment, later: readonly Adjustment[]): string {
 }
 
 interface EntryProps {
-  /** The kata's. */
+  /** The assignment's. */
   title: string;
   own: boolean;
   words: string;

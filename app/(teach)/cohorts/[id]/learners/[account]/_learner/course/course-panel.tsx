@@ -1,10 +1,12 @@
-/** A learner's points in each kata that their cohort has set, and what they rest on. */
+/** A learner's points in each assignment, and what they rest on. */
+import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
 import { examWords } from '#content/course/exam-words.ts';
-import { titleOf, type Grade } from '#content/course/grade.ts';
+import type { Grade } from '#content/course/grade.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import { totalOf } from '#content/course/points.ts';
-import type { Shares } from '#content/course/shares.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
+import { visibleText } from '#content/words/visible-text.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
@@ -15,6 +17,7 @@ import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 import { Adjustments } from './adjustments.tsx';
+import { DateLines, EffortLine, SharesLine } from './grade-facts.tsx';
 
 const states: Record<Grade['state'], { glyph: RequirementState; word: string }> = {
   met: { glyph: 'met', word: 'Met' },
@@ -26,11 +29,16 @@ const states: Record<Grade['state'], { glyph: RequirementState; word: string }> 
 
 const lateWords: Partial<Record<Grade['lateness'], string>> = { overdue: 'Overdue', late: 'Late' };
 
+const outsideWords: Record<NonNullable<Grade['outside']>, string> = {
+  early: 'Work from an attempt that began before the opening doesn’t count',
+  'after-close': 'Work that was submitted after the close doesn’t count',
+};
+
 interface CoursePanelProps {
   place: LearnerPlace;
   course: LearnerGrades;
   /** Those that the reader may open. Points can rest on another, such as a former learner's from before they joined. */
-  submissions: readonly { id: string }[];
+  submissions: readonly SubmissionItem[];
   /** The katas that the reader is attempting from memory. */
   hidden: readonly string[];
   nowMs: number;
@@ -48,9 +56,10 @@ export function CoursePanel({ place, course: { grades, zone }, submissions, hidd
         </span>
       </div>
       <ul className="lines">
+        {/* Keys reach the browser, and an id such as `raft-election--2` would betray an exam on that kata. */}
         {grades.map((grade) => (
           <GradeLine
-            key={grade.kata}
+            key={grade.title}
             grade={grade}
             place={place}
             submissions={submissions}
@@ -59,9 +68,9 @@ export function CoursePanel({ place, course: { grades, zone }, submissions, hidd
           />
         ))}
       </ul>
-      {grades.some(({ dueMs, submittedMs, adjusted }) => (dueMs ?? submittedMs) !== null || adjusted !== 'no') && (
-        <p className="text-12 text-ink-3">Times are {placeOf(zone)}.</p>
-      )}
+      {grades.some(
+        ({ opensMs, dueMs, submittedMs, adjusted }) => (opensMs ?? dueMs ?? submittedMs) !== null || adjusted !== 'no',
+      ) && <p className="text-12 text-ink-3">Times are {placeOf(zone)}.</p>}
     </section>
   );
 }
@@ -72,8 +81,9 @@ interface GradeLineProps extends Pick<CoursePanelProps, 'place' | 'submissions' 
 }
 
 function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) {
-  const { state, points, outOf, missing, shares, dueMs, movedMinutes, submittedMs, lateness, exam, pending } = grade;
+  const { state, points, outOf, missing, shares, outside, submittedMs, lateness, exam, pending } = grade;
   const { glyph, word } = states[state];
+  const title = visibleText(grade.title);
   return (
     <li>
       <span className="mt-0.5 flex">
@@ -81,7 +91,7 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
       </span>
       <div className="grid min-w-0 grow grid-cols-1 gap-0.5 text-12">
         <p className="flex justify-between gap-2 text-13">
-          {titleOf(grade)}
+          <bdi className="min-w-0 wrap-anywhere">{title}</bdi>
           <span className="num whitespace-nowrap">
             <b>{exam && pending && points === 0 ? '–' : points}</b> <span className="text-ink-3">of {outOf}</span>
           </span>
@@ -95,36 +105,27 @@ function GradeLine({ grade, place, submissions, hidden, when }: GradeLineProps) 
         {!exam && pending && <p className="text-ink-2">A submission has no verdict yet, and may earn more</p>}
         {exam?.attempt && !place.own && (
           <p className="print:hidden">
-            <Link href={`${roomAddress(place.cohort.id, grade.kata)}/${place.id}`}>Mark the exam</Link>
+            <Link href={`${roomAddress(place.cohort.id, grade.assignment)}/${place.id}`}>Mark the exam</Link>
           </p>
         )}
         {shares && grade.earned > 0 && state !== 'met' && <SharesLine shares={shares} submissions={submissions} />}
         {missing.length > 0 && <p className="text-ink-3">Missing: {missingWords(missing)}</p>}
-        {dueMs !== null && (
-          <p className="text-ink-3">
-            {exam ? 'Window until' : 'Due'} {when(dueMs)}
-            {movedMinutes > 0 && `, including ${counted(movedMinutes, 'extra minute')}`}
-          </p>
-        )}
+        {outside && <p className="text-ochre">{outsideWords[outside]}</p>}
+        <DateLines grade={grade} when={when} />
         {submittedMs !== null && <p className="text-ink-3">Submitted {when(submittedMs)}</p>}
+        <EffortLine grade={grade} submissions={submissions} />
         <Adjustments grade={grade} withReasons={!hidden.includes(grade.kata)} place={place} when={when} />
+        {!place.own && !(exam && place.leftAt) && (
+          <OtherDatesButton
+            cohort={place.cohort.id}
+            assignment={grade.assignment}
+            account={place.id}
+            look="ghost"
+            className="-ml-2 justify-self-start px-2 text-12 text-ai print:hidden"
+            aria-label={`Other dates for ${title}`}
+          />
+        )}
       </div>
     </li>
-  );
-}
-
-function SharesLine({ shares, submissions }: { shares: Shares } & Pick<CoursePanelProps, 'submissions'>) {
-  const { held, stages, rest, submission } = shares;
-  const words = `${held} of ${counted(stages, 'stage')}`;
-  return (
-    <p className="text-ink-2">
-      Partial credit for{' '}
-      {submissions.some(({ id }) => id === submission) ? (
-        <Link href={`/submissions/${submission}`}>{words}</Link>
-      ) : (
-        words
-      )}
-      {rest === 'earned' && ', and for the written work'}
-    </p>
   );
 }
