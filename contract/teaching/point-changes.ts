@@ -7,7 +7,7 @@ export interface NamedLearner {
   left: boolean;
 }
 
-/** The learners whose points in one kata change in the same way, by name. */
+/** The learners whose points in one assignment change in the same way, by name. */
 export interface ChangeGroup {
   title: string;
   from: number;
@@ -17,8 +17,6 @@ export interface ChangeGroup {
 
 export interface Preview {
   moved: readonly ChangeGroup[];
-  /** Adjusted points, which stay as they are while their kata's worth changes. */
-  kept: readonly ChangeGroup[];
   /** Why the instructor is asked again: what has changed since the preview that they confirmed. */
   outdatedBy: 'course' | 'grades' | null;
   /** The fingerprints of the two courses and of the list, and the moment until which the list may differ. */

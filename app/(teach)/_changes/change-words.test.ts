@@ -43,3 +43,27 @@ it('an adjustment says from and to, with its reason until that is erased', () =>
     'Undid an adjustment to Raft leader election: points from 20 to 7.5',
   );
 });
+
+it('a saved assignment lists its changed terms, but no room code', () => {
+  const about = { kata: 'raft-election', title: 'Midterm' };
+  const terms = [
+    { term: 'title', from: 'Exam', to: 'Midterm' },
+    { term: 'languages', from: [], to: ['python'] },
+    { term: 'supervised', from: false, to: true },
+    { term: 'opens', from: null, to: '2027-02-15T09:00' },
+    { term: 'roomCode' },
+  ];
+  expect(
+    [true, false].map((isNew) => changeWords({ kind: 'assignment-saved', detail: { ...about, isNew, terms } })),
+  ).toEqual([
+    'Added “Midterm” (Raft leader election) to the course: Languages Python; Supervised on; Opens 2027-02-15 09:00; Room code set',
+    'Changed “Midterm”: Title from “Exam” to “Midterm”; Languages from all to Python; Supervised on; Opens from none to 2027-02-15 09:00; Room code changed',
+  ]);
+});
+
+it('other dates list only those that are set', () => {
+  const detail = { kata: 'raft-election', section: 'B', opens: null, due: '2027-02-15T23:59', closes: null };
+  expect(changeWords({ kind: 'window-set', detail })).toBe(
+    'Set the other dates of section “B” for Raft leader election: due 2027-02-15 23:59',
+  );
+});

@@ -1,13 +1,9 @@
 /** Describes a change in a few words. Other columns say who made it and whom it affects. */
-import { findKata } from '#content/catalogue.ts';
-import { languageTraits, type Language } from '#contract/language/languages.ts';
 import { extraWords } from '#contract/teaching/extra-time.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
-
-const languageName = (id: string): string => languageTraits[id as Language]?.name ?? id;
-const kataTitle = (slug: string): string => findKata(slug)?.title ?? slug;
+import { assignmentName, datesText, kataTitle, languagesText, savedWords, wallText } from './assignment-words.ts';
 
 export function changeWords({ kind, detail }: ChangeOf): string {
   switch (kind) {
@@ -38,7 +34,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'text-removed':
       return `Removed the report “${incidentTitle(detail.incident)}”`;
     case 'cohort-made':
-      return `Created the cohort “${detail.name}”`;
+      return `Created the cohort “${detail.name}”${detail.from === undefined ? '' : ` as a copy of “${detail.from}”`}`;
     case 'cohort-renamed':
       return `Renamed the cohort from “${detail.from}” to “${detail.to}”`;
     case 'cohort-archived':
@@ -48,7 +44,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'code-replaced':
       return 'Replaced the join code';
     case 'instructor-appointed':
-      return 'Appointed an instructor';
+      return `Appointed an ${detail.assistant ? 'assistant' : 'instructor'}`;
     case 'instructor-left':
       return 'Stepped down as an instructor';
     case 'instructor-dismissed':
@@ -85,6 +81,12 @@ export function changeWords({ kind, detail }: ChangeOf): string {
       return `Removed the note on the rule ${detail.rule} of ${kataTitle(detail.kata)}`;
     case 'zone-set':
       return `Changed the time zone from ${detail.from} to ${detail.to}`;
+    case 'assignment-saved':
+      return savedWords(detail);
+    case 'assignment-removed':
+      return `Removed ${assignmentName(detail)} from the course`;
+    case 'assignment-restored':
+      return `Restored ${assignmentName(detail)} to the course`;
     case 'dates-set':
       return `Set the dates for ${kataTitle(detail.kata)}: ${datesText(detail)}`;
     case 'dates-removed':
@@ -102,7 +104,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'points-set':
       return `Changed ${kataTitle(detail.kata)} from ${counted(detail.from, 'point')} to ${counted(detail.to, 'point')}`;
     case 'languages-set':
-      return `Set the languages that earn points: ${detail.languages.map(languageName).join(', ') || 'all'}`;
+      return `Set the languages that earn points: ${languagesText(detail.languages)}`;
     case 'solutions-set':
       return detail.closedUntilPass
         ? 'Closed solutions and levels until a pass'
@@ -128,13 +130,13 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'lateness-excused':
       return `Excused lateness in ${kataTitle(detail.kata)}`;
     case 'excuse-withdrawn':
-      return `Withdrew the excuse for lateness in ${kataTitle(detail.kata)}`;
+      return `Withdrew the excuse for lateness in ${assignmentName(detail)}`;
     case 'minutes-granted':
       return `Granted ${counted(detail.minutes, 'minute')} for ${kataTitle(detail.kata)}`;
     case 'pass-added':
       return `Added a pass for ${kataTitle(detail.kata)} on a submission that ${detail.outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`;
     case 'points-regraded':
-      return `Regraded ${kataTitle(detail.kata)} from ${detail.from} to ${counted(detail.to, 'point')}${detail.adjusted === null ? '' : `, but the adjustment to ${detail.adjusted} stands`}`;
+      return `Regraded ${assignmentName(detail)} from ${detail.from} to ${counted(detail.to, 'point')}${detail.adjusted === null ? '' : `, but the adjustment to ${detail.adjusted} stands`}`;
     case 'comment-written':
       return `Commented on a submission for ${kataTitle(detail.kata)}`;
     case 'request-closed':
@@ -150,34 +152,26 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'room-code-removed':
       return `Removed the room code for ${kataTitle(detail.kata)}`;
     case 'window-set':
-      return `Set ${windowName(detail)}: ${windowText(detail)}`;
+      return `Set ${windowName(detail)}: ${datesText(detail)}`;
     case 'window-removed':
       return `Removed ${windowName(detail)}`;
     case 'browser-admitted':
       return `Admitted another browser to the exam in ${kataTitle(detail.kata)}`;
     case 'exam-reopened':
-      return `Reopened the exam in ${kataTitle(detail.kata)} for ${counted(detail.minutes, 'minute')}`;
+      return `Reopened ${detail.title === undefined ? 'the exam in ' : ''}${assignmentName(detail)} for ${counted(detail.minutes, 'minute')}`;
     case 'resit-allowed':
-      return `Allowed a resit of ${kataTitle(detail.kata)}: ${windowText(detail)}`;
+      return `Allowed a resit of ${assignmentName(detail)}: ${datesText(detail)}`;
   }
 }
 
-const windowName = ({ kata, section }: ChangeOf<'window-removed'>['detail']): string =>
-  `${section === null ? 'a personal window' : `the window of section “${section}”`} for ${kataTitle(kata)}`;
+const windowName = ({ section, ...about }: ChangeOf<'window-removed'>['detail']): string =>
+  `${section === null ? 'a learner’s other dates' : `the other dates of section “${section}”`} for ${assignmentName(about)}`;
 
-const windowText = ({ opens, closes }: { opens: string; closes: string }): string =>
-  `${opens.replace('T', ' ')} to ${closes.replace('T', ' ')}`;
-
-function adjustmentText({ kata, points, due, reason }: ChangeOf<'grade-adjusted'>['detail']): string {
-  const time = (wall: string | null): string => wall?.replace('T', ' ') ?? 'none';
-  const subject = reason === undefined ? kataTitle(kata) : `${kataTitle(kata)} (“${reason}”)`;
+function adjustmentText({ points, due, reason, ...about }: ChangeOf<'grade-adjusted'>['detail']): string {
+  const subject = reason === undefined ? assignmentName(about) : `${assignmentName(about)} (“${reason}”)`;
   const moves = [
     points && `points from ${points.from} to ${points.to}`,
-    due && `due time from ${time(due.from)} to ${time(due.to)}`,
+    due && `due time from ${wallText(due.from)} to ${wallText(due.to)}`,
   ].filter(Boolean);
   return moves.length === 0 ? subject : `${subject}: ${moves.join(', ')}`;
 }
-
-/** Dates are in the cohort's time zone. */
-const datesText = ({ opens, due }: { opens: string | null; due: string | null }): string =>
-  [opens && `opens ${opens.replace('T', ' ')}`, due && `due ${due.replace('T', ' ')}`].filter(Boolean).join(', ');

@@ -7,7 +7,7 @@ import { Button } from '../controls/button.tsx';
 import { Modal } from '../controls/modal.tsx';
 import { listedNames } from '../text/listed-names.ts';
 import { newlyAffected } from './newly-affected.ts';
-import { ChangeGroups, PointChanges } from './point-changes.tsx';
+import { PointChanges } from './point-changes.tsx';
 
 interface ConfirmChangesProps {
   preview: Preview;
@@ -19,7 +19,7 @@ interface ConfirmChangesProps {
 export function ConfirmChanges({ preview, pending, onConfirm, onClose }: ConfirmChangesProps) {
   const heading = useId();
   const [first] = useState(preview);
-  const { moved, kept, outdatedBy, confirmation } = preview;
+  const { moved, outdatedBy, confirmation } = preview;
   const confirm = () => {
     if (!pending) onConfirm(confirmation);
   };
@@ -30,24 +30,20 @@ export function ConfirmChanges({ preview, pending, onConfirm, onClose }: Confirm
   return (
     <Modal label={{ id: heading }} onClose={goBack} className="w-[40rem] flex-col open:flex">
       <div className="px-5 pt-5 pb-1">
-        <h2 id={heading}>{moved.length > 0 ? 'Change these learners’ points?' : 'Keep these adjusted points?'}</h2>
+        <h2 id={heading}>Change these learners’ points?</h2>
         <p className="mt-1 text-14 text-ink-2">Nothing is saved yet. If you go back, your edits stay in the form.</p>
         {outdatedBy !== null && (
           <p role="alert" className="note note-ochre mt-3 block wrap-anywhere">
             {outdatedBy === 'course' ? (
               'Someone else has just changed the course. Check this new list, then save again.'
             ) : (
-              <GradesChanged names={newlyAffected([...first.moved, ...first.kept], [...moved, ...kept])} />
+              <GradesChanged names={newlyAffected(first.moved, moved)} />
             )}
           </p>
         )}
       </div>
       <div className="min-h-24 overflow-y-auto px-5">
         <PointChanges groups={moved} />
-        <ChangeGroups groups={kept} one="keeps adjusted points" many="keep adjusted points" />
-        {kept.length > 0 && (
-          <p className="hint">Adjusted points don’t follow a kata’s new worth. To change them, adjust them again.</p>
-        )}
       </div>
       <p className="flex flex-wrap gap-2 p-5">
         <Button look="primary" aria-disabled={pending} onClick={confirm}>

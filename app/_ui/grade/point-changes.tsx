@@ -1,4 +1,4 @@
-/** Whose points change, in which kata, from what to what. A long list folds its names away. */
+/** Whose points change, in which assignment, from what to what. A long list folds its names away. */
 import type { ChangeGroup } from '#contract/teaching/point-changes.ts';
 import { counted } from '#contract/text/counted.ts';
 import { Fold } from '../controls/fold.tsx';
@@ -26,7 +26,7 @@ interface ChangeGroupsProps {
   className?: string;
 }
 
-export function ChangeGroups({ groups, one, many, className = '' }: ChangeGroupsProps) {
+function ChangeGroups({ groups, one, many, className = '' }: ChangeGroupsProps) {
   const ids = groups.flatMap(({ learners }) => learners.map(({ id }) => id));
   if (ids.length === 0) return null;
   return (
@@ -37,7 +37,7 @@ export function ChangeGroups({ groups, one, many, className = '' }: ChangeGroups
       {groups.map(({ title, from, to, learners }) => (
         <Fold
           key={`${title} ${from} ${to}`}
-          title={from === to ? `${title}: still\u00a0${to}` : `${title}: from\u00a0${from}\u00a0to\u00a0${to}`}
+          title={`${title}: from\u00a0${from}\u00a0to\u00a0${to}`}
           aside={counted(learners.length, 'learner')}
           open={ids.length <= unfoldedNamesMax}
         >

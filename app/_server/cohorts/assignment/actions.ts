@@ -1,16 +1,22 @@
 'use server';
-/** The forms with which instructors plan a cohort's course. */
-import type { FormState } from '#contract/site/form-state.ts';
-import type { Preview } from '#contract/teaching/point-changes.ts';
-import { answerForm } from '#server/requests/request/form-action.ts';
-import { requireActor } from '#server/requests/session/session.ts';
-import { planFormSchema } from './plan-form.ts';
-import { setPlan } from './set-plan.ts';
+/** How instructors change a cohort's course. Each action is safe to repeat, and `editCourse` checks who may call it. */
+import type { z } from 'zod';
+import { answerJson } from '#server/requests/request/json-action.ts';
+import { currentCaller } from '#server/requests/session/session.ts';
+import type { Edited } from './edit-course.ts';
+import { assignmentSchema, setAssignment } from './set-assignment.ts';
+import { inCourseSchema, setInCourse } from './set-in-course.ts';
+import { setSettings, settingsSchema } from './set-settings.ts';
 
-/** A refusal has a `preview` if the save only waits for the instructor to confirm it. */
-export type CourseFormState = FormState & { preview?: Preview };
+export async function saveAssignment(given: z.input<typeof assignmentSchema>): Promise<Edited> {
+  return answerJson({ schema: assignmentSchema, act: setAssignment }, await currentCaller(), given);
+}
 
-/** Takes the fields of `planFormSchema`. `setPlan` checks that the actor manages the cohort. */
-export async function setDatesByForm(_state: FormState, data: FormData): Promise<CourseFormState> {
-  return answerForm({ schema: planFormSchema, who: requireActor, act: setPlan }, data);
+/** Removes or restores it. */
+export async function setAssignmentInCourse(given: z.input<typeof inCourseSchema>): Promise<Edited> {
+  return answerJson({ schema: inCourseSchema, act: setInCourse }, await currentCaller(), given);
+}
+
+export async function saveCourseSettings(given: z.input<typeof settingsSchema>): Promise<Edited> {
+  return answerJson({ schema: settingsSchema, act: setSettings }, await currentCaller(), given);
 }

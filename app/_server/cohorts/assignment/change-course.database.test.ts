@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import { findKata } from '#content/catalogue.ts';
+import type { Terms } from '#content/course/terms.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
+import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { ChangeGroup, Preview } from '#contract/teaching/point-changes.ts';
+import { hourMs } from '#contract/time-units.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
 import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
@@ -17,14 +19,11 @@ import { saveOwn } from '../incident/save-own.ts';
 import { added, drafted, fields, received, reviewed, someCohort } from '../incident/testing/own-incident.ts';
 import { setWithdrawn } from '../incident/withdraw.ts';
 import type { Unconfirmed } from './change-course.ts';
-import { planFormSchema } from './plan-form.ts';
-import { selectOptionalPlan } from './select-plan.ts';
-import { setPlan } from './set-plan.ts';
+import { someEditor } from './testing/editor.ts';
 
 withServerDatabase();
 
 const kata = 'payments-on-redis';
-const worth = `points:${kata}`;
 const done = { kind: 'done', message: 'Saved.' };
 const twoStages: Verdict = {
   ...failure,
@@ -37,16 +36,9 @@ const linesOf = (groups: readonly ChangeGroup[]): string[] =>
 
 /** The variant is worth 40 points. */
 async function someCourse() {
-  const { cohort, instructor } = await someCohort();
-  const read = async () => (await selectOptionalPlan(instructor, cohort))!;
-  const save = async (edits: Record<string, string>, confirmed?: Preview) => {
-    const { plan } = await read();
-    const form = { cohort, seen: JSON.stringify(plan), ...fieldsOf(plan), ...edits };
-    return setPlan(
-      instructor,
-      planFormSchema.parse(confirmed ? { ...form, confirmation: confirmed.confirmation } : form),
-    );
-  };
+  const editor = await someEditor();
+  const { cohort, read } = editor;
+  const save = (edits: Partial<Terms>, confirmed?: Preview) => editor.change(kata, edits, confirmed);
   const enrol = async (name: string, verdict: Verdict, language = 'typescript') => {
     const learner = await someActor();
     await database().account.update({ where: { id: learner.id }, data: { name } });
@@ -54,38 +46,42 @@ async function someCourse() {
     await judged(await pastAttempt(learner, { kata }), 5, verdict, { language });
     return learner;
   };
-  const stored = async () => [(await read()).plan, await database().change.count({ where: { cohortId: cohort } })];
-  await save({ [`set:${kata}`]: 'on', [worth]: '40' });
-  return { cohort, instructor, read, save, enrol, stored };
+  const stored = async () => [(await read()).entries, await database().change.count({ where: { cohortId: cohort } })];
+  await editor.add(kata, { title: 'Redis', points: 40 });
+  return { ...editor, save, enrol, stored };
 }
 
 it('each change that moves points lists them, losses first, and stores nothing until it is confirmed', async () => {
-  const { save, enrol, stored } = await someCourse();
+  const { save, place, settle, enrol, stored } = await someCourse();
   await enrol('Cy', pass);
   await enrol('Bo', pass, 'javascript');
   await enrol('Ada', twoStages);
-  const steps: [Record<string, string>, string[]][] = [
-    [{ [worth]: '30' }, ['40 to 30: Bo, Cy']],
-    [{ 'language:javascript': 'off', [`partial:${kata}`]: 'on' }, ['30 to 0: Bo', '0 to 12: Ada']],
-    [{ [`set:${kata}`]: 'off' }, ['30 to 0: Cy', '12 to 0: Ada']],
-    [{ [`set:${kata}`]: 'on' }, ['0 to 12: Ada', '0 to 30: Cy']],
-    [{ [`partial:${kata}`]: 'off' }, ['12 to 0: Ada']],
+  const { startedAt } = await database().attempt.findFirstOrThrow({ orderBy: { id: 'desc' } });
+  const anHourEarlier = wallAt(startedAt.getTime() - hourMs, 'UTC');
+  const steps: [(confirmed?: Preview) => Promise<object>, string[]][] = [
+    [(seen) => save({ points: 30 }, seen), ['40 to 30: Bo, Cy']],
+    [(seen) => save({ languages: ['typescript'], partial: true }, seen), ['30 to 0: Bo', '0 to 12: Ada']],
+    [(seen) => place(kata, false, seen), ['30 to 0: Cy', '12 to 0: Ada']],
+    [(seen) => place(kata, true, seen), ['0 to 12: Ada', '0 to 30: Cy']],
+    [(seen) => save({ partial: false }, seen), ['12 to 0: Ada']],
+    [(seen) => save({ closes: anHourEarlier }, seen), ['30 to 0: Cy']],
+    [(seen) => settle({ zone: { from: 'UTC', to: 'America/New_York' } }, seen), ['0 to 30: Cy']],
   ];
-  for (const [edits, lines] of steps) {
+  for (const [step, lines] of steps) {
     const before = await stored();
-    const preview = previewOf(await save(edits));
+    const preview = previewOf(await step());
     expect(linesOf(preview.moved)).toEqual(lines);
     expect(await stored()).toEqual(before);
-    expect(await save(edits, preview)).toEqual(done);
+    expect(await step(preview)).toMatchObject({ kind: 'done' });
   }
 });
 
-it('a change that moves no points saves at once, and new dates read nobody’s work', async () => {
+it('a change that moves no points saves at once, and a new title reads nobody’s work', async () => {
   const { save, enrol } = await someCourse();
   await enrol('Ada', pass);
-  expect(await save({ 'language:python': 'off', [`partial:${kata}`]: 'on' })).toEqual(done);
+  expect(await save({ languages: ['typescript'], partial: true, due: '2001-01-01T23:59' })).toEqual(done);
   const statements = await statementsOf(async () => {
-    expect(await save({ [`due-day:${kata}`]: '2001-01-01' })).toEqual(done);
+    expect(await save({ title: 'Week 3' })).toEqual(done);
   });
   expect(statements.filter((text) => text.includes('"Writing"'))).toEqual([]);
 });
@@ -99,28 +95,39 @@ it('the list names a former member whose grade stays, but nobody whose work is h
   }
   const { id } = await enrol('Removed', pass);
   await database().account.update({ where: { id }, data: { removedAt: new Date() } });
-  expect(previewOf(await save({ [worth]: '5' })).moved).toMatchObject([
-    { title: 'Idempotent payments on Redis', learners: [{ name: 'Ada', left: true }] },
+  expect(previewOf(await save({ points: 5 })).moved).toMatchObject([
+    { title: 'Redis', learners: [{ name: 'Ada', left: true }] },
   ]);
 });
 
-it('a new worth names the adjusted points that stay as they are', async () => {
-  const { cohort, save, enrol } = await someCourse();
+it('a new worth scales adjusted points, and the list shows that', async () => {
+  const { cohort: cohortId, save, enrol } = await someCourse();
   const { id: accountId } = await enrol('Ada', failure);
-  await database().adjustment.create({
-    data: { cohortId: cohort, accountId, kata, points: 37.5, fraction: 0, reason: 'Appeal', createdAt: new Date() },
-  });
-  expect(await save({ 'points:raft-election': '10' })).toEqual(done);
-  const preview = previewOf(await save({ [worth]: '10' }));
-  expect([preview.moved, linesOf(preview.kept)]).toEqual([[], ['37.5 to 37.5: Ada']]);
-  expect(await save({ [worth]: '10' }, preview)).toEqual(done);
-  expect(linesOf(previewOf(await save({ [`set:${kata}`]: 'off' })).moved)).toEqual(['37.5 to 0: Ada']);
+  const given = { points: 36, outOf: 40, fraction: 0, reason: 'Appeal', createdAt: new Date() };
+  await database().adjustment.create({ data: { cohortId, accountId, assignment: kata, ...given } });
+  expect(linesOf(previewOf(await save({ points: 20 })).moved)).toEqual(['36 to 18: Ada']);
+});
+
+it('an earlier assignment keeps its rules until an edit, whose list shows what today’s do', async () => {
+  const { cohort: cohortId, save, place, settle, enrol, entry } = await someCourse();
+  await enrol('Ada', pass);
+  const earlier = { title: null, opens: '2090-01-01T09:00', locked: true };
+  await database().assignment.updateMany({ where: { cohortId }, data: earlier });
+  expect((await save({})).message).toBe('No changes to save.');
+  await settle({ zone: { from: 'UTC', to: 'Lisbon' }, closedUntilPass: false });
+  for (const isSet of [false, true]) await place(kata, isSet, previewOf(await place(kata, isSet)));
+  expect(await entry(kata)).toMatchObject({ isSet: true, earlier: { locked: true } });
+
+  const preview = previewOf(await save({ title: 'Week 3' }));
+  expect(linesOf(preview.moved)).toEqual(['40 to 0: Ada']);
+  await save({ title: 'Week 3' }, preview);
+  expect((await entry(kata)).earlier).toBeNull();
 });
 
 it('new work asks again, but a busy class cannot keep an instructor from saving', async () => {
   const { save, enrol } = await someCourse();
-  const saveAt = (seconds: number, confirmed?: Preview, points = '30') =>
-    withClock(new Date(Date.UTC(2090, 0, 1, 0, 0, seconds)), () => save({ [worth]: points }, confirmed));
+  const saveAt = (seconds: number, confirmed?: Preview, points = 30) =>
+    withClock(new Date(Date.UTC(2090, 0, 1, 0, 0, seconds)), () => save({ points }, confirmed));
   await enrol('Ada', pass);
   const first = previewOf(await saveAt(0));
   await enrol('Bo', pass);
@@ -128,7 +135,7 @@ it('new work asks again, but a busy class cannot keep an instructor from saving'
   expect([second.outdatedBy, newlyAffected(first.moved, second.moved)]).toEqual(['grades', ['Bo']]);
   await enrol('Cy', pass);
   expect(linesOf(previewOf(await saveAt(61, second)).moved)).toEqual(['40 to 30: Ada, Bo, Cy']);
-  expect(previewOf(await saveAt(2, second, '3')).outdatedBy).toBe('course');
+  expect(previewOf(await saveAt(2, second, 3)).outdatedBy).toBe('course');
   expect(await saveAt(60, second)).toEqual(done);
 });
 
@@ -181,7 +188,7 @@ it('nobody changes an archived cohort’s course or incidents', async () => {
   await database().cohort.update({ where: { id: cohort }, data: { archivedAt: new Date() } });
   const before = await stored();
   expect([
-    await save({ [worth]: '5' }),
+    await save({ points: 5 }),
     await choose(instructor, { cohort, tick: [], untick: [slug] }),
     await saveOwn(instructor, { cohort, edited: null, fields: { ...fields, title: 'Another' } }),
     await setWithdrawn(instructor, id, true),

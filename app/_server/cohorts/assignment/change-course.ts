@@ -4,7 +4,7 @@ import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
-import { previewUnlessConfirmed } from './preview.ts';
+import { previewUnlessConfirmed, type CourseChange } from './preview.ts';
 
 /** Nothing was stored. The same save goes through if it carries the preview's `confirmation`. */
 export type Unconfirmed = Refused & { preview: Preview };
@@ -19,10 +19,14 @@ class RolledBack extends Error {
   }
 }
 
-/** Runs `write` under the cohort's lock, so that each save sees the one before. Checks no policy but the archive's. */
+/**
+ * Runs `write` under the cohort's lock, so that each save sees the one before. `finish` follows the preview, which may
+ * take seconds, so it is the place to lock learners' rows. Checks no policy but the archive's.
+ */
 export async function changeCourse<Answer>(
   { cohort, confirmation }: { cohort: string; confirmation?: string },
   write: (transaction: Prisma.TransactionClient) => Promise<Answer>,
+  finish?: (answer: Answer, transaction: Prisma.TransactionClient, change: CourseChange) => Promise<Answer>,
 ): Promise<Answer | Refused | Unconfirmed> {
   const change = async (transaction: Prisma.TransactionClient, isOpen: boolean): Promise<Answer | Refused> => {
     if (!isOpen) return refused('This cohort is archived. Restore it first.');
@@ -31,7 +35,7 @@ export async function changeCourse<Answer>(
     const after = await readCourse(transaction, cohort);
     const preview = await previewUnlessConfirmed(transaction, { cohort, before, after }, confirmation);
     if (preview !== null) throw new RolledBack(preview);
-    return answer;
+    return finish ? finish(answer, transaction, { cohort, before, after }) : answer;
   };
   try {
     return await holdCohort(cohort, 'grades', change);

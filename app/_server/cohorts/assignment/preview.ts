@@ -7,8 +7,8 @@ import { minuteMs } from '#contract/time-units.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
-import { pointChanges, type PointChange } from '#domain/grade/point-changes.ts';
-import { readGradesUnder, type CohortGrades } from '#domain/grade/read-grades.ts';
+import { pointChanges } from '#domain/grade/point-changes.ts';
+import { readGradesUnder } from '#domain/grade/read-grades.ts';
 
 export const confirmationSchema = z.string().max(200).optional();
 
@@ -18,7 +18,7 @@ export const confirmationSchema = z.string().max(200).optional();
  */
 const leewayMs = minuteMs;
 
-interface CourseChange {
+export interface CourseChange {
   cohort: string;
   before: Course;
   after: Course;
@@ -36,16 +36,15 @@ export async function previewUnlessConfirmed(
   if (seenCourses === courses && now().getTime() < Number(untilMs)) return null;
 
   const [old, next] = await readGradesUnder(reading, cohort, [before, after]);
-  const changes = [...pointChanges(old!, next!), ...keptAdjustments(before, next!)];
+  const changes = pointChanges(old!, next!);
   const list = fingerprintOf(changes);
   if (seenCourses === courses && seenList === list) return null;
-  const groups = await nameChanges(reading, cohort, changes);
-  if (groups.length === 0) return null;
+  const moved = await nameChanges(reading, cohort, changes);
+  if (moved.length === 0) return null;
 
   const outdatedBy = confirmation === undefined ? null : seenCourses === courses ? 'grades' : 'course';
   return {
-    moved: groups.filter(({ from, to }) => from !== to),
-    kept: groups.filter(({ from, to }) => from === to),
+    moved,
     outdatedBy,
     confirmation: [courses, list, outdatedBy === 'grades' ? now().getTime() + leewayMs : 0].join('.'),
   };
@@ -54,17 +53,7 @@ export async function previewUnlessConfirmed(
 const fingerprintOf = (value: unknown): string => hash('sha256', JSON.stringify(value), 'base64url');
 
 /** It names the terms that decide no points, so that a term which is added later is previewed unless it is listed. */
-const timing = new Set(['opens', 'due', 'locked', 'zone', 'duesMs', 'windows', 'minutes', 'mode', 'hints']);
+const unscored = new Set(['title', 'examMinutes', 'examFromMemory', 'examHints', 'examNamed']);
 
 const scoringOf = (course: Course): string =>
-  JSON.stringify(course, (term, value: unknown) => (timing.has(term) ? undefined : value));
-
-function keptAdjustments(before: Course, { learners }: CohortGrades): PointChange[] {
-  const worths = new Map(before.katas.map(({ kata, points }) => [kata, points]));
-  return [...learners.keys()].toSorted().flatMap((accountId) =>
-    learners
-      .get(accountId)!
-      .grades.filter(({ kata, adjusted, outOf }) => adjusted !== 'no' && outOf !== (worths.get(kata) ?? outOf))
-      .map(({ kata, points }) => ({ accountId, kata, from: points, to: points })),
-  );
-}
+  JSON.stringify(course, (term, value: unknown) => (unscored.has(term) ? undefined : value));

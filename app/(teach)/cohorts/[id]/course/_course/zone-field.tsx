@@ -3,42 +3,32 @@
  * The cohort's time zone, typed or chosen from a list that starts with the reader's own. Shows the time there and the
  * next clock change.
  */
-import { useRouter } from 'next/navigation';
-import { useEffect, useId, useState, useSyncExternalStore, useTransition } from 'react';
+import { useEffect, useId, useState, useSyncExternalStore } from 'react';
+import { computesWith, nextClockChange, wallAt } from '#contract/teaching/moment-of.ts';
 import { findZone, listZones, zoneWords } from '#contract/teaching/zones.ts';
 import { dayWords, timeOf } from '#contract/text/wall-time.ts';
-import type { ZoneClock } from '#server/cohorts/assignment/select-plan.ts';
 import { Button } from '#ui/controls/button.tsx';
 
 interface ZoneFieldProps {
   value: string;
-  /** For the saved zone and for the one in the URL. */
-  clocks: readonly ZoneClock[];
-  refused: boolean;
+  nowMs: number;
   onChange(value: string): void;
 }
 
 const never = () => () => undefined;
 
-export function ZoneField({ value, clocks, refused, onChange }: ZoneFieldProps) {
+export function ZoneField({ value, nowMs, onChange }: ZoneFieldProps) {
   const id = useId();
-  const router = useRouter();
-  const [, begin] = useTransition();
   const [listed, setListed] = useState(false);
   const own = useSyncExternalStore(never, ownZone, () => null);
   const zone = findZone(value);
-  const clock = clocks.find((one) => zoneWords(one.zone) === zoneWords(zone ?? ''));
-  const choose = (typed: string) => {
-    onChange(typed);
-    const found = findZone(typed);
-    // Only the server knows when the clocks change.
-    if (found !== null) begin(() => router.replace(`?zone=${encodeURIComponent(found)}`, { scroll: false }));
-  };
+  const wall = zone !== null && computesWith(zone) ? wallAt(nowMs, zone) : null;
+  const change = wall && nextClockChange(nowMs, zone!);
   return (
     <div className="max-w-[28rem]">
       <label htmlFor={id} className="field-label">
         Time zone
-        {zone !== null && <TimeThere zone={zone} known={clock && timeOf(clock.wall)} />}
+        {wall && <TimeThere zone={zone!} known={timeOf(wall)} />}
       </label>
       <input
         id={id}
@@ -51,20 +41,18 @@ export function ZoneField({ value, clocks, refused, onChange }: ZoneFieldProps) 
         maxLength={100}
         value={value}
         onFocus={() => setListed(true)}
-        onChange={({ target }) => choose(target.value)}
-        aria-invalid={refused || undefined}
+        onChange={({ target }) => onChange(target.value)}
         aria-describedby={`${id}-hint`}
       />
       <datalist id={`${id}-zones`}>
         {listed && withOwnFirst(own).map((name) => <option key={name} value={zoneWords(name)} label={timeIn(name)} />)}
       </datalist>
       <p id={`${id}-hint`} className="hint">
-        All dates below use this time zone.
-        {clock?.change &&
-          ` The clocks go ${clock.change.direction} on ${dayWords(clock.change.wall, clock.wall)}; dates keep their local time.`}
+        All dates use this time zone.
+        {change && ` The clocks go ${change.direction} on ${dayWords(change.wall, wall)}; dates keep their local time.`}
       </p>
       {own !== null && value === 'UTC' && (
-        <Button className="mt-2" onClick={() => choose(zoneWords(own))}>
+        <Button className="mt-2" onClick={() => onChange(zoneWords(own))}>
           Use {zoneWords(own)} (this device)
         </Button>
       )}
@@ -84,7 +72,7 @@ const timeIn = (timeZone: string): string =>
   new Intl.DateTimeFormat('en-GB', { timeZone, hour: '2-digit', minute: '2-digit' }).format(new Date());
 
 /** `known`: the zone's clock when the server rendered the page. */
-function TimeThere({ zone, known }: { zone: string; known: string | undefined }) {
+function TimeThere({ zone, known }: { zone: string; known: string }) {
   const [time, setTime] = useState(known);
   useEffect(() => {
     const follow = () => setTime(timeIn(zone));
@@ -92,5 +80,5 @@ function TimeThere({ zone, known }: { zone: string; known: string | undefined })
     const timer = setInterval(follow, 5000);
     return () => clearInterval(timer);
   }, [zone]);
-  return time && <span className="font-normal text-ink-3">{time} now</span>;
+  return <span className="font-normal text-ink-3">{time} now</span>;
 }

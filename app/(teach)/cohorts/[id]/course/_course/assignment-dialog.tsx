@@ -1,0 +1,124 @@
+'use client';
+/** The form for one assignment. Its fields follow from content/course/terms.ts. */
+import { ChevronDown } from 'lucide-react';
+import { useId, useState, type SubmitEvent } from 'react';
+import { flushSync } from 'react-dom';
+import { isApplying, termNames } from '#content/course/terms.ts';
+import { zoneWords } from '#contract/teaching/zones.ts';
+import { saveAssignment, setAssignmentInCourse } from '#server/cohorts/assignment/actions.ts';
+import type { Entry, ManagedCourse } from '#server/cohorts/assignment/select-course.ts';
+import { Button } from '#ui/controls/button.tsx';
+import { Modal } from '#ui/controls/modal.tsx';
+import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { smallIcon } from '#ui/signs/icon.ts';
+import { WithCode } from '#ui/text/with-code.tsx';
+import type { ListedKata } from './listed-kata.ts';
+import { notesOn } from './notes.ts';
+import { TermField } from './term-field.tsx';
+import { useDraft } from './use-draft.ts';
+import { useSaving } from './use-saving.tsx';
+
+interface AssignmentDialogProps {
+  course: ManagedCourse;
+  katas: readonly ListedKata[];
+  /** Undefined for a new assignment. */
+  entry: Entry | undefined;
+  /** Without an outcome, nothing was saved. */
+  onClose(outcome?: { message: string }): void;
+}
+
+export function AssignmentDialog({ course, katas, entry, onClose }: AssignmentDialogProps) {
+  const id = useId();
+  const cohort = course.cohort.id;
+  const { kata, draft, terms, faults, change, choose } = useDraft(course, katas, entry);
+  const { save, pending, refusal, confirmation } = useSaving(onClose);
+  /** Faults wait for the first try, because most fields are invalid while they are being typed. */
+  const [tried, setTried] = useState(false);
+  const languages = course.languages.filter(({ language }) => kata.languages.includes(language));
+
+  const submit = (event: SubmitEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    flushSync(() => setTried(true));
+    if (faults.length > 0) return event.currentTarget.querySelector<HTMLElement>('[aria-invalid]')?.focus();
+    const subject = entry ? { assignment: entry.id, seen: entry.terms } : { kata: kata.slug };
+    save(saveAssignment, { cohort, subject, terms });
+  };
+  // Closing could not stop a save that is on its way.
+  const cancel = () => {
+    if (!pending) onClose();
+  };
+  return (
+    <>
+      <Modal label={{ id }} onClose={cancel} className="mt-[4dvh] max-h-none w-[54rem]">
+        <form onSubmit={submit} className="max-h-[92dvh] overflow-y-auto p-5">
+          <h2 id={id}>{entry ? 'Edit assignment' : 'Add assignment'}</h2>
+          <p className="mt-1 text-13 text-ink-2">
+            {entry && `Its kata is ${kata.title}. `}Dates are in the time zone {zoneWords(course.zone)}.
+          </p>
+          <div className="mt-4 grid grid-cols-1 gap-4 wide:grid-cols-3">
+            {!entry && (
+              <div className="col-span-full">
+                <label htmlFor={`${id}-kata`} className="field-label">
+                  Kata
+                </label>
+                <span className="select max-w-full">
+                  <select
+                    id={`${id}-kata`}
+                    className="min-w-0"
+                    value={kata.slug}
+                    onChange={({ target }) => choose(target.value)}
+                  >
+                    {katas
+                      .filter(({ status }) => status === 'open')
+                      .map(({ slug, title }) => (
+                        <option key={slug} value={slug}>
+                          {title}
+                        </option>
+                      ))}
+                  </select>
+                  <ChevronDown {...smallIcon} />
+                </span>
+              </div>
+            )}
+            {termNames
+              .filter((name) => isApplying(name, terms, kata))
+              .map((name) => (
+                <TermField
+                  key={name}
+                  name={name}
+                  draft={draft}
+                  languages={languages}
+                  fault={tried ? faults.find(({ term }) => term === name)?.message : undefined}
+                  onChange={change}
+                />
+              ))}
+          </div>
+          <div role="status">
+            {notesOn(terms, { course, kata, entry }).map((note, index) => (
+              <p key={index} className="mt-3 text-13 text-ochre">
+                <WithCode>{note}</WithCode>
+              </p>
+            ))}
+          </div>
+          <RefusalNote message={refusal} className="mt-4" />
+          <p className="mt-5 flex flex-wrap gap-2">
+            <Button type="submit" look="primary" aria-disabled={pending}>
+              {pending ? 'Saving' : 'Save assignment'}
+            </Button>
+            <Button onClick={cancel}>Cancel</Button>
+            {entry && (
+              <Button
+                look="ghost"
+                className="ml-auto"
+                onClick={() => save(setAssignmentInCourse, { cohort, assignment: entry.id, isSet: false })}
+              >
+                Remove from course
+              </Button>
+            )}
+          </p>
+        </form>
+      </Modal>
+      {confirmation}
+    </>
+  );
+}

@@ -1,0 +1,15 @@
+/** What the course's page needs to know about a kata. */
+import type { Kata } from '#content/kata-definition/kata.ts';
+
+export const listedKata = ({ slug, title, shortTitle, status, languages, stages, fromMemory, explanation }: Kata) => ({
+  slug,
+  title,
+  shortTitle,
+  status,
+  languages,
+  stages,
+  fromMemory,
+  asksSentence: explanation !== undefined,
+});
+
+export type ListedKata = ReturnType<typeof listedKata>;

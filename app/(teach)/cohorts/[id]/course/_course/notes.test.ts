@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { findKata } from '#content/catalogue.ts';
+import { defaultTerms, type Terms } from '#content/course/terms.ts';
+import type { Use } from '#server/cohorts/assignment/exam-uses.ts';
+import type { Entry } from '#server/cohorts/assignment/select-course.ts';
+import { listedKata } from './listed-kata.ts';
+import { notesOn } from './notes.ts';
+
+const kata = listedKata(findKata('logical-clocks')!);
+const homework = { ...defaultTerms, title: 'Week 1' };
+const exam = { ...homework, supervised: true, opens: '2027-03-01T10:00', closes: '2027-03-01T11:00', examMinutes: 30 };
+
+function notes(edits: Partial<Terms>, saved: Partial<Entry> = {}, use?: Use): string[] {
+  const entry = { id: kata.slug, kata: kata.slug, number: 1, isSet: true, terms: exam, earlier: null, ...saved };
+  const uses = new Map(use && [[entry.id, use]]);
+  const course = { zone: 'Europe/London', nowMs: Date.parse('2027-03-01T09:00Z'), uses, unstaged: new Map() };
+  return notesOn({ ...entry.terms, ...edits }, { course, kata, entry });
+}
+
+it.each<[Partial<Terms>, string[]]>([
+  [{ examMinutes: 60 }, []],
+  [{ examMinutes: 61 }, ['The window lasts only 60 minutes, so nobody gets the full 61.']],
+  [{ examFromMemory: true }, ['From memory, this kata examines only the first stage, `Process`.']],
+  [{ opens: '2027-03-01T09:00' }, ['Learners can start as soon as you save.']],
+  [
+    { opens: '2027-03-01T08:00', closes: '2027-03-01T09:00' },
+    ['This window is already over, so nobody can start in it.'],
+  ],
+  [{ closes: '2027-10-31T01:30' }, ['01:30 occurs twice that day. The second one is used.']],
+  [{ title: 'Final on clocks' }, ['Learners see the title, and this one gives the kata away.']],
+  [{ title: 'Final on clocks', examNamed: true }, []],
+])('for an exam with %j, the form says %j', (terms, said) => {
+  expect(notes(terms)).toEqual(said);
+});
+
+it('the form warns that learners know the kata of homework that becomes an exam', () => {
+  expect(notes(exam, { terms: homework })).toEqual([expect.stringContaining('may have seen')]);
+});
+
+it('the form says when the close still cuts a longer exam short, and whom a change does not reach', () => {
+  const use = { writing: 2, started: 3, otherWindows: 1, lastStart: new Date('2027-03-01T10:11:30Z') };
+  expect(notes({ examMinutes: 60, closes: '2027-03-01T11:05' }, {}, use)).toEqual([
+    expect.stringMatching(/^2 learners are sitting.*extend their clocks/),
+    'The close at 11:05 cuts running clocks short. To give everyone 60 minutes, close at 11:12 or later.',
+    expect.stringMatching(/^1 learner has already sat/),
+    'This doesn’t move its other dates, which 1 learner or section has.',
+  ]);
+});
+
+it('the form names what an edit changes for an earlier assignment', () => {
+  const saved = { terms: { ...homework, opens: exam.opens }, earlier: { locked: true, datesOnly: false } };
+  expect(notes({}, saved)).toEqual([
+    expect.stringMatching(/its lock ends, its dates start to limit points and .*sentence/),
+  ]);
+});

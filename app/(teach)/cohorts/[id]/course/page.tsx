@@ -1,0 +1,57 @@
+/** A cohort's course: its assignments and its settings. */
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import { catalogue } from '#content/catalogue.ts';
+import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { SubpageHead } from '../../_cohort/subpage-head.tsx';
+import { AssignmentLinks } from './_course/assignment-links.tsx';
+import { Assignments } from './_course/assignments.tsx';
+import { listedKata } from './_course/listed-kata.ts';
+import { Settings } from './_course/settings.tsx';
+
+interface CoursePageProps {
+  params: Promise<{ id: string }>;
+  /** `edit`: the assignment whose form opens at once. */
+  searchParams: Promise<{ edit?: string | string[] }>;
+}
+
+export async function generateMetadata({ params }: CoursePageProps): Promise<Metadata> {
+  return cohortTitle((await params).id, 'Course');
+}
+
+export default async function CoursePage({ params, searchParams }: CoursePageProps) {
+  const actor = await requireTeacher();
+  const course = await selectOptionalCourse(actor, (await params).id);
+  if (course === null) notFound();
+  const { cohort, entries } = course;
+  const editable = cohort.leads && !cohort.archived;
+  const links = (cohort.archived ? [] : entries)
+    .filter(({ isSet }) => isSet)
+    .map((entry) => [entry.id, <AssignmentLinks key={entry.id} cohort={cohort.id} entry={entry} />] as const);
+  return (
+    <>
+      <TopBar person={actor} />
+      <main id="main" tabIndex={-1} className="page outline-none">
+        <SubpageHead cohort={cohort} title="Course" />
+        {!editable && (
+          <p className="mt-1 max-w-[80ch] text-ink-2">
+            {cohort.archived
+              ? 'This cohort is archived. Until it is restored, nobody can change this course, and learners don’t see it.'
+              : 'As an assistant, you can read this course but not change it.'}
+          </p>
+        )}
+        <Assignments
+          course={course}
+          katas={catalogue.map(listedKata)}
+          links={Object.fromEntries(links)}
+          editable={editable}
+          edit={String((await searchParams).edit ?? '')}
+        />
+        <Settings course={course} editable={editable} />
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,64 @@
+/** What every change to a course's assignments or settings goes through: the policy, the preview and the exams' clocks. */
+import { z } from 'zod';
+import { counted } from '#contract/text/counted.ts';
+import type { ChangeOf } from '#domain/change/changes.ts';
+import { keepChange } from '#domain/change/keep-change.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { missing, refused, type Refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { refusalToLead } from '../cohort/managed.ts';
+import { changeCourse, type Unconfirmed } from './change-course.ts';
+import { extendClocks } from './extend-clocks.ts';
+import { confirmationSchema } from './preview.ts';
+import { readEditable, type EditableCourse } from './select-course.ts';
+
+export const editSchema = z.object({ cohort: z.uuid(missing.cohort), confirmation: confirmationSchema });
+
+export type Saved = { kind: 'done'; message: string } | Refused;
+export type Edited = Saved | Unconfirmed;
+
+export interface Editing {
+  transaction: Prisma.TransactionClient;
+  cohort: string;
+  stored: EditableCourse;
+  log(change: ChangeOf): Promise<void>;
+}
+
+export const done = (message: string): Saved => ({ kind: 'done', message });
+export const unchanged = done('No changes to save.');
+
+export const noAssignment = refused('This assignment is no longer in the course. Reload the page.');
+
+export const overtaken = (what: string): Refused =>
+  refused(`Someone else just changed ${what}. Your changes weren’t saved. Save again to overwrite theirs.`);
+
+export const whileWriting = (learners: number, rule: string): Refused =>
+  refused(`Nothing was saved, because ${counted(learners, 'learner is', 'learners are')} sitting this exam. ${rule}`);
+
+/** If `write` refuses, it must do so before it has written anything. */
+export async function editCourse(
+  actor: Actor,
+  edit: z.output<typeof editSchema>,
+  write: (editing: Editing) => Promise<Saved>,
+): Promise<Edited> {
+  const { cohort } = edit;
+  const refusal = await refusalToLead(actor, cohort);
+  if (refusal !== null) return refusal;
+  return changeCourse(
+    edit,
+    async (transaction) => {
+      const log = (change: ChangeOf) => keepChange(transaction, { ...change, by: actor.id, cohort });
+      return write({ transaction, cohort, stored: await readEditable(transaction, cohort), log });
+    },
+    async (answer, transaction, change) => {
+      const { moved, cut } = await extendClocks(transaction, change, actor.id);
+      const sentences = [
+        answer.message,
+        moved > 0 && `${counted(moved, 'running clock was', 'running clocks were')} extended.`,
+        cut > 0 &&
+          `The close still cuts ${counted(cut, 'learner')} short. Move it later, or grant minutes in the room.`,
+      ];
+      return { ...answer, message: sentences.filter(Boolean).join(' ') };
+    },
+  );
+}

@@ -1,0 +1,92 @@
+/** Reads a course as its managers edit it: with the removed assignments and the room codes. */
+import { findKata } from '#content/catalogue.ts';
+import { rowsOf } from '#content/course/course.ts';
+import { earlierRulesOf, type EarlierRules } from '#content/course/earlier.ts';
+import { termsOf } from '#content/course/stored-terms.ts';
+import { applying, type Terms } from '#content/course/terms.ts';
+import { languages, type Language } from '#contract/language/languages.ts';
+import { now } from '#domain/clock.ts';
+import { storedZone } from '#domain/cohort/time-zone.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+import { database } from '#server/database.ts';
+import { isOffered } from '#server/people/account/offered-languages.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectManagedCohort, type ManagedCohort } from '../cohort/managed.ts';
+import { readUses, type Use } from './exam-uses.ts';
+import { countUnstaged } from './unstaged.ts';
+
+/** An assignment on the course's page. */
+export interface Entry {
+  id: string;
+  kata: string;
+  number: number;
+  isSet: boolean;
+  terms: Terms;
+  earlier: EarlierRules | null;
+}
+
+export interface EditableCourse {
+  entries: readonly Entry[];
+  zone: string;
+  closedUntilPass: boolean;
+  /** How many incidents are set. Null if every incident earns points. */
+  incidents: number | null;
+}
+
+/** Checks no policy, and throws if the cohort does not exist. */
+export async function readEditable(reading: Prisma.TransactionClient, id: string): Promise<EditableCourse> {
+  const stored = await reading.cohort.findUniqueOrThrow({ where: { id }, include: { assignments: true } });
+  const entries = rowsOf(stored).map((row) => ({
+    id: row.id,
+    kata: row.kata,
+    number: row.number,
+    isSet: row.isSet,
+    terms: applying(termsOf(row, stored), findKata(row.kata)!),
+    earlier: earlierRulesOf(row, stored),
+  }));
+  const { timeZone, closedUntilPass, incidents } = stored;
+  return { entries, zone: storedZone(timeZone), closedUntilPass, incidents: incidents.length || null };
+}
+
+/** The titles that are in use, apart from that of the assignment `id`. */
+export const titlesBeside = (entries: readonly Entry[], id?: string): string[] =>
+  entries.filter((one) => one.isSet && one.id !== id).map(({ terms }) => terms.title);
+
+export interface ManagedCourse extends EditableCourse {
+  cohort: ManagedCohort;
+  /** Those that its form lists. */
+  languages: readonly { language: Language; offered: boolean }[];
+  /** By kata: how many learners have verdicts that lack today's stages. Empty if the actor cannot edit the course. */
+  unstaged: ReadonlyMap<string, number>;
+  /** By assignment. */
+  uses: ReadonlyMap<string, Use>;
+  nowMs: number;
+}
+
+/** Null unless the actor manages the cohort. */
+export async function selectOptionalCourse(actor: Actor, id: string): Promise<ManagedCourse | null> {
+  const cohort = await selectManagedCohort(actor, id);
+  if (cohort === null) return null;
+  const absent = languages.filter((one) => !isOffered(actor, one));
+  const [course, passedIn, unstaged, uses] = await Promise.all([
+    readEditable(database(), id),
+    listPassedIn(id, absent),
+    cohort.leads && !cohort.archived ? countUnstaged(id) : new Map<string, number>(),
+    readUses(id),
+  ]);
+  // A language that is no longer offered stays listed while it earns points, so that no save drops it unseen.
+  const earning = course.entries.flatMap(({ terms }) => (terms.languages.length > 0 ? terms.languages : passedIn));
+  const listed = languages
+    .map((language) => ({ language, offered: !absent.includes(language) }))
+    .filter(({ language, offered }) => offered || earning.includes(language));
+  return { ...course, cohort, languages: listed, unstaged, uses, nowMs: now().getTime() };
+}
+
+/** Those of the languages in which a member of the cohort has a pass. */
+async function listPassedIn(cohortId: string, among: readonly Language[]): Promise<Language[]> {
+  if (among.length === 0) return [];
+  const rows = await database().$queryRaw<{ language: Language }[]>`
+    select distinct language from "Membership" join "Submission" using ("accountId")
+    where "cohortId" = ${cohortId}::uuid and outcome = 'passed' and language = any(${[...among]}::text[])`;
+  return rows.map(({ language }) => language);
+}

@@ -1,0 +1,101 @@
+import { expect, it } from 'vitest';
+import { database } from '#server/database.ts';
+import { someActor, withServerDatabase } from '#server/testing/database.ts';
+import { editorOf, someEditor } from './testing/editor.ts';
+
+withServerDatabase();
+
+const raft = 'raft-election';
+const redis = 'payments-on-redis';
+const friday = '2027-02-12T23:59';
+const monday = '2027-02-15T23:59';
+
+async function loggedIn(cohortId: string) {
+  const where = { cohortId, kind: { not: 'cohort-made' } };
+  const changes = await database().change.findMany({ where, orderBy: { id: 'asc' } });
+  return changes.map(({ kind, detail }) => [kind, detail]);
+}
+
+it('an instructor adds, edits, removes and restores an assignment, and a repeated request does nothing', async () => {
+  const { cohort, add, changeFrom, place, entry } = await someEditor();
+  const id = `${raft}--2`;
+  const twice = async (request: () => Promise<object>) =>
+    expect(await Promise.all([request(), request()])).toMatchObject([{ kind: 'done' }, { kind: 'done' }]);
+  await twice(() => add(raft, { title: 'Week 2', examHints: true }));
+  const { terms: seen } = await entry(id);
+  await twice(() => changeFrom(seen, id, { due: friday }));
+  for (const isSet of [false, true]) await twice(() => place(id, isSet));
+  const about = { kata: raft, title: 'Week 2' };
+  expect(await loggedIn(cohort)).toEqual([
+    ['assignment-saved', { ...about, isNew: true, terms: [{ term: 'title', from: '', to: 'Week 2' }] }],
+    ['assignment-saved', { ...about, isNew: false, terms: [{ term: 'due', from: null, to: friday }] }],
+    ['assignment-removed', about],
+    ['assignment-restored', about],
+  ]);
+});
+
+it('two instructors’ changes are merged, unless they contradict each other', async () => {
+  const { change, changeFrom, entry } = await someEditor();
+  const { terms: seen } = await entry(raft);
+  await Promise.all([{ due: friday }, { points: 25 }].map((edits) => changeFrom(seen, raft, edits)));
+  expect((await changeFrom(seen, raft, { due: monday })).message).toContain('Someone else just changed “Due”.');
+  expect((await changeFrom(seen, raft, { opens: monday })).message).toMatch(/^Someone else.*due after it opens/);
+  expect((await entry(raft)).terms).toEqual({ ...seen, due: friday, points: 25 });
+  expect((await change(raft, { due: monday })).message).toBe('Saved.');
+});
+
+it('titles stay unique, also through a restore, and a course keeps one assignment', async () => {
+  const { add, change, place, entry } = await someEditor();
+  expect((await add(redis, { title: 'raft LEADER election' })).message).toContain('Another assignment has this title.');
+  await place(raft, false);
+  expect(await entry(raft)).toMatchObject({ isSet: false, earlier: { locked: false } });
+  expect((await change(raft, { points: 2 })).message).toContain('no longer in the course');
+  await add(redis, { title: 'raft LEADER election' });
+  expect((await place(raft, true)).message).toContain('Rename that one first.');
+  for (const id of ['logical-clocks', 'idempotent-payments', 'outage-postmortem']) await place(id, false);
+  expect((await place(redis, false)).message).toContain('at least one assignment');
+});
+
+it('a new assignment takes the lowest number that holds nothing of a learner’s, up to 50 in a course', async () => {
+  const { cohort: cohortId, add, place, entry } = await someEditor();
+  await add(redis, { title: 'First', points: 9 });
+  await place(redis, false);
+  await add(redis, { title: 'Second' });
+  expect((await entry(redis)).terms).toMatchObject({ title: 'Second', points: 1 });
+  await database().otherWindow.create({ data: { cohortId, assignment: redis, section: 'A', due: friday } });
+  await place(redis, false);
+  await add(redis, { title: 'Third' });
+  expect((await entry(`${redis}--2`)).terms.title).toBe('Third');
+
+  const data = Array.from({ length: 44 }, (_, index) => ({ cohortId, kata: raft, number: index + 2, isSet: false }));
+  await database().assignment.createMany({ data });
+  expect((await add(redis, { title: 'Fourth' })).message).toContain('at most 50 assignments');
+  expect((await add(raft, { title: 'Fourth' })).kind).toBe('done');
+});
+
+it('an instructor changes the settings, but not over a colleague’s time zone', async () => {
+  const { cohort, settle, read } = await someEditor();
+  expect((await settle({ zone: { from: 'UTC', to: 'New York' } })).message).toBe(
+    'Saved. All dates keep the same day and time, now in New York.',
+  );
+  expect((await settle({ zone: { from: 'UTC', to: 'Lisbon' } })).message).toContain('just changed the time zone');
+  await settle({ closedUntilPass: false });
+  expect((await settle({})).message).toBe('No changes to save.');
+  expect(await read()).toMatchObject({ zone: 'America/New_York', closedUntilPass: false });
+  expect(await loggedIn(cohort)).toEqual([
+    ['zone-set', { from: 'UTC', to: 'America/New_York' }],
+    ['solutions-set', { closedUntilPass: false }],
+  ]);
+});
+
+it('an assistant reads the course, but changes nothing', async () => {
+  const { cohort: cohortId } = await someEditor();
+  const assistant = await someActor();
+  await database().membership.create({
+    data: { cohortId, accountId: assistant.id, role: 'instructor', assistant: true },
+  });
+  const { add, change, place, settle } = editorOf(cohortId, assistant);
+  const tries = [add(redis, { title: 'Mine' }), change(raft, { points: 2 }), place(raft, false), settle({})];
+  expect((await Promise.all(tries)).map(({ kind }) => kind)).toEqual(Array(4).fill('refused'));
+  expect(await loggedIn(cohortId)).toEqual([]);
+});

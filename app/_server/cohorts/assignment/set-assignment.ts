@@ -1,0 +1,111 @@
+/** Adds an assignment to a course, or changes its terms. */
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import { findKata } from '#content/catalogue.ts';
+import { takesLanguage } from '#content/course/course.ts';
+import { assignmentsMax, faultsOf } from '#content/course/faults.ts';
+import { columnsOf } from '#content/course/stored-terms.ts';
+import { applying, defaultTerms, fieldOf, termNames, termsFrom, termsSchema } from '#content/course/terms.ts';
+import type { TermName, Terms } from '#content/course/terms.ts';
+import type { Kata } from '#content/kata-definition/kata.ts';
+import { missing, refused } from '#server/refusal.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { countWriting } from '../cohort/running-exams.ts';
+import { done, editCourse, editSchema, noAssignment, overtaken, unchanged, whileWriting } from './edit-course.ts';
+import type { Edited, Editing, Saved } from './edit-course.ts';
+import { findFreePlace, type Place } from './free-place.ts';
+import { titlesBeside } from './select-course.ts';
+
+const slugSchema = z.string().max(100);
+
+export const assignmentSchema = editSchema.extend({
+  subject: z.union([
+    z.strictObject({ kata: slugSchema }),
+    /** `seen` has the terms that the form was filled from. They are only compared, so they need no limits. */
+    z.strictObject({ assignment: slugSchema, seen: z.record(z.string(), z.unknown()) }),
+  ]),
+  terms: termsSchema,
+});
+
+type Seen = Partial<Record<TermName, unknown>>;
+
+export function setAssignment(actor: Actor, given: z.output<typeof assignmentSchema>): Promise<Edited> {
+  const { subject, terms } = given;
+  return editCourse(actor, given, (editing) =>
+    'kata' in subject ? add(editing, subject.kata, terms) : change(editing, subject.assignment, subject.seen, terms),
+  );
+}
+
+const differences = (one: Seen, other: Seen): TermName[] =>
+  termNames.filter((name) => name in one && !isDeepStrictEqual(one[name], other[name]));
+
+async function add(editing: Editing, slug: string, given: Terms): Promise<Saved> {
+  const { entries } = editing.stored;
+  const kata = findKata(slug);
+  if (kata?.status !== 'open') return refused(missing.kata);
+  const terms = applying(given, kata);
+  const added = done('Added the assignment.');
+  if (entries.some((one) => one.isSet && one.kata === slug && isDeepStrictEqual(one.terms, terms))) return added;
+  const [fault] = faultsOf(terms, kata, titlesBeside(entries));
+  if (fault) return refused(fault.message);
+
+  const place = await findFreePlace(editing, slug);
+  if (entries.filter(({ id }) => id !== place.id).length >= assignmentsMax)
+    return refused(`A course can have at most ${assignmentsMax} assignments, including removed ones.`);
+  await store(editing, place, null, terms);
+  return added;
+}
+
+/** Applies only what the instructor changed, so a colleague's changes to other terms stay. */
+async function change(editing: Editing, id: string, seen: Seen, given: Terms): Promise<Saved> {
+  const { entries } = editing.stored;
+  const entry = entries.find((one) => one.id === id && one.isSet);
+  if (entry === undefined) return noAssignment;
+  const kata = findKata(entry.kata)!;
+  const current = entry.terms;
+  const mine = applying(given, kata);
+  const changed = differences(seen, mine);
+  const merged = termsFrom((name) => (changed.includes(name) ? mine : current)[name]);
+  const terms = applying(merged, kata);
+
+  const theirs = differences(seen, current).filter((name) => !isDeepStrictEqual(current[name], mine[name]));
+  const contested = theirs.filter((name) => changed.includes(name));
+  if (contested.length > 0) return overtaken(labelsOf(contested));
+  const misfit = `Someone else just changed ${labelsOf(theirs)}, and your changes don’t fit theirs.`;
+  if (differences(terms, mine).some((name) => changed.includes(name))) return refused(misfit);
+  if (differences(current, terms).length === 0) return unchanged;
+
+  const [fault] = faultsOf(terms, kata, titlesBeside(entries, id));
+  if (fault) return refused(theirs.length > 0 ? `${misfit} ${fault.message}` : fault.message);
+  const writing = (await countWriting(editing.transaction, editing.cohort)).get(id);
+  const rule = ruleBroken(current, terms, kata);
+  if (writing && rule) return whileWriting(writing, rule);
+  await store(editing, entry, current, terms);
+  return done('Saved.');
+}
+
+const labelsOf = (names: readonly TermName[]): string =>
+  new Intl.ListFormat('en-GB').format(names.map((name) => `“${fieldOf(name).label}”`));
+
+/** A running sitting carries its own time and rules, but takes its languages from the course. */
+function ruleBroken(before: Terms, after: Terms, { languages }: Kata): string | null {
+  if (before.supervised && !after.supervised) return 'It must stay supervised until they finish.';
+  const dropsLanguage = languages.some((one) => takesLanguage(before, one) && !takesLanguage(after, one));
+  return dropsLanguage ? 'Its languages must stay until they finish.' : null;
+}
+
+/** The row gets a title, and with it today's rules. `before` is null for a new assignment. */
+async function store(editing: Editing, { id, kata, number }: Place, before: Terms | null, after: Terms): Promise<void> {
+  const { transaction, cohort: cohortId, log } = editing;
+  const columns = { ...columnsOf(after), isSet: true };
+  await transaction.assignment.upsert({
+    where: { cohortId_id: { cohortId, id } },
+    create: { cohortId, kata, number, ...columns },
+    update: columns,
+  });
+  const from = before ?? defaultTerms;
+  const terms = differences(from, after).map((term) =>
+    fieldOf(term).secret ? { term } : { term, from: from[term], to: after[term] },
+  );
+  await log({ kind: 'assignment-saved', detail: { kata, title: after.title, isNew: before === null, terms } });
+}
