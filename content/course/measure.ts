@@ -1,4 +1,5 @@
 /** Measures a learner's work against their cohort's course. The cohort's page and the learner's share it. Pure. */
+import { minuteMs } from '#contract/time-units.ts';
 import { catalogue } from '../catalogue.ts';
 import { passesThatCount } from '../standing/evidence.ts';
 import { isOwed } from '../standing/next-best-step.ts';
@@ -7,8 +8,9 @@ import type { RequirementStanding } from '../standing/standing.ts';
 import type { WorkItem } from '../standing/work.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type KataWork, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
-import { takesLanguage, type Course } from './course.ts';
+import { takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Grade } from './grade.ts';
+import { lacksFigure } from './pending.ts';
 import { remembered } from './remembered.ts';
 import { followsStandard, isNeeded, kataOf, requirementOf } from './requirements.ts';
 import { ofAssignment } from './scope.ts';
@@ -22,6 +24,8 @@ export interface Tried {
   passedAt: Date | null;
   /** Oldest first. */
   tries: readonly TryInLanguage[];
+  /** The minute of each, since 1970. Learners share the tries' objects, so those cannot hold a time. */
+  minutes: readonly number[];
 }
 
 /** What a learner has done and is doing. */
@@ -84,6 +88,10 @@ const assess = remembered((work: readonly WorkItem[], course: Course) => {
 const leavesWork = ({ missing, adjusted, points, outOf }: Grade): boolean =>
   missing.some((one) => one !== 'review') && (adjusted === 'no' || points < outOf);
 
+/** Whether the points say nothing yet: an exam is not over, or the work waits for the judge or an instructor. */
+export const isUndecided = (grade: Grade): boolean =>
+  grade.exam ? lacksFigure(grade) : grade.adjusted === 'no' && (grade.state === 'in-review' || Boolean(grade.pending));
+
 /** Says of each kata whether its code needs no more work. One that is not `required` may also be set aside. */
 export const withDone = (
   katas: readonly Tried[],
@@ -101,7 +109,42 @@ export const withDone = (
 export function triedIn({ assignments }: Course, tried: Tried): Tried | null {
   const own = assignments.filter(({ kata }) => kata === tried.kata);
   if (own.length === 0 || own.some(({ languages }) => languages.length === 0)) return tried;
-  const tries = tried.tries.filter(({ language }) => own.some((one) => takesLanguage(one, language)));
-  if (tries.length === tried.tries.length) return tried;
-  return tries.length > 0 ? { ...tried, tries } : null;
+  return keeping(tried, ({ language }) => own.some((one) => takesLanguage(one, language)));
 }
+
+function keeping(tried: Tried, isKept: (one: TryInLanguage, index: number) => boolean): Tried | null {
+  if (tried.tries.every(isKept)) return tried;
+  const tries = tried.tries.filter(isKept);
+  const minutes = tried.minutes.filter((_, index) => isKept(tried.tries[index]!, index));
+  return tries.length > 0 ? { ...tried, tries, minutes } : null;
+}
+
+const noTries: Tried['tries'] = [];
+
+export const triesAt = (kata: string | null, { katas }: Activity): Tried['tries'] =>
+  katas.find((tried) => tried.kata === kata)?.tries ?? noTries;
+
+/**
+ * A learner's tries in a homework's languages since it opened for them, without those during the window of an exam that
+ * they sat on its kata. `index` is its place in the course.
+ */
+export function triesFor({ katas, grades }: Activity, assignment: Assignment, index: number): Tried['tries'] {
+  const tried = katas.find(({ kata }) => kata === assignment.kata);
+  if (tried === undefined) return noTries;
+  const sat = grades.filter(({ kata, exam }) => exam?.attempt && kata === assignment.kata);
+  const gaps = [
+    [0, grades[index]!.opensMs ?? 0],
+    ...sat.map(({ opensMs, closesMs }) => [opensMs, closesMs! + minuteMs]),
+  ];
+  return triedOutside(tried, assignment, JSON.stringify(gaps))?.tries ?? noTries;
+}
+
+/** The gaps come as JSON, because `remembered` compares its arguments by identity. */
+const triedOutside = remembered((tried: Tried, assignment: Assignment, json: string) => {
+  const gaps = JSON.parse(json) as [fromMs: number, untilMs: number][];
+  const isOutside = (atMs: number): boolean => gaps.every(([fromMs, untilMs]) => atMs < fromMs || atMs >= untilMs);
+  return keeping(
+    tried,
+    (one, at) => takesLanguage(assignment, one.language) && isOutside(tried.minutes[at]! * minuteMs),
+  );
+});

@@ -77,7 +77,7 @@ function wordsOf(stuck: Stuck, nameRule: NameRule, endings: Endings): StuckWords
   }
 }
 
-/** The signs of being stuck, for a tooltip: one line per threshold. */
+/** The signs that a learner needs help, for a tooltip: one line per threshold. The last is in behind.ts. */
 export const stuckRules: readonly string[] = [
   `${stuckThresholds.sameRuleTries} tries in a row break the same rule or end the same way`,
   `${stuckThresholds.failedTries} tries in a row fail`,
@@ -86,6 +86,7 @@ export const stuckRules: readonly string[] = [
   `no activity for ${spanOf(stuckThresholds.silentAfterFailureMs)} after a failure`,
   `no activity for ${spanOf(stuckThresholds.idleMs)}, with requirements still unmet`,
   `${spanOf(stuckThresholds.timeLeftMs)} or less left, and nothing has passed`,
+  'under half of the points due so far, and well below the class’s median',
 ];
 
 function spanOf(ms: number): string {

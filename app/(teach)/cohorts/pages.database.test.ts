@@ -11,7 +11,7 @@ import { keepWin } from '#server/work/level/wins.ts';
 import { ask, atWork, fail, minutesAgo, oneLeader, readThen } from '../testing/work.ts';
 import WinsPage from './[id]/break-it/page.tsx';
 import ConceptsPage from './[id]/concepts/page.tsx';
-import CoursePage from './[id]/dates/page.tsx';
+import CoursePage from './[id]/course/page.tsx';
 import OwnIncidentPage from './[id]/incidents/[own]/page.tsx';
 import IncidentsPage from './[id]/incidents/page.tsx';
 import CohortPage from './[id]/page.tsx';
@@ -59,15 +59,16 @@ beforeAll(async () => {
 
 it('an instructor sees each learner’s progress, lateness and points', () => {
   expect(board.each('tr')).toEqual([
-    'Learner Raft 1 met it20 pointsdue 25 Oct etcd 1 met it5 points Points of 25 Seen',
-    expect.stringMatching(/^Ada 20 1:00 ×3 late .* 25of 25 3 min ago$/),
-    expect.stringMatching(/^Ben 1 try overdue .* 0of 25 5 min ago$/),
-    expect.stringMatching(/^Cy 4 tries, same rule .* 4 tries overdue /),
-    expect.stringMatching(/^Di overdue.* not started/),
+    'Learner Raft 1 met it20 pointsdue 25 OctResults etcd 1 met it5 points Results Points of 25 Seen',
+    expect.stringMatching(/^Ada 20 late .* 25of 25 3 min ago$/),
+    expect.stringMatching(/^Ben 0 overdue .* 0of 25 5 min ago$/),
+    expect.stringMatching(/^Cy 4 tries, same rule .* 0 overdue /),
+    expect.stringMatching(/^Di 0 overdue.* not started/),
     'Ed not shared',
   ]);
-  expect(board.text).toContain('All 5 Stuck 1 Late 4 Working 2 Complete 1');
-  expect(board.text).toContain('met in review partly met not met met late overdue');
+  expect(board.text).toContain('All 5 Need help 1 Late 4 Working 2 Complete 1');
+  expect(board.text).toContain('met in review partly met not met5* adjusted points');
+  expect(board.targetsOf('Results')).toEqual([raft, etcd].map((id) => `${home}/assignments/${id}`));
   expect(board.each('h2')).not.toContain('Before the first day');
 });
 
@@ -78,13 +79,16 @@ it('a filtered board passes its filter on to a learner’s page', async () => {
 });
 
 it('an instructor sees who needs them, whose time ends first, and which rule to show', () => {
-  expect(board.each('h3')).toEqual(['Asking for help 1', 'Stuck now 1', 'Not started 1', 'Not joined 1', 'Raft']);
+  expect(board.each('h3')).toEqual(['Asking for help 1', 'Stuck now 1', 'Not started 1', 'Not joined 1']);
+  expect(board.text).toContain(
+    'What to teach next still break it, tries to fix From Raft leader election, due Sun 25 Oct',
+  );
   expect(board.each('li').filter((line) => /^(Ben|Cy|At most)/.test(line))).toEqual([
+    'At most one leader per term2 of 3 still break it,2 tries to fix',
     'Ben3 min agoRaft: “Why?”',
     'Cy5 min agoRaft leader election: each of the last 4 tries broke “At most one leader per term”.',
     'CyRaft leader election, timed, 7 min added15:00 left Grant minutes',
     'BenRaft leader election, timed25:00 left Grant minutes',
-    'At most one leader per term2 of 3 still break it,2 tries to fix',
   ]);
   expect(board.targetsOf('At most one leader per term')).toEqual([`${home}/rules/${raft}/${oneLeader}`]);
 });
@@ -100,12 +104,12 @@ it('an instructor who works from memory cannot read a learner’s question', asy
 });
 
 it('a cohort’s page leads to its own reviews, subpages and exports', () => {
-  expect(board.text).toContain('5 learners. Join code ABCD-EFGH is active. Post notice');
+  expect(board.text).toContain('5 learners. Join code ABCD-EFGH is active. Invite people Post notice');
   expect(board.each('summary')).toEqual(['Join codeABCD-EFGH', 'Members6', 'Instructors1', 'Name', 'Archive']);
   expect(board.each('button')).toContain('Step down');
   expect(board.targetsOf('Review 1')).toEqual([`/reviews?cohort=${term.cohortId}`]);
   const paths = {
-    Course: 'dates',
+    Course: 'course',
     'Invite people': 'people',
     'Concepts missed': 'concepts',
     'Levels won': 'break-it',
@@ -115,7 +119,6 @@ it('a cohort’s page leads to its own reviews, subpages and exports', () => {
     'Gradebook for Canvas': 'export/gradebook-canvas.csv',
     'Gradebook for Moodle': 'export/gradebook-moodle.csv',
     'Gradebook for Brightspace': 'export/gradebook-brightspace.csv',
-    'Matrix as CSV': 'export/matrix.csv',
     'Attempts as CSV': 'export/attempts.csv',
     'Submissions as CSV': 'export/submissions.csv',
   };
@@ -132,7 +135,7 @@ it('a new cohort shows its notice and the first steps, but no board', async () =
   const page = await read(CohortPage, fresh);
   expect(page.each('li').slice(0, 5)).toEqual([
     'Done: Set a name and time zone Time zone: Europe/Berlin.',
-    'Done: Set the course 2 katas set, 1 with dates.',
+    'Done: Set the course 2 assignments, 1 with dates.',
     expect.stringContaining('To do: Try it as a learner'),
     'Done: Invite people 1 person has a personal link. No one has joined.',
     expect.stringContaining('To do: Wait for the first submission No one has joined yet.'),
@@ -154,14 +157,14 @@ it('an archived cohort’s pages say so, and show neither work nor a join code',
   expect((await read(CohortsPage, past)).each('td')).toEqual(['Instructor', 'Archived', '1']);
 });
 
-it('an instructor’s list leaves out a cohort in which they learn, and only an operator can add one', async () => {
+it('an instructor’s list leaves out a cohort in which they learn, and lets them add one', async () => {
   const colleague = await term.member('Hal', { role: 'instructor' });
   const { cohortId } = await someTerm();
   await database().membership.create({ data: { cohortId, accountId: colleague.id, role: 'learner' } });
   const own = await readThen(CohortsPage, colleague);
   expect(own.each('tbody')).toEqual(['Autumn Instructor ABCD-EFGH 5']);
   expect(own.targetsOf('Autumn')).toEqual([home]);
-  expect(own.each('button')).not.toContain('Create cohort');
+  expect(own.each('button')).toContain('Create cohort');
   const all = await readThen(CohortsPage, await someActor(true));
   expect(all.each('tr')).toContain('Autumn Operator ABCD-EFGH 5');
   expect(all.each('button')).toContain('Create cohort');
@@ -201,9 +204,9 @@ it('an instructor sees who has won each level, and how many at par', async () =>
   expect(page.targetsOf('Ada')).toEqual([`${home}/learners/${ada.id}#wins`]);
 });
 
-it('the course adds up only the katas that are set', async () => {
+it('the course adds up only the assignments that are set', async () => {
   const page = await read(CoursePage);
-  expect(page.each('p')).toContain('2 katas set 25 points in all');
+  expect(page.text).toContain('2 assignments, 25 points');
   expect(page.targetsOf('All incidents set')).toEqual([`${home}/incidents`]);
   expect(page.text).not.toMatch(/archived|Unsaved/);
 });

@@ -22,8 +22,10 @@ it('a former member keeps their points on the page, and their later work changes
   await term.member('Ben', { leftAt });
   await pass(ada, etcd, '2020-10-20T10:00Z');
   const before = await read();
-  expect(before.each('tr').slice(1)).toEqual(['Ada left overdue not met, overdue 5 met, 5 of 5 points 5of 25']);
-  expect(before.text).toContain('No one is stuck.');
+  expect(before.each('tr').slice(1)).toEqual([
+    'Ada left 0 overdue not met, 0 of 20 points, overdue 5 met, 5 of 5 points 5of 25',
+  ]);
+  expect(before.text).toContain('No one needs help.');
   expect(before.text).not.toContain('All sections');
   await pass(ada, raft, '2020-10-22T10:00Z');
   await fail(ada, await atWork(ada, 3), 4);
@@ -51,7 +53,7 @@ it('an instructor chooses a section, and stays in it from one learner to the nex
   const page = await readThen(CohortPage, instructor, { params: { id }, href: `/${query}` });
   expect(page.each('option')).toEqual(expect.arrayContaining(['All sections', '<b>A&B</b>⟨U+202E⟩', 'B']));
   expect(page.each('tr').map((row) => row.split(' ')[0])).toEqual(['Learner', 'Ada', 'Cy']);
-  expect(page.text).toContain('All 2 Stuck 0 Late 2');
+  expect(page.text).toContain('All 2 Need help 0 Late 2');
   for (const view of [query, `${query}&sort=met`]) {
     const own = await readThen(LearnerPage, instructor, { params: { id, account: ada.id }, href: `/${view}` });
     expect(own.targetsOf('Cy J')).toEqual([`/cohorts/${id}/learners/${cy.id}${view}`]);

@@ -8,8 +8,8 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { pass, raft, someTerm } from '#server/summaries/gradebook/testing/term.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
 import { atWork, fail, minutesAgo, oneLeader, readThen } from '../testing/work.ts';
+import ResultsPage from './[id]/assignments/[assignment]/page.tsx';
 import LearnerPage from './[id]/learners/[account]/page.tsx';
-import CohortPage from './[id]/page.tsx';
 
 vi.mock('next/headers', () => import('#server/testing/browser.ts'));
 withServerDatabase();
@@ -55,23 +55,16 @@ beforeAll(async () => {
   await fail(flo, await atWork(flo, 25), 1);
 });
 
-it('an instructor sees the stage of each learner who shares their work, and how many stand at each', async () => {
-  const page = await readThen(CohortPage, term.instructor, { params: { id: term.cohortId }, href: '/?sort=raft' });
-  expect(page.each('tr').slice(1)).toEqual([
-    expect.stringMatching(/^Di (?!.*at stage)/),
-    expect.stringMatching(/^Ada 7 tries overdue Restarts .* at stage Restarts/),
-    expect.stringMatching(/^Ben 4 tries, same rule .* at stage Restarts/),
-    expect.stringMatching(/^Cy .* at stage A calm election/),
-    expect.stringMatching(/^Flo (?!.*at stage)/),
-    'Ed not shared',
-  ]);
-  expect(page.each('li').filter((line) => /learners?$/.test(line) && /\d/.test(line))).toEqual([
+const readResults = () => readThen(ResultsPage, term.instructor, { params: { id: term.cohortId, assignment: raft } });
+
+it('an instructor sees how many of the learners who share their work stand at each stage', async () => {
+  const page = await readResults();
+  expect(page.each('li').filter((line) => /\w\d learners?$/.test(line))).toEqual([
     '1 of 5A calm election1 learner',
     '4 of 5Restarts2 learners',
+    'All stages hold1 learner',
     'Stage not known1 learner',
   ]);
-  expect(page.text).toContain('1 passed');
-  expect(page.text).toContain('timed, reached “Restarts”');
   expect(page.text).not.toContain('Logs');
 });
 
@@ -91,13 +84,12 @@ it('a learner’s page names no stage of a kata that its reader is doing from me
   expect((await readBen(colleague)).text).not.toContain('Restarts');
 });
 
-it('the board says that all stages hold after a pass in practice', async () => {
+it('the results say that all stages hold after a pass in practice', async () => {
   const { id: accountId } = await term.member('Hal');
   const { id: attemptId } = await someAttempt(database(), accountId, { kata: raft });
   const program = { kata: raft, language: 'typescript', source: Buffer.from('') };
   await database().submission.create({
     data: { ...program, accountId, attemptId, state: 'done', verdict: { kind: 'passed' } },
   });
-  const page = await readThen(CohortPage, term.instructor, { params: { id: term.cohortId } });
-  expect(page.each('tr').filter((row) => row.includes('All stages hold'))).toEqual([expect.stringMatching(/^Hal /)]);
+  expect((await readResults()).each('li')).toContain('All stages hold2 learners');
 });

@@ -1,12 +1,11 @@
-/** A cohort: each learner's standing, who is stuck and on what, and who is working now. */
+/** A cohort: each learner's points, what to teach next, who needs help, and who is working now. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { now } from '#domain/clock.ts';
 import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { selectFirstSteps } from '#server/summaries/board/first-steps.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
-import { selectOptionalBoard } from '#server/summaries/board/select-board.ts';
-import { readSyllabus } from '#server/summaries/board/syllabus.ts';
+import { readCohortCourse, selectOptionalBoard } from '#server/summaries/board/select-board.ts';
 import { selectGradebook } from '#server/summaries/gradebook/select-gradebook.ts';
 import { listRoomSummaries } from '#server/summaries/room/summaries.ts';
 import { selectOptionalNotice } from '#server/work/announcement/queries.ts';
@@ -48,13 +47,11 @@ export default async function CohortPage({ params }: CohortPageProps) {
     selectSide(actor, id),
     countWaitingIn(actor, id),
     cohort.archived ? null : selectOptionalNotice(cohort),
-    cohort.archived ? [] : readSyllabus(id).then(({ course }) => listRoomSummaries(id, course)),
+    cohort.archived ? [] : readCohortCourse(id).then((course) => listRoomSummaries(id, course)),
   ]);
   const nowMs = now().getTime();
   const works = board !== null && !cohort.archived && board.rows.length > 0;
-  const hasWork =
-    board?.rows.some(({ work }) => work === null || work.cells.some(({ tries, points }) => tries > 0 || points > 0)) ??
-    false;
+  const hasWork = board?.hasSubmissions || board?.rows.some(({ work }) => work === null || work.points > 0);
   const steps = cohort.archived || hasWork ? null : await selectFirstSteps(id);
   const final = cohort.archived ? await selectGradebook(actor, id) : null;
   return (

@@ -17,8 +17,6 @@ export interface AtWorkEntry {
   title: string;
   mode: Mode;
   exam: keyof typeof examNames | null;
-  /** The stage that the board shows for this learner and kata. */
-  stage: string | null;
   /** ms since 1970; null in practice. */
   deadlineMs: number | null;
   minutesGranted: number;
@@ -36,7 +34,7 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
     <>
       <ul className="lines">
         {(all ? entries : entries.slice(0, firstEntries)).map(
-          ({ attempt, name, title, mode, exam, stage, deadlineMs, minutesGranted }) => (
+          ({ attempt, name, title, mode, exam, deadlineMs, minutesGranted }) => (
             <li key={attempt} className="items-center" data-attempt={attempt}>
               <span className="min-w-0 grow">
                 <b className="block truncate">
@@ -44,7 +42,6 @@ export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[];
                 </b>
                 <span className="block text-12 text-ink-2">
                   {title}, {exam ? examNames[exam] : modeNames[mode].toLowerCase()}
-                  {stage !== null && `, reached “${stage}”`}
                   {minutesGranted > 0 && `, ${minutesGranted} min added`}
                 </span>
               </span>

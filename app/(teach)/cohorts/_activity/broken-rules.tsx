@@ -1,44 +1,46 @@
 'use client';
-/** The rules that most of a cohort still breaks, each with how many ever did and how long it took them to fix it. */
+/** The rules of one kata that most of a cohort still breaks, each with how many ever did and how long it took them to fix it. */
 import { useState } from 'react';
-import { optionalKatas } from '#content/catalogue.ts';
-import { isVariant, onService } from '#content/kata-definition/variants.ts';
 import type { BrokenRule } from '#server/summaries/board/board.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
+import './counts.css';
 
 /** As many as one lesson can cover. */
 const firstRules = 4;
 
-export function BrokenRules({ cohort, rules }: { cohort: string; rules: readonly BrokenRule[] }) {
+interface BrokenRulesProps {
+  cohort: string;
+  kata: string;
+  rules: readonly BrokenRule[];
+}
+
+export function BrokenRules({ cohort, kata, rules }: BrokenRulesProps) {
   const [all, setAll] = useState(false);
   if (rules.length === 0) return <p className="py-3 text-13 text-ink-3">No learner has broken a rule yet.</p>;
   const most = Math.max(...rules.map(({ learners }) => learners));
   return (
     <>
       <ol className="broken-rules">
-        {(all ? rules : rules.slice(0, firstRules)).map(
-          ({ kata, rule, title, learners: broke, still, triesUntilMended }) => (
-            <li key={`${kata} ${rule}`}>
-              <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
-                <WithCode>{title}</WithCode>
-                <Where kata={kata} />
-              </Link>
-              <span className="meter">
-                <i style={{ width: `${Math.round((100 * still) / most)}%` }} />
-              </span>
-              <span className="num">
-                {still} <span className="text-ink-3">of {broke}</span>
-                <span className="sr-only"> still {still === 1 ? 'breaks' : 'break'} it,</span>
-              </span>
-              <span className="num text-ink-3">
-                {triesUntilMended ?? '–'}
-                <span className="sr-only"> {triesUntilMended === 1 ? 'try' : 'tries'} to fix</span>
-              </span>
-            </li>
-          ),
-        )}
+        {(all ? rules : rules.slice(0, firstRules)).map(({ rule, title, learners: broke, still, triesUntilMended }) => (
+          <li key={rule}>
+            <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
+              <WithCode>{title}</WithCode>
+            </Link>
+            <span className="meter">
+              <i style={{ width: `${Math.round((100 * still) / most)}%` }} />
+            </span>
+            <span className="num">
+              {still} <span className="text-ink-3">of {broke}</span>
+              <span className="sr-only"> still {still === 1 ? 'breaks' : 'break'} it,</span>
+            </span>
+            <span className="num text-ink-3">
+              {triesUntilMended ?? '–'}
+              <span className="sr-only"> {triesUntilMended === 1 ? 'try' : 'tries'} to fix</span>
+            </span>
+          </li>
+        ))}
       </ol>
       {rules.length > firstRules && (
         <Button look="ghost" className="-ml-3" aria-expanded={all} onClick={() => setAll(!all)}>
@@ -47,10 +49,4 @@ export function BrokenRules({ cohort, rules }: { cohort: string; rules: readonly
       )}
     </>
   );
-}
-
-/** An optional kata may share rules with another, so a title alone would not tell them apart. */
-function Where({ kata: slug }: { kata: string }) {
-  const kata = optionalKatas.find((one) => one.slug === slug);
-  return kata && <span className="text-ink-3">, {isVariant(kata) ? onService(kata) : `in ${kata.shortTitle}`}</span>;
 }

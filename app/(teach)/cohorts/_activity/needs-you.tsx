@@ -1,4 +1,4 @@
-/** An instructor's first question: who has asked for help, who is stuck and since when, and who never started. */
+/** An instructor's first question: who has asked for help, who is stuck or far behind, and who never started. */
 import { Fragment, type ReactNode } from 'react';
 import { findKata } from '#content/catalogue.ts';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -21,16 +21,17 @@ const shownNow = 4;
 const shownOthers = 3;
 
 export function NeedsYou({ cohort, needs, unjoined, nowMs }: NeedsYouProps) {
-  const { asking, now, thisWeek, earlier, notStarted } = needs;
-  if (unjoined === 0 && [asking, now, thisWeek, earlier, notStarted].every(({ length }) => length === 0))
-    return <p className="py-3 text-13 text-ink-3">No one is stuck.</p>;
+  const { asking, now, thisWeek, earlier, behind, notStarted } = needs;
+  if (unjoined === 0 && Object.values(needs).every(({ length }) => length === 0))
+    return <p className="py-3 text-13 text-ink-3">No one needs help.</p>;
   const page = `/cohorts/${cohort}`;
   const newestFirst = '?show=stuck&sort=seen';
   const oldestFirst = '?show=stuck&sort=-seen';
-  const lines = (learners: readonly StuckLearner[]) => (
+  const fewestFirst = '?show=stuck&sort=-met';
+  const lines = (learners: readonly StuckLearner[], query = newestFirst) => (
     <ul className="lines">
       {learners.map(({ id, name, why, seenMs }) => (
-        <NeedLine key={id} name={name} href={`${page}/learners/${id}${newestFirst}`} ago={agoText(seenMs, nowMs)}>
+        <NeedLine key={id} name={name} href={`${page}/learners/${id}${query}`} ago={agoText(seenMs, nowMs)}>
           {why}
         </NeedLine>
       ))}
@@ -69,6 +70,9 @@ export function NeedsYou({ cohort, needs, unjoined, nowMs }: NeedsYouProps) {
       </Group>
       <Group title="Stuck this week" count={thisWeek.length} shown={shownOthers} all={page + newestFirst}>
         {lines(thisWeek.slice(0, shownOthers))}
+      </Group>
+      <Group title="Far behind" count={behind.length} shown={shownOthers} all={page + fewestFirst}>
+        {lines(behind.slice(0, shownOthers), fewestFirst)}
       </Group>
       <Group title="Away for a week or more" count={earlier.length} shown={shownOthers} all={page + oldestFirst}>
         {names(earlier, oldestFirst)}

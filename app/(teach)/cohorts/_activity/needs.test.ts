@@ -5,7 +5,11 @@ import { needsOf } from './needs.ts';
 
 const nowMs = 1000 * hourMs;
 
-function learner(name: string, hoursAgo: number | null, { stuck = hoursAgo !== null, atWork = false } = {}): BoardRow {
+function learner(
+  name: string,
+  hoursAgo: number | null,
+  { stuck = hoursAgo !== null, atWork = false, isBehind = false } = {},
+): BoardRow {
   const seenMs = hoursAgo === null ? null : nowMs - hoursAgo * hourMs;
   const reasons = stuck ? [{ mark: '6 tries', why: 'The last 6 tries failed.' }] : [];
   return {
@@ -14,17 +18,18 @@ function learner(name: string, hoursAgo: number | null, { stuck = hoursAgo !== n
     section: null,
     left: false,
     atWork,
-    work: { cells: [], met: 0, points: 0, seenMs, stuck: reasons },
+    work: { cells: [], met: 0, points: 0, seenMs, stuck: reasons, behind: isBehind ? '0 of 9 points so far.' : null },
   };
 }
 
 const rows = [
-  learner('Ash', 9),
+  learner('Ash', 9, { isBehind: true }),
   learner('Beech', 0.5),
   learner('Cedar', 1.5, { atWork: true }),
   learner('Elm', 8 * 24),
   learner('Fir', 0.1),
-  learner('Hickory', null),
+  learner('Hickory', null, { isBehind: true }),
+  learner('Mulberry', 48, { stuck: false, isBehind: true }),
   learner('Oak', 0, { stuck: false }),
   { ...learner('Pine', null), work: null },
   { ...learner('Rowan', null), left: true },
@@ -49,6 +54,7 @@ it('the list groups stuck learners by recency, and does not repeat those who ask
     now: ['Beech', 'Cedar'],
     thisWeek: ['Ash'],
     earlier: ['Elm'],
+    behind: ['Mulberry'],
     notStarted: ['Hickory'],
   });
   expect(namesOf(true, [])['now']).toEqual(['Fir', 'Beech', 'Cedar']);

@@ -24,6 +24,8 @@ export interface Needs {
   now: readonly StuckLearner[];
   thisWeek: readonly StuckLearner[];
   earlier: readonly StuckLearner[];
+  /** Those who are far behind and in no other group, the fewest points first. */
+  behind: readonly StuckLearner[];
   /** By name. Empty until the course has begun. */
   notStarted: readonly Pick<BoardRow, 'id' | 'name'>[];
 }
@@ -45,11 +47,19 @@ export function needsOf(board: Pick<Board, 'rows' | 'begun'>, requests: readonly
     if (atWork || nowMs - seenMs < nowMsMax) return 'now';
     return nowMs - seenMs < stuckThresholds.idleMs ? 'thisWeek' : 'earlier';
   });
+  const behind = board.rows
+    .flatMap(({ id, name, work }) =>
+      work?.behind && work.seenMs !== null && work.stuck.length === 0 && !asked.has(id)
+        ? { id, name, why: work.behind, seenMs: work.seenMs, points: work.points }
+        : [],
+    )
+    .toSorted((one, other) => one.points - other.points);
   return {
     asking: requests.map((request) => ({ ...request, name: names.get(request.accountId) ?? '' })),
     now: now ?? [],
     thisWeek: thisWeek ?? [],
     earlier: earlier ?? [],
+    behind,
     notStarted: board.begun ? board.rows.filter(hasNotStarted) : [],
   };
 }

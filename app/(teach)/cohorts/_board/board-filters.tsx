@@ -1,4 +1,4 @@
-/** The board's filters, its choice of a section, the name search, and the definition of "stuck". */
+/** The board's filters, its choice of a section, the name search, and the signs that someone needs help. */
 import { ChevronDown, CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
@@ -9,7 +9,7 @@ import { shows, type BoardView, type Show } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {
   all: 'All',
-  stuck: 'Stuck',
+  stuck: 'Need help',
   late: 'Late',
   'at-work': 'Working',
   'not-started': 'Not started',
@@ -39,10 +39,10 @@ export function BoardFilters({ sections, view, counts, field, onChange }: BoardF
       <Tip
         side="right"
         className="btn btn-ghost btn-square"
-        aria-label="What counts as stuck"
+        aria-label="Who needs help"
         tip={
           <>
-            A learner is stuck if any of these apply:
+            A learner needs help if any of these apply:
             {stuckRules.map((rule) => (
               <span key={rule} className="block">
                 – {rule}

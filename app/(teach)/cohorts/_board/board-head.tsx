@@ -1,9 +1,11 @@
-/** The board's header row: each column's name, how many have met it, and its sort button. */
+/** The board's header row: each column's title, which sorts by it, how many have met it, and the link to its results. */
 import { ArrowDown, ArrowUp } from 'lucide-react';
+import { visibleText } from '#content/words/visible-text.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
 import { shortDay, wallWords } from '#contract/text/wall-time.ts';
 import type { BoardRow } from '#server/summaries/board/board.ts';
+import { Link } from '#ui/controls/link.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
 import type { RowLayout } from './board-row.tsx';
 import type { BoardView } from './board-view.ts';
@@ -28,15 +30,15 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
     <thead>
       <tr>
         <SortHead column="name" title="Learner" {...head} />
-        {columns.map((column, index) => {
-          const { id, title, due, points, room } = column;
+        {columns.map((column) => {
+          const { id, index, title, due, points, room, results } = column;
           const met = shared.filter((work) => work.cells[index]!.state === 'met').length;
           const when =
             due &&
             `${room ? 'exam until' : 'due'} ${wallWords(due.wall, new Date(nowMs).toISOString())} ${placeOf(timeZone)}`;
-          const hint = [column.hint, !column.counts && 'optional', when].filter(Boolean).join(', ');
+          const hint = [visibleText(column.hint), !column.counts && 'optional', when].filter(Boolean).join(', ');
           return (
-            <SortHead key={id} column={id} title={title} hint={hint} {...head}>
+            <SortHead key={id} column={id} title={visibleText(title)} hint={hint} {...head}>
               <span className="board-share">
                 <span className="meter">
                   <i style={{ width: `${shared.length === 0 ? 0 : Math.round((100 * met) / shared.length)}%` }} />
@@ -48,6 +50,9 @@ export function BoardHead({ rows, layout: { columns, points: total }, timeZone, 
               {hasDues && (
                 <span className="board-due">{due ? `${room ? 'exam' : 'due'} ${shortDay(due.wall)}` : '\u00a0'}</span>
               )}
+              <Link href={results} aria-label={`Results of ${visibleText(column.hint)}`}>
+                Results
+              </Link>
             </SortHead>
           );
         })}
@@ -84,7 +89,7 @@ function SortHead({ column, title, hint, end = false, sort, onSort, children }: 
         title={hint}
         onClick={() => onSort({ by: column, reversed: current && !sort.reversed })}
       >
-        {title}
+        <bdi>{title}</bdi>
         {current && <Arrow {...smallIcon} size={12} />}
       </button>
       {children}

@@ -4,13 +4,13 @@ import { visibleText } from '#content/words/visible-text.ts';
 import type { BoardCell, BoardColumn, BoardRow as Row } from '#server/summaries/board/board.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { Tip } from '#ui/controls/tip.tsx';
-import { hasNotStarted } from './board-view.ts';
-import { CellGlyph } from './cell-glyph.tsx';
-import { agoText, cellWords, shownState } from './cell-words.ts';
+import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
+import { hasNotStarted, type PlacedColumn } from './board-view.ts';
+import { agoText, cellWords } from './cell-words.ts';
 
 /** What all rows have in common. */
 export interface RowLayout {
-  columns: readonly BoardColumn[];
+  columns: readonly PlacedColumn[];
   /** How many columns count. */
   needed: number;
   /** The course's points. */
@@ -38,7 +38,8 @@ const agoOf = ({ work }: Row, nowMs: number): string => (work === null ? '' : ag
 
 function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabbable }: BoardRowProps) {
   const { name, left, work } = row;
-  const [reason, ...others] = work?.stuck ?? [];
+  const behind = work?.behind ? [{ mark: 'far behind', why: work.behind }] : [];
+  const [reason, ...others] = [...(work?.stuck ?? []), ...behind];
   const ago = agoOf(row, nowMs);
   return (
     <tr data-learner={row.id} data-href={href}>
@@ -70,11 +71,11 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
         </td>
       ) : (
         <>
-          {columns.map((column, index) => (
-            <KataCell
+          {columns.map((column) => (
+            <GradeCell
               key={column.id}
               column={column}
-              cell={work.cells[index]!}
+              cell={work.cells[column.index]!}
               href={column.room && `${column.room}/${row.id}`}
             />
           ))}
@@ -98,41 +99,30 @@ function PlainRow({ row, layout: { columns, needed, points }, href, nowMs, tabba
   );
 }
 
-interface KataCellProps {
+interface GradeCellProps {
   cell: BoardCell;
   column: BoardColumn;
   /** An exam's cell opens the learner's marking page instead of their own. */
   href: string | undefined;
 }
 
-function KataCell({ cell, column, href }: KataCellProps) {
+function GradeCell({ cell, column, href }: GradeCellProps) {
+  const title = visibleText(column.title);
   if (cell.hidden)
     return (
       <td className="board-cell" data-stop={column.id} tabIndex={-1}>
-        <div data-kata={column.title}>
+        <div data-title={title}>
           <small>not shared</small>
         </div>
       </td>
     );
-  const { points, time, tries, warning, note, spoken } = cellWords(cell, column);
+  const { glyph, points, word, warns, spoken } = cellWords(cell, column);
   return (
     <td className="board-cell" data-stop={column.id} data-href={href} tabIndex={-1}>
-      <div aria-hidden="true" title={spoken} data-kata={column.title}>
-        <CellGlyph state={shownState(cell)} lateness={cell.lateness} />
+      <div aria-hidden="true" title={spoken} data-title={title}>
+        <RequirementGlyph state={glyph} />
         {points && <b>{points}</b>}
-        {(time || tries) && (
-          <small>
-            {cell.pasted ? (
-              <>
-                <u>{time}</u> {tries}
-              </>
-            ) : (
-              `${time} ${tries}`
-            )}
-          </small>
-        )}
-        {warning && <small className="board-warning">{warning}</small>}
-        {note && <small className="board-note">{note}</small>}
+        {word && <small className={warns ? 'board-warning' : undefined}>{word}</small>}
       </div>
       <span className="sr-only">{spoken}</span>
     </td>

@@ -1,18 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { BoardCell, BoardColumn, BoardRow } from '#server/summaries/board/board.ts';
-import { countShown, queryOf, rowsOf, sectionsOf, viewOf } from './board-view.ts';
+import { countShown, inDateOrder, queryOf, rowsOf, sectionsOf, viewOf } from './board-view.ts';
 import { packRows, unpackRows } from './packed-rows.ts';
 
 const cell = (over: Partial<BoardCell> = {}): BoardCell => ({
   state: 'open',
-  have: 0,
   points: 0,
   adjusted: 'no',
   missing: [],
-  bestMs: null,
-  stage: null,
-  tries: 0,
-  pasted: false,
   lateness: 'not-late',
   ...over,
 });
@@ -34,24 +29,25 @@ const learner = (
     met: clocks.state === 'met' ? 1 : 0,
     seenMs: 1,
     stuck: [],
+    behind: null,
     ...over,
   },
 });
 
 const stuck = [{ mark: '4 tries, same rule', why: 'Each of the last 4 tries broke one-leader.' }];
 const rows: BoardRow[] = [
-  learner('Aiko', { state: 'met', bestMs: 900 }),
-  learner('Ben', { tries: 4, lateness: 'overdue', stage: 0 }, { stuck, seenMs: 9 }),
-  learner('Clara', { state: 'met', bestMs: 500 }, { seenMs: null }),
+  learner('Aiko', { state: 'met' }),
+  learner('Ben', { lateness: 'overdue' }, { stuck, seenMs: 9 }),
+  learner('Clara', { state: 'met', points: 1 }, { seenMs: null }),
   { id: 'Dan', name: 'Dan', section: null, left: false, atWork: false, work: null },
-  learner('Novák', { state: 'in-review' }, {}, { state: 'met', lateness: 'excused', pasted: true }),
+  learner('Novák', { state: 'in-review' }, {}, { state: 'met', lateness: 'excused' }),
 ];
 const columns = ['clocks', 'election-on-etcd'].map((id): BoardColumn => ({
   id,
   title: id,
   hint: id,
   kata: id,
-  stages: [],
+  results: '',
   counts: id === 'clocks',
   due: null,
   points: 10,
@@ -78,6 +74,16 @@ describe('the board', () => {
       'at-work': 1,
       complete: 2,
     });
+  });
+
+  it('a learner who is far behind needs help too', () => {
+    const behind = learner('Zoe', {}, { behind: '0 of 9 points so far.' });
+    expect(names('show=stuck', { columns, rows: [...rows, behind] })).toEqual(['Ben', 'Zoe']);
+  });
+
+  it('the columns follow their dates, and those without one come last', () => {
+    const dated = [null, 9, null, 3].map((atMs) => ({ ...columns[0]!, due: atMs ? { wall: '', atMs } : null }));
+    expect(inDateOrder(dated).map(({ index }) => index)).toEqual([3, 1, 0, 2]);
   });
 
   it('a section narrows the other filters and their counts', () => {
@@ -111,14 +117,16 @@ describe('the board', () => {
       adjusted: 'overtaken',
       missing: ['new-argument'],
       lateness: 'late',
-      have: 1,
-      bestMs: 0,
-      tries: 2,
-      pasted: true,
-      stage: 0,
+      outside: 'early',
+      hidden: true,
+      exam: { words: 'sat', hasPoints: true },
     };
     const varied = Object.entries(other).map(([field, value]) => learner(field, { [field]: value }, { stuck }));
-    const all = [...rows, ...varied, { ...learner('Zoe'), left: true, section: '__proto__' }];
+    const all = [
+      ...rows,
+      ...varied,
+      { ...learner('Zoe', {}, { behind: '0 of 9 points so far.' }), left: true, section: '__proto__' },
+    ];
     expect(unpackRows(packRows(all))).toEqual(all);
   });
 
@@ -127,7 +135,7 @@ describe('the board', () => {
     expect(names('find=A+a')).toEqual(['Aiko', 'Clara', 'Dan', 'Novák']);
   });
 
-  it('equal points sort by state, then time, and learners who share nothing always come last', () => {
+  it('equal points sort by state, and learners who share nothing always come last', () => {
     expect(names('sort=clocks')).toEqual(['Clara', 'Aiko', 'Novák', 'Ben', 'Dan']);
     expect(names('sort=-clocks')).toEqual(['Ben', 'Novák', 'Aiko', 'Clara', 'Dan']);
   });
@@ -138,7 +146,7 @@ describe('the board', () => {
 });
 
 describe('a view’s address', () => {
-  it.each(['', '?show=stuck', '?section=A%26B+%231&sort=election-on-etcd', '?show=at-work&find=no+k&sort=-seen'])(
+  it.each(['', '?show=stuck', '?section=A%26B+%231&sort=raft-election--2', '?show=at-work&find=no+k&sort=-seen'])(
     'the query %j survives being read and written',
     (query) => {
       expect(queryOf(viewOf(new URLSearchParams(query)))).toBe(query);

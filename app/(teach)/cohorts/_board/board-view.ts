@@ -9,8 +9,20 @@ import type { BoardCell, BoardColumn, BoardRow, BoardTable } from '#server/summa
 export const shows = ['all', 'stuck', 'late', 'at-work', 'not-started', 'complete'] as const;
 export type Show = (typeof shows)[number];
 
-/** Every column that a course can have. Released addresses call the total of points `met`. */
+/** The columns of the katas' first assignments, and the fixed ones. Released addresses call the total of points `met`. */
 const columnIds = ['name', 'met', 'seen', ...catalogue.map(({ slug, requirement }) => requirement?.column.id ?? slug)];
+
+const isColumnId = (id: string): boolean =>
+  columnIds.includes(id) || catalogue.some(({ slug }) => id.replace(/--\d{1,4}$/, '') === slug);
+
+/** `index` is its place among a row's cells. */
+export type PlacedColumn = BoardColumn & { index: number };
+
+/** The columns as the board shows them. Those without a date come last. */
+export const inDateOrder = (columns: readonly BoardColumn[]): PlacedColumn[] =>
+  columns
+    .map((column, index) => ({ ...column, index }))
+    .toSorted((one, other) => compare([one.due?.atMs ?? Infinity], [other.due?.atMs ?? Infinity]));
 
 export interface BoardView {
   show: Show;
@@ -18,7 +30,7 @@ export interface BoardView {
   section: string;
   /** As it was typed. */
   find: string;
-  /** Best, fastest, most and latest come first, unless `reversed`. */
+  /** Best, most and latest come first, unless `reversed`. */
   sort: { by: string; reversed: boolean };
 }
 
@@ -29,7 +41,7 @@ const sectionLengthMax = 1000;
 /** Reads the view from a URL. Missing or invalid parameters get the default: everyone, by name. */
 export function viewOf(query: Pick<URLSearchParams, 'get'>): BoardView {
   const sort = query.get('sort') ?? '';
-  const by = columnIds.find((id) => id === sort.replace(/^-/, ''));
+  const by = [sort.replace(/^-/, '')].find(isColumnId);
   return {
     show: shows.find((show) => show === query.get('show')) ?? 'all',
     section: (query.get('section') ?? '').slice(0, sectionLengthMax),
@@ -68,7 +80,7 @@ function filtersOf(columns: readonly BoardColumn[]): Record<Show, (row: BoardRow
   const needed = columns.filter(({ counts }) => counts).length;
   return {
     all: () => true,
-    stuck: ({ work }) => work !== null && work.stuck.length > 0,
+    stuck: ({ work }) => work !== null && (work.stuck.length > 0 || work.behind !== null),
     late: ({ work }) => work !== null && work.cells.some(({ lateness }) => lateness !== 'not-late'),
     'at-work': ({ atWork }) => atWork,
     'not-started': hasNotStarted,
@@ -123,10 +135,8 @@ function rankOf({ work }: BoardRow, by: string, index: number): readonly number[
   const cell = work.cells[index];
   if (cell === undefined) return [];
   if (cell.hidden) return null;
-  return [-cell.points, stateRanks[cell.state], -cell.have, cell.bestMs ?? Infinity, stageRank(cell), -cell.tries];
+  return [-cell.points, stateRanks[cell.state], cell.missing.length];
 }
-
-const stageRank = ({ stage }: BoardCell): number => (stage === 'passed' ? -Infinity : -(stage ?? -1));
 
 function compare(one: readonly number[], other: readonly number[]): number {
   const at = one.findIndex((value, index) => value !== other[index]);

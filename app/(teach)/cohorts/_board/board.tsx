@@ -1,5 +1,5 @@
 'use client';
-/** People by set katas: each learner's points, who is stuck, and on what. */
+/** Learners by assignments: each learner's points, who is stuck, and on what. */
 import { useRouter, useSearchParams } from 'next/navigation';
 import { startTransition, useDeferredValue, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { totalOf } from '#content/course/points.ts';
@@ -9,7 +9,7 @@ import { BoardFilters } from './board-filters.tsx';
 import { BoardHead } from './board-head.tsx';
 import { BoardLegend } from './board-legend.tsx';
 import { BoardRow, type RowLayout } from './board-row.tsx';
-import { countShown, inSection, queryOf, rowsOf, sectionsOf } from './board-view.ts';
+import { countShown, inDateOrder, inSection, queryOf, rowsOf, sectionsOf } from './board-view.ts';
 import { moveInGrid } from './grid-keys.ts';
 import { unpackRows } from './packed-rows.ts';
 import { useBoardView } from './use-board-view.ts';
@@ -18,7 +18,7 @@ import './board.css';
 /** The server renders this many rows, which fill a laptop's window. The browser renders the rest. */
 const firstRows = 25;
 
-/** With more katas, the columns get narrower and the page wider. */
+/** With more assignments, the columns get narrower and the page wider. */
 const roomyColumnsMax = 5;
 
 interface BoardProps {
@@ -57,7 +57,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
   return (
     <section
       className="board"
-      style={{ '--katas': columns.length } as React.CSSProperties}
+      style={{ '--columns': columns.length } as React.CSSProperties}
       data-crowded={columns.length > roomyColumnsMax || undefined}
       aria-label="Progress in the course"
     >
@@ -106,7 +106,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
           </a>
         </noscript>
       )}
-      <BoardLegend columns={layout.columns} />
+      <BoardLegend />
     </section>
   );
 }
@@ -115,7 +115,7 @@ export function Board({ cohort, columns, rows: packed, timeZone, nowMs }: BoardP
 function useLayout(given: readonly BoardColumn[]): RowLayout {
   const json = JSON.stringify(given);
   return useMemo(() => {
-    const columns = JSON.parse(json) as BoardColumn[];
+    const columns = inDateOrder(JSON.parse(json) as BoardColumn[]);
     return { columns, needed: columns.filter(({ counts }) => counts).length, points: totalOf(columns) };
   }, [json]);
 }

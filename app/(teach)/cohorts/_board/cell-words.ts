@@ -5,7 +5,6 @@ import type { RequirementState } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { BoardCell, BoardColumn } from '#server/summaries/board/board.ts';
-import { clockText } from '#ui/attempt/countdown.ts';
 
 export const stateWords: Record<RequirementState, string> = {
   met: 'met',
@@ -15,10 +14,10 @@ export const stateWords: Record<RequirementState, string> = {
 };
 
 /** The state that its glyph shows. It follows the work, whatever points an instructor has set. */
-export function shownState({ state, have, points, adjusted, missing }: BoardCell): RequirementState {
+function glyphOf({ state, points, adjusted, missing, exam }: BoardCell): RequirementState {
   if (state === 'met' || state === 'in-review') return state;
-  const hasSome = have > 0 || (points > 0 && adjusted === 'no') || missing.includes('second-analysis');
-  return state !== 'open' || hasSome ? 'partly' : 'open';
+  const hasBegun = !exam && !missing.includes('pass') && !missing.includes('analyses');
+  return state !== 'open' || hasBegun || (points > 0 && adjusted === 'no') ? 'partly' : 'open';
 }
 
 const latenessWords: Record<Lateness, string> = {
@@ -41,72 +40,50 @@ const lackWords: Partial<Record<BoardCell['state'], string>> = {
   'no-sentence': 'no sentence',
 };
 
-/** A part is empty if the cell has nothing to say there. */
-export interface CellWords {
-  /** "7.5", or "7.5*" if an instructor has set them. */
+const outsideWords = {
+  early: { word: 'too early', spoken: 'started before it opened' },
+  'after-close': { word: 'too late', spoken: 'submitted after it closed' },
+};
+
+interface CellWords {
+  glyph: RequirementState;
+  /** "7.5", or "7.5*" if an instructor has set them. Empty while a 0 would only mean "not yet". */
   points: string;
-  /** The fastest that counts. */
-  time: string;
-  /** "×3" after a time, and "3 tries" alone. */
-  tries: string;
-  /** Its lateness, and whether the work has overtaken an adjustment. */
-  warning: string;
-  /** The text or review that is missing, or else the stage. */
-  note: string;
+  /** The one thing that the glyph does not say and that matters most. It may be empty. */
+  word: string;
+  warns: boolean;
   /** The whole cell, for screen readers and as a tooltip. */
   spoken: string;
 }
 
-export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points' | 'stages'>): CellWords {
-  if (cell.exam) return examCellWords(cell, cell.exam, column.points);
-  const { state, adjusted, missing, bestMs, tries, pasted, lateness } = cell;
-  const shown = shownState(cell);
-  const points = adjusted !== 'no' ? `${cell.points}*` : shown === 'open' ? '' : `${cell.points}`;
-  const time = bestMs === null ? '' : clockText(bestMs);
-  const triesText = tries === 0 ? '' : `${tries} ${tries === 1 ? 'try' : 'tries'}`;
-  const stage = stageTitle(cell, column);
-  const holds = state === 'open' && cell.stage === 'passed' && cell.have === 0;
+export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points'>): CellWords {
+  const { adjusted, missing, lateness, outside, exam } = cell;
+  const glyph = glyphOf(cell);
+  const hasPoints = exam?.hasPoints ?? (glyph !== 'open' || adjusted !== 'no' || lateness === 'overdue');
   return {
-    points,
-    time,
-    tries: time === '' ? triesText : tries < 2 ? '' : `×${tries}`,
-    warning: listed(lateness !== 'not-late' && lateness, adjusted === 'overtaken' && 'now earns more'),
-    note: lackWords[state] ?? stage ?? (holds ? 'All stages hold' : ''),
+    glyph,
+    points: hasPoints ? `${cell.points}${adjusted === 'no' ? '' : '*'}` : '',
+    word: wordOf(cell),
+    warns: adjusted === 'overtaken' || outside !== undefined || lateness === 'late' || lateness === 'overdue',
     spoken: listed(
-      stateWords[shown],
-      points && `${cell.points} of ${counted(column.points, 'point')}`,
+      exam ? `exam: ${exam.words}` : stateWords[glyph],
+      hasPoints && `${cell.points} of ${counted(column.points, 'point')}`,
       adjustedWords[adjusted],
       latenessWords[lateness],
-      time,
-      triesText,
-      pasted && 'pasted',
-      stage !== null && `at stage ${stage}`,
-      holds && 'all stages hold',
-      shown !== 'open' && missing.length > 0 && `needs ${missingWords(missing)}`,
+      outside !== undefined && outsideWords[outside].spoken,
+      glyph !== 'open' && missing.length > 0 && `needs ${missingWords(missing)}`,
     ),
   };
 }
 
-function examCellWords(
-  { points, adjusted }: BoardCell,
-  { words, hasPoints }: NonNullable<BoardCell['exam']>,
-  outOf: number,
-): CellWords {
-  return {
-    points: hasPoints ? `${points}${adjusted === 'no' ? '' : '*'}` : '',
-    time: '',
-    tries: '',
-    warning: listed(adjusted === 'overtaken' && 'now earns more'),
-    note: words,
-    spoken: listed(`exam: ${words}`, hasPoints && `${points} of ${counted(outOf, 'point')}`, adjustedWords[adjusted]),
-  };
+function wordOf({ state, adjusted, lateness, outside, exam }: BoardCell): string {
+  if (adjusted === 'overtaken') return 'now earns more';
+  if (exam) return exam.words;
+  if (outside) return outsideWords[outside].word;
+  return lackWords[state] ?? (lateness === 'not-late' ? '' : lateness);
 }
 
 const listed = (...parts: (string | false)[]): string => parts.filter(Boolean).join(', ');
-
-/** The title of the stage that the learner has reached. Null after a pass, and if it is not known. */
-export const stageTitle = ({ stage }: BoardCell, { stages }: Pick<BoardColumn, 'stages'>): string | null =>
-  typeof stage === 'number' ? stages[stage]! : null;
 
 /** "now", "12 min", "3 h", "9 d". Empty for a learner who has not started. */
 export function agoText(seenMs: number | null, nowMs: number): string {

@@ -5,12 +5,15 @@
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
 import type { BoardCell, BoardRow, BoardWork } from '#server/summaries/board/board.ts';
 
-/** A large cohort's cells have only a few dozen of these. */
-type Result = Omit<BoardCell, 'tries' | 'bestMs'>;
-
-/** `result`, `stuck` and `section` are places in the lists of `Packed`. */
-type Cell = [result: number, tries: number, bestMs?: number];
-type Work = [cells: Cell[], met: number, points: number, seenMs: number | null, ...stuck: number[]];
+/** `cells`, `stuck` and `section` are places in the lists of `Packed`. */
+type Work = [
+  cells: number[],
+  met: number,
+  points: number,
+  seenMs: number | null,
+  behind: string | 0,
+  ...stuck: number[],
+];
 /** Zero stands for false. */
 type Row = [
   id: string,
@@ -24,7 +27,8 @@ type Row = [
 
 interface Packed {
   rows: Row[];
-  results: Result[];
+  /** A large cohort has only a few dozen different ones. */
+  results: BoardCell[];
   reasons: StuckWords[];
   sections: BoardRow['section'][];
 }
@@ -40,26 +44,21 @@ function distinct<Value>(keyOf: (value: Value) => string | null) {
   return { values, placeOf };
 }
 
-const keyOfResult = ({
-  state,
-  points,
-  adjusted,
-  missing,
-  lateness,
-  have,
-  pasted,
-  stage,
-  hidden,
-  exam,
-}: Result): string =>
-  `${state} ${points} ${adjusted} ${missing.join()} ${lateness} ${have} ${pasted} ${stage} ${hidden} ${exam?.words} ${exam?.hasPoints}`;
+const keyOfCell = ({ state, points, adjusted, missing, lateness, outside, hidden, exam }: BoardCell): string =>
+  `${state} ${points} ${adjusted} ${missing.join()} ${lateness} ${outside} ${hidden} ${exam?.words} ${exam?.hasPoints}`;
 
 export function packRows(rows: readonly BoardRow[]): string {
-  const results = distinct<BoardCell>(keyOfResult);
+  const results = distinct<BoardCell>(keyOfCell);
   const reasons = distinct<StuckWords>(({ why }) => why);
   const sections = distinct<BoardRow['section']>((section) => section);
-  const packCell = (cell: BoardCell): Cell =>
-    cell.bestMs === null ? [results.placeOf(cell), cell.tries] : [results.placeOf(cell), cell.tries, cell.bestMs];
+  const packWork = ({ cells, met, points, seenMs, behind, stuck }: BoardWork): Work => [
+    cells.map(results.placeOf),
+    met,
+    points,
+    seenMs,
+    behind ?? 0,
+    ...stuck.map(reasons.placeOf),
+  ];
   const packed = rows.map(({ id, name, section, left, atWork, examsOnly, work }): Row => [
     id,
     name,
@@ -67,11 +66,11 @@ export function packRows(rows: readonly BoardRow[]): string {
     Number(left),
     Number(atWork),
     Number(examsOnly === true),
-    work && [work.cells.map(packCell), work.met, work.points, work.seenMs, ...work.stuck.map(reasons.placeOf)],
+    work && packWork(work),
   ]);
   return JSON.stringify({
     rows: packed,
-    results: results.values.map(({ tries: _tries, bestMs: _bestMs, ...result }) => result),
+    results: results.values,
     reasons: reasons.values,
     sections: sections.values,
   } satisfies Packed);
@@ -79,25 +78,9 @@ export function packRows(rows: readonly BoardRow[]): string {
 
 export function unpackRows(text: string): BoardRow[] {
   const { rows, results, reasons, sections } = JSON.parse(text) as Packed;
-  const unpackCell = ([result, tries, bestMs]: Cell): BoardCell => {
-    const { state, points, adjusted, missing, lateness, have, pasted, stage, hidden, exam } = results[result]!;
-    return {
-      state,
-      points,
-      adjusted,
-      missing,
-      lateness,
-      have,
-      pasted,
-      stage,
-      hidden,
-      exam,
-      tries,
-      bestMs: bestMs ?? null,
-    };
-  };
-  const unpackWork = ([cells, met, points, seenMs, ...stuck]: Work): BoardWork => ({
-    cells: cells.map(unpackCell),
+  const unpackWork = ([cells, met, points, seenMs, behind, ...stuck]: Work): BoardWork => ({
+    cells: cells.map((place) => results[place]!),
+    behind: behind || null,
     met,
     points,
     seenMs,

@@ -38,7 +38,7 @@ export function CohortHead({ cohort, notice, waiting, hasFinalGrades }: CohortHe
               <span className="font-mono" translate="no">
                 {showJoinCode(joinCode)}
               </span>{' '}
-              is active.
+              is active. <Link href={`/cohorts/${id}/people`}>Invite people</Link>
             </>
           )}
         </p>
@@ -46,21 +46,8 @@ export function CohortHead({ cohort, notice, waiting, hasFinalGrades }: CohortHe
       {!archived && (
         <>
           <NoticeButton cohort={id} saved={notice?.text ?? ''} />
-          <Link href={`/cohorts/${id}/dates`} className={buttonClass()}>
+          <Link href={`/cohorts/${id}/course`} className={buttonClass()}>
             Course
-          </Link>
-          <Link href={`/cohorts/${id}/people`} className={buttonClass()}>
-            Invite people
-          </Link>
-        </>
-      )}
-      {!archived && learners > 0 && (
-        <>
-          <Link href={`/cohorts/${id}/concepts`} className={buttonClass()}>
-            Concepts missed
-          </Link>
-          <Link href={`/cohorts/${id}/break-it`} className={buttonClass()}>
-            Levels won
           </Link>
         </>
       )}

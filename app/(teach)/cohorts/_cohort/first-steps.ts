@@ -21,9 +21,9 @@ export function listFirstSteps(cohort: string, steps: FirstSteps, learners: numb
       title: 'Set the course',
       note:
         course === null
-          ? 'Choose katas, points, dates and languages, or set an exam.'
-          : `${counted(course.katas, 'kata')} set, ${course.dated || 'none'} with dates.`,
-      action: { label: 'Edit course', href: `${page}/dates` },
+          ? 'Give the assignments points and dates, or add an exam.'
+          : `${counted(course.assignments, 'assignment')}, ${course.dated || 'none'} with dates.`,
+      action: { label: 'Edit course', href: `${page}/course` },
     },
     {
       done: tried,

@@ -1,49 +1,36 @@
 /** An instructor's overview of a cohort, as plain values that a page can pass to the browser. */
 import type { Grade } from '#content/course/grade.ts';
-import type { StageReached } from '#content/trouble/stage-reached.ts';
 import type { StuckWords } from '#content/trouble/stuck-words.ts';
 
-/** A set kata. */
+/** An assignment. */
 export interface BoardColumn {
+  /** Names it in the address of a sorted board. */
   id: string;
   title: string;
-  /** The requirement's or the kata's whole title. */
+  /** The assignment's whole title. */
   hint: string;
   kata: string;
-  /** The titles of its kata's stages, in order. Empty for written work. */
-  stages: readonly string[];
   /** False for a variant that nobody needs in order to be complete (content/course/requirements.ts). */
   counts: boolean;
-  /** The address of its room, if it is an exam. */
+  /** The address of its results, and below it that of its room if it is an exam. */
+  results: string;
   room?: string;
   due: BoardDue | null;
   points: number;
 }
 
-/** The due date of a kata, in the cohort's time zone. */
+/** When an assignment is due, or else when it closes, in the cohort's time zone. */
 interface BoardDue {
   wall: string;
   /** ms since 1970. */
   atMs: number;
 }
 
-/** What a learner has submitted towards a requirement. */
-export interface Effort {
-  /** How many passes or texts count. */
-  have: number;
-  /** The fastest time that counts, in ms. Null if none counts, and for work written outside an attempt. */
-  bestMs: number | null;
-  /** The number of judged submissions and submitted texts. */
-  tries: number;
-  /** Whether the fastest one's text arrived in a single paste. */
-  pasted: boolean;
-}
-
-/** One learner's progress in one column. A former member's holds only their grade. */
-export interface BoardCell
-  extends Effort, Pick<Grade, 'state' | 'points' | 'adjusted' | 'missing' | 'lateness' | 'hidden'> {
-  /** Among its column's `stages`. */
-  stage: StageReached;
+/** One learner's grade in one column. */
+export interface BoardCell extends Pick<
+  Grade,
+  'state' | 'points' | 'adjusted' | 'missing' | 'lateness' | 'outside' | 'hidden'
+> {
   /** Only in an exam's column. `hasPoints` is false while a 0 would only mean "not yet". */
   exam?: { words: string; hasPoints: boolean } | undefined;
 }
@@ -58,6 +45,8 @@ export interface BoardWork {
   seenMs: number | null;
   /** Why they need help now, most urgent reason first. */
   stuck: readonly StuckWords[];
+  /** "0 of 90 points so far." Null unless they are far behind their class. */
+  behind: string | null;
 }
 
 export interface BoardRow {
@@ -76,17 +65,7 @@ export interface BoardRow {
   work: BoardWork | null;
 }
 
-/** How long learners took to pass a whole kata within its limit, with one time per learner who did. */
-export interface KataTimes {
-  kata: string;
-  limitMs: number;
-  /** Ascending. */
-  timesMs: readonly number[];
-  medianMs: number | null;
-}
-
 export interface BrokenRule {
-  kata: string;
   /** The rule's id. */
   rule: string;
   /** Code is in backticks. */
@@ -98,7 +77,21 @@ export interface BrokenRule {
   triesUntilMended: number | null;
 }
 
+/** What to teach next: the rules that learners break in one homework. */
+export interface Lesson {
+  assignment: string;
+  kata: string;
+  title: string;
+  /** A wall-clock time. */
+  due: string | null;
+  /** Whether no other open homework is due before it. */
+  isNext: boolean;
+  /** Sorted by how many learners still break them, most first. */
+  rules: readonly BrokenRule[];
+}
+
 export interface BoardTable {
+  /** In the course's order. */
   columns: readonly BoardColumn[];
   /** Sorted by name. */
   rows: readonly BoardRow[];
@@ -107,8 +100,8 @@ export interface BoardTable {
 export interface Board extends BoardTable {
   /** Whether learners should have started by now. */
   begun: boolean;
-  /** One for each column. */
-  times: readonly KataTimes[];
-  /** Sorted by how many learners still break them, most first. */
-  rules: readonly BrokenRule[];
+  /** Whether a learner has submitted anything for one of the course's katas. */
+  hasSubmissions: boolean;
+  /** Null until somebody has tried a homework since it opened. */
+  lesson: Lesson | null;
 }

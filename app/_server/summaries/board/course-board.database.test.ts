@@ -9,6 +9,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { bytes, now, violation } from '#server/work/standing/testing/random-history.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
+import { selectOptionalResults } from '../results/select-results.ts';
 import { selectOptionalRule } from './rule.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
@@ -76,13 +77,12 @@ async function tried(
 it('the board has a column per set kata and variant', async () => {
   const learner = await someActor();
   await tried(learner, etcd, 1, [passed]);
-  const { columns, work, times } = await cohortOf([learner], { [raft]: {}, [etcd]: {} });
+  const { columns, work } = await cohortOf([learner], { [raft]: {}, [etcd]: {} });
   expect(columns).toMatchObject([
     { id: 'raft', counts: true },
     { id: etcd, counts: true },
   ]);
   expect(work[0]).toMatchObject({ met: 1, points: 1, cells: [{ points: 0 }, { state: 'met', points: 1 }] });
-  expect(times.map(({ kata }) => kata)).toEqual([raft, etcd]);
 });
 
 it('a dated variant stays optional only in a cohort that was stored without points', async () => {
@@ -95,10 +95,9 @@ it('a dated variant stays optional only in a cohort that was stored without poin
 it('the default course marks a learner who is stuck on a variant, although it has no column', async () => {
   const learner = await someActor();
   await tried(learner, etcd, 1, Array<object>(4).fill(broke('one-leader')));
-  const { columns, work, rules } = await cohortOf([learner], usualCourse);
+  const { columns, work } = await cohortOf([learner], usualCourse);
   expect(columns.map(({ kata }) => kata)).toEqual(required);
   expect(work[0]!.stuck).toMatchObject([{ mark: '4 tries, same rule' }]);
-  expect(rules).toMatchObject([{ kata: etcd, still: 1 }]);
 });
 
 it('the board counts no try, time, rule or trouble outside the course’s katas and languages', async () => {
@@ -109,18 +108,18 @@ it('the board counts no try, time, rule or trouble outside the course’s katas 
   await tried(python, raft, 1, [...failures, passed], 'python');
   await tried(elsewhere, clocks, 1, failures);
   await tried(inside, raft, 1, failures);
-  const { id, work, times, rules } = await cohortOf(
+  const { id, work, lesson } = await cohortOf(
     [python, elsewhere, inside],
     { [raft]: {} },
     { languages: ['typescript'] },
   );
-  expect(work.map(({ cells, stuck }) => [cells[0]!.state, cells[0]!.tries, stuck.length])).toEqual([
-    ['open', 0, 0],
-    ['open', 0, 0],
-    ['open', 5, 1],
+  expect(work.map(({ cells, stuck }) => [cells[0]!.state, stuck.length])).toEqual([
+    ['open', 0],
+    ['open', 0],
+    ['open', 1],
   ]);
-  expect(times).toMatchObject([{ kata: raft, timesMs: [] }]);
-  expect(rules).toMatchObject([{ kata: raft, learners: 1, still: 1 }]);
+  expect((await selectOptionalResults(instructor, id, raft))!.times.timesMs).toEqual([]);
+  expect(lesson).toMatchObject({ kata: raft, rules: [{ learners: 1, still: 1 }] });
   const rule = await selectOptionalRule(instructor, { id, kata: raft, rule: 'single-leader-per-term' });
   expect(rule!.board.breakers.map(({ learner }) => learner.id)).toEqual([inside.id]);
   const place = (await selectOptionalPlace(instructor, id, elsewhere.id))!;
@@ -143,7 +142,15 @@ it('a missing sentence is work left, until an instructor gives all the points', 
   const { id, work } = await cohortOf([learner], { [raft]: {} });
   expect(work[0]).toMatchObject({ met: 0, stuck: [{ mark: 'inactive 8 days' }] });
   await database().adjustment.create({
-    data: { cohortId: id, accountId: learner.id, kata: raft, points: 1, fraction: 0, reason: 'Oral.', createdAt: now },
+    data: {
+      cohortId: id,
+      accountId: learner.id,
+      assignment: raft,
+      points: 1,
+      fraction: 0,
+      reason: 'Oral.',
+      createdAt: now,
+    },
   });
   expect((await withClock(now, () => selectOptionalBoard(instructor, id)))!.rows[0]!.work!.stuck).toEqual([]);
 });
@@ -164,11 +171,28 @@ it('the board ranks a rule that one learner still breaks above one that all have
   const learners = [await someActor(), await someActor()];
   await tried(learners[0]!, raft, 1, [broke('a-fixed-rule'), passed]);
   await tried(learners[1]!, raft, 1, [broke('a-fixed-rule'), broke('still-broken')]);
-  const { rules } = await cohortOf(learners, { [raft]: {} });
-  expect(rules.map(({ rule, still, learners: ever }) => [rule, still, ever])).toEqual([
+  const { lesson } = await cohortOf(learners, { [raft]: {} });
+  expect(lesson!.rules.map(({ rule, still, learners: ever }) => [rule, still, ever])).toEqual([
     ['still-broken', 1, 1],
     ['a-fixed-rule', 0, 2],
   ]);
+});
+
+it('the lesson concerns the homework that is due next, and only the tries since it opened', async () => {
+  const learner = await someActor();
+  await tried(learner, clocks, 1, [broke('of-clocks')]);
+  await tried(learner, raft, 5, [broke('of-raft')]);
+  await tried(learner, etcd, 1, [broke('of-etcd')]);
+  const exam = { title: 'Midterm', opens: wall(2), due: wall(-1), examMinutes: 30 };
+  const lessonWith = async (ofClocks: Terms, ofRaft: Terms) => {
+    const set = { [clocks]: ofClocks, [raft]: { title: 'Votes', due: wall(-2), ...ofRaft }, [etcd]: exam };
+    const { lesson } = await cohortOf([learner], set);
+    return lesson && [lesson.isNext, ...lesson.rules.map(({ rule }) => rule)];
+  };
+  expect(await lessonWith({ due: wall(-9) }, {})).toEqual([true, 'of-raft']);
+  expect(await lessonWith({ due: wall(-9) }, { opens: wall(3) })).toEqual([false, 'of-clocks']);
+  expect(await lessonWith({ due: wall(1) }, { opens: wall(3) })).toEqual([false, 'of-clocks']);
+  expect(await lessonWith({ opens: wall(-1) }, { opens: wall(3) })).toBeNull();
 });
 
 it('a course has begun once a date has passed, or someone has submitted a kata that is open', async () => {

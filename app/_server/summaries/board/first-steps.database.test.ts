@@ -42,9 +42,15 @@ it('the first-steps checklists follow the set-up of an installation and a cohort
 
   await appointInstructor(operator, id, colleague.email);
   expect(await steps()).toMatchObject({ hasInstructors: true });
-  await database().assignment.create({ data: { cohortId: id, kata: 'raft-election', due: '2027-02-12T23:59' } });
+  await database().assignment.updateMany({
+    where: { cohortId: id, kata: 'raft-election' },
+    data: { due: '2027-02-12T23:59' },
+  });
   await someAttempt(database(), colleague.id);
-  expect(await selectFirstSteps(id)).toMatchObject({ course: { katas: 4, dated: 1 }, tried: true });
+  expect(await selectFirstSteps(id)).toMatchObject({ course: { assignments: 4, dated: 1 }, tried: true });
+
+  await database().assignment.deleteMany({ where: { cohortId: id } });
+  expect(await selectFirstSteps(id)).toMatchObject({ course: null });
 
   const { joinCode } = await database().cohort.findUniqueOrThrow({ where: { id } });
   await joinCohort(learner, joinCode);

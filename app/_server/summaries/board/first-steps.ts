@@ -1,15 +1,19 @@
 /**
  * What a new cohort still needs before its first day. It is computed from the database, so nobody ticks anything off.
  */
-import { courseOf } from '#content/course/course.ts';
-import { storedZone } from '#domain/cohort/time-zone.ts';
+import { isDeepStrictEqual } from 'node:util';
+import { findKata } from '#content/catalogue.ts';
+import type { Assignment, Course } from '#content/course/course.ts';
+import { defaultTerms } from '#content/course/terms.ts';
+import { requiredKatas } from '#content/standing/required-katas.ts';
 import { countInvitations } from '#server/cohorts/roster/queries.ts';
 import { database } from '#server/database.ts';
+import { readCohortCourse } from './select-board.ts';
 
 export interface FirstSteps {
   timeZone: string;
-  /** How many katas are set, and how many of them have a date. Null until an instructor changes the course. */
-  course: { katas: number; dated: number } | null;
+  /** How many assignments there are, and how many of them have a date. Null until an instructor changes the course. */
+  course: { assignments: number; dated: number } | null;
   /** How many people have a personal link, and how many of them have joined. */
   invited: number;
   joined: number;
@@ -19,21 +23,28 @@ export interface FirstSteps {
 
 /** The caller must have checked that the actor manages the cohort. */
 export async function selectFirstSteps(cohortId: string): Promise<FirstSteps> {
-  const [{ timeZone, ...stored }, invitations, attempt] = await Promise.all([
-    database().cohort.findUniqueOrThrow({
-      where: { id: cohortId },
-      select: { timeZone: true, languages: true, incidents: true, datesOnly: true, assignments: true },
-    }),
+  const [course, invitations, attempt] = await Promise.all([
+    readCohortCourse(cohortId),
     countInvitations(cohortId),
     database().attempt.findFirst({
       where: { account: { memberships: { some: { cohortId, role: 'instructor', leftAt: null } } } },
       select: { id: true },
     }),
   ]);
-  const { katas } = courseOf(stored);
-  const dated = katas.filter(({ opens, due }) => opens !== null || due !== null).length;
-  const course = [stored.languages, stored.incidents, stored.assignments].some(({ length }) => length > 0)
-    ? { katas: katas.length, dated }
-    : null;
-  return { timeZone: storedZone(timeZone), course, ...invitations, tried: attempt !== null };
+  const { assignments, zone } = course;
+  const dated = assignments.filter(({ opens, due, closes }) => (opens ?? due ?? closes) !== null).length;
+  return {
+    timeZone: zone,
+    course: isUntouched(course) ? null : { assignments: assignments.length, dated },
+    ...invitations,
+    tried: attempt !== null,
+  };
+}
+
+const isUntouched = ({ assignments, incidents }: Course): boolean =>
+  incidents === null && assignments.length === requiredKatas.length && assignments.every(isAsCreated);
+
+function isAsCreated(assignment: Assignment): boolean {
+  const { roomCode: _, ...usual } = { ...defaultTerms, title: findKata(assignment.kata)!.title };
+  return requiredKatas.includes(assignment.id) && isDeepStrictEqual(assignment, { ...assignment, ...usual });
 }

@@ -12,6 +12,7 @@ import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { listMissedConcepts } from './concepts.ts';
 import { selectOptionalClearest, selectOptionalRule } from './rule.ts';
+import { selectOptionalResults } from '../results/select-results.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
@@ -124,7 +125,7 @@ it('a rule does not count as fixed by a verdict whose list of violations is full
   const found = (await asked(instructor, 'one-event-per-tick'))!;
   const { breakers } = found.board;
   expect(breakers.map((one) => [one.learner.id, one.tries, one.mended])).toEqual([[learner, 1, false]]);
-  const { rules } = (await selectOptionalBoard(instructor, cohort))!;
+  const { rules } = (await selectOptionalResults(instructor, cohort, 'logical-clocks'))!.tries!;
   expect(rules.find((one) => one.rule === 'one-event-per-tick')).toMatchObject({ learners: 1, still: 1 });
 });
 
@@ -165,7 +166,8 @@ it('a rule’s page takes its names and execution from the language in which mos
   expect(found.rule.title).toBe(title);
   expect((await selectOptionalClearest(found))!.message).toBe('5 events break it.');
 
-  const { rules, rows } = (await selectOptionalBoard(instructor, cohort))!;
+  const { rules } = (await selectOptionalResults(instructor, cohort, payments))!.tries!;
+  const { rows } = (await selectOptionalBoard(instructor, cohort))!;
   expect(rules.find((one) => one.rule === long)).toMatchObject({ title, learners: 3 });
   const whyStuck = (learner: string) => rows.find(({ id }) => id === learner)!.work!.stuck[0]!.why;
   expect(whyStuck(python)).toContain('broke “handle_payment is under');

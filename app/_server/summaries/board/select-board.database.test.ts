@@ -19,6 +19,7 @@ import {
 } from '#server/work/standing/testing/random-history.ts';
 import { selectLearnerWork } from '#server/work/standing/work.ts';
 import { matrix } from '../export/matrix.ts';
+import { selectOptionalResults, type Results } from '../results/select-results.ts';
 import type { Board } from './board.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
@@ -27,6 +28,9 @@ withServerDatabase();
 let instructor: Actor;
 let cohortId: string;
 let board: Board;
+/** One for each column, and below it each learner's line of the matrix. */
+let results: Results[];
+let exported: Awaited<ReturnType<typeof matrix.read>>;
 const learners: Actor[] = [];
 /** One has left the cohort and the other has not agreed to share. No figure may include their work. */
 let former: Actor, reserved: Actor;
@@ -58,9 +62,13 @@ beforeAll(async () => {
   const data = { name: 'A cohort', joinCode: 'BOARD000', memberships: { create: memberships } };
   ({ id: cohortId } = await database().cohort.create({ data }));
   board = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
+  const resultsOf = async (kata: string) => (await selectOptionalResults(instructor, cohortId, kata))!;
+  results = await withClock(now, () => Promise.all(board.columns.map(({ kata }) => resultsOf(kata))));
+  exported = await matrix.read((await selectOptionalCohort(instructor, cohortId))!.members, cohortId);
 });
 
 const workOf = ({ id }: Actor) => board.rows.find((row) => row.id === id)!.work!;
+const effortsOf = ({ id }: Actor) => exported.get(id)![0]!.cells;
 const judgedBy = ({ id: accountId }: Actor, kata: string): Promise<Submission[]> =>
   database().submission.findMany({
     where: { accountId, kata, state: 'done', NOT: { verdict: { path: ['kind'], equals: 'internal-error' } } },
@@ -73,9 +81,7 @@ describe('a cohort’s dashboard', () => {
     expect(board.rows.filter(({ work }) => work === null).map(({ id }) => id)).toEqual([reserved.id]);
   });
 
-  it('the board and the matrix match the cohort’s count of the standard, with the fastest time that counts', async () => {
-    const { members } = (await selectOptionalCohort(instructor, cohortId))!;
-    const exported = await matrix.read(members, cohortId);
+  it('the matrix matches the cohort’s count of the standard, with the fastest time that counts', async () => {
     let met = 0;
     for (const learner of learners) {
       const { requirements } = standingOf(
@@ -93,16 +99,15 @@ describe('a cohort’s dashboard', () => {
       expect(line.cells.slice(0, 5)).toMatchObject(own);
       expect(line.cells[4]!.tries).toBe(2);
       expect(line.met).toBe(own.filter(({ state }) => state === 'met').length);
-      expect(workOf(learner).cells).toMatchObject(own.slice(0, 4).map(({ have, bestMs }) => ({ have, bestMs })));
       met += line.met;
     }
     expect(met).toBeGreaterThan(3);
   });
 
-  it('the board counts judged submissions and submitted texts as tries', async () => {
+  it('the matrix counts judged submissions and submitted texts as tries', async () => {
     for (const learner of learners) {
       const { id: accountId } = learner;
-      const [clocks, raft, payments, analyses] = workOf(learner).cells.map(({ tries }) => tries);
+      const [clocks, raft, payments, analyses] = effortsOf(learner).map(({ tries }) => tries);
       expect(clocks).toBe((await judgedBy(learner, 'logical-clocks')).length);
       expect(raft).toBe((await judgedBy(learner, 'raft-election')).length);
       expect(payments).toBe((await judgedBy(learner, 'idempotent-payments')).length);
@@ -112,7 +117,7 @@ describe('a cohort’s dashboard', () => {
 
   /** For code, the fastest pass in time, with or without an argument. For an analysis, the matrix's value. */
   async function fastestMs(learner: Actor, kata: string): Promise<number[]> {
-    if (kata === 'outage-postmortem') return [workOf(learner).cells[3]!.bestMs].filter((ms) => ms !== null);
+    if (kata === 'outage-postmortem') return [effortsOf(learner)[3]!.bestMs].filter((ms) => ms !== null);
     const { work } = await selectLearnerWork(learner);
     const passes = work.flatMap((item) => {
       if (item.kind !== 'submission' || item.kata !== kata || item.outcome !== 'passed') return [];
@@ -122,14 +127,15 @@ describe('a cohort’s dashboard', () => {
     return passes.length > 0 ? [Math.min(...passes)] : [];
   }
 
-  it('the board shows each learner’s best time of a kata, and their median', async () => {
-    expect(board.times.map(({ kata, limitMs }) => `${kata} ${limitMs / minuteMs}`)).toEqual([
+  it('the results show each learner’s best time, and their median', async () => {
+    const times = results.map((one) => ({ kata: one.assignment.kata, ...one.times }));
+    expect(times.map(({ kata, limitMs }) => `${kata} ${limitMs / minuteMs}`)).toEqual([
       'logical-clocks 20',
       'raft-election 60',
       'idempotent-payments 30',
       'outage-postmortem 60',
     ]);
-    for (const { kata, timesMs, medianMs } of board.times) {
+    for (const { kata, timesMs, medianMs } of times) {
       const fastest = await Promise.all(learners.map((learner) => fastestMs(learner, kata)));
       expect(timesMs).toEqual(fastest.flat().toSorted((one, other) => one - other));
       const below = timesMs.filter((ms) => ms < medianMs!).length;
@@ -138,8 +144,11 @@ describe('a cohort’s dashboard', () => {
     }
   });
 
-  it('the board counts who broke a rule, who still does, and the tries of those who mended it', async () => {
-    for (const { kata, rule, ...figures } of board.rules) {
+  it('the results count who broke a rule, who still does, and the tries of those who mended it', async () => {
+    const all = results.flatMap(({ assignment: { kata }, tries }) =>
+      (tries?.rules ?? []).map((one) => ({ kata, ...one })),
+    );
+    for (const { kata, rule, ...figures } of all) {
       const still: string[] = [];
       const triesOfMended: number[] = [];
       for (const learner of learners) {
@@ -161,10 +170,11 @@ describe('a cohort’s dashboard', () => {
       const high = triesOfMended[triesOfMended.length >> 1];
       expect(figures.triesUntilMended).toBe(triesOfMended.length === 0 ? null : (low! + high!) / 2);
     }
-    const stills = board.rules.map(({ still }) => still);
+    const stills = board.lesson!.rules.map(({ still }) => still);
     expect(stills).toEqual(stills.toSorted((one, other) => other - one));
-    expect(board.rules).toHaveLength(9);
-    expect(board.rules.map(({ rule }) => rule)).not.toContain('a-bonus');
+    expect(stills[0]).toBe(Math.max(...all.map(({ still }) => still)));
+    expect(all).toHaveLength(9);
+    expect(all.map(({ rule }) => rule)).not.toContain('a-bonus');
   });
 
   it('the board says when a learner’s work last reached the server', async () => {
@@ -181,7 +191,7 @@ describe('a cohort’s dashboard', () => {
 
   it('the board marks learners as late if they owe work for a kata that is overdue in the cohort’s zone', async () => {
     const lateOf = async (due: string) => {
-      const where = { cohortId_kata: { cohortId, kata: 'raft-election' } };
+      const where = { cohortId_id: { cohortId, id: 'raft-election' } };
       const create = { cohortId, kata: 'raft-election', due };
       await database().assignment.upsert({ where, create, update: { due } });
       const { columns, rows } = (await withClock(now, () => selectOptionalBoard(instructor, cohortId)))!;
@@ -233,11 +243,14 @@ describe('a cohort’s dashboard', () => {
     ]);
   });
 
-  it('the board is visible only to the cohort’s managers, and to nobody while it is archived', async () => {
+  it('only the cohort’s managers see the board and the results, and nobody while it is archived', async () => {
     expect(await selectOptionalBoard(learners[0]!, cohortId)).toBeNull();
+    expect(await selectOptionalResults(learners[0]!, cohortId, 'raft-election')).toBeNull();
+    expect(await selectOptionalResults(instructor, cohortId, 'raft-election--2')).toBeNull();
     expect(await selectOptionalBoard(await someActor(), cohortId)).toBeNull();
     expect(await selectOptionalBoard(await someActor(true), cohortId)).not.toBeNull();
     await database().cohort.update({ where: { id: cohortId }, data: { archivedAt: now } });
     expect(await selectOptionalBoard(instructor, cohortId)).toBeNull();
+    expect(await selectOptionalResults(instructor, cohortId, 'raft-election')).toBeNull();
   });
 });

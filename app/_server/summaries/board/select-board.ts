@@ -1,22 +1,21 @@
 /** Builds a cohort's dashboard from a fixed number of queries and then pure functions. */
-import { findKata } from '#content/catalogue.ts';
-import type { Measured } from '#content/course/measure.ts';
-import { readStages, type KataStages } from '#content/kata-files/read-stages.ts';
-import { commonestLanguage } from '#content/trouble/rule-language.ts';
+import { cache } from 'react';
+import type { Course } from '#content/course/course.ts';
+import { measure, type Activity, type Measured } from '#content/course/measure.ts';
+import { farBehind } from '#content/trouble/behind.ts';
 import { now } from '#domain/clock.ts';
+import { readCourse } from '#domain/grade/read-course.ts';
 import { selectOptionalCohort, byName, type CohortDetail } from '#server/cohorts/cohort/queries.ts';
 import { readSections } from '#server/cohorts/roster/sections.ts';
+import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
 import { quoted, readRuleTitles, type TitleOfRule } from '#server/work/submission/rule-titles.ts';
-import { roomAddress } from '../room/address.ts';
 import { listAtWork } from './at-work.ts';
-import type { Board, BoardRow, BoardTable, BoardColumn, BoardWork } from './board.ts';
-import { rulesOf } from './broken-rules.ts';
-import { triesAt } from './effort.ts';
+import type { Board, BoardRow, BoardTable, BoardWork } from './board.ts';
+import { lessonOf } from './broken-rules.ts';
+import { columnsOf } from './columns.ts';
 import { gradesOnlyOf, workOf } from './learner-row.ts';
-import { readSyllabus, type CohortSyllabus } from './syllabus.ts';
-import { timesOf } from './times.ts';
 
 /**
  * Returns null unless the actor manages the cohort. Also null while it is archived, when nobody sees its learners'
@@ -25,19 +24,21 @@ import { timesOf } from './times.ts';
 export async function selectOptionalBoard(actor: Actor, cohortId: string): Promise<Board | null> {
   const found = await selectOptionalTable(actor, cohortId);
   if (found === null) return null;
-  const { table, syllabus, measured, titleOf } = found;
-  const tried = measured.flatMap(({ katas }) => katas);
+  const { table, course, measured, titleOf } = found;
+  const nowMs = now().getTime();
+  const isSet = ({ kata }: { kata: string }): boolean => course.assignments.some((one) => one.kata === kata);
+  const hasSubmissions = measured.some(({ katas, work }) => katas.some(isSet) || work.some(isSet));
   return {
     ...table,
-    begun: hasBegun(table, syllabus),
-    times: timesOf(measured, syllabus.course),
-    rules: rulesOf(tried, titleOf),
+    hasSubmissions,
+    begun: hasBegun(course, hasSubmissions, nowMs),
+    lesson: lessonOf(course, measured, titleOf, nowMs),
   };
 }
 
 interface Table {
   table: BoardTable;
-  syllabus: CohortSyllabus;
+  course: Course;
   /** Only the present members who share their work. */
   measured: readonly Measured[];
   titleOf: TitleOfRule;
@@ -47,40 +48,55 @@ interface Table {
 export async function selectOptionalTable(actor: Actor, cohortId: string): Promise<Table | null> {
   const cohort = await selectOptionalCohort(actor, cohortId);
   if (cohort === null || cohort.archived) return null;
-  const graded = [...cohort.members, ...cohort.former].filter(
-    ({ shares, examined, removed }) => (shares || examined) && !removed,
-  );
-  const syllabus = await readSyllabus(cohortId);
-  const [facts, bare, open, titleOf] = await Promise.all([
-    listLearnerFacts(
-      cohortId,
-      graded.map(({ id }) => id),
-      syllabus.course,
-    ),
-    listBareRows(cohort),
+  const course = await readCohortCourse(cohortId);
+  const [{ bare, facts, members }, open, titleOf] = await Promise.all([
+    readClass(cohort, course),
     listAtWork(actor, cohortId),
     readRuleTitles(),
   ]);
-  const members = new Map(
-    bare
-      .filter(({ id, left, examsOnly }) => !left && !examsOnly && facts.has(id))
-      .map(({ id }) => [id, syllabus.measure(facts.get(id)!)]),
-  );
-  const measured = [...members.values()];
-  const stages = await readStages((kata) =>
-    commonestLanguage(
-      measured.map((learner) => triesAt(kata, learner).at(-1)?.language).filter((one) => one !== undefined),
-    ),
-  );
-  const columns = columnsOf(cohortId, syllabus, stages);
-  const terms = { columns, stages, nameOf: quoted(titleOf) };
+  const columns = columnsOf(cohortId, course);
+  const behind = farBehind(members, now().getTime());
+  const nameOf = quoted(titleOf);
   const workIn = ({ id }: BoardRow): BoardWork | null => {
-    if (!facts.has(id)) return null;
-    return members.has(id) ? workOf(members.get(id)!, terms) : gradesOnlyOf(facts.get(id)!.grades, columns);
+    if (members.has(id)) return workOf(members.get(id)!, behind.get(id) ?? null, columns, nameOf);
+    return facts.has(id) ? gradesOnlyOf(facts.get(id)!.grades, columns) : null;
   };
   const atWork = new Set(open.map(({ accountId }) => accountId));
   const rows = bare.map((row) => ({ ...row, atWork: atWork.has(row.id), work: workIn(row) }));
-  return { table: { columns, rows }, syllabus, measured, titleOf };
+  return { table: { columns, rows }, course, measured: [...members.values()], titleOf };
+}
+
+/** A date of the course has passed, or a learner has submitted something and the others have no date to wait for. */
+function hasBegun({ assignments }: Course, hasSubmissions: boolean, nowMs: number): boolean {
+  const dates = assignments.flatMap(({ opensMs, dueMs, closesMs }) => [opensMs, dueMs, closesMs]);
+  if (dates.some((ms) => ms !== null && ms <= nowMs)) return true;
+  return hasSubmissions && assignments.some(({ opensMs }) => opensMs === null);
+}
+
+interface Class {
+  bare: readonly BoardRow[];
+  /** By account id, for everybody who has grades. */
+  facts: ReadonlyMap<string, Activity>;
+  /** By account id, for the present members who share their work. */
+  members: ReadonlyMap<string, Measured>;
+}
+
+/** Read once per page. */
+export const readCohortCourse = cache((cohortId: string): Promise<Course> => readCourse(database(), cohortId));
+
+/** A cohort's learners and their work. The caller must have checked the policy. */
+export async function readClass(cohort: CohortDetail, course: Course): Promise<Class> {
+  const graded = [...cohort.members, ...cohort.former]
+    .filter(({ shares, examined, removed }) => (shares || examined) && !removed)
+    .map(({ id }) => id);
+  const [facts, bare] = await Promise.all([listLearnerFacts(cohort.id, graded, course), listBareRows(cohort)]);
+  const at = now();
+  const members = new Map(
+    bare
+      .filter(({ id, left, examsOnly }) => !left && !examsOnly && facts.has(id))
+      .map(({ id }) => [id, measure(facts.get(id)!, course, at)]),
+  );
+  return { bare, facts, members };
 }
 
 /** The board's rows without anyone's work, sorted by name. */
@@ -99,28 +115,4 @@ export async function listBareRows({ id: cohortId, members, former }: CohortDeta
       work: null,
     }))
     .sort((one, other) => byName.compare(one.name, other.name));
-}
-
-/** A date of the course has passed, or a learner has submitted something and the others have no date to wait for. */
-function hasBegun({ columns, rows }: BoardTable, { course, unopened }: CohortSyllabus): boolean {
-  const opened = course.katas.filter(({ kata }) => !unopened.includes(kata));
-  if (opened.some(({ opens }) => opens !== null)) return true;
-  if (columns.some(({ due }) => due !== null && due.atMs <= now().getTime())) return true;
-  return opened.length > 0 && rows.some(({ work }) => work?.cells.some(({ tries }) => tries > 0));
-}
-
-function columnsOf(cohortId: string, { course, set, requirements }: CohortSyllabus, stages: KataStages): BoardColumn[] {
-  return course.katas.map(({ kata, due, points, exam }, index) => {
-    const { requirement, shortTitle } = findKata(kata)!;
-    return {
-      ...(requirement?.column ?? { id: kata, title: shortTitle }),
-      hint: set[index]!.title,
-      kata,
-      stages: stages.get(kata)?.map(({ title }) => title) ?? [],
-      counts: requirements.includes(set[index]!),
-      ...(exam && { room: roomAddress(cohortId, kata) }),
-      due: due ? { wall: due, atMs: course.duesMs.get(kata)! } : null,
-      points,
-    };
-  });
 }

@@ -38,6 +38,8 @@ async function someCohort(name = 'Autumn') {
   const instructor = await someActor(true);
   const made = await makeCohort(instructor, name);
   if (made.kind !== 'done') throw new Error(made.message);
+  // Under the earlier rules, the points depend on the sentences' reviews too.
+  await database().assignment.deleteMany({ where: { cohortId: made.id } });
   const { id, joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: made.id } });
   return {
     id,
@@ -192,7 +194,7 @@ describe('a self-assessed text that an instructor returns', () => {
     expect((await selectStanding(learner)).met).toBe(5);
 
     await cohort.review(revised.id, 'accepted');
-    expect((await cohort.work()).cells[3]).toMatchObject({ missing: ['review'], have: 2 });
+    expect((await cohort.work()).cells[3]).toMatchObject({ missing: ['review'] });
     expect(await readRecord(record)).toEqual({ holds: true, by: Array(6).fill(null) });
     await withdrawRecord(learner, record);
     expect((await readRecord(await issue(learner))).by.slice(0, 2)).toEqual(['Somebody', 'Somebody']);
@@ -281,7 +283,7 @@ it('a removed account is in none of a cohort’s exports, lists or queues', asyn
   const listed = async () => [
     ...(await Promise.all(['matrix', 'attempts', 'submissions'].map(cohort.exported))),
     (await selectOptionalBoard(cohort.instructor, cohort.id))!.rows,
-    await listSharing({ id: cohort.id, name: 'Autumn', archived: false }),
+    await listSharing({ id: cohort.id, name: 'Autumn', archived: false, leads: true }),
     await listAtWork(cohort.instructor, cohort.id),
     await cohort.queue(),
   ];

@@ -15,6 +15,7 @@ import { listAttempts } from '../history/attempts.ts';
 import { selectOptionalSubmissionName } from '../history/names.ts';
 import { selectOptionalTimeline } from '../history/timeline.ts';
 import { selectLearnerSheet } from '../learner/sheet.ts';
+import { selectOptionalResults } from '../results/select-results.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
@@ -64,7 +65,8 @@ async function after(verdicts: readonly object[], mode: 'timed' | 'from_memory' 
     const measure = () => ({ added: 0, removed: 0 });
     return {
       instructor,
-      board,
+      results: (await selectOptionalResults(instructor, cohort.id, kata))!,
+      rules: board.lesson!.rules,
       work: board.rows[0]!.work!,
       sheet: await selectLearnerSheet(instructor, (await selectOptionalPlace(instructor, cohort.id, learner.id))!),
       exported: (
@@ -83,11 +85,11 @@ describe.each([
   ['crashed', unfinished],
   ['failed', standIn],
 ])('unfinished verdicts that are stored as %s', (_, verdictAt) => {
-  it('the board shows a learner’s stage, and does not call them stuck while they advance', async () => {
-    const { board, work, sheet, history, timeline } = await after([0, 0, 1, 1, 1, 2, 2].map(verdictAt));
+  it('the results show a learner’s stage, and nobody is stuck while they advance', async () => {
+    const { results, rules, work, sheet, history, timeline } = await after([0, 0, 1, 1, 1, 2, 2].map(verdictAt));
     expect(work.stuck).toEqual([]);
-    expect(work.cells.flatMap(({ stage }) => stage ?? [])).toEqual([2]);
-    expect(board.rules).toEqual([]);
+    expect(results.tries!.reached).toEqual([2]);
+    expect(rules).toEqual([]);
     expect(sheet.work).toMatchObject({ stuck: [], trouble: null });
     expect(sheet.attempts[0]!.submissions.at(-1)).toMatchObject({ rules: [], stage: 'concurrentPairs' });
     expect([history.outcome, timeline.last]).toEqual(['right-so-far', 'right-so-far']);
@@ -104,34 +106,35 @@ describe.each([
 
 it('a verdict that skips stages fixes a rule only if it judged that rule', async () => {
   for (const verdict of [unfinished(1), partPassed]) {
-    const { board } = await after([failedWith([], [early, late]), verdict]);
-    expect(Object.fromEntries(board.rules.map(({ rule, still }) => [rule, still]))).toEqual({ [early]: 0, [late]: 1 });
+    const { rules } = await after([failedWith([], [early, late]), verdict]);
+    expect(Object.fromEntries(rules.map(({ rule, still }) => [rule, still]))).toEqual({ [early]: 0, [late]: 1 });
   }
 });
 
 it('a pass of a part sets no time, and meets only half of the requirement', async () => {
-  const { instructor, board, work, sheet, timeline } = await after([partPassed], 'from_memory');
-  expect(work.cells[0]).toMatchObject({ state: 'open', have: 1, bestMs: null, stage: 1 });
-  expect(board.times[0]).toMatchObject({ kata, timesMs: [], medianMs: null });
+  const { instructor, results, work, sheet, timeline } = await after([partPassed], 'from_memory');
+  expect(work.cells[0]).toMatchObject({ state: 'open', missing: ['pass', 'sentence'] });
+  expect(results.tries!.reached).toEqual([1]);
+  expect(results.times).toMatchObject({ timesMs: [], medianMs: null });
   expect(timeline.passed?.covers).toBe('Covers the clock rules only');
   const name = await selectOptionalSubmissionName(instructor, sheet.attempts[0]!.submissions[0]!.id);
   expect(name).toMatchObject({ outcome: 'passed', part: 'process' });
-  expect((await after([passedWith([])])).board.times[0]!.timesMs).toEqual([60_000]);
+  expect((await after([passedWith([])])).results.times.timesMs).toEqual([60_000]);
 });
 
 it('pages name a rule by its title, and exports by its id', async () => {
   const { title, headline } = (await findRule(kata, early))!;
-  const { board, work, sheet, exported } = await after(Array.from({ length: 4 }, () => failedWith([], [early, late])));
+  const { rules, work, sheet, exported } = await after(Array.from({ length: 4 }, () => failedWith([], [early, late])));
   const broke = 'Lamport and vector clocks: each of the last 4 tries broke';
   expect(work.stuck[0]!.why).toBe(`${broke} “${title.replaceAll('`', '')}”.`);
-  expect(board.rules.map((rule) => rule.title)).toEqual(['A rule of verify', title]);
+  expect(rules.map((rule) => rule.title)).toEqual(['A rule of verify', title]);
   expect(sheet.work!.trouble).toMatchObject({ rule: early, ruleTitle: title });
   expect(sheet.attempts[0]!.submissions[0]!.headline).toBe(headline);
   expect(exported.stuck[0]!.why).toBe(`${broke} ${early}.`);
 });
 
 it('pages name a stage in the learners’ language', async () => {
-  const { board, sheet } = await after([unfinished(2)], 'timed', 'python');
-  expect(board.columns[0]!.stages[2]).toBe('concurrent_pairs');
+  const { results, sheet } = await after([unfinished(2)], 'timed', 'python');
+  expect(results.tries!.stages[2]).toBe('concurrent_pairs');
   expect(sheet.work!.stages).toEqual([{ kata, title: 'concurrent_pairs', number: 3, of: 4 }]);
 });

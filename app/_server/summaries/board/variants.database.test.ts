@@ -12,6 +12,7 @@ import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { selectProgress } from '#server/work/standing/progress.ts';
 import { now, violation } from '#server/work/standing/testing/random-history.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
+import { selectOptionalResults } from '../results/select-results.ts';
 import { selectOptionalBoard } from './select-board.ts';
 
 withServerDatabase();
@@ -61,18 +62,16 @@ async function boardAt(at: Date) {
 }
 
 test('the board shows who passed a variant in time and who is late, and no requirement moves', async () => {
-  const { work, times, rules } = await boardAt(now);
-  expect(work.map(({ cells: { 2: etcd } }) => [etcd!.state, etcd!.bestMs, etcd!.tries, etcd!.lateness])).toEqual([
-    ['met', 12 * minuteMs, 7, 'late'],
-    ['open', null, 6, 'overdue'],
-    ['open', null, 5, 'overdue'],
+  const { work, lesson } = await boardAt(now);
+  expect(work.map(({ cells: { 2: etcd } }) => [etcd!.state, etcd!.lateness])).toEqual([
+    ['met', 'late'],
+    ['open', 'overdue'],
+    ['open', 'overdue'],
   ]);
-  expect(
-    work.flatMap(({ cells }) => cells.toSpliced(2, 1)).filter(({ state, tries }) => state !== 'open' || tries > 0),
-  ).toEqual([]);
-  expect(times.map((one) => one.kata).slice(1, 4)).toEqual(['raft-election', kata, 'idempotent-payments']);
-  expect(times[2]).toMatchObject({ limitMs: 30 * minuteMs, timesMs: [12 * minuteMs] });
-  expect(rules).toMatchObject([{ kata, rule: 'one-leader', learners: 3, still: 2 }]);
+  expect(work.flatMap(({ cells }) => cells.toSpliced(2, 1)).filter(({ state }) => state !== 'open')).toEqual([]);
+  const { times } = (await selectOptionalResults(instructor, cohort, kata))!;
+  expect(times).toMatchObject({ limitMs: 30 * minuteMs, timesMs: [12 * minuteMs] });
+  expect(lesson).toMatchObject({ kata, rules: [{ rule: 'one-leader', learners: 3, still: 2 }] });
 });
 
 test('failures at a variant mark a learner as stuck until they pass it or leave it for a week', async () => {

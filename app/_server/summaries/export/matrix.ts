@@ -11,8 +11,8 @@ import { exportedStuckWords } from '#content/trouble/stuck-words.ts';
 import { stuckOn } from '#content/trouble/stuck.ts';
 import { now } from '#domain/clock.ts';
 import { listLearnerFacts } from '#server/work/standing/learner-facts.ts';
-import type { BoardWork, Effort } from '../board/board.ts';
-import { effortOf } from '../board/effort.ts';
+import type { BoardWork } from '../board/board.ts';
+import { effortOf, type Effort } from './effort.ts';
 import { secondsOf, type Cell, type Table } from './table.ts';
 
 interface Progress extends Effort {

@@ -14,6 +14,7 @@ interface Row {
   passedMs: number | null;
   /** Each try's hash, with commas between. */
   hashes: string;
+  minutes: number[];
 }
 
 /**
@@ -30,7 +31,8 @@ const readRows = rowsByLearner<Row>(
     select "accountId", own.* from unnest(${ids}) as learner ("accountId"), lateral (
       select kata, ${ms('max("createdAt")')} as "triedMs",
         ${ms(`max("createdAt") filter (where outcome = 'passed')`)} as "passedMs",
-        string_agg(${tryHash}, ',' order by "createdAt", id) as hashes
+        string_agg(${tryHash}, ',' order by "createdAt", id) as hashes,
+        array_agg(floor(date_part('epoch', "createdAt") / 60)::int order by "createdAt", id) as minutes
       from "Submission"
       where "accountId" = learner."accountId" and outcome <> 'internal-error'
       group by kata) as own`,
@@ -62,15 +64,16 @@ export async function readTries(versions: Versions): Promise<Map<string, readonl
 }
 
 /** A result is unknown only if a regrade has just replaced it, and then the next read brings new rows. */
-const triedOf = ({ kata, triedMs, passedMs, hashes }: Row, results: typeof known): Tried => ({
-  kata,
-  triedAt: new Date(triedMs),
-  passedAt: dateOf(passedMs),
-  tries: hashes
-    .split(',')
-    .map((hash) => results.get(hash))
-    .filter((result) => result !== undefined),
-});
+function triedOf({ kata, triedMs, passedMs, hashes, minutes }: Row, results: typeof known): Tried {
+  const found = hashes.split(',').map((hash) => results.get(hash));
+  return {
+    kata,
+    triedAt: new Date(triedMs),
+    passedAt: dateOf(passedMs),
+    tries: found.filter((result) => result !== undefined),
+    minutes: minutes.filter((_, index) => found[index] !== undefined),
+  };
+}
 
 interface ResultRow extends TryColumns {
   hash: string;

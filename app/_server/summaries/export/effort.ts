@@ -1,11 +1,21 @@
-/** Sums up what a learner has submitted towards a requirement, for the board and the matrix. Pure. */
+/** Sums up what a learner has submitted towards a requirement, for the matrix. Pure. */
 import { isPasted } from '#content/attempt/arrival.ts';
-import type { Activity, Tried } from '#content/course/measure.ts';
+import { triesAt, type Activity, type Tried } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
 import { kataOf } from '#content/course/requirements.ts';
 import { isWhole } from '#content/standing/evidence.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
-import type { Effort } from './board.ts';
+
+export interface Effort {
+  /** How many passes or texts count. */
+  have: number;
+  /** The fastest time that counts, in ms. Null if none counts, and for work written outside an attempt. */
+  bestMs: number | null;
+  /** The number of judged submissions and submitted texts. */
+  tries: number;
+  /** Whether the fastest one's text arrived in a single paste. */
+  pasted: boolean;
+}
 
 type Tries = Tried['tries'];
 type Work = Activity['work'];
@@ -29,8 +39,3 @@ function textsFor({ requirement: { demand, katas } }: RequirementStanding, work:
   const kind = demand === 'explanations' ? 'explanation' : demand === 'two-analyses' ? 'analysis' : null;
   return kind && work.filter((item) => item.kind === kind && katas.includes(item.kata)).length;
 }
-
-const noTries: Tries = [];
-
-export const triesAt = (kata: string | null, { katas }: Activity): Tries =>
-  katas.find((tried) => tried.kata === kata)?.tries ?? noTries;

@@ -1,25 +1,18 @@
 /**
- * Places the dots of "time to correct": one per learner, none overlapping. Pure. Units are px, and time runs left to
+ * Places the dots of "Time to pass": one per learner, none overlapping. Pure. Units are px, and time runs left to
  * right.
  */
 import { minuteMs } from '#contract/time-units.ts';
-import type { KataTimes } from '#server/summaries/board/board.ts';
+import type { Times } from '#server/summaries/results/times.ts';
 
-export const strip = { width: 384, left: 96, right: 340, rowHeight: 44, top: 4, axisHeight: 22 } as const;
+export const strip = { width: 384, left: 8, right: 360, rowHeight: 64, top: 4, axisHeight: 22 } as const;
 
-interface StripRow {
-  kata: string;
-  /** The vertical centre of its dots. */
-  y: number;
+interface StripLayout {
   /** A path with a zero-length line per dot, which a round cap makes visible. */
   dots: string;
   limitX: number;
   /** Null if nobody has passed. */
   medianX: number | null;
-}
-
-export interface StripLayout {
-  rows: readonly StripRow[];
   /** The same for every dot. */
   radius: number;
   ticks: readonly { x: number; minutes: number }[];
@@ -32,36 +25,28 @@ const radii = [2.9, 2.2, 1.6, 1.1, 0.8];
 const gapPx = 0.4;
 const marginPx = 4;
 
-export function layoutTimes(katas: readonly KataTimes[]): StripLayout {
-  const longestMs = Math.max(tickMinutes * minuteMs, ...katas.flatMap(({ limitMs, timesMs }) => [limitMs, ...timesMs]));
+export function layoutTimes({ limitMs, timesMs, medianMs }: Times): StripLayout {
+  const longestMs = Math.max(tickMinutes * minuteMs, limitMs, ...timesMs);
   const spanMinutes = Math.ceil(longestMs / minuteMs / tickMinutes) * tickMinutes;
   const toX = (ms: number) => strip.left + ((strip.right - strip.left) * ms) / (spanMinutes * minuteMs);
-  const highest = (radius: number) =>
-    Math.max(0, ...katas.flatMap(({ timesMs }) => stacks(timesMs.map(toX), radius).map(({ dots }) => dots)));
+  const highest = (radius: number) => Math.max(0, ...stacks(timesMs.map(toX), radius).map(({ dots }) => dots));
   const heightWith = (radius: number) => highest(radius) * (2 * radius + gapPx);
   const radius = radii.find((each) => heightWith(each) <= strip.rowHeight - marginPx) ?? radii.at(-1)!;
   const rowHeight = Math.max(strip.rowHeight, heightWith(radius) + marginPx);
-  const rows = katas.map(({ kata, limitMs, timesMs, medianMs }, index) => {
-    const y = strip.top + (index + 0.5) * rowHeight;
-    return {
-      kata,
-      y: round(y),
-      dots: stacks(timesMs.map(toX), radius)
-        .flatMap(({ x, dots }) => offsets(dots, 2 * radius + gapPx).map((by) => `M${round(x)} ${round(y + by)}h0`))
-        .join(''),
-      limitX: round(toX(limitMs)),
-      medianX: medianMs === null ? null : round(toX(medianMs)),
-    };
-  });
+  const y = strip.top + rowHeight / 2;
   const ticks = Array.from({ length: spanMinutes / tickMinutes + 1 }, (_, index) => index * tickMinutes);
   const every = Math.ceil(ticks.length / 6);
   return {
-    rows,
+    dots: stacks(timesMs.map(toX), radius)
+      .flatMap(({ x, dots }) => offsets(dots, 2 * radius + gapPx).map((by) => `M${round(x)} ${round(y + by)}h0`))
+      .join(''),
+    limitX: round(toX(limitMs)),
+    medianX: medianMs === null ? null : round(toX(medianMs)),
     radius,
     ticks: ticks
       .filter((_, index) => index % every === 0)
       .map((minutes) => ({ minutes, x: round(toX(minutes * minuteMs)) })),
-    height: round(strip.top + katas.length * rowHeight + strip.axisHeight),
+    height: round(strip.top + rowHeight + strip.axisHeight),
   };
 }
 

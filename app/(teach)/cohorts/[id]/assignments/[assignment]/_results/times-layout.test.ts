@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { minuteMs } from '#contract/time-units.ts';
-import type { KataTimes } from '#server/summaries/board/board.ts';
+import type { Times } from '#server/summaries/results/times.ts';
 import { layoutTimes, strip } from './times-layout.ts';
 
-const times = (minutes: readonly number[], limit = 60): KataTimes => ({
-  kata: 'raft-election',
+const times = (minutes: readonly number[], limit = 60): Times => ({
   limitMs: limit * minuteMs,
   timesMs: minutes.map((each) => each * minuteMs),
   medianMs: minutes.length === 0 ? null : minutes[Math.floor(minutes.length / 2)]! * minuteMs,
@@ -21,26 +20,26 @@ function closest(dots: string): number {
   return least;
 }
 
-describe('time to correct', () => {
+describe('time to pass', () => {
   it('each learner has a dot of their own, even if many took equally long', () => {
     for (const learners of [2, 26, 600]) {
       const minutes = Array.from({ length: learners }, (_, index) => 40 + (index % 7));
-      const { rows, radius, height } = layoutTimes([times(minutes)]);
-      expect(points(rows[0]!.dots)).toHaveLength(learners);
-      expect(closest(rows[0]!.dots)).toBeGreaterThanOrEqual(2 * radius);
-      for (const { y } of points(rows[0]!.dots)) expect(Math.abs(y - height / 2)).toBeLessThan(height / 2);
+      const { dots, radius, height } = layoutTimes(times(minutes));
+      expect(points(dots)).toHaveLength(learners);
+      expect(closest(dots)).toBeGreaterThanOrEqual(2 * radius);
+      for (const { y } of points(dots)) expect(Math.abs(y - height / 2)).toBeLessThan(height / 2);
     }
   });
 
   it('a dot stands within its own width of its time', () => {
-    const { rows, radius } = layoutTimes([times([30])]);
+    const { dots, radius, ...lines } = layoutTimes(times([30]));
     const middle = (strip.left + strip.right) / 2;
-    expect(Math.abs(points(rows[0]!.dots)[0]!.x - middle)).toBeLessThanOrEqual(2 * radius);
-    expect(rows[0]).toMatchObject({ medianX: middle, limitX: strip.right });
+    expect(Math.abs(points(dots)[0]!.x - middle)).toBeLessThanOrEqual(2 * radius);
+    expect(lines).toMatchObject({ medianX: middle, limitX: strip.right });
   });
 
   it('the chart of times has room for granted minutes, and can be empty', () => {
-    expect(layoutTimes([times([70])]).ticks.at(-1)).toMatchObject({ minutes: 75, x: strip.right });
-    expect(layoutTimes([times([])]).rows[0]).toMatchObject({ dots: '', medianX: null });
+    expect(layoutTimes(times([70])).ticks.at(-1)).toMatchObject({ minutes: 75, x: strip.right });
+    expect(layoutTimes(times([]))).toMatchObject({ dots: '', medianX: null });
   });
 });

@@ -1,0 +1,79 @@
+/** How an assignment went: its points, the mistakes that cost most, and how far and how fast the class got. */
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import type { ReactNode } from 'react';
+import { BrokenRules } from '#app/(teach)/cohorts/_activity/broken-rules.tsx';
+import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
+import { selectOptionalResults } from '#server/summaries/results/select-results.ts';
+import { requireTeacher } from '#server/work/review/teaching.ts';
+import { leaveForExam } from '#server/work/visibility/leave-for-exam.ts';
+import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
+import { TopBar } from '#ui/shell/top-bar.tsx';
+import { Mistakes } from './_results/mistakes.tsx';
+import { Points } from './_results/points.tsx';
+import { ResultsHead } from './_results/results-head.tsx';
+import { StageCounts } from './_results/stage-counts.tsx';
+import { TimesStrip } from './_results/times-strip.tsx';
+import './_results/results.css';
+
+interface ResultsPageProps {
+  params: Promise<{ id: string; assignment: string }>;
+}
+
+export async function generateMetadata({ params }: ResultsPageProps): Promise<Metadata> {
+  return cohortTitle((await params).id, 'Results');
+}
+
+export default async function ResultsPage({ params }: ResultsPageProps) {
+  const actor = await requireTeacher();
+  const { id, assignment } = await params;
+  const results = await selectOptionalResults(actor, id, assignment);
+  if (results === null) notFound();
+  const { kata } = results.assignment;
+  await leaveForExam(actor, kata);
+  const { tries, times } = results;
+  return (
+    <>
+      <TopBar person={actor} />
+      <KeepFresh />
+      <main id="main" tabIndex={-1} className="page outline-none">
+        <ResultsHead {...results} />
+        <div className="results">
+          <div>
+            <Panel title="Points" note="as they stand now">
+              <Points {...results} />
+            </Panel>
+            <Panel title="Mistakes that cost most" note="one per learner">
+              <Mistakes {...results} />
+            </Panel>
+          </div>
+          <div>
+            {tries && (
+              <>
+                <Panel title="Broken rules" note="still break it, tries to fix">
+                  <BrokenRules cohort={id} kata={kata} rules={tries.rules} />
+                </Panel>
+                <Panel title="Stages" note="learners at each">
+                  <StageCounts {...tries} />
+                </Panel>
+              </>
+            )}
+            <Panel title="Time to pass" note="one dot per learner">
+              <TimesStrip times={times} />
+            </Panel>
+          </div>
+        </div>
+      </main>
+    </>
+  );
+}
+
+const Panel = ({ title, note, children }: { title: string; note: string; children: ReactNode }) => (
+  <section>
+    <div className="side-head">
+      <h2>{title}</h2>
+      <span className="text-12 text-ink-3">{note}</span>
+    </div>
+    {children}
+  </section>
+);
