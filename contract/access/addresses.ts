@@ -2,7 +2,7 @@
  * What each role gets at every page and route. Pages are named by their folders, and routes by their methods too. A
  * unit test checks that every address has a row, and a browser test checks each cell against the site.
  */
-import { all, despiteExam, managers, partOfExam, readers, rowOf, type Role, type Row } from './roles.ts';
+import { all, despiteExam, leaders, managers, partOfExam, readers, rowOf, type Role, type Row } from './roles.ts';
 
 /**
  * `sign-in`: a redirect to sign in, which leads back. `elsewhere`: a redirect to another page, which checks access
@@ -54,7 +54,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
 
   // For everybody with an account, about their own work alone.
   // The root shows a visitor the front door, and sends an instructor to their cohort: onlyTeaches.
-  '/': rowOf<Answer>('opens', all(['instructor', 'stranger', 'unagreed'], 'elsewhere')),
+  '/': rowOf<Answer>('opens', all(['instructor', 'assistant', 'stranger', 'unagreed'], 'elsewhere')),
   '/attempts': accountsPage,
   '/learn': accountsPage,
   '/break-it': accountsPage,
@@ -83,7 +83,7 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'POST /api/inspections': partOfExam(accountsApi),
   'GET /api/katas/[slug]/submissions': partOfExam(accountsApi),
 
-  // The way to one's running exam, where another session waits. Without an exam, the page leads home.
+  // Starts an exam or a trial, and holds a session that must wait. With nothing to start, the page leads home.
   '/exam': despiteExam(page({}, 'elsewhere')),
   'POST /api/exam/presence': despiteExam(accountsApi),
 
@@ -138,17 +138,19 @@ export const addresses: Readonly<Record<string, Row<Answer>>> = {
   'GET /api/v1/submissions/[id]': api(readers),
 
   // For those who teach: requireTeacher (review/teaching.ts) and mayManageCohort (cohort/policy.ts).
-  '/reviews': page({ instructor: 'elsewhere', unagreed: 'elsewhere', stranger: 'opens', operator: 'opens' }),
+  '/reviews': page({ ...all(managers, 'elsewhere'), stranger: 'opens', operator: 'opens' }),
   '/reviews/explanations/[kata]': page(all([...managers, 'stranger'], 'opens')),
   '/cohorts': page(all([...managers, 'stranger'], 'opens')),
   '/cohorts/[id]': managersPage,
+  '/cohorts/[id]/assignments/[assignment]': managersPage,
   '/cohorts/[id]/break-it': managersPage,
   '/cohorts/[id]/concepts': managersPage,
-  '/cohorts/[id]/dates': managersPage,
-  '/cohorts/[id]/exams/[kata]': managersPage,
-  '/cohorts/[id]/exams/[kata]/[account]': managersPage,
+  '/cohorts/[id]/course': managersPage,
+  '/cohorts/[id]/dates': page(all(managers, 'elsewhere')),
+  '/cohorts/[id]/exams/[assignment]': managersPage,
+  '/cohorts/[id]/exams/[assignment]/[account]': managersPage,
   '/cohorts/[id]/incidents': managersPage,
-  '/cohorts/[id]/incidents/[own]': managersPage,
+  '/cohorts/[id]/incidents/[own]': page(all(leaders, 'opens')),
   '/cohorts/[id]/learners/[account]': managersPage,
   '/cohorts/[id]/people': managersPage,
   'GET /cohorts/[id]/people/links.csv': download(managers),

@@ -57,7 +57,8 @@ export const bodyLimits: Readonly<Record<string, BodyLimit>> = {
   '/cohorts/[id]/incidents/[own]': workLimit,
   // An adjustment, or a grant of time in an exam, may name everyone on a roster.
   '/cohorts/[id]': rosterLimit,
-  '/cohorts/[id]/exams/[kata]': rosterLimit,
+  '/cohorts/[id]/assignments/[assignment]': rosterLimit,
+  '/cohorts/[id]/exams/[assignment]': rosterLimit,
   '/cohorts/[id]/people': rosterLimit,
 };
 

@@ -7,6 +7,8 @@ export const roles = [
   'classmate',
   /** Instructs the owner's cohort. */
   'instructor',
+  /** An assistant in the owner's cohort. */
+  'assistant',
   /** Instructs another cohort. */
   'stranger',
   /** Runs the installation, and instructs nobody. */
@@ -34,7 +36,7 @@ export const examRoles = [
 export type ExamRole = (typeof examRoles)[number];
 
 /** A cell for each role, and the exam roles that get through. A page sends the others to `/exam`, and the rest refuse. */
-export type Row<Cell> = readonly [Cell, Cell, Cell, Cell, Cell, Cell, Cell] & {
+export type Row<Cell> = readonly [Cell, Cell, Cell, Cell, Cell, Cell, Cell, Cell] & {
   readonly duringExam: readonly ExamRole[];
 };
 
@@ -58,7 +60,9 @@ export const despiteExam = <Cell>(row: Row<Cell>): Row<Cell> => letThrough(row, 
 export const all = <Cell>(some: readonly Role[], cell: Cell): Partial<Record<Role, Cell>> =>
   Object.fromEntries(some.map((role) => [role, cell]));
 
-/** The roles that may manage the owner's cohort. */
-export const managers: readonly Role[] = ['instructor', 'operator', 'unagreed'];
+/** The roles that may change the course and the staff of the owner's cohort. */
+export const leaders: readonly Role[] = ['instructor', 'operator', 'unagreed'];
+/** The roles that may manage that cohort. */
+export const managers: readonly Role[] = [...leaders, 'assistant'];
 /** The roles that may read the owner's attempts and submissions. */
-export const readers: readonly Role[] = ['owner', 'instructor', 'operator'];
+export const readers: readonly Role[] = ['owner', 'instructor', 'assistant', 'operator'];

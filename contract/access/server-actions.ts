@@ -3,13 +3,24 @@
  * caller's own if it takes no target. A unit test checks that every action has a row, and a database test calls them
  * all.
  */
-import { all, despiteExam, managers, partOfExam, readers, roles, rowOf, type Role, type Row } from './roles.ts';
+import {
+  all,
+  despiteExam,
+  leaders,
+  managers,
+  partOfExam,
+  readers,
+  roles,
+  rowOf,
+  type Role,
+  type Row,
+} from './roles.ts';
 
 /** `sign-in`: leads to the page to sign in. */
 export type Effect = 'done' | 'refused' | 'sign-in';
 
 const signedIn = roles.filter((role) => role !== 'signed out');
-const instructors: readonly Role[] = ['instructor', 'unagreed'];
+const instructors: readonly Role[] = ['instructor', 'assistant', 'unagreed'];
 
 /** These roles succeed, and the rest are refused. */
 const doneBy = (some: readonly Role[]): Row<Effect> => rowOf<Effect>('refused', all(some, 'done'));
@@ -82,18 +93,18 @@ export const serverActions = {
   // Extra time: mayGrant (attempt/policy.ts).
   'attempt/grantMinutes': doneBy(managers),
 
-  // Cohorts: cohort/policy.ts.
-  'cohort/makeCohortByForm': formOf(['operator']),
+  // Cohorts: cohort/policy.ts. The new cohort is a copy, and the dismissed member a learner.
+  'cohort/makeCohortByForm': formOf(leaders),
   'cohort/joinCohortByForm': formOf(['stranger', 'operator']),
   'cohort/leaveCohortByForm': formOf(['owner', 'classmate']),
   'cohort/answerSharingByForm': formOf(['owner', 'classmate']),
-  'cohort/renameCohortByForm': formOf(managers),
+  'cohort/renameCohortByForm': formOf(leaders),
   'cohort/replaceJoinCodeByForm': formOf(managers),
-  'cohort/findAppointeeByEmail': doneBy(managers),
+  'cohort/findAppointeeByEmail': doneBy(leaders),
   'cohort/dismissMemberByForm': formOf(managers),
   'cohort/stepDownByForm': formOf(instructors),
-  'cohort/appointInstructorByForm': formOf(managers),
-  'cohort/archiveCohortByForm': formOf(managers),
+  'cohort/appointInstructorByForm': formOf(leaders),
+  'cohort/archiveCohortByForm': formOf(leaders),
 
   // Rosters: selectManagedCohort (cohort/managed.ts) and mayAccept (roster/policy.ts). A link works without an account.
   'roster/readRoster': doneBy(managers),
@@ -107,14 +118,19 @@ export const serverActions = {
   'roster/signUpByLink': despiteExam(doneBy(roles)),
   'roster/joinByLink': formOf(signedIn.filter((role) => !instructors.includes(role))),
 
-  // What a cohort works on, when, and for how long: mayManageCohort (cohort/policy.ts).
-  'assignment/setDatesByForm': formOf(managers),
-  'incident/chooseIncidents': doneBy(managers),
-  'incident/saveOwnIncident': doneBy(managers),
-  'incident/withdrawIncidentByForm': formOf(managers),
+  // What a cohort works on: mayLeadCohort (cohort/policy.ts).
+  'assignment/saveAssignment': doneBy(leaders),
+  'assignment/setAssignmentInCourse': doneBy(leaders),
+  'assignment/saveCourseSettings': doneBy(leaders),
+  'incident/chooseIncidents': doneBy(leaders),
+  'incident/saveOwnIncident': doneBy(leaders),
+  'incident/withdrawIncidentByForm': formOf(leaders),
+
+  // Learners' time and grades: mayManageCohort (cohort/policy.ts).
   'extra-time/setExtraTimeByForm': formOf(managers),
   'adjustment/loadChoices': doneBy(managers),
-  'adjustment/adjustGrades': doneBy(managers),
+  // A learner who shares no work has no points to adjust.
+  'adjustment/adjustGrades': doneBy(managers.filter((role) => role !== 'unagreed')),
   'adjustment/undoAdjustments': doneBy(managers),
   'adjustment/undoExcuse': doneBy(managers),
   'gradebook/checkArchiving': doneBy(managers),
@@ -124,10 +140,10 @@ export const serverActions = {
   'exam/beginExam': despiteExam(doneBy(['owner', 'classmate', ...managers])),
   'exam/postExamStart': despiteExam(doneBy(['owner', 'classmate', ...managers])),
 
-  // An exam's windows and its room: selectManagedCohort (cohort/managed.ts).
-  'exam-window/loadWindows': doneBy(managers),
-  'exam-window/setExamWindow': doneBy(managers),
-  'exam-window/removeExamWindow': doneBy(managers),
+  // Other dates, and an exam's room: selectManagedCohort (cohort/managed.ts).
+  'other-window/loadWindows': doneBy(managers),
+  'other-window/setOtherWindow': doneBy(managers),
+  'other-window/removeOtherWindow': doneBy(managers),
   'room/grantExamMinutes': doneBy(managers),
   'room/reopenExams': doneBy(managers),
   'seat/admitBrowser': doneBy(managers),

@@ -10,6 +10,7 @@ import { selectOptionalCohortIncidents } from '#server/cohorts/incident/select-c
 import { database } from '#server/database.ts';
 import { mayAskForErasure } from '#server/people/erasure/requests.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
+import { setWindow } from '#server/summaries/other-window/change-window.ts';
 import { listOperatorNames } from '#server/summaries/own-data/download.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { writeNotice } from '#server/work/announcement/announce.ts';
@@ -29,27 +30,38 @@ beforeAll(async () => {
   cohort = cast.cohort;
 });
 
-const managers: Name[] = ['instructor', 'operator'];
+const leaders: Name[] = ['instructor', 'operator'];
+const managers: Name[] = ['assistant', ...leaders];
 const learners: Name[] = ['learner', 'private learner'];
 
 const extend = (by: Person, { id }: Person) => setExtraTime(by, { cohort, account: id, percent: 25, minutes: 0 });
-const postpone = (by: Person, whom: Person) => adjustAs(by, cohort, [whom], { due: '2027-02-12T23:59' });
+const adjust = (by: Person) => adjustAs(by, cohort, [cast.learner], { points: '1' });
+const postpone = (by: Person, { id }: Person) =>
+  setWindow(by, {
+    cohort,
+    assignment: 'raft-election',
+    for: { account: id },
+    opens: null,
+    due: '2027-02-12T23:59',
+    closes: null,
+  });
 const addMinute = (by: Person, { attempt }: Person) => grant(by, { attempt, minutes: 1 });
 const accept = (by: Person, { writing }: Person) => acceptExplanations(by, { shown: [{ writing, seen: null }] });
 
 it.each<[string, Question, Name[]]>([
-  ['rename a cohort', (one) => renameCohort(one, cohort, one.name), managers],
+  ['rename a cohort', (one) => renameCohort(one, cohort, one.name), leaders],
   ['post a notice', (one) => writeNotice(one, { cohort, text: one.name }), managers],
-  ['look up an appointee', (one) => findAppointee(one, cohort, cast.learner.email), managers],
+  ['look up an appointee', (one) => findAppointee(one, cohort, cast.learner.email), leaders],
   ['give extra time', (one) => extend(one, cast.learner), managers],
   ['get extra time', (one) => extend(cast.operator, one), learners],
-  ['adjust a grade', (one) => postpone(one, cast.learner), managers],
+  ['adjust a grade', adjust, managers],
+  ['give other dates', (one) => postpone(one, cast.learner), managers],
   ['get a due time of their own', (one) => postpone(cast.operator, one), ['graded leaver', ...learners]],
   ['grant minutes', (one) => addMinute(one, cast.learner), managers],
   ['get minutes from an instructor', (one) => addMinute(cast.instructor, one), learners],
-  ['accept an explanation', (one) => accept(one, cast.learner), ['instructor']],
+  ['accept an explanation', (one) => accept(one, cast.learner), ['assistant', 'instructor']],
   ['have an explanation accepted', (one) => accept(cast.instructor, one), learners],
-  ['save a remark', (one) => keepRemark(one, { text: 'Why?' }), ['instructor', 'other instructor']],
+  ['save a remark', (one) => keepRemark(one, { text: 'Why?' }), ['assistant', 'instructor', 'other instructor']],
   ['agree to share', (one) => answerSharing(one, cohort, true), learners],
 ])('only the right people can %s', async (_what, change, expected) => {
   expect(await whoOf(cast, change)).toEqual(expected);
@@ -92,6 +104,7 @@ it('nobody reviews, adjusts or announces in an archived cohort', async ({ onTest
   await archive(longAgo);
   onTestFinished(() => archive(null));
   expect(await whoOf(cast, (one) => accept(one, cast.learner))).toEqual([]);
+  expect(await whoOf(cast, adjust)).toEqual([]);
   expect(await whoOf(cast, (one) => postpone(one, cast.learner))).toEqual([]);
   expect(await whoOf(cast, (one) => writeNotice(one, { cohort, text: 'Hello' }))).toEqual([]);
 });

@@ -22,7 +22,13 @@ const pages = globSync('**/page.tsx', { cwd: app }).flatMap((file) => {
 });
 
 const kata = 'logical-clocks';
-const known: Record<string, string> = { kata, slug: kata, guide: 'editor', incident: 'github-2018-10-21' };
+const known: Record<string, string> = {
+  kata,
+  assignment: kata,
+  slug: kata,
+  guide: 'editor',
+  incident: 'github-2018-10-21',
+};
 const paramsOf = (address: string): Record<string, string> =>
   address === '/concepts/[id]'
     ? { id: 'quorums' }

@@ -7,7 +7,7 @@ import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
 import { lookUpJoinCode } from '#server/cohorts/cohort/join-code-lookup.ts';
 import { listKept } from '#server/cohorts/cohort/kept-work.ts';
 import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
-import { listSharing, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { listSharing, refusalToLead, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';
 import { listCohorts, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { cohortBetween, instructsLearner } from '#server/cohorts/cohort/roles.ts';
@@ -57,12 +57,13 @@ beforeAll(async () => {
   incident = (await database().ownIncident.create({ data: own })).id;
 });
 
-const managers: Name[] = ['instructor', 'operator'];
+const managers: Name[] = ['assistant', 'instructor', 'operator'];
 const learners: Name[] = ['learner', 'private learner'];
 const withRows: Name[] = ['graded leaver', ...learners];
-const members: Name[] = ['instructor', 'learner', 'operator', 'private learner'];
-const readers: Name[] = ['instructor', 'learner', 'operator'];
-const instructors: Name[] = ['instructor', 'other instructor'];
+const members: Name[] = ['assistant', 'instructor', 'learner', 'operator', 'private learner'];
+const readers: Name[] = ['assistant', 'instructor', 'learner', 'operator'];
+const leaders: Name[] = ['instructor', 'operator'];
+const instructors: Name[] = ['assistant', 'instructor', 'other instructor'];
 const allLearners: Name[] = ['learner', 'other learner', 'private learner'];
 
 const namesIn = (rows: readonly { name: string }[]) => rows.map(({ name }) => name);
@@ -83,6 +84,7 @@ const isLastInstructor: Question = async ({ id }) => (await previewErasure(datab
 
 const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name[]][] = [
   ['manage it', (one) => selectManagedCohort(one, cohort), managers, managers],
+  ['lead it', async (one) => (await refusalToLead(one, cohort)) === null, leaders, leaders],
   ['see its members', (one) => selectOptionalCohort(one, cohort), managers, managers],
   ['see it listed', (one) => listCohorts(one, cohort), members, members],
   ['see its join code', seesCode, managers, managers],
@@ -93,7 +95,7 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
   ['see its grades', (one) => selectGradebook(one, cohort), managers, []],
   ['read its incident', (one) => selectOptionalOwnReport(one, `own-${incident}`), members, managers],
   ['read its incident’s key', readsKey, managers, managers],
-  ['edit its incident', (one) => selectOptionalEdited(one, incident), managers, managers],
+  ['find its incident’s fields', (one) => selectOptionalEdited(one, incident), managers, managers],
   ['see a learner’s shared work', (one) => seesWorkOf(one, cast.learner.id), managers, []],
   ['open a learner’s page', (one) => selectOptionalPlace(one, cohort, cast.learner.id), readers, []],
   [
@@ -102,12 +104,12 @@ const rules: [what: string, ask: Question, whileOpen: Name[], onceArchived: Name
     readers,
     ['learner'],
   ],
-  ['read a private learner’s text', readsPrivate, ['instructor', 'private learner'], ['private learner']],
+  ['read a private learner’s text', readsPrivate, ['assistant', 'instructor', 'private learner'], ['private learner']],
   ['compare a learner’s unsaved copy', comparesCopy, ['learner'], ['learner']],
-  ['instruct a learner', (one) => instructsLearner(one, cast.learner.id), ['instructor'], []],
+  ['instruct a learner', (one) => instructsLearner(one, cast.learner.id), ['assistant', 'instructor'], []],
   ['count as teaching', async (one) => (await selectTeaching(one)).instructs, instructors, instructors],
   ['have texts to review', (one) => listWaiting(one), instructors, ['other instructor']],
-  ['are a cohort’s last instructor', isLastInstructor, instructors, ['other instructor']],
+  ['are a cohort’s last instructor', isLastInstructor, ['instructor', 'other instructor'], ['other instructor']],
   ['show its instructor their work', ({ id }) => seesWorkOf(cast.instructor, id), ['learner'], []],
   [
     'show its instructor their comments',
@@ -178,7 +180,8 @@ describe('an open cohort', () => {
   it('the lists of members keep removed accounts, and only People keeps a leaver with grades', async () => {
     const { members: listed } = (await selectOptionalCohort(cast.instructor, cohort))!;
     expect(listed).toMatchObject([
-      { name: 'instructor', removed: false, shares: false },
+      { name: 'assistant', assistant: true, removed: false, shares: false },
+      { name: 'instructor', assistant: false, removed: false, shares: false },
       { name: 'removed instructor', removed: true, shares: false },
       { name: 'learner', removed: false, shares: true },
       { name: 'private learner', removed: false, shares: false },
@@ -188,7 +191,7 @@ describe('an open cohort', () => {
   });
 
   it('a learner is told only of current instructors, before and after joining', async () => {
-    const named = { instructors: ['instructor'] };
+    const named = { instructors: ['assistant', 'instructor'] };
     expect(await lookUpJoinCode(cast['former learner'], joinCode)).toMatchObject(named);
     expect(await lookUpInvitation(link, cast['former instructor'], 'a visitor')).toMatchObject(named);
     expect(await listPlaces(cast.learner)).toMatchObject([named]);
@@ -197,7 +200,7 @@ describe('an open cohort', () => {
   it('an instructor who has left no longer appears as one', async () => {
     const former = cast['former instructor'];
     const found = await listAccounts(cast.operator, { find: former.email, most: 9 });
-    expect(found).toMatchObject({ accounts: 9, removed: 2, rows: [{ role: 'Learner' }] });
+    expect(found).toMatchObject({ accounts: 10, removed: 2, rows: [{ role: 'Learner' }] });
     expect(await listPlaces(former)).toEqual([]);
     expect(await cohortBetween(database(), former.id, cast.learner.id)).toBeUndefined();
   });

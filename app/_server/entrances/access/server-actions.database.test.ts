@@ -81,7 +81,7 @@ it.each(names)('%s does not throw on an input that the database cannot store @sl
  * nothing for anyone else.
  */
 const acts = names.filter((name) => {
-  const [, owner, classmate, instructor, , operator]: Row<Effect> = serverActions[name];
+  const [, owner, classmate, instructor, , , operator]: Row<Effect> = serverActions[name];
   const forLearners = owner === 'done' || classmate === 'done';
   return !forLearners && (instructor === 'done' || operator === 'done');
 });
@@ -89,10 +89,10 @@ const changesNobodyElse: readonly string[] = [
   'adjustment/loadChoices',
   'cohort/findAppointeeByEmail',
   'cohort/joinCohortByForm',
-  'exam-window/loadWindows',
   'gradebook/checkArchiving',
   'gradebook/checkGradebook',
   'mail/sendTestByForm',
+  'other-window/loadWindows',
   'review/saveRemark',
   'review/removeRemark',
   'roster/readRoster',

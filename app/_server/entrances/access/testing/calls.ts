@@ -59,7 +59,6 @@ const somebodyNew = () => ({ name: 'Somebody', email: `${randomUUID()}@example.t
 const allMet = { 'one-vote': 'met', durable: 'met', majority: 'met' };
 const remarks = [{ line: 'one-vote', text: 'Well put.' }];
 const acceptance = { outcome: 'accepted', marks: allMet, remarks, reasons: '', seen: null, revision: 0 };
-const emptyPlan = JSON.stringify({ zone: 'UTC', katas: {} });
 const [story] = stories;
 
 /** One valid call per action. */
@@ -157,7 +156,8 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   },
   'record/makeOwnRecord': () => record.makeOwnRecord(),
   'record/withdrawOwnRecord': ({ record: token }) => record.withdrawOwnRecord(token),
-  'cohort/makeCohortByForm': () => post(cohort.makeCohortByForm, { name: 'New' }),
+  'cohort/makeCohortByForm': ({ cohort: source }) =>
+    post(cohort.makeCohortByForm, { name: 'New', source, firstDay: '2027-09-06' }),
   'cohort/joinCohortByForm': ({ joinCode }) => post(cohort.joinCohortByForm, { code: joinCode, terms }),
   'cohort/leaveCohortByForm': ({ cohort: id }) => post(cohort.leaveCohortByForm, { cohort: id }),
   'cohort/answerSharingByForm': ({ cohort: id }) =>
@@ -190,8 +190,16 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
   'roster/mailInvitationByForm': ({ invitation }) => post(roster.mailInvitationByForm, { invitation }),
   'roster/signUpByLink': ({ code }) => post(invited.signUpByLink, { ...somebodyNew(), token: code, terms }),
   'roster/joinByLink': ({ code }) => post(invited.joinByLink, { token: code, terms }),
-  'assignment/setDatesByForm': ({ cohort: id }) =>
-    post(assignment.setDatesByForm, { cohort: id, seen: emptyPlan, zone: 'Asia/Taipei' }),
+  'assignment/saveAssignment': ({ cohort }) =>
+    assignment.saveAssignment({
+      cohort,
+      subject: { kata: solution.kata },
+      terms: { title: 'Clocks again', points: 5 },
+    }),
+  'assignment/setAssignmentInCourse': ({ cohort }) =>
+    assignment.setAssignmentInCourse({ cohort, assignment: 'idempotent-payments', isSet: false }),
+  'assignment/saveCourseSettings': ({ cohort }) =>
+    assignment.saveCourseSettings({ cohort, zone: { from: 'UTC', to: 'Asia/Taipei' } }),
   'announcement/setNotice': ({ cohort: id }) => announcement.setNotice({ cohort: id, text: 'Ten minutes left.' }),
   'announcement/setRuleNote': ({ cohort: id }) =>
     announcement.setRuleNote({ cohort: id, kata: 'logical-clocks', rule: 'merge-takes-maximum', text: 'See slide 4.' }),
@@ -207,25 +215,18 @@ export const calls: Record<keyof typeof serverActions, (scene: Scene) => Promise
     post(extraTime.setExtraTimeByForm, { cohort: id, account: owner, percent: '25', minutes: '' }),
   'adjustment/loadChoices': ({ cohort: id, owner }) => adjustment.loadChoices({ cohort: id, account: owner }),
   'adjustment/adjustGrades': async ({ cohort: id, owner }) =>
-    adjustment.adjustGrades(await typedFor(id, [{ id: owner }], { due: '2027-02-12T23:59' })),
+    adjustment.adjustGrades(await typedFor(id, [{ id: owner }], { points: '1' })),
   async 'adjustment/undoAdjustments'({ cohort: cohortId, owner: accountId }) {
-    const { id, kata } = await database().adjustment.create({
-      data: {
-        cohortId,
-        accountId,
-        kata: solution.kata,
-        points: 0,
-        fraction: 0,
-        reason: 'Copied.',
-        createdAt: new Date(),
-      },
+    const given = { points: 0, outOf: 1, fraction: 0, reason: 'Copied.', createdAt: new Date() };
+    const { id, assignment } = await database().adjustment.create({
+      data: { cohortId, accountId, assignment: solution.kata, ...given },
     });
-    return adjustment.undoAdjustments({ cohort: cohortId, kata, adjustments: [id] });
+    return adjustment.undoAdjustments({ cohort: cohortId, assignment, adjustments: [id] });
   },
   async 'adjustment/undoExcuse'({ cohort: cohortId, owner: accountId }) {
-    const data = { cohortId, accountId, kata: solution.kata, excusedAt: new Date() };
+    const data = { cohortId, accountId, assignment: solution.kata, excusedAt: new Date() };
     await database().excuse.createMany({ data, skipDuplicates: true });
-    return adjustment.undoExcuse({ cohort: cohortId, kata: data.kata, account: accountId });
+    return adjustment.undoExcuse({ cohort: cohortId, assignment: data.assignment, account: accountId });
   },
   'gradebook/checkArchiving': ({ cohort: id }) => gradebook.checkArchiving({ cohort: id, archived: 'yes' }),
   'gradebook/checkGradebook': ({ cohort: id }) => gradebook.checkGradebook({ cohort: id }),

@@ -9,6 +9,7 @@ import { cohortOf, writtenBy } from '#server/work/review/testing/classroom.ts';
 
 interface Part {
   role?: 'instructor' | 'learner';
+  assistant?: true;
   leftAt?: Date;
   removedAt?: Date;
   sharesSince?: null;
@@ -22,6 +23,7 @@ export const longAgo = new Date('2001-01-01T00:00:00Z');
 
 /** In the order of their names, which is also the order in which they joined. */
 const parts = {
+  assistant: { role: 'instructor', assistant: true },
   'former instructor': { role: 'instructor', leftAt: longAgo, gradesStaySince: longAgo },
   'former learner': { role: 'learner', leftAt: longAgo },
   'graded leaver': { role: 'learner', leftAt: longAgo, gradesStaySince: longAgo },

@@ -1,19 +1,20 @@
 /** How to call each action that starts or manages an exam. A new learner sits it, so that no role is kept out. */
 import { randomUUID } from 'node:crypto';
 import { database } from '#server/database.ts';
-import * as windows from '#server/summaries/exam-window/actions.ts';
+import * as windows from '#server/summaries/other-window/actions.ts';
 import * as room from '#server/summaries/room/actions.ts';
 import { someActor } from '#server/testing/database.ts';
-import { examKata as kata, storeExam, storeSitting } from '#server/testing/exam.ts';
+import { examKata as assignment, storeExam, storeSitting } from '#server/testing/exam.ts';
 import * as exam from '#server/work/exam/actions.ts';
 import * as seat from '#server/work/seat/actions.ts';
 import type { Scene } from './scene.ts';
 
+const title = 'Final';
 const laterWindow = { opens: '2099-01-01T09:00', closes: '2099-01-01T10:00' };
 
 async function someExam({ cohort }: Scene) {
-  await storeExam(cohort, { opens: '2020-01-01T09:00', due: laterWindow.closes });
-  return { cohort, kata };
+  await storeExam(cohort, { title, opens: '2020-01-01T09:00', due: laterWindow.closes });
+  return { cohort, assignment };
 }
 
 /** Without `over`, it runs for another ten minutes. */
@@ -30,19 +31,20 @@ export const endSitting = (id: string) =>
 const someSitting = async ({ cohort }: Scene) => sittingNow((await someActor()).id, cohort);
 
 export const examCalls = {
-  'exam/beginExam': async (scene) => exam.beginExam(await someExam(scene)),
+  'exam/beginExam': async (scene) => exam.beginExam({ cohort: (await someExam(scene)).cohort, title }),
   async 'exam/postExamStart'(scene) {
     const data = new FormData();
-    for (const [name, value] of Object.entries(await someExam(scene))) data.set(name, value);
+    data.set('cohort', (await someExam(scene)).cohort);
+    data.set('title', title);
     return exam.postExamStart(null, data);
   },
-  'exam-window/loadWindows': async (scene) => windows.loadWindows(await someExam(scene)),
-  'exam-window/setExamWindow': async (scene) =>
-    windows.setExamWindow({ ...(await someExam(scene)), for: { account: scene.owner }, ...laterWindow }),
-  async 'exam-window/removeExamWindow'(scene) {
-    const data = { cohortId: scene.cohort, kata, accountId: scene.owner, ...laterWindow };
+  'other-window/loadWindows': async (scene) => windows.loadWindows(await someExam(scene)),
+  'other-window/setOtherWindow': async (scene) =>
+    windows.setOtherWindow({ ...(await someExam(scene)), for: { account: scene.owner }, ...laterWindow }),
+  async 'other-window/removeOtherWindow'(scene) {
+    const data = { cohortId: scene.cohort, assignment, accountId: scene.owner, ...laterWindow };
     await database().otherWindow.createMany({ data, skipDuplicates: true });
-    return windows.removeExamWindow({ ...(await someExam(scene)), for: { account: scene.owner } });
+    return windows.removeOtherWindow({ ...(await someExam(scene)), for: { account: scene.owner } });
   },
   async 'room/grantExamMinutes'(scene) {
     const attempts = [await someSitting(scene)];

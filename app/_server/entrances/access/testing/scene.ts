@@ -37,7 +37,7 @@ export interface Scene {
 
 /** Creates a fresh scene, so that one call's changes cannot affect the next. */
 export async function someScene(role: Role): Promise<Scene> {
-  const people = ['owner', 'classmate', 'instructor', 'stranger', 'operator'] as const;
+  const people = ['owner', 'classmate', 'instructor', 'assistant', 'stranger', 'operator'] as const;
   const ids = Object.fromEntries(people.map((name) => [name, randomUUID() as string])) as Record<
     (typeof people)[number],
     string
@@ -72,6 +72,7 @@ export async function someScene(role: Role): Promise<Scene> {
         { cohortId: cohorts.own, accountId: ids.owner, role: 'learner', sharesSince },
         { cohortId: cohorts.own, accountId: ids.classmate, role: 'learner', sharesSince },
         { cohortId: cohorts.own, accountId: ids.instructor, role: 'instructor' },
+        { cohortId: cohorts.own, accountId: ids.assistant, role: 'instructor', assistant: true },
         { cohortId: cohorts.other, accountId: ids.stranger, role: 'instructor' },
       ],
     }),
