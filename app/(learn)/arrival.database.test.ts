@@ -1,5 +1,6 @@
 /** A whole class takes this way in the same minute, so each further statement needs a good reason. */
 import { expect, it, onTestFinished, vi } from 'vitest';
+import ExamPage from '#app/exam/page.tsx';
 import { statementsOf } from '#prisma/testing/count-statements.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -31,11 +32,9 @@ withServerDatabase();
 
 const kata = 'raft-election';
 
-/** Without a slug, for the home page. */
-async function countStatements(learner: Actor, slug?: string): Promise<number> {
+async function countStatements(learner: Actor, page: Parameters<typeof readPage>[0], slug = kata): Promise<number> {
   for (const known of caches) known.clear();
-  const read = () => (slug ? readPage(WorkbenchPage, learner, { params: { slug } }) : readPage(RootPage, learner));
-  return (await statementsOf(read)).length;
+  return (await statementsOf(() => readPage(page, learner, { params: { slug } }))).length;
 }
 
 async function newcomer(): Promise<{ learner: Actor; cohortId: string }> {
@@ -50,19 +49,27 @@ async function newcomer(): Promise<{ learner: Actor; cohortId: string }> {
 
 it('the three pages of a lesson’s way to the editor take 24 statements', async () => {
   const { learner } = await newcomer();
-  const home = await countStatements(learner);
-  const start = await countStatements(learner, kata);
+  const home = await countStatements(learner, RootPage);
+  const start = await countStatements(learner, WorkbenchPage);
   await startAttempt(learner, { kata, mode: 'timed' });
-  expect({ home, start, editor: await countStatements(learner, kata) }).toEqual({ home: 6, start: 9, editor: 9 });
+  expect({ home, start, editor: await countStatements(learner, WorkbenchPage) }).toEqual({
+    home: 6,
+    start: 9,
+    editor: 9,
+  });
 });
 
-it('the three pages of an exam’s way to the editor take 21 statements', async () => {
+it('the three pages of an exam’s way to the editor take 20 statements', async () => {
   vi.useFakeTimers({ now: examMinute(1), toFake: ['Date'] });
   onTestFinished(() => void vi.useRealTimers());
   const { learner, cohortId } = await newcomer();
   await storeExam(cohortId);
-  const home = await countStatements(learner);
-  const start = await countStatements(learner, examKata);
+  const home = await countStatements(learner, RootPage);
+  const start = await countStatements(learner, ExamPage);
   await storeSitting(learner, cohortId);
-  expect({ home, start, editor: await countStatements(learner, examKata) }).toEqual({ home: 6, start: 5, editor: 10 });
+  expect({ home, start, editor: await countStatements(learner, WorkbenchPage, examKata) }).toEqual({
+    home: 6,
+    start: 4,
+    editor: 10,
+  });
 });

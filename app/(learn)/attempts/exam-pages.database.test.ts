@@ -46,7 +46,7 @@ it('every page that a due exam closes says so, and leads to the exam', async () 
   ] as const;
   for (const [page, params] of pages) {
     const { text, targets } = await withClock(examMinute(5), () => readPage(page, learner, { params }));
-    expect(text, page.name).toMatch(/until you have sat your exam/);
+    expect(text, page.name).toMatch(/until you have sat your exam “[\w ]+etcd/);
     expect(text, page.name).not.toMatch(/Minute 1|majorities|from-memory attempt/);
     expect(targets, page.name).toContain('/exam');
   }

@@ -29,7 +29,9 @@ const times = (from: number, to: number) => ({ startedAt: examMinute(from), dead
 
 async function pressStart(minute: number, place = {}): Promise<Actor> {
   const { cohort, actor } = await dueExam({ examHints: true }, place);
-  await withClock(examMinute(minute), async () => startExam(await inBrowser(actor), { cohort, kata: examKata }));
+  await withClock(examMinute(minute), async () =>
+    startExam(await inBrowser(actor), { cohort, title: findKata(examKata)!.title }),
+  );
   return inBrowser(actor);
 }
 
@@ -103,7 +105,9 @@ it('a reopened exam keeps its new deadline, even if its first page comes only th
   const ada = await pressStart(0);
   const { id, examCohortId: cohort } = await attemptOf(ada);
   const operator = { ...(await someActor()), operator: true };
-  await withClock(examMinute(35), () => reopen(operator, { cohort, kata: examKata, attempts: [id], minutes: 10 }));
+  await withClock(examMinute(35), () =>
+    reopen(operator, { cohort, assignment: examKata, attempts: [id], minutes: 10 }),
+  );
   await openAt(36, ada);
   expect(await attemptOf(ada)).toMatchObject(times(0, 45));
 });

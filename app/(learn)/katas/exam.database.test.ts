@@ -225,7 +225,7 @@ it('a final on the midterm’s kata has its own title, starts from the starter a
   });
   const midterm = await judged(await storeSitting(learner, cohortId, ended), 7, pass);
   expect((await kataAt(31, learner)).text).toMatch(/Your exam “.Midterm.” is over.*Exam “.Midterm.”: 40 of 40 points/);
-  expect((await kataAt(31, learner)).html).not.toContain('Final');
+  expect((await kataAt(31, learner)).sent?.grades).toHaveLength(1);
   expect(await redirectOf(kataAt(120, learner, { slug: 'raft-election' }))).toBe('/exam');
   const final = { assignment: `${examKata}--2`, startedAt: examMinute(120), deadlineAt: examMinute(150) };
   await storeSitting(learner, cohortId, final);

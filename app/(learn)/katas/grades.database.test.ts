@@ -170,3 +170,19 @@ it('points cost one statement besides the memberships, and none unless a cohort 
   expect(await statementsOf(() => listOwnGrades(learner, redis))).toHaveLength(1);
   expect(await statementsOf(() => listOwnGrades(alone, raft))).toHaveLength(1);
 });
+
+it('a kata’s page names each assignment, and says what its window means for a start', async () => {
+  const { cohortId, learner, read } = await setKata(redis, { title: 'Warm-up', closes: '2020-01-01T09:00' });
+  await database().assignment.createMany({
+    data: [
+      { cohortId, kata: redis, number: 2, title: 'Drill', opens: inMinutes(-9), closes: inMinutes(5) },
+      { cohortId, kata: redis, number: 3, title: 'Recap', opens: inMinutes(600) },
+    ],
+  });
+  await judged(await pastAttempt(learner, { kata: redis }), 5, pass);
+  const text = (await read()).text.replaceAll(/[\u2068\u2069]/g, '');
+  expect(text).toMatch(/0 of 20 points for “Warm-up”, closed [^.]*\. Work that you submitted after the close doesn’t/);
+  expect(text).toMatch(/for “Drill”, due [^.]*, when it closes\. Work that you began before the opening doesn’t count/);
+  expect(text).toContain('The clock would run past the close for “Drill”.');
+  expect(text).toContain('An attempt that starts now earns no points for “Recap”. The assignment opens');
+});

@@ -191,8 +191,8 @@ describe('a window', () => {
   const drill = { title: 'Drill', points: 10, opens: wall(2), due: wall(5), closes: wall(7) };
   const during = {
     startedAt: new Date(daysOn(3)),
-    deadlineAt: new Date(daysOn(3.01)),
-    endedAt: new Date(daysOn(3.01)),
+    deadlineAt: new Date(daysOn(3.04)),
+    endedAt: new Date(daysOn(3.04)),
   };
 
   test('a repeater is led to a timed attempt once it opens, and earns the points without a new sentence', () => {

@@ -79,8 +79,8 @@ it('a download holds a learner’s exams, windows and browsers’ times, but no 
   const cohortId = await cohortOf();
   await storeExam(cohortId, { roomCode: 'HERON' });
   const learner = await learnerIn(cohortId);
-  const window = { kata: examKata, opens: '2020-03-02T10:00', closes: '2020-03-02T11:00', sitting: 2 };
-  await database().otherWindow.create({ data: { ...window, cohortId, accountId: learner.id } });
+  const window = { opens: '2020-03-02T10:00', closes: '2020-03-02T11:00', sitting: 2 };
+  await database().otherWindow.create({ data: { ...window, assignment: examKata, cohortId, accountId: learner.id } });
   const sessionId = randomUUID();
   const times = { arrivedAt: examMinute(0).toISOString(), seenAt: examMinute(9).toISOString() };
   const browsers = { create: { ...times, sessionId } };
@@ -93,7 +93,7 @@ it('a download holds a learner’s exams, windows and browsers’ times, but no 
   const text = await download(learner);
   expect(JSON.parse(text)).toMatchObject({
     exams: [{ attemptId: id, cohort: { name: 'Autumn' }, sitting: 1, browsers: [times] }],
-    otherWindows: [window],
+    otherWindows: [{ ...window, kata: examKata }],
   });
   expect(text).not.toMatch(new RegExp(`HERON|${sessionId}`));
 });

@@ -18,7 +18,7 @@ test('an open page learns that an exam has opened, has moved or can be sat again
     });
   expect(await markAt(-1)).toBe('');
   const opened = await markAt(0);
-  expect(opened).toContain(kata);
+  expect(opened).toContain('Idempotent payments on Redis');
   expect(await markAt(5)).toBe(opened);
   await storeExam(cohort, { due: '2026-03-01T11:30' });
   expect(await markAt(5)).not.toBe(opened);
@@ -27,5 +27,5 @@ test('an open page learns that an exam has opened, has moved or can be sat again
   expect(await markAt(8)).toBe('');
   const resit = { opens: '2026-03-01T10:08', closes: '2026-03-01T11:00', sitting: 2 };
   await database().otherWindow.create({ data: { cohortId: cohort, assignment: kata, accountId: actor.id, ...resit } });
-  expect(await markAt(8)).toContain(kata);
+  expect(await markAt(8)).toContain('Idempotent payments on Redis');
 });

@@ -7,7 +7,7 @@ import { database } from '#server/database.ts';
 import { closedByExam, examIsElsewhere } from '#server/requests/session/caller.ts';
 import type { Session } from '#server/requests/session/session-token.ts';
 import { withServerDatabase } from '#server/testing/database.ts';
-import { examKata as kata } from '#server/testing/exam.ts';
+import { examKata as kata, storeSitting } from '#server/testing/exam.ts';
 import { listening, statesOf } from '#server/testing/streams.ts';
 import { attemptEvents } from '../attempt/events.ts';
 import { noteHint } from '../attempt/open-hint.ts';
@@ -29,6 +29,17 @@ it('a save in an exam is one statement', async () => {
   const { id } = await ada.sit(0);
   for (const base of [0, 1]) expect(await statementsOf(() => ada.save(base + 1, id, base, `v${base}`))).toHaveLength(1);
   expect(await database().draft.count({ where: { attemptId: id } })).toBe(2);
+});
+
+it('an exam that was running at the upgrade takes saves and submissions, and ends', async () => {
+  const { ada, actor, cohort } = await dueExam({ title: null });
+  const { id } = await storeSitting(actor, cohort, { sessionId: ada.session.id });
+  expect(await ada.start(1)).toMatchObject({ kind: 'already-open', attempt: { id } });
+  expect((await ada.save(2, id, 0, 'saved')).status).toBe(200);
+  await ada.submit(3, id, 'submitted');
+  await ada.finish(4, id);
+  expect(await submittedIn(id)).toContain('submitted');
+  expect(await database().attempt.findUnique({ where: { id } })).toMatchObject({ end: 'handed_in' });
 });
 
 it('only the exam’s session reads the exam’s work, and it reads no other', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
 import { database } from '#server/database.ts';
 import { started } from '#server/testing/attempt.ts';
@@ -21,14 +22,14 @@ it('a learner starts an exam once and only in its window, until they are allowed
   await ada.finish(1, id);
   expect(await ada.start(2)).toEqual(refusal('already sat'));
   const window = { opens: '2026-03-01T12:00', closes: '2026-03-01T13:00', sitting: 2 };
-  await database().otherWindow.create({ data: { cohortId: cohort, accountId: actor.id, kata, ...window } });
+  await database().otherWindow.create({ data: { cohortId: cohort, accountId: actor.id, assignment: kata, ...window } });
   expect(await rowOf((await ada.sit(120)).id)).toMatchObject({ sitting: 2 });
 });
 
 it('nobody starts the exam of a cohort that they are not in, or a kata that is no exam', async () => {
   const { ada, cohort } = await dueExam();
   expect(await browserOf(await someActor(), cohort).start(0)).toEqual(refusal('Cohort not found.'));
-  expect(await ada.start(0, { kata: 'logical-clocks' })).toEqual(refusal('isn’t an exam'));
+  expect(await ada.start(0, { title: findKata('logical-clocks')!.title })).toEqual(refusal('no such exam'));
 });
 
 it.each([
@@ -87,7 +88,8 @@ it.each([
 it('a form without scripts leads to the exam, and leads a second browser to the waiting page', async () => {
   const { ada, spare, cohort } = await dueExam();
   const form = new FormData();
-  for (const [name, value] of Object.entries({ cohort, kata, language: 'javascript' })) form.set(name, value);
+  for (const [name, value] of Object.entries({ cohort, title: findKata(kata)!.title, language: 'javascript' }))
+    form.set(name, value);
   const path = `/katas/${kata}?language=javascript#begun`;
   expect(await ada.at(0, (who) => startExamByForm(who, form))).toEqual({ kind: 'open', path });
   expect(await spare.at(0, (who) => startExamByForm(who, form))).toEqual({ kind: 'open', path: '/exam' });
@@ -117,7 +119,7 @@ describe('races', () => {
 
   it.each([
     ['archiving', { archivedAt: examMinute(0) }, 'Cohort not found.'],
-    ['a change of course', { datesOnly: false, assignments: { deleteMany: {} } }, 'isn’t an exam'],
+    ['a change of course', { datesOnly: false, assignments: { deleteMany: {} } }, 'no such exam'],
   ])('a start waits for %s, and is then refused', async (_what, data, words) => {
     const { ada, cohort: id } = await dueExam();
     const answer = await overtaken(

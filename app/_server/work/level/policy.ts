@@ -28,6 +28,6 @@ export function whyClosed(kata: string, access: Exclude<AskedAccess, { kind: 'sh
     case 'attempt-open':
       return `The levels are closed during your attempt at ${findKata(access.attempt.kata)!.title}. End it first.`;
     case 'exam':
-      return 'The levels are closed until you have sat your exam.';
+      return `The levels are closed ${access.until}.`;
   }
 }

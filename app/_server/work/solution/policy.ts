@@ -3,7 +3,7 @@ import { findKata } from '#content/catalogue.ts';
 import { isGivenUp } from '#content/standing/evidence.ts';
 import type { AttemptItem, WorkItem, SubmissionItem } from '#content/standing/work.ts';
 import { learnsIn, onlyTeaches, type OwnMembership, type Place } from '#server/cohorts/cohort/own-memberships.ts';
-import { examBehind, hidingOf, type Hiding } from '../visibility/policy.ts';
+import { examBehind, hidingOf, howLong, type Hiding } from '../visibility/policy.ts';
 
 export type SolutionAccess =
   /** `pass` is the latest one. An instructor may have none. */
@@ -14,8 +14,8 @@ export type SolutionAccess =
   | { kind: 'attempt-open'; attempt: AttemptItem }
   /** One of the learner's cohorts keeps them closed until a pass. */
   | { kind: 'not-passed' }
-  /** An exam that is due or running closes them. */
-  | { kind: 'exam' };
+  /** An exam closes them. `until` completes a sentence, as in "until your exam ends". */
+  | { kind: 'exam'; until: string };
 
 /** An instructor of an open cohort needs no pass, unless they also learn in one, where a pass may earn them credit. */
 export const needsNoPass = (places: readonly Place[]): boolean => onlyTeaches(places).length > 0;
@@ -37,7 +37,7 @@ export function accessToSolutions(
   hidings: readonly Hiding[],
 ): SolutionAccess {
   const hiding = hidingOf(hidings, kata);
-  if (hiding && examBehind(hiding)) return { kind: 'exam' };
+  if (hiding && examBehind(hiding)) return { kind: 'exam', until: howLong(hiding) };
   const attempt = clockInFamily(kata, attempts, hidings);
   if (attempt) return { kind: 'attempt-open', attempt };
   const pass = passesOf(kata, work).findLast(({ part }) => part === null) ?? null;

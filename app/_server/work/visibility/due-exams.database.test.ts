@@ -118,8 +118,18 @@ it('a family opens once the exam is sat, and closes again for a resit', async ()
   const week = 7 * 24 * 60;
   expect(await closedAt(learner, [11, week])).toEqual([]);
   const resit = { opens: '2026-03-08T10:00', closes: '2026-03-08T11:00', sitting: 2 };
-  await database().otherWindow.create({ data: { ...resit, cohortId, kata: examKata, accountId: learner.id } });
+  await database().otherWindow.create({ data: { ...resit, cohortId, assignment: examKata, accountId: learner.id } });
   expect(await closedAt(learner, [11, week - 1, week, week + 60])).toEqual([week]);
+});
+
+it('each of two exams on one kata closes every code kata in its own window', async () => {
+  const { cohortId, learner } = await candidate();
+  await storeExam(cohortId, { number: 2, title: 'Final', opens: '2026-03-08T10:00', due: '2026-03-08T11:00' });
+  await storeSitting(learner, cohortId, { endedAt: examMinute(10), end: 'handed_in' });
+  const week = 7 * 24 * 60;
+  expect(await closedAt(learner, [11, week - 1, week, week + 60])).toEqual([week]);
+  const hidings = await withClock(examMinute(week), () => listHidings(learner));
+  expect(katasOf(hidings)).toEqual(judgedKatas.map(({ slug }) => slug).toSorted());
 });
 
 it('an exam costs no statement before its window, or days after it', async () => {

@@ -46,7 +46,7 @@ it.each(families)('a sitting of $exam hides all other work until it ends', async
   expect(await listAttempts(seated, { limit: 9 })).toMatchObject([{ id: sitting.id, examKind: 'exam' }]);
   expect((await selectKataTexts(seated, kata)).kind).toBe('shown');
   expect(await selectKataTexts(seated, other)).toMatchObject({ message: 'Hidden until your exam ends.' });
-  expect((await selectSolutionAccess(seated))(other)).toEqual({ kind: 'exam' });
+  expect((await selectSolutionAccess(seated))(other)).toEqual({ kind: 'exam', until: 'until your exam ends' });
   expect(await withholdsRules(seated, sitting)).toBe(false);
   expect(await canAsk(seated)).toBe(false);
 

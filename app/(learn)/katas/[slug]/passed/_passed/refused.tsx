@@ -13,7 +13,7 @@ export function Refused({ kata, why }: { kata: Kata; why: RefusedSolutions }) {
     <div className="mx-auto mt-12 flex max-w-[44ch] flex-col items-center text-center" data-refused={why.kind}>
       <EmptyRing />
       <h1 className="mt-4 text-20 tracking-normal">{title}</h1>
-      <p className="mt-1 text-ink-2">{text}</p>
+      <p className="mt-1 wrap-anywhere text-ink-2">{text}</p>
       <p className="mt-4 flex flex-wrap justify-center gap-2">
         {why.kind === 'on-request' && <ShowSolutions primary />}
         <Link href={to} className={buttonClass({ look: why.kind === 'on-request' ? 'plain' : 'primary' })}>
@@ -49,7 +49,7 @@ function wordsOf(kata: Kata, why: RefusedSolutions): Record<'title' | 'text' | '
     case 'exam':
       return {
         title: 'Solutions are closed for your exam',
-        text: 'They stay closed until you have sat your exam, or its window has closed.',
+        text: `They stay closed ${why.until}, or its window has closed.`,
         act: 'Go to the exam',
         to: '/exam',
       };
