@@ -38,10 +38,10 @@ export async function setExam(
   await database.account.updateMany({ where: { id: { in: learners } }, data: { passwordHash } });
   await database.cohort.update({ where: { id: cohortId }, data: { languages: [language] } });
   const deadlineMs = Math.ceil((Date.now() + seconds * 1000) / minuteMs) * minuteMs;
-  const window = { opens: inUtc(Date.now()), due: inUtc(deadlineMs) };
-  await database.assignment.create({
-    data: { cohortId, kata, ...window, examMinutes: 30, points: 40, partial: true, roomCode },
-  });
+  // It names only columns that earlier versions have too, so that they can be compared.
+  await database.$executeRaw`
+    insert into "Assignment" ("cohortId", kata, opens, due, "examMinutes", points, partial, "roomCode")
+    values (${cohortId}::uuid, ${kata}, ${inUtc(Date.now())}, ${inUtc(deadlineMs)}, 30, 40, true, ${roomCode})`;
   return deadlineMs;
 }
 

@@ -11,7 +11,7 @@ import { changeAllWork, large, makeOneCohort } from './one-cohort.ts';
 
 export interface Comparison {
   page: string;
-  /** Whether every kata gives partial credit here. */
+  /** Whether every assignment gives partial credit, in each version that has it. */
   partial: boolean;
   /** Whether every learner's work changed before each request. */
   changed: boolean;
@@ -47,7 +47,7 @@ async function compare(own: RunningSite, other: RunningSite): Promise<Comparison
     for (const site of [own, other]) await timePage(site, `/cohorts/${cohortId}`, instructorId, false);
   const comparisons: Comparison[] = [];
   for (const partial of [false, true]) {
-    await database.assignment.updateMany({ data: { partial } });
+    for (const site of [own, other]) await setPartial(site, partial);
     for (const changed of [false, true])
       for (const page of pages) {
         const time = (site: RunningSite) => timePage(site, page.replace('ID', cohortId), instructorId, changed);
@@ -64,6 +64,12 @@ async function compare(own: RunningSite, other: RunningSite): Promise<Comparison
   }
   return comparisons;
 }
+
+/** An earlier version may lack the column. */
+const setPartial = ({ database }: RunningSite, partial: boolean): Promise<number> =>
+  database.$executeRawUnsafe(
+    `do $$ begin update "Assignment" set partial = ${partial}; exception when undefined_column then null; end $$`,
+  );
 
 type Timing = () => Promise<number>;
 

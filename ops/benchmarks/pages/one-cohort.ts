@@ -11,6 +11,12 @@ export async function makeOneCohort(database: PrismaClient, instructorId: string
   await database.membership.deleteMany({ where: { cohortId: { not: cohortId } } });
   await database.cohort.deleteMany({ where: { id: { not: cohortId } } });
   await database.assignment.updateMany({ data: { points: 25 } });
+  await database.adjustment.updateMany({ data: { outOf: 25 } });
+  // Earlier versions can hold a personal due time only as an adjustment.
+  await database.$executeRaw`
+    with moved as (delete from "ExamWindow" returning *)
+    insert into "Adjustment" (id, "cohortId", "accountId", kata, due, reason, fraction, "createdAt")
+    select id, "cohortId", "accountId", kata, due, 'Joined late.', 0, now() from moved`;
   await listOnRoster(database, cohortId);
   await askForHelp(database, cohortId, instructorId);
   await logReviews(database, cohortId);
@@ -48,8 +54,9 @@ async function listOnRoster(database: PrismaClient, cohortId: string): Promise<v
       .map(({ accountId, joinedAt }) => ({
         cohortId,
         accountId,
-        kata: 'logical-clocks',
+        assignment: 'logical-clocks',
         points: 12.5,
+        outOf: 25,
         fraction: 0,
         reason: 'Passed two minutes over.',
         createdAt: joinedAt,

@@ -31,8 +31,8 @@ export interface AttemptPlan {
   pasted?: boolean;
   /** Submitted with the code. */
   prose?: string;
-  /** Its number, if it is a sitting of the cohort's exam. That lasts as long as a timed attempt, without hints. */
-  sitting?: number;
+  /** Set for a sitting of one of the cohort's exams. That lasts as long as a timed attempt, without hints. */
+  sitting?: { assignment: string; number: number };
 }
 
 /** Adds the rows, and returns the attempt. */
@@ -58,7 +58,8 @@ export function addCodeAttempt(learner: Learner, plan: AttemptPlan): { id: strin
     contentHash: learner.contentHashes[kata]!,
     ...(sitting && {
       examCohortId: learner.cohortId,
-      sitting,
+      assignment: sitting.assignment,
+      sitting: sitting.number,
       sessionId: idAt(random, startedAt),
       hintsOff: true,
       standardDeadlineAt: deadlineAt,

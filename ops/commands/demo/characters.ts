@@ -10,7 +10,7 @@ import { minuteMs } from '#contract/time-units.ts';
 import { leadOf } from '#contract/verdict/lead.ts';
 import { analyse } from './analysis.ts';
 import type { Exception } from './course.ts';
-import type { ExamStory } from './exam.ts';
+import type { DrillStory, ExamStory } from './exam.ts';
 import type { Step } from './learner.ts';
 import { idAt } from './rows.ts';
 import { solve } from './solving.ts';
@@ -79,6 +79,8 @@ export interface Character {
   underOldTerms?: boolean;
   pastes?: boolean;
   exception?: Exception;
+  drill?: DrillStory;
+  /** An absentee has not done the homework on the exam's kata either. */
   exam?: ExamStory;
 }
 
@@ -116,8 +118,8 @@ const gettingOn = (...steps: readonly number[]): Character[] => steps.map((count
 
 const examStories: readonly Character[] = [
   { steps: 17, exam: 'extra-time' },
-  { steps: 17, exam: 'dead-laptop' },
-  { steps: 17, exam: 'resit' },
+  { steps: 17, exam: 'dead-laptop', drill: 'early' },
+  { steps: 17, exam: 'resit', drill: 'late' },
 ];
 
 const waitsForHelp = asking(
@@ -130,8 +132,9 @@ const gotHelp = asking(
   'It is where it shows. Step through the counterexample, and compare `currentTerm` in memory and on disk at each event.',
 );
 
-const joinedLate: Exception = { kata: 'logical-clocks', dueDaysAgo: -7, reason: 'You joined after this was due.' };
+const joinedLate: Exception = { kind: 'due', kata: 'logical-clocks', dueDaysAgo: -7 };
 const passedInPractice: Exception = {
+  kind: 'points',
   kata: 'raft-election',
   points: 22.5,
   reason: 'You passed in practice by mistake, and then talked me through your code.',

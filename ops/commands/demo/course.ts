@@ -6,47 +6,49 @@ import { dayBefore } from './calendar.ts';
 import type { Learner } from './learner.ts';
 import { idAt, type Rows } from './rows.ts';
 
-/** A negative number of days lies in the future. */
-const setKatas = [
-  { kata: 'logical-clocks', dueDaysAgo: 35, points: 20, partial: false },
-  { kata: 'raft-election', dueDaysAgo: 7, points: 30, partial: true },
-  { kata: 'idempotent-payments', dueDaysAgo: -7, points: 30, partial: false },
-  { kata: 'outage-postmortem', dueDaysAgo: -21, points: 20, partial: false },
+const dateOf = (now: Date, daysAgo: number, time: string): string =>
+  `${ownWall(dayBefore(now, daysAgo).getTime()).slice(0, 10)}T${time}`;
+
+/** When homework opens, is due and closes, in days ago. A negative number lies in the future. */
+export type Days = readonly [opens: number, due: number, closes: number];
+
+export const wallsOf = (now: Date, [opens, due, closes]: Days) => ({
+  opens: dateOf(now, opens, '00:00'),
+  due: dateOf(now, due, '23:59'),
+  closes: dateOf(now, closes, '23:59'),
+});
+
+/** Each opens before the quickest learner gets to it, and takes late work until the end of term. */
+const homework: readonly { kata: string; title: string; days: Days; points: number; partial?: true }[] = [
+  { kata: 'logical-clocks', title: 'Clocks', days: [63, 35, -28], points: 20 },
+  { kata: 'raft-election', title: 'Raft', days: [56, 7, -28], points: 30, partial: true },
+  { kata: 'idempotent-payments', title: 'Payments', days: [42, -7, -28], points: 30 },
+  { kata: 'outage-postmortem', title: 'Postmortems', days: [28, -21, -28], points: 20 },
 ];
 
-const endOfDay = (now: Date, daysAgo: number): string =>
-  `${ownWall(dayBefore(now, daysAgo).getTime()).slice(0, 10)}T23:59`;
+export const homeworkOf = (cohortId: string, now: Date): Rows['assignments'] =>
+  homework.map(({ days, ...terms }) => ({ cohortId, ...terms, ...wallsOf(now, days) }));
 
-export const assignmentsOf = (cohortId: string, now: Date): Rows['assignments'] =>
-  setKatas.map(({ dueDaysAgo, ...terms }) => ({ cohortId, ...terms, due: endOfDay(now, dueDaysAgo) }));
-
-/** Only for a kata in which the learner's work earns nothing. */
-export interface Exception {
-  kata: string;
-  points?: number;
-  dueDaysAgo?: number;
-  reason: string;
-}
+export type Exception =
+  /** Only for homework in which the learner's work earns nothing. */
+  { kind: 'points'; kata: string; points: number; reason: string } | { kind: 'due'; kata: string; dueDaysAgo: number };
 
 /** The instructor made it yesterday at noon. */
-export function adjust(learner: Learner, { kata, points, dueDaysAgo, reason }: Exception): void {
+export function makeException(learner: Learner, exception: Exception): void {
   const { id: accountId, cohortId, rows, random, now } = learner;
+  const { kata, title, points: outOf } = homework.find((one) => one.kata === exception.kata)!;
   const at = new Date(dayBefore(now, 1).getTime() + 12 * 60 * minuteMs);
-  const due = dueDaysAgo === undefined ? null : endOfDay(now, dueDaysAgo);
-  const id = idAt(random, at);
-  rows.adjustments.push({ id, cohortId, accountId, kata, points, due, reason, fraction: 0, createdAt: at });
+  const row = { id: idAt(random, at), cohortId, accountId, assignment: kata };
+  if (exception.kind === 'due') {
+    const dates = { opens: null, due: dateOf(now, exception.dueDaysAgo, '23:59'), closes: null };
+    rows.otherWindows.push({ ...row, ...dates });
+    return logChange(learner, { kind: 'window-set', detail: { kata, title, section: null, ...dates } }, at);
+  }
 
-  const usualDue = endOfDay(now, setKatas.find((set) => set.kata === kata)!.dueDaysAgo);
-  const change: ChangeOf<'grade-adjusted'> = {
-    kind: 'grade-adjusted',
-    detail: {
-      kata,
-      points: points === undefined ? null : { from: 0, to: points },
-      due: due === null ? null : { from: usualDue, to: due },
-      reason,
-    },
-  };
-  logChange(learner, change, at);
+  const { points, reason } = exception;
+  rows.adjustments.push({ ...row, points, outOf, reason, fraction: 0, createdAt: at });
+  const detail = { kata, title, points: { from: 0, to: points }, due: null, reason };
+  logChange(learner, { kind: 'grade-adjusted', detail }, at);
 }
 
 /** A change that the instructor made for this learner. */

@@ -63,27 +63,31 @@ async function threeToFiveStuck(): Promise<void> {
     const stuck = rows.filter(({ work }) => work !== null && work.stuck.length > 0);
     expect(rows).toHaveLength(20);
     expect([3, 4, 5]).toContain(stuck.length);
+    expect(rows.some(({ work }) => work?.behind)).toBe(true);
   }
   await removeDemo(database());
 }
 
-it('the demo’s course shows partial credit, an exam and adjustments, and removing it takes them along', async () => {
+it('the demo’s course shows windows, partial credit, exams and adjustments, and removing it takes them along', async () => {
   const before = await everything();
   await seedDemo(database(), { learners: 40 }, someApproaches);
   const { cohortId } = await database().adjustment.findFirstOrThrow();
   const { learners } = await readGrades(database(), cohortId);
   const grades = [...learners.values()].flatMap((learner) => learner.grades);
   const partial = grades.filter(({ earned, outOf }) => earned > 0 && earned < outOf);
-  expect(new Set(partial.map(({ kata }) => kata))).toEqual(new Set(['raft-election', 'election-on-etcd']));
+  expect(new Set(partial.map(({ title }) => title))).toEqual(new Set(['Leases', 'Midterm']));
   const results = grades.flatMap(({ exam, points }) => (exam ? `${exam.state} ${exam.sitting}: ${points}` : []));
-  expect(new Set(results)).toEqual(new Set(['sat 1: 40', 'sat 1: 16', 'sat 2: 40', 'missed null: 0']));
+  expect(new Set(results)).toEqual(
+    new Set(['sat 1: 40', 'sat 1: 16', 'sat 2: 40', 'missed null: 0', 'upcoming null: 0']),
+  );
   const logged = (await database().change.findMany({ where: { cohortId } })).map(({ kind }) => kind);
-  expect(logged).toEqual(expect.arrayContaining(['extra-time-set', 'browser-admitted', 'resit-allowed']));
-  const adjusted = grades.filter(({ adjustments }) => adjustments.length > 0).toSorted((a, b) => a.points - b.points);
-  expect(adjusted).toMatchObject([
-    { kata: 'logical-clocks', earned: 0, adjusted: 'no' },
-    { kata: 'raft-election', earned: 0, adjusted: 'yes', points: 22.5 },
+  expect(logged).toEqual(expect.arrayContaining(['extra-time-set', 'browser-admitted', 'resit-allowed', 'window-set']));
+  expect(grades.filter(({ isPersonal }) => isPersonal)).toMatchObject([{ title: 'Clocks', lateness: 'not-late' }]);
+  expect(grades.filter(({ adjusted }) => adjusted !== 'no')).toMatchObject([
+    { title: 'Raft', earned: 0, points: 22.5 },
   ]);
+  expect(grades.filter(({ outside }) => outside)).toMatchObject([{ title: 'Leases', outside: 'early' }]);
+  expect(grades).toContainEqual(expect.objectContaining({ title: 'Leases', points: 10, lateness: 'late' }));
   expect(await database().membership.count({ where: { cohortId, gradesStaySince: { not: null } } })).toBe(
     learners.size,
   );
@@ -151,6 +155,7 @@ it('real people keep their sittings and trials of the demo’s exam, as ordinary
     where: { submissions: { some: { id: { in: submissions } } } },
     orderBy: { id: 'asc' },
   });
-  expect(kept).toEqual([sitting, trial].map((one) => ({ ...one, examCohortId: null, sitting: null, sessionId: null })));
+  const ordinary = { examCohortId: null, assignment: null, sitting: null, sessionId: null };
+  expect(kept).toEqual([sitting, trial].map((one) => ({ ...one, ...ordinary })));
   expect((await inBrowser(learner)).seat).toBeFalsy();
 });

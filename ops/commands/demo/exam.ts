@@ -1,23 +1,29 @@
-/** The demo's finished exam, and what befell a few of those who sat it. */
+/** The demo's exams and the homework on their kata, and what befell a few of those who sat the midterm. */
 import { findKata } from '#content/catalogue.ts';
-import { arrivalMinutes } from '#contract/teaching/exam-window.ts';
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
+import { arrivalMinutes } from '#contract/teaching/window-length.ts';
 import { ownWall } from '#contract/text/wall-time.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { examApproach } from './approaches.ts';
 import { addCodeAttempt, type AttemptPlan } from './attempt.ts';
 import { dayBefore } from './calendar.ts';
-import { logChange } from './course.ts';
+import { logChange, wallsOf, type Days } from './course.ts';
 import type { Learner } from './learner.ts';
 import { idAt, type Rows } from './rows.ts';
 import { inOrder, someMistakes } from './solving.ts';
 
 export type ExamStory = 'absent' | 'extra-time' | 'dead-laptop' | 'resit';
+/** A pass before the homework opened, or after it was due. */
+export type DrillStory = 'early' | 'late';
 
 const { kata } = examApproach;
 const minutes = findKata(kata)!.limitMinutes;
+const assignment = `${kata}--2`;
+const title = 'Midterm';
+const drillDays: Days = [28, 18, 16];
 const examDaysAgo = 15;
 const resitDaysAgo = 13;
+const finalDaysAgo = -30;
 
 const later = (at: Date, byMinutes: number): Date => new Date(at.getTime() + byMinutes * minuteMs);
 
@@ -29,17 +35,33 @@ const windowFrom = (opensAt: Date) => ({
   closes: ownWall(later(opensAt, minutes + arrivalMinutes).getTime()),
 });
 
-export function examOf(cohortId: string, now: Date): Rows['assignments'][number] {
-  const { opens, closes } = windowFrom(opening(now, examDaysAgo));
-  return { cohortId, kata, opens, due: closes, points: 40, partial: true, examMinutes: minutes, roomCode: 'LEASE' };
+/** Homework, a midterm and a final on one kata. Neither exam names it. */
+export function drillAndExamsOf(cohortId: string, now: Date): Rows['assignments'] {
+  const common = { cohortId, kata, partial: true };
+  const exam = (daysAgo: number) => {
+    const { opens, closes } = windowFrom(opening(now, daysAgo));
+    return { ...common, opens, due: closes, points: 40, examMinutes: minutes };
+  };
+  return [
+    { ...common, title: 'Leases', points: 10, ...wallsOf(now, drillDays) },
+    { ...exam(examDaysAgo), number: 2, title, roomCode: 'LEASE' },
+    { ...exam(finalDaysAgo), number: 3, title: 'Final', roomCode: 'HERON' },
+  ];
+}
+
+/** The homework before the midterm. Without a story, the learner starts before it is due, but may not pass. */
+export function drill(learner: Learner, readiness: number, story?: DrillStory): void {
+  const { random, now } = learner;
+  const [opens, due, closes] = drillDays;
+  const daysAgo = story ? { early: opens + 2, late: closes }[story] : random.between(due, opens);
+  const work = story || random.chance(readiness + 0.25) ? passing(learner) : failing(learner);
+  addCodeAttempt(learner, { kata, mode: 'timed', startedAt: opening(now, daysAgo), ...work });
 }
 
 /** Without a story, the learner passes with the chance `readiness`, and otherwise runs out of time. */
-export function sitExam(learner: Learner, readiness: number, story?: ExamStory): void {
+export function sitExam(learner: Learner, readiness: number, story?: Exclude<ExamStory, 'absent'>): void {
   const opensAt = opening(learner.now, examDaysAgo);
   switch (story) {
-    case 'absent':
-      return;
     case 'extra-time':
       return sitWithExtraTime(learner, opensAt);
     case 'dead-laptop': {
@@ -69,18 +91,18 @@ function sitWithExtraTime(learner: Learner, opensAt: Date): void {
 
 function resit(learner: Learner, opensAt: Date): void {
   const { id: accountId, cohortId, rows, random } = learner;
-  const window = { kata, ...windowFrom(opensAt) };
-  rows.otherWindows.push({ id: idAt(random, opensAt), cohortId, accountId, ...window, sitting: 2 });
-  logChange(learner, { kind: 'resit-allowed', detail: window }, opensAt);
-  sit(learner, opensAt, { ...passing(learner), sitting: 2 });
+  const window = windowFrom(opensAt);
+  rows.otherWindows.push({ id: idAt(random, opensAt), cohortId, accountId, assignment, ...window, sitting: 2 });
+  logChange(learner, { kind: 'resit-allowed', detail: { kata, title, ...window } }, opensAt);
+  sit(learner, opensAt, passing(learner), 2);
 }
 
-type Work = Pick<AttemptPlan, 'tries' | 'end' | 'granted' | 'sitting'>;
+type Work = Pick<AttemptPlan, 'tries' | 'end' | 'granted'>;
 
 /** Returns the attempt's id. */
-function sit(learner: Learner, opensAt: Date, work: Work): string {
+function sit(learner: Learner, opensAt: Date, work: Work, number = 1): string {
   const startedAt = later(opensAt, 2 * learner.random.fraction());
-  return addCodeAttempt(learner, { kata, mode: 'timed', startedAt, sitting: 1, ...work }).id;
+  return addCodeAttempt(learner, { kata, mode: 'timed', startedAt, sitting: { assignment, number }, ...work }).id;
 }
 
 function passing(learner: Learner, usedMinutes = minutes * (0.55 + 0.4 * learner.random.fraction())): Work {

@@ -36,7 +36,7 @@ export async function removeDemo(database: PrismaClient): Promise<number> {
       await transaction.examBrowser.deleteMany({ where: { attempt: { examCohort: demo } } });
       await transaction.attempt.updateMany({
         where: { examCohort: demo },
-        data: { examCohortId: null, sitting: null, sessionId: null, hintsOff: false },
+        data: { examCohortId: null, assignment: null, sitting: null, sessionId: null, hintsOff: false },
       });
       await transaction.spotting.deleteMany(owned);
       await transaction.win.deleteMany(owned);

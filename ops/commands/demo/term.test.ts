@@ -57,6 +57,11 @@ describe.each(moments)('a demo term seeded on %s', (now) => {
     }
   });
 
+  it('only one learner per cohort works on homework before it opens', () => {
+    const opensMs = (kata: string) => +new Date(rows.assignments.find((one) => one.kata === kata)!.opens!);
+    expect(rows.attempts.filter(({ kata, startedAt }) => +startedAt < opensMs(kata))).toHaveLength(2);
+  });
+
   it('only attempts with time left stay open', () => {
     const open = rows.attempts.filter(({ endedAt }) => endedAt === null);
     expect(open).toHaveLength(4);

@@ -8,8 +8,8 @@ import { randomOf, type Random } from '#grader/sim/random.ts';
 import { examApproach } from './approaches.ts';
 import { dayBefore, startTimes, spread, type Timetable } from './calendar.ts';
 import { characters, path, type Character } from './characters.ts';
-import { adjust, assignmentsOf } from './course.ts';
-import { examOf, sitExam } from './exam.ts';
+import { homeworkOf, makeException } from './course.ts';
+import { drill, drillAndExamsOf, sitExam } from './exam.ts';
 import type { Learner } from './learner.ts';
 import { instructorEmail, nameOf } from './names.ts';
 import type { Approach } from './programs.ts';
@@ -19,7 +19,7 @@ export interface TermOptions {
   learners: number;
   /** The approximate number of submissions. By default, the characters decide. */
   submissions?: number;
-  /** For benchmarks, which compare the same rows with versions that have no exams. */
+  /** For benchmarks, which compare the same rows with versions that have no exams, or set a kata only once. */
   withoutExam?: true;
   now: Date;
   approaches: readonly Approach[];
@@ -68,8 +68,8 @@ function tell(options: TermOptions, tries: number): Rows {
   for (const [index, { name, timetable }] of cohorts.entries()) {
     const cohortId = idAt(random, begin);
     rows.cohorts.push({ id: cohortId, name, joinCode: joinCodes[index]!, timeZone, createdAt: begin, demo: true });
-    rows.assignments.push(...assignmentsOf(cohortId, now));
-    if (!withoutExam) rows.assignments.push(examOf(cohortId, now));
+    rows.assignments.push(...homeworkOf(cohortId, now));
+    if (!withoutExam) rows.assignments.push(...drillAndExamsOf(cohortId, now));
     rows.memberships.push({ cohortId, accountId: instructorId, role: 'instructor', joinedAt: begin });
     const own = places.filter((place) => place % cohorts.length === index);
     for (const [place, number] of own.entries()) {
@@ -82,9 +82,12 @@ function tell(options: TermOptions, tries: number): Rows {
       const common = { id, cohortId, instructorId, rows, tries, today, now, random: random.split(number) };
       const learner = learnerOf(common, character, options);
       live(learner, character, timetable, joinedAt);
+      if (withoutExam || character.exam === 'absent') continue;
       // Its own draws, because those of an open attempt depend on the time of day.
       const examinee = { ...learner, random: randomOf(learners + 1).split(number) };
-      if (!withoutExam) sitExam(examinee, (0.8 * character.steps) / path.length, character.exam);
+      const readiness = (0.8 * character.steps) / path.length;
+      drill(examinee, readiness, character.drill);
+      sitExam(examinee, readiness, character.exam);
     }
   }
   return rows;
@@ -125,7 +128,7 @@ function live(learner: Learner, character: Character, timetable: Timetable, from
   learner.until = new Date(today.getTime() - daysAgo * dayMs);
   const times = spread(startTimes(random, timetable, { from, until: learner.until }), steps.length);
   for (const [index, at] of times.entries()) steps[index]!(learner, at);
-  if (character.exception) adjust(learner, character.exception);
+  if (character.exception) makeException(learner, character.exception);
   character.atWork?.(learner, now);
 }
 
