@@ -35,11 +35,11 @@ function rowOf(row: GradebookRow) {
   const isFirst = ({ assignment: id, kata }: Grade): boolean => isFirstOfKata({ id, kata });
   const first = listsOf(all.filter(isFirst));
   const further = listsOf(all.filter((grade) => !isFirst(grade)));
-  const common = { ...row, furtherGrades: further.grades, furtherWithheld: further.withheld };
+  const more = { furtherGrades: further.grades, furtherWithheld: further.withheld };
   if (!isGraded(row))
-    return { ...common, account: row.ungraded === 'not shared' ? row.id : null, total: null, grades: null };
+    return { ...row, ...more, account: row.ungraded === 'not shared' ? row.id : null, total: null, grades: null };
 
-  const student = { ...common, account: row.left ? null : row.id, total: exportedTotalOf(all) };
+  const student = { ...row, ...more, account: row.left ? null : row.id, total: exportedTotalOf(all) };
   if (student.total !== null) return { ...student, ungraded: null, grades: first.grades };
   // Released clients expect a total and a number for every kata, in the course's order, or else neither. So a further
   // assignment holds `grades` back too, and `otherGrades` then has them all.

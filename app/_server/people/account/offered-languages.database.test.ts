@@ -1,12 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it } from 'vitest';
 import { languageChoice } from '#app/(learn)/katas/[slug]/_workbench/workbench.tsx';
-import { fieldsOf } from '#app/(teach)/cohorts/[id]/dates/_dates/fields.ts';
 import { findKata } from '#content/catalogue.ts';
+import type { Terms } from '#content/course/terms.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
-import { planFormSchema } from '#server/cohorts/assignment/plan-form.ts';
-import { selectOptionalPlan } from '#server/cohorts/assignment/select-plan.ts';
-import { setPlan } from '#server/cohorts/assignment/set-plan.ts';
+import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
+import { assignmentSchema, setAssignment } from '#server/cohorts/assignment/set-assignment.ts';
 import { selectStartTerms } from '#server/cohorts/assignment/start-terms.ts';
 import { database } from '#server/database.ts';
 import { actorOf, type Actor } from '#server/requests/session/actor.ts';
@@ -33,9 +32,9 @@ it('pages offer Go only once a worker has it', async () => {
   const learner = await someActor();
   const offered = async () => {
     const actor = await afresh(learner);
-    const { course, agenda } = await selectProgress(actor);
+    const { course, toDo } = await selectProgress(actor);
     const terms = await selectStartTerms(actor, findKata(kata)!);
-    return [course.languages[kata]!, agenda.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
+    return [course.languages[kata]!, toDo.katas[0]!.languages, terms.offered].map((all) => all.includes('go'));
   };
   expect(await offered()).toEqual([false, false, false]);
   await addGo();
@@ -116,43 +115,42 @@ async function someCourse(languages: string[]) {
   ];
   const data = { name: 'Spring', joinCode: randomUUID(), languages, memberships: { create } };
   const { id } = await database().cohort.create({ data });
-  const read = async () => (await selectOptionalPlan(await afresh(instructor), id))!;
+  const read = async () => (await selectOptionalCourse(await afresh(instructor), id))!;
   /** Resolves to the stored languages. */
-  const save = async (edits: Record<string, string>) => {
-    const { plan } = await read();
-    const change = planFormSchema.parse({ cohort: id, seen: JSON.stringify(plan), ...fieldsOf(plan), ...edits });
-    expect(await setPlan(await afresh(instructor), change)).toMatchObject({ kind: 'done' });
-    return (await database().cohort.findUniqueOrThrow({ where: { id } })).languages;
+  const save = async (edits: Partial<Terms>) => {
+    const { terms: seen } = (await read()).entries.find((one) => one.id === kata)!;
+    const given = { cohort: id, subject: { assignment: kata, seen }, terms: { ...seen, ...edits } };
+    expect(await setAssignment(await afresh(instructor), assignmentSchema.parse(given))).toMatchObject({
+      kind: 'done',
+    });
+    return (await database().assignment.findFirstOrThrow({ where: { cohortId: id, kata } })).languages;
   };
-  return { learner, save, listsGo: async () => (await read()).listed.includes('go') };
+  return { learner, save, listsGo: async () => (await read()).languages.some(({ language }) => language === 'go') };
 }
 
-it('a course in every listed language also takes Go once it is added, and a narrower one does not', async () => {
+it('the course’s form lists Go once it is added, and an assignment keeps its narrower choice', async () => {
   const { save, listsGo } = await someCourse([]);
   expect(await listsGo()).toBe(false);
-  expect(await save({ 'language:python': 'off' })).toEqual(['typescript', 'javascript']);
-  expect(await save({ 'language:python': 'on' })).toEqual([]);
   await addGo();
-  expect(await save({ 'language:go': 'off' })).toEqual(['typescript', 'javascript', 'python']);
+  expect(await listsGo()).toBe(true);
+  const languages = ['typescript', 'javascript', 'python'] as const;
+  expect(await save({ languages })).toEqual(languages);
   await removeGo();
-  expect(await save({ [`points:${kata}`]: '5' })).toEqual(['typescript', 'javascript', 'python']);
+  expect(await save({ points: 5 })).toEqual(languages);
 });
 
-it('a course in Go keeps its choice when Go goes, and its learners read why nothing earns points', async () => {
+it('an assignment in Go keeps its choice when Go goes, and its learners read why nothing earns points', async () => {
   const { learner, save, listsGo } = await someCourse(['go']);
-  expect([await listsGo(), await save({ [`points:${kata}`]: '5' })]).toEqual([true, ['go']]);
+  expect([await listsGo(), await save({ points: 5 })]).toEqual([true, ['go']]);
   expect((await selectStartTerms(learner, findKata(kata)!)).warnings.python).toBe(
     'Python earns no points in your course. Only Go does, and it isn’t available right now. Tell your instructor.',
   );
 });
 
-it('an instructor who unticks another language takes no points from passes in Go', async () => {
-  const { learner, save, listsGo } = await someCourse([]);
+it('the course’s form still lists Go if passes in it earn points, so that unticking another language keeps them', async () => {
+  const { learner, listsGo } = await someCourse([]);
   await addGo();
   await pass(learner, 'go');
   await removeGo();
-  expect([await listsGo(), await save({ 'language:python': 'off' })]).toEqual([
-    true,
-    ['typescript', 'javascript', 'go'],
-  ]);
+  expect(await listsGo()).toBe(true);
 });

@@ -1,13 +1,12 @@
 import { randomUUID } from 'node:crypto';
 import Papa from 'papaparse';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { standard } from '#content/standing/standard.ts';
 import { internalErrorVerdict } from '#contract/verdict/internal-error.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
-import { selectOptionalBoard } from '../board/select-board.ts';
+import { selectStanding } from '#server/work/standing/work.ts';
 import { selectOptionalExport } from './select-export.ts';
 
 withServerDatabase();
@@ -160,13 +159,15 @@ describe('an export', () => {
     expect(await partsIn('submissions.csv', 'part')).toEqual(['process', 'process']);
   });
 
-  it('an export has the same counts as the board', async () => {
-    const { rows } = (await selectOptionalBoard(instructor, cohort))!;
-    for (const line of await linesOf('matrix.csv')) {
-      const work = rows.find(({ id }) => id === line['account_id'])!.work;
-      for (const [index, { number }] of standard.slice(0, 4).entries()) {
-        expect(line[`requirement_${number}_counted`]).toBe(String(work?.cells[index]!.have ?? ''));
-        expect(line[`requirement_${number}_tries`]).toBe(String(work?.cells[index]!.tries ?? ''));
+  it('the matrix counts each learner’s tries, and the passes that their standing counts', async () => {
+    const lines = await linesOf('matrix.csv');
+    for (const [index, learner] of learners.entries()) {
+      const line = lines.find((one) => one['account_id'] === learner.id)!;
+      for (const { requirement, have } of (await selectStanding(learner)).requirements) {
+        expect(line[`requirement_${requirement.number}_counted`]).toBe(String(have));
+        expect(line[`requirement_${requirement.number}_tries`]).toBe(
+          String(requirement.number === 1 ? 2 * (index + 1) : 0),
+        );
       }
     }
   });

@@ -51,7 +51,7 @@ test('archiving changes no file and no answer, and nor does anything else until 
 
   await term.restore();
   expect(await storedIn(cohortId)).toEqual([]);
-  expect(await term.rows()).toMatchObject([{ total: 6, left: true }, { total: 2.5 }, { total: 3 }]);
+  expect(await term.rows()).toMatchObject([{ total: 6, left: true }, { total: 1.5 }, { total: 3 }]);
 });
 
 test('an archive keeps no grades of members on the earlier terms, and shows nobody’s work', async () => {

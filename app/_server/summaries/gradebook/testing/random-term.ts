@@ -1,16 +1,19 @@
 /** Two learners in two cohorts, and the things that they and their instructors do at random, as the pages would. */
 import { findKata } from '#content/catalogue.ts';
+import type { WallDates } from '#content/course/course.ts';
 import { now } from '#domain/clock.ts';
 import { rubricOf } from '#domain/writing/rubric-of.ts';
 import type { Random } from '#grader/sim/random.ts';
-import type { Writing } from '#prisma/generated/client.ts';
+import type { Prisma, Writing } from '#prisma/generated/client.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
+import { copyCohort } from '#server/cohorts/cohort/copy-course.ts';
 import { dismissMember, joinCohort, leaveCohort } from '#server/cohorts/cohort/members.ts';
 import { analysisOf, someCohort } from '#server/cohorts/incident/testing/own-incident.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { undo } from '#server/summaries/adjustment/undo.ts';
+import { removeWindow, setWindow } from '#server/summaries/other-window/change-window.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
@@ -25,17 +28,40 @@ export interface Class {
   instructor: Actor;
 }
 
-/** Both cohorts set the kata for 20 points, and the second gives partial credit. */
-export async function openTerm(kata: string, due: string): Promise<{ learners: Actor[]; cohorts: Class[] }> {
+export const termDay = '2026-03-02';
+
+const wallAt = (minute: number, day = termDay): string => `${day}T10:0${minute}`;
+
+export async function copyOf(source: Pick<Class, 'id' | 'instructor'>, name: string, firstDay: string): Promise<Class> {
+  const made = await copyCohort(source.instructor, { source: source.id, name, firstDay });
+  if (made.kind === 'refused') throw new Error(made.message);
+  const { id, joinCode } = await database().cohort.findUniqueOrThrow({ where: { id: made.id } });
+  return { id, name, joinCode, instructor: source.instructor };
+}
+
+/**
+ * Both cohorts set the kata twice. In one, the first assignment has the earlier rules, and `partial` says whether stages
+ * earn shares. The other is a copy of last term's course, in which they always do.
+ */
+export async function openTerm(kata: string, partial: boolean): Promise<{ learners: Actor[]; cohorts: Class[] }> {
   const learners = [await someActor(), await someActor()];
-  const cohorts: Class[] = [];
-  for (const partial of [false, true]) {
-    const { cohort: id, instructor } = await someCohort(...learners);
-    const name = partial ? 'By stages' : 'All or nothing';
-    const assignments = { create: { kata, points: 20, partial, due } };
-    const { joinCode } = await database().cohort.update({ where: { id }, data: { name, assignments } });
-    cohorts.push({ id, name, joinCode, instructor });
-  }
+  const cohortWith = async (name: string, create: Prisma.AssignmentCreateWithoutCohortInput[]): Promise<Class> => {
+    const { cohort: id, instructor } = await someCohort();
+    const { joinCode } = await database().cohort.update({ where: { id }, data: { name, assignments: { create } } });
+    return { id, name, joinCode, instructor };
+  };
+  const again = { kata, number: 2, title: 'Again', points: 10 };
+  const upgraded = await cohortWith('Upgraded', [
+    { kata, points: 20, partial, due: wallAt(4) },
+    { ...again, partial, opens: wallAt(1), due: wallAt(2), closes: wallAt(7) },
+  ]);
+  const then = (minute: number): string => wallAt(minute, '2025-10-06');
+  const lastTerm = await cohortWith('Last term', [
+    { kata, title: 'First', points: 20, partial: true, opens: then(0), due: then(1), closes: then(3) },
+    { ...again, partial: true, opens: then(4), due: then(5), closes: then(8) },
+  ]);
+  const cohorts = [upgraded, await copyOf(lastTerm, 'Copied', termDay)];
+  for (const { joinCode } of cohorts) for (const learner of learners) await joinCohort(learner, joinCode);
   return { learners, cohorts };
 }
 
@@ -46,6 +72,21 @@ interface Turn {
   cohort: Class;
 }
 
+/** Names the learner in one of the two assignments. */
+const keyOf = ({ random, kata, learner, cohort }: Turn) => ({
+  cohort: cohort.id,
+  assignment: random.pick([kata, `${kata}--2`]),
+  for: { account: learner.id },
+});
+
+/** An extension, and windows that are wider, earlier and later than the usual ones. */
+const otherDates: readonly (Pick<WallDates, 'due'> & Partial<WallDates>)[] = [
+  { due: wallAt(9) },
+  { opens: wallAt(0), due: null, closes: wallAt(9) },
+  { opens: wallAt(0), due: wallAt(1), closes: wallAt(1) },
+  { opens: wallAt(7), due: wallAt(8) },
+];
+
 /** The site may refuse any of them. */
 const acts = {
   submit,
@@ -53,14 +94,17 @@ const acts = {
   write,
   review,
   assess,
-  adjust: ({ random, kata, learner, cohort }) => {
-    const typed = random.pick([{ points: '0' }, { points: '7,5' }, { points: '19.99' }, { due: '2099-01-01T12:00' }]);
-    return adjustAs(cohort.instructor, cohort.id, [learner], { kata, ...typed });
+  adjust(turn) {
+    const typed = { assignment: keyOf(turn).assignment, points: turn.random.pick(['0', '7,5', '9.99']) };
+    return adjustAs(turn.cohort.instructor, turn.cohort.id, [turn.learner], typed);
   },
-  async undo({ kata, learner, cohort }) {
-    const rows = await database().adjustment.findMany({ where: { accountId: learner.id } });
-    return undo(cohort.instructor, { cohort: cohort.id, kata, adjustments: rows.map(({ id }) => id) });
+  async undo(turn) {
+    const rows = await database().adjustment.findMany({ where: { accountId: turn.learner.id } });
+    return undo(turn.cohort.instructor, { ...keyOf(turn), adjustments: rows.map(({ id }) => id) });
   },
+  setDates: (turn) =>
+    setWindow(turn.cohort.instructor, { ...keyOf(turn), opens: null, closes: null, ...turn.random.pick(otherDates) }),
+  removeDates: (turn) => removeWindow(turn.cohort.instructor, keyOf(turn)),
   leave: ({ learner, cohort }) => leaveCohort(learner, cohort.id),
   dismiss: ({ learner, cohort }) => dismissMember(cohort.instructor, cohort.id, learner.id),
   rejoin: ({ learner, cohort }) => joinCohort(learner, cohort.joinCode),
@@ -72,13 +116,15 @@ export type Act = keyof typeof acts;
 
 /** An act that freezes a grade is rarer than its undoing, so that most turns can move points. */
 const weights: Record<Act, number> = {
-  submit: 9,
-  finish: 7,
+  submit: 12,
+  finish: 9,
   write: 7,
-  review: 16,
+  review: 14,
   assess: 1,
   adjust: 2,
-  undo: 5,
+  undo: 6,
+  setDates: 5,
+  removeDates: 2,
   leave: 2,
   dismiss: 1,
   rejoin: 7,
@@ -141,7 +187,7 @@ async function write({ kata, learner }: Turn): Promise<void> {
     await receiveRevision(learner, { writing: text.id, prose: proseOf(text) });
 }
 
-/** One of the learner's texts, mostly in its latest version, with full marks. Null if they have written none. */
+/** One of the learner's texts, mostly an unreviewed latest version, with full marks. Null if they have written none. */
 async function marked({ random, learner }: Turn) {
   const texts = await database().writing.findMany({
     where: { accountId: learner.id },
@@ -150,7 +196,8 @@ async function marked({ random, learner }: Turn) {
     orderBy: [{ createdAt: 'desc' }, { id: 'desc' }],
   });
   if (texts.length === 0) return null;
-  const text = random.pick(texts);
+  const waiting = texts.filter(({ reviews }) => reviews.length === 0);
+  const text = random.pick(waiting.length > 0 && random.chance(0.6) ? waiting : texts);
   const marks = Object.fromEntries(rubricOf(text).lines.map(({ id }) => [id, 'met']));
   return { writing: text.id, marks, seen: text.reviews.at(-1)?.id ?? null };
 }

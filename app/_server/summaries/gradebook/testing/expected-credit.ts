@@ -1,0 +1,50 @@
+/**
+ * What homework should earn, by a second reading of the window rule. It takes the dates from the rows and all of the
+ * learner's work from their own reader, and lets the grading see only an assignment without dates. The zone must be UTC.
+ */
+import { gradesOf } from '#content/course/grade.ts';
+import type { WorkItem } from '#content/standing/work.ts';
+import { courseWith, member, someAssignment } from '#content/testing/grade-in.ts';
+import { database } from '#server/database.ts';
+import { selectLearnerWork } from '#server/work/standing/work.ts';
+
+const msOf = (wall: string | null): number | null => (wall === null ? null : Date.parse(`${wall}Z`));
+
+/** For the cohort's assignments of the kata, in order. `withoutDates` is what all of the work would come to. */
+export async function expectedCredits(cohortId: string, accountId: string, kata: string) {
+  const [{ work }, rows, others, { joinedAt, leftAt }] = await Promise.all([
+    selectLearnerWork({ id: accountId }),
+    database().assignment.findMany({ where: { cohortId, kata }, orderBy: { number: 'asc' } }),
+    database().otherWindow.findMany({ where: { cohortId, accountId } }),
+    database().membership.findFirstOrThrow({ where: { cohortId, accountId } }),
+  ]);
+  const learner = { ...member, cohortId, joinedMs: joinedAt.getTime(), leftMs: leftAt?.getTime() ?? null };
+
+  /** A revised text has the date of its first version. The work is oldest first. */
+  const firstMs = (item: WorkItem): number =>
+    item.kind === 'submission'
+      ? +item.at
+      : +work.find(({ kind, attempt }) => kind === item.kind && attempt?.id === item.attempt?.id)!.at;
+
+  return rows.map(({ id, title, points, partial, ...usual }) => {
+    const own = others.find(({ assignment }) => assignment === id);
+    const opensMs = msOf(own?.opens ?? usual.opens);
+    const dueMs = msOf(own?.due ?? usual.due)!;
+    const setClosesMs = msOf(own?.closes ?? usual.closes);
+    const closesMs = setClosesMs && Math.max(setClosesMs, dueMs);
+    const isInside = (item: WorkItem): boolean =>
+      item.attempt === null ||
+      (+item.attempt.startedAt >= (opensMs ?? 0) && firstMs(item) < (closesMs ?? Infinity) + 60_000);
+
+    const earlier = title === null ? { locked: false, datesOnly: false } : null;
+    const course = courseWith(someAssignment(kata, { points, partial, earlier }));
+    const creditFor = (items: readonly WorkItem[]) => {
+      const { earned, state, submittedMs } = gradesOf(items, course, learner, 0)[0]!;
+      return { earned, state, submittedMs };
+    };
+    return {
+      expected: { ...creditFor(work.filter(isInside)), opensMs, dueMs, closesMs },
+      withoutDates: creditFor(work),
+    };
+  });
+}

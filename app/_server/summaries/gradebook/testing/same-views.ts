@@ -1,0 +1,75 @@
+/** Checks that every file, answer and page shows a learner the grades that the gradebook has. */
+import Papa from 'papaparse';
+import { readSheet } from 'read-excel-file/node';
+import { expect } from 'vitest';
+import type { Grade } from '#content/course/grade.ts';
+import { totalOf } from '#content/course/points.ts';
+import { selectOptionalPlace } from '#server/cohorts/cohort/learner-place.ts';
+import { database } from '#server/database.ts';
+import { clientOf } from '#server/entrances/api/testing/client.ts';
+import type { Actor } from '#server/requests/session/actor.ts';
+import { selectProgress } from '#server/work/standing/progress.ts';
+import { selectOptionalBoard } from '../../board/select-board.ts';
+import { selectLearnerGrades } from '../learner-grades.ts';
+import { selectGradebookFile, type GradebookFile } from '../select-gradebook.ts';
+import type { Class } from './random-term.ts';
+
+/** A learner's row of a gradebook. */
+export interface Entry {
+  cohort: Class;
+  learner: Actor;
+  /** In the two assignments of the term's kata. No other has points. */
+  grades: readonly Grade[];
+  left: boolean;
+  archived: boolean;
+  atMs: number;
+}
+
+/** The learner's cells in the first columns whose headings start so. Null for a cell without a score. */
+async function cellsIn(name: GradebookFile, headings: string[], { cohort, learner }: Entry) {
+  const file = await selectGradebookFile(cohort.instructor, cohort.id, name);
+  if ('message' in file) throw new Error(file.message);
+  const bytes = Buffer.from(await new Response(file.body).arrayBuffer());
+  const cells: unknown[][] = name.endsWith('.xlsx') ? await readSheet(bytes) : Papa.parse<string[]>(String(bytes)).data;
+  const [head, ...rows] = cells.map((row) => row.map(String));
+  const row = rows.find((one) => one.join().includes(learner.email))!;
+  return headings
+    .map((heading) => row[head!.findIndex((one) => one.startsWith(heading))])
+    .map((cell) => (cell === '' || cell === '-' ? null : Number(cell)));
+}
+
+export async function expectFilesToAgree(entry: Entry): Promise<void> {
+  const { grades, atMs } = entry;
+  const figures = grades.map(({ points }) => points);
+  const names = grades.map(({ assignment }) => `${assignment.replaceAll('-', '_')}_points`);
+  const titles = grades.map(({ title }) => title);
+  expect(await cellsIn('gradebook.csv', [...names, 'total'], entry)).toEqual([...figures, totalOf(grades)]);
+  expect(await cellsIn('gradebook.xlsx', titles, entry)).toEqual(figures);
+
+  const scores = grades.map(({ points, adjusted, state, dueMs }) =>
+    points === 0 && adjusted === 'no' && (state === 'in-review' || atMs < dueMs! + 60_000) ? null : points,
+  );
+  for (const platform of ['canvas', 'moodle', 'brightspace'] as const)
+    expect(await cellsIn(`gradebook-${platform}.csv`, titles, entry)).toEqual(scores);
+}
+
+export async function expectPagesToAgree({ cohort, learner, grades, left, archived }: Entry): Promise<void> {
+  const total = totalOf(grades);
+  const gists = grades.map(({ points, state, lateness }) => ({ points, state, lateness }));
+  await database().personalToken.deleteMany({ where: { accountId: cohort.instructor.id } });
+  const client = await clientOf(cohort.instructor, 'read');
+  const row = (await client.all(`/cohorts/${cohort.id}/gradebook`)).find(({ email }) => email === learner.email);
+  expect(row).toMatchObject({ total, furtherGrades: [gists[1]] });
+  expect(row.grades).toContainEqual(expect.objectContaining({ kata: grades[0]!.kata, ...gists[0] }));
+  // An archived cohort's page shows the gradebook itself.
+  if (archived) return;
+
+  const { columns, rows } = (await selectOptionalBoard(cohort.instructor, cohort.id))!;
+  const work = rows.find(({ id }) => id === learner.id)!.work!;
+  expect(work.points).toBe(total);
+  expect(work.cells.filter((_, index) => columns[index]!.kata === grades[0]!.kata)).toMatchObject(gists);
+  const place = await selectOptionalPlace(cohort.instructor, cohort.id, learner.id);
+  expect((await selectLearnerGrades(place!))!.grades).toEqual(expect.arrayContaining([...grades]));
+  const { scores } = (await selectProgress(learner)).course;
+  expect(scores.find((score) => score.cohort === cohort.name)?.earned).toBe(left ? undefined : total);
+}
