@@ -66,7 +66,7 @@ export const tours: readonly Tour[] = [
         await page.goto('/cohorts');
         await follow(page, page.getByRole('link', { name: 'mornings' }));
       },
-      rule: (page) => follow(page, page.locator('a[href*="/rules/raft-election/"]')),
+      rule: (page) => follow(page, page.locator('a[href*="/rules/"]')),
     },
   },
   {
