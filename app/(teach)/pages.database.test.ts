@@ -134,7 +134,8 @@ describe('reviews', () => {
 });
 
 it('only an instructor is offered a copy of the course, and changes to the cohort', async () => {
-  const [instructor, assistant] = [await someActor(), await someActor()];
+  const instructor = await someActor();
+  const assistant = await someActor();
   const id = await cohortOf(instructor, assistant);
   await database().membership.updateMany({ where: { accountId: assistant.id }, data: { assistant: true } });
   await database().assignment.create({
@@ -145,7 +146,8 @@ it('only an instructor is offered a copy of the course, and changes to the cohor
     const home = await readPage(CohortPage, actor, { params: { id } });
     return list.text + home.text + (await readPage(IncidentsPage, actor, { params: { id } })).text;
   };
-  const [leading, assisting] = [await read(instructor), await read(assistant)];
+  const leading = await read(instructor);
+  const assisting = await read(assistant);
   for (const offer of ['New cohort name', 'Copy for next term', 'Rename', 'Archive cohort', 'Save choice']) {
     expect(leading).toContain(offer);
     expect(assisting).not.toContain(offer);

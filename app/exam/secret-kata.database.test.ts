@@ -75,7 +75,7 @@ async function someLearner() {
 
   async function download() {
     const lists = ['cohorts', 'adjustments', 'excusedLateness', 'otherWindows', 'exams'];
-    return Promise.all(lists.map((name) => ownLists[name]!(learner.id)));
+    return Promise.all(lists.map(async (name) => Array.fromAsync(await ownLists[name]!(learner.id))));
   }
   return { cohortId, learner, inEachWorld, read, download };
 }

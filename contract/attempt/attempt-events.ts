@@ -18,6 +18,8 @@ export const attemptNewsSchema = z.object({
     }),
   ]),
   deadlineAt: z.number().nullable(),
+  /** It rises if an instructor raises an exam's minutes. */
+  limitSeconds: z.number().nullable().optional(),
   minutesGranted: z.array(z.object({ minutes: z.number().int(), by: z.string() })),
   /** The newest draft without its text, which other tabs fetch when they need it. Null before the first save. */
   draft: z.object({ revision: z.number().int(), tab: z.uuid(), savedAt: z.number() }).nullable(),

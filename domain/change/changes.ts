@@ -105,7 +105,7 @@ export const changeDetails = {
   /** Only earlier versions wrote it. */
   'lateness-excused': z.object({ kata: z.string() }),
   'excuse-withdrawn': about,
-  'minutes-granted': z.object({ kata: z.string(), attempt: z.string(), minutes: z.int() }),
+  'minutes-granted': about.extend({ attempt: z.string(), minutes: z.int() }),
   /** Written by `npm run regrade`. `outcome` is that of the wrong verdict. */
   'pass-added': z.object({ kata: z.string(), submission: z.string(), outcome: z.string() }),
   /** Likewise, for each cohort: what the work earns, and the `adjusted` points if they stand instead. */
@@ -124,7 +124,7 @@ export const changeDetails = {
   /** Without a section, the window is that of the learner whom the change is about. */
   'window-set': about.extend({ section: z.string().nullable(), opens: date, due: date.optional(), closes: date }),
   'window-removed': about.extend({ section: z.string().nullable() }),
-  'browser-admitted': z.object({ kata: z.string(), attempt: z.string() }),
+  'browser-admitted': about.extend({ attempt: z.string() }),
   'exam-reopened': about.extend({ attempt: z.string(), minutes: z.int() }),
   'resit-allowed': about.extend({ opens: z.string(), closes: z.string() }),
 } as const satisfies Record<string, z.ZodType>;

@@ -35,7 +35,7 @@ export async function previewErasure(reading: Prisma.TransactionClient, accountI
       .flatMap(({ fate, label }, index) => (fates.includes(fate) ? { label: label!, count: counts[index]! } : []))
       .filter(({ count }) => count > 0)
       .sort((one, other) => other.count - one.count);
-  const teaches = { role: 'instructor', leftAt: null } as const;
+  const teaches = { role: 'instructor', assistant: false, leftAt: null } as const;
   const colleague = { ...teaches, account: { id: { not: accountId }, removedAt: null } };
   const preview = {
     addresses: person.addresses,

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { dayMs } from '#contract/time-units.ts';
 import { roleWords } from '#domain/account/role-words.ts';
 import { now } from '#domain/clock.ts';
-import { listPlaces, type Place } from '#server/cohorts/cohort/agreement.ts';
+import { listPlaces } from '#server/cohorts/cohort/agreement.ts';
 import { ownWaysIn } from '#server/people/account/proof.ts';
 import { selectOwnMail } from '#server/people/mail/queries.ts';
 import { mayUnlink } from '#server/people/sign-on/policy.ts';
@@ -52,7 +52,7 @@ export default async function SettingsPage() {
           </Section>
         )}
         <Section title="Who sees your work">
-          <Cohorts places={places.map(withGradesByTitle)} />
+          <Cohorts places={places} />
         </Section>
         <Section title="Appearance">
           <ThemeChoice current={theme} />
@@ -96,11 +96,3 @@ function Section({ title, children }: { title: string; children: ReactNode }) {
     </section>
   );
 }
-
-/** A course's own order follows its katas, and so would give away that of an exam which the learner missed. */
-const withGradesByTitle = (place: Place): Place => ({
-  ...place,
-  finalGrades: place.finalGrades.toSorted((one, other) =>
-    one.title.localeCompare(other.title, 'en', { numeric: true }),
-  ),
-});

@@ -132,7 +132,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'excuse-withdrawn':
       return `Withdrew the excuse for lateness in ${assignmentName(detail)}`;
     case 'minutes-granted':
-      return `Granted ${counted(detail.minutes, 'minute')} for ${kataTitle(detail.kata)}`;
+      return `Granted ${counted(detail.minutes, 'minute')} for ${assignmentName(detail)}`;
     case 'pass-added':
       return `Added a pass for ${kataTitle(detail.kata)} on a submission that ${detail.outcome === 'internal-error' ? 'had got an internal error' : 'an older suite had failed'}`;
     case 'points-regraded':
@@ -156,7 +156,7 @@ export function changeWords({ kind, detail }: ChangeOf): string {
     case 'window-removed':
       return `Removed ${windowName(detail)}`;
     case 'browser-admitted':
-      return `Admitted another browser to the exam in ${kataTitle(detail.kata)}`;
+      return `Admitted another browser to ${assignmentName(detail)}`;
     case 'exam-reopened':
       return `Reopened ${detail.title === undefined ? 'the exam in ' : ''}${assignmentName(detail)} for ${counted(detail.minutes, 'minute')}`;
     case 'resit-allowed':

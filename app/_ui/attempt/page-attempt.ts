@@ -29,12 +29,10 @@ export interface PageAttempt {
 }
 
 /** Applies news from the attempt's event stream. It ignores the draft, because news carries no text. */
-export const afterNews = (attempt: PageAttempt, { state, deadlineAt, minutesGranted }: AttemptNews): PageAttempt => ({
-  ...attempt,
-  state,
-  deadlineAt,
-  minutesGranted,
-});
+export function afterNews(attempt: PageAttempt, news: AttemptNews): PageAttempt {
+  const { state, deadlineAt, minutesGranted, limitSeconds = attempt.limitSeconds } = news;
+  return { ...attempt, state, deadlineAt, limitSeconds, minutesGranted };
+}
 
 /** Whether the news brings a draft that arrived before the deadline closed, and that the news before it lacked. */
 export function hasNewTimelyDraft({ draft, deadlineAt }: AttemptNews, before: AttemptNews | null): boolean {

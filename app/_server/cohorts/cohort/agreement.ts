@@ -65,6 +65,8 @@ export async function listPlaces(actor: Actor): Promise<Place[]> {
     const kept = finalGradesSchema.nullable().parse(membership.finalGrades)?.grades ?? [];
     const finalGrades = kept
       .filter((grade) => !grade.hidden && !lacksFigure(grade))
+      // The course's own order follows its katas, and so would give away that of an exam which the learner missed.
+      .toSorted((one, other) => one.title.localeCompare(other.title, 'en', { numeric: true }))
       .map((grade) => ({
         title: grade.title,
         points: grade.points,

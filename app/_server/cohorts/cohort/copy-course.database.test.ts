@@ -41,7 +41,8 @@ const assignments = {
 it('a copy has the same assignments under today’s rules, at the same times on later days', async () => {
   const { cohort, copy } = await someSource({ timeZone: 'Europe/Lisbon', languages: ['python'], assignments });
   const { id } = await copy('2087-02-03');
-  const [before, after] = [await readCourse(database(), cohort), await readCourse(database(), id)];
+  const before = await readCourse(database(), cohort);
+  const after = await readCourse(database(), id);
   const names = ({ assignments }: typeof before) => assignments.map(({ id, title }) => [id, title]);
   expect(names(after)).toEqual(names(before));
   expect(after.zone).toBe('Europe/Lisbon');
@@ -66,7 +67,8 @@ it('a copy of an archived cohort has its incidents, notes and settings, but no p
   const note = { kata: raft, rule: 'term-never-falls', text: 'Compare terms.', savedAt: new Date(0) };
   const settings = { closedUntilPass: false, personalIncidents: true };
   const place = await someSource({ ...settings, notice: 'Hello', ruleNotes: { create: note } });
-  const [ticked, withdrawn] = [await added(place), await added(place, { title: 'Withdrawn' })];
+  const ticked = await added(place);
+  const withdrawn = await added(place, { title: 'Withdrawn' });
   await added(place, { title: 'Unticked' });
   await database().ownIncident.update({ where: { id: withdrawn.id }, data: { withdrawnAt: new Date() } });
   const data = { archivedAt: new Date(), incidents: [ticked.slug, withdrawn.slug, 'github-2018-10-21'] };

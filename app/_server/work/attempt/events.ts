@@ -59,6 +59,7 @@ async function newsOf(id: string, row: NewsRow): Promise<AttemptNews> {
   return {
     state: state.kind === 'ended' ? { ...state, endedAt: state.endedAt.getTime() } : state,
     deadlineAt: row.deadlineAt?.getTime() ?? null,
+    limitSeconds: row.limitSeconds,
     minutesGranted: row.minutesGranted,
     draft: row.draft,
     current: newest !== null && newest.id !== id && takesWork(newest) ? newest.id : null,

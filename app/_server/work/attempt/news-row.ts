@@ -16,6 +16,7 @@ type Row = AttemptTimes &
     accountId: string;
     kata: string;
     sitting: number | null;
+    limitSeconds: number | null;
     cohorts: HeardCohort[] | null;
     hasUnread: boolean;
   };
@@ -47,8 +48,9 @@ async function selectNewsRows(asked: readonly Asked[]): Promise<(NewsRow | null)
     from json_to_recordset(${JSON.stringify(asked.map((one, place) => ({ ...one, place })))}::json)
       as asked(place int, "attemptId" uuid, id uuid, "accountId" uuid, version int),
     lateral (
-      select "accountId", kata, sitting, "startedAt", "deadlineAt", "endedAt", replace("end"::text, '-', '_') as "end",
-        draft.*, ${heardCohorts(Prisma.sql`attempt."accountId"`, Prisma.sql`attempt.kata`)} as cohorts,
+      select "accountId", kata, sitting, "limitSeconds", "startedAt", "deadlineAt", "endedAt",
+        replace("end"::text, '-', '_') as "end", draft.*,
+        ${heardCohorts(Prisma.sql`attempt."accountId"`, Prisma.sql`attempt.kata`)} as cohorts,
         ${hasUnread(Prisma.sql`attempt."accountId"`)} as "hasUnread",
         (select coalesce(json_agg(json_build_object('minutes', minutes, 'by', coalesce(name, ${erasedName})) order by "grantedAt"), '[]')
           from "Grant" left join "Account" on "Account".id = "grantedById" where "attemptId" = attempt.id) as "minutesGranted"

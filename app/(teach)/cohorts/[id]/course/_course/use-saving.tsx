@@ -19,7 +19,10 @@ export function useSaving(onDone: (outcome: { message: string }) => void) {
     const answer: Edited = await answered(action(input));
     setPending(false);
     if ('preview' in answer)
-      return setAsked({ preview: answer.preview, confirm: (confirmation) => send(action, { ...input, confirmation }) });
+      return setAsked({
+        preview: answer.preview,
+        confirm: (confirmation) => void send(action, { ...input, confirmation }),
+      });
     setAsked(null);
     if (answer.kind === 'done') {
       refreshNow();
