@@ -2,13 +2,15 @@
 import type { ExamBasis } from './exam-credit.ts';
 import type { Grade } from './grade.ts';
 
+export const notStarted = 'not started';
+
 export function examWords({ state, sitting }: ExamBasis, { pending }: Pick<Grade, 'pending'>): string {
   if (pending === 'verdict') return 'being judged';
   if (pending === 'our-error') return 'judge’s error';
   switch (state) {
     case 'upcoming':
     case 'due':
-      return sitting === null ? 'not started' : 'resit to come';
+      return sitting === null ? notStarted : 'resit to come';
     case 'running':
       return 'writing';
     case 'sat':

@@ -144,7 +144,9 @@ const passedInPractice: Exception = {
 export const characters: readonly (readonly Character[])[] = [
   [
     ...examStories,
-    ...gettingOn(17, 16, 15, 14, 14, 13, 12, 9, 8),
+    ...gettingOn(17, 16, 15, 14, 14, 13, 12),
+    { steps: beforePayments, daysAgo: 1, last: failsTwice },
+    { steps: 8 },
     { steps: 14, underOldTerms: true, exam: 'absent' },
     { steps: 12, pastes: true },
     { steps: 2, joinedDaysAgo: 6, exception: joinedLate, exam: 'absent' },

@@ -1,5 +1,6 @@
 /** The text of the cells on a cohort's board. Pure. */
 import type { Lateness } from '#content/course/window.ts';
+import { notStarted } from '#content/course/exam-words.ts';
 import { missingWords } from '#content/course/missing-words.ts';
 import type { RequirementState } from '#content/standing/standing.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -78,7 +79,7 @@ export function cellWords(cell: BoardCell, column: Pick<BoardColumn, 'points'>):
 
 function wordOf({ state, adjusted, lateness, outside, exam }: BoardCell): string {
   if (adjusted === 'overtaken') return 'now earns more';
-  if (exam) return exam.words;
+  if (exam) return exam.words === notStarted ? '' : exam.words;
   if (outside) return outsideWords[outside].word;
   return lackWords[state] ?? (lateness === 'not-late' ? '' : lateness);
 }

@@ -38,7 +38,10 @@ export function CohortHead({ cohort, notice, waiting, hasFinalGrades }: CohortHe
               <span className="font-mono" translate="no">
                 {showJoinCode(joinCode)}
               </span>{' '}
-              is active. <Link href={`/cohorts/${id}/people`}>Invite people</Link>
+              is active.{' '}
+              <Link href={`/cohorts/${id}/people`} className="whitespace-nowrap">
+                Invite people
+              </Link>
             </>
           )}
         </p>
