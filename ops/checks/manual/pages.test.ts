@@ -8,7 +8,8 @@ import { anchorsOf, captures, codeIn, pages, proseOf, tableOf, textOf } from './
 
 const scripts = Object.keys(JSON.parse(textOf('package.json')).scripts);
 const siteFiles = globSync('app/**/*.{ts,tsx}', { cwd: root }).filter((file) => !file.includes('.test.'));
-const siteText = siteFiles.map(textOf).join('\n');
+// An assignment's form takes its labels from the terms.
+const siteText = [...siteFiles, 'content/course/terms.ts'].map(textOf).join('\n');
 const routes = Object.keys(served)
   .map((address) => address.split(' ').at(-1)!)
   .map((route) => new RegExp(`^${route.replace(/\[.+?\]/g, '[^/]+')}$`));
