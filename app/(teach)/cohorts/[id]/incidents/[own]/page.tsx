@@ -1,14 +1,15 @@
 /** The form for an instructor's own incident. The address holds its id, or `new`. */
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { cohortTitle } from '#app/(teach)/cohorts/_cohort/cohort-title.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { withdrawIncidentByForm } from '#server/cohorts/incident/actions.ts';
 import { selectOptionalEdited } from '#server/cohorts/incident/select-own.ts';
+import { requireActor } from '#server/requests/session/session.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { notFoundTitle, titled } from '#ui/shell/titled.ts';
 import { TopBar } from '#ui/shell/top-bar.tsx';
 import { OwnForm } from '../_incidents/own-form.tsx';
 
@@ -20,7 +21,8 @@ const headingOf = (own: string): string => (own === 'new' ? 'Add an incident' : 
 
 export async function generateMetadata({ params }: OwnIncidentPageProps): Promise<Metadata> {
   const { id, own } = await params;
-  return cohortTitle(id, headingOf(own));
+  const cohort = await selectManagedCohort(await requireActor(), id);
+  return cohort?.leads ? titled(headingOf(own), cohort.name) : notFoundTitle;
 }
 
 export default async function OwnIncidentPage({ params }: OwnIncidentPageProps) {
