@@ -67,7 +67,9 @@ test('a learner fails and then passes a timed kata, and their instructor sees bo
     expect(attempt).toMatchObject({ mode: 'timed', end: null });
     expect(await database.hintUse.count({ where: { attemptId: attempt.id } })).toBe(1);
     await expect(stuck).toBeHidden();
-    await expect(row.getByRole('gridcell').first()).toHaveAccessibleName(/^partly met, 0 of 1 point, \d:\d\d, 5 tries/);
+    await expect(row.getByRole('gridcell').first()).toHaveAccessibleName(/^partly met, 0 of 1 point, needs/);
+    await row.getByRole('link').click();
+    await expect(instructor.getByRole('region', { name: 'Course' })).toContainText(/5 tries, best time \d:\d\d/);
     await instructor.context().close();
   });
 

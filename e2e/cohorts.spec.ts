@@ -53,7 +53,7 @@ test('an instructor sees who is at work and gives them minutes, which they see a
   await context.close();
 });
 
-test('a learner who joins appears on the instructor’s open page, with the rule that they keep breaking', async ({
+test('an instructor sees a learner join and get stuck, adjusts their points, appoints an assistant and copies the course', async ({
   signedIn: page,
   anotherBrowser,
   installation,
@@ -62,6 +62,8 @@ test('a learner who joins appears on the instructor’s open page, with the rule
   database,
 }) => {
   const cohort = await makeCohort(database, account);
+  const homework = { kata: 'logical-clocks', title: 'Week 1', points: 10, due: '2098-03-12T12:00' };
+  await database.assignment.create({ data: { cohortId: cohort, ...homework } });
   await page.goto(`/cohorts/${cohort}`);
   const joinLink = await page.getByRole('link', { name: /^\/join\// }).getAttribute('href');
   const context = await anotherBrowser();
@@ -95,13 +97,47 @@ test('a learner who joins appears on the instructor’s open page, with the rule
   await expect(page.getByRole('link', { name: title })).toHaveAttribute('href', new RegExp(`/${brokenRule}$`));
   await takeScreenshots(page, 'cohort', expectAccessible, { bothLooks: true });
 
-  await page.getByRole('button', { name: 'Stuck 1' }).click();
+  await page.getByRole('button', { name: 'Need help 1' }).click();
   await page.getByRole('combobox', { name: 'Section' }).selectOption('Lab 2');
   await expect(row.getByRole('link')).toHaveAttribute('href', /show=stuck&section=Lab\+2$/);
   await row.getByRole('link').press('Enter');
   await expect(page).toHaveURL(`/cohorts/${cohort}/learners/${other.id}?show=stuck&section=Lab+2`);
   await page.goBack();
-  await expect(page.getByRole('button', { name: 'Stuck 1' })).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByRole('button', { name: 'Need help 1' })).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('combobox', { name: 'Section' })).toHaveValue('Lab 2');
+
+  const dialog = page.getByRole('dialog');
+  await test.step('the results offer Adjust for those who made the same mistake', async () => {
+    await page.getByRole('link', { name: 'Results of Week 1' }).click();
+    const mistake = page.getByRole('listitem').filter({ hasText: '1 learner, 10 points lost' });
+    await expect(mistake).toBeVisible();
+    await takeScreenshots(page, 'results', expectAccessible);
+    await mistake.getByRole('button', { name: 'Adjust' }).click();
+    await expect(dialog.getByRole('checkbox', { name: 'Ada Learner' })).toBeChecked();
+    await dialog.getByLabel('Points, out of 10').fill('4');
+    await dialog.getByLabel('Reason').fill('The lecture had it wrong.');
+    await page.keyboard.press('Control+Enter');
+    await expect(page.getByRole('main')).toContainText('Ada Learner 4 adjusted');
+    await page.goBack();
+  });
+
+  await test.step('the learner becomes an assistant', async () => {
+    await page.locator('summary', { hasText: 'Instructors' }).click();
+    await page.getByLabel('Appoint an instructor').fill(other.email);
+    await page.keyboard.press('Enter');
+    await dialog.getByRole('checkbox', { name: 'Assistant' }).check();
+    await dialog.getByRole('button', { name: 'Appoint' }).click();
+    await expect(page.getByText(`${other.email} is now an assistant in this cohort.`)).toBeVisible();
+  });
+
+  await test.step('next term’s cohort has the course, with its dates moved', async () => {
+    await page.getByRole('link', { name: 'Copy for next term' }).click();
+    await page.getByLabel('New cohort name').fill(`${cohortName} 2099`);
+    await page.getByLabel('First date').fill('2099-03-11');
+    await page.getByRole('button', { name: 'Copy for next term' }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(`${cohortName} 2099`);
+    const copied = { cohort: { name: `${cohortName} 2099` }, ...homework, due: '2099-03-11T12:00' };
+    expect(await database.assignment.count({ where: copied })).toBe(1);
+  });
   await context.close();
 });

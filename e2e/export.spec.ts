@@ -66,7 +66,10 @@ test('an instructor exports the gradebook and adjusts a grade, which reaches Can
   expect(ada!.slice(0, 12)).toEqual([...who, 0, note, 0, null, 'yes', 0, null, 'yes']);
   expect(absent!.slice(4, 7)).toEqual([null, `not joined, shares 0012345 with ${other.name}`, null]);
 
-  const lines = (await save('Matrix as CSV', 'matrix.csv')).toString().split('\r\n');
+  // The menu no longer offers the matrix, but its address stays.
+  const lines = (await (await page.request.get(`/cohorts/${cohortId}/export/matrix.csv`)).body())
+    .toString()
+    .split('\r\n');
   expect(lines[0]).toMatch(/^\uFEFFaccount_id,name,email,work,requirements_met,/);
   expect(lines[1]).toContain(`${other.id},${other.name},${other.email},shared,1,`);
   const file = await page.request.get(`/cohorts/${cohortId}/export/submissions.json`);
@@ -76,11 +79,11 @@ test('an instructor exports the gradebook and adjusts a grade, which reaches Can
   // A mistake for a whole section is undone where it was made.
   const adjust = page.getByRole('button', { name: 'Adjust', exact: true });
   const dialog = page.getByRole('dialog');
-  const katas = dialog.getByRole('combobox', { name: 'Kata' });
+  const assignments = dialog.getByRole('combobox', { name: 'Assignment' });
   const points = dialog.getByLabel('Points, out of 20');
   await adjust.press('Enter');
-  await expect(katas).toBeFocused();
-  await katas.selectOption(kata);
+  await expect(assignments).toBeFocused();
+  await assignments.selectOption(kata);
   await dialog.getByLabel('Section').selectOption('Tuesday');
   await dialog.getByLabel('Find learners').press('ArrowDown');
   await page.keyboard.press('Space');
@@ -93,26 +96,29 @@ test('an instructor exports the gradebook and adjusts a grade, which reaches Can
   const confirm = dialog.getByRole('button', { name: 'Yes, undo it' });
   await expect(confirm).toBeInViewport();
   await confirm.press('Enter');
-  await expect(dialog).toContainText('None for this kata.');
+  await expect(dialog).toContainText('None for this assignment.');
 
   await page.goto(`/cohorts/${cohortId}/learners/${other.id}`);
   const raft = page.getByRole('region', { name: 'Course' }).getByRole('listitem').filter({ hasText: 'Raft' });
   await expect(raft).toContainText('In review Late');
   const reason = 'Passed <two> minutes over the limit.';
   await adjust.press('Enter');
-  await katas.selectOption(kata);
+  await assignments.selectOption(kata);
   await points.fill('175');
-  await dialog.getByLabel('Due date').fill('2098-01-31');
   await dialog.getByLabel('Reason').fill(reason);
   await dialog.getByRole('button', { name: 'Save' }).press('Enter');
-  await expect(dialog.getByRole('alert')).toContainText('This kata is worth 20 points.');
+  await expect(dialog.getByRole('alert')).toContainText('This assignment is worth 20 points.');
   await expect(points).toBeFocused();
   await takeScreenshots(page, 'adjust-one');
   await points.fill('17,5');
   await points.press('Enter');
-  await expect(raft).toContainText('Set to 17.5 points, due Fri 31 Jan 2098, 23:59');
-  await expect(raft).not.toContainText('Late');
+  await expect(raft).toContainText('Set to 17.5 points');
   await expect(adjust).toBeFocused();
+  await raft.getByRole('button', { name: 'Other dates' }).press('Enter');
+  await dialog.getByLabel('Due').fill('2098-01-31T23:59');
+  await dialog.getByRole('button', { name: 'Save dates' }).press('Enter');
+  await expect(raft).toContainText('Due Fri 31 Jan 2098, 23:59');
+  await expect(raft).not.toContainText('Late');
   await takeScreenshots(page, 'learner-course', expectAccessible);
 
   // The platforms' files leave out people who share an ID.

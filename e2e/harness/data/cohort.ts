@@ -92,8 +92,9 @@ export async function failedAnHourAgo(
   });
 }
 
-/** Removes every cohort with that name. */
+/** Removes every cohort whose name starts with `cohortName`. */
 export async function removeCohorts(database: PrismaClient): Promise<void> {
-  await database.membership.deleteMany({ where: { cohort: { name: cohortName } } });
-  await database.cohort.deleteMany({ where: { name: cohortName } });
+  const name = { startsWith: cohortName };
+  await database.membership.deleteMany({ where: { cohort: { name } } });
+  await database.cohort.deleteMany({ where: { name } });
 }
