@@ -39,8 +39,8 @@ export async function tourExam(
   executablePath: string | undefined,
 ): Promise<TouredSite> {
   const kata = katas[0]!;
-  if (executablePath === undefined) return { ...site, tours: new Map([[kata, bareExamTour(kata, language)]]) };
   const { database, dialect } = site;
+  if (executablePath === undefined) return { ...site, tours: new Map([[kata, bareExamTour(kata, language, dialect)]]) };
   const cohort = await enrol(database, 1);
   await setExam(database, cohort, { kata, language, seconds: 600 });
   const candidate = candidateOf(cohort, cohort.learners[0]!);

@@ -1,5 +1,6 @@
 /** A learner's way from an empty browser to the editor. */
 import { z } from 'zod';
+import { findKata } from '#content/catalogue.ts';
 import { timed } from './ledger.ts';
 import type { Seat } from './seat.ts';
 import { type Candidate, inAttempt } from './tour.ts';
@@ -9,7 +10,7 @@ const startedSchema = z.union([z.object({ attempt: z.object({ id: z.uuid() }) })
 const csrfSchema = z.object({ csrfToken: z.string() });
 const signedInSchema = z.object({ url: z.url() });
 
-/** Goes from the home page to the kata, and starts the exam or a timed attempt. Resolves to the attempt's id. */
+/** Goes from the home page to the Start button, and starts the exam or a timed attempt. Resolves to the attempt's id. */
 export async function arrive(seat: Seat): Promise<string> {
   const { browser, ledger, tour, candidate } = seat;
   const began = performance.now();
@@ -26,8 +27,10 @@ export async function arrive(seat: Seat): Promise<string> {
 /** Resolves once the editor's page has arrived. */
 async function pressStart({ browser, ledger, dialect, kata, language, tour, candidate }: Seat): Promise<string> {
   const act = (name: string, input: unknown) => browser.act(tour.address, dialect.actionIds.get(name)!, input);
+  // The benchmark's exam has no title of its own, and so takes its kata's.
+  const exam = dialect.hasExamPage ? { title: findKata(kata)!.title } : { kata };
   const answer = candidate
-    ? await act('beginExam', { cohort: candidate.cohort, kata, code: candidate.roomCode, language })
+    ? await act('beginExam', { cohort: candidate.cohort, ...exam, code: candidate.roomCode, language })
     : await act('startAttempt', { kata, mode: 'timed', language });
   const started = startedSchema.parse(answer);
   if ('message' in started) throw new Error(started.message);

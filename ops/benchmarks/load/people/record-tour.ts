@@ -5,7 +5,7 @@ import { isFurtherLanguage } from '#content/testing/solutions.ts';
 import { duePath } from '#contract/exam/due.ts';
 import type { Fetch } from './browser.ts';
 import type { Seat } from './seat.ts';
-import { addressIn, anyAttempt, type Candidate, otherPages, type Tour, type Visit } from './tour.ts';
+import { addressIn, anyAttempt, type Candidate, examAddress, otherPages, type Tour, type Visit } from './tour.ts';
 
 type Task = Pick<Seat, 'kata' | 'language' | 'dialect'>;
 
@@ -34,7 +34,7 @@ export async function recordExamTour(
   end: () => Promise<unknown>,
 ): Promise<Tour> {
   const walk = walker(page, task);
-  const address = `/katas/${task.kata}`;
+  const address = examAddress(task.kata, task.dialect);
   const signIn = await walk.load(() => page.goto('/sign-in'));
   await page.locator('[name=email]').fill(candidate.email);
   await page.locator('[name=password]').fill(candidate.password);

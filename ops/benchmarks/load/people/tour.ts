@@ -4,6 +4,7 @@
  */
 import type { Language } from '#contract/language/languages.ts';
 import type { Fetch } from './browser.ts';
+import type { Dialect } from './dialect.ts';
 
 /** A page, and then its files, prefetches and data. Streams and polls are left to workbench.ts. */
 export interface Visit {
@@ -18,7 +19,7 @@ export interface Tour {
   arrive: Visit;
   /** Links followed within the site, one for each of `otherPages`. An exam closes them. */
   others: Visit[];
-  /** The link to the kata. */
+  /** The link to `address`. */
   enter: Visit;
   /** The page after a start, which opens the editor and its runner. */
   begin: Visit;
@@ -52,6 +53,9 @@ export const inAttempt = ({ page, then }: Visit, attempt: string): Visit => ({
 export const addressIn = (kata: string, language: Language): string =>
   language === 'typescript' ? `/katas/${kata}` : `/katas/${kata}?language=${language}`;
 
+export const examAddress = (kata: string, { hasExamPage }: Dialect): string =>
+  hasExamPage ? '/exam' : `/katas/${kata}`;
+
 const bare = (page: Fetch): Visit => ({ page, then: [] });
 /** Next checks `_rsc` against the router's headers, and without them it must be empty. */
 export const bareRefresh = (path: string): Visit =>
@@ -74,8 +78,9 @@ export function bareTour(kata: string, language: Language): Tour {
   };
 }
 
-export function bareExamTour(kata: string, language: Language): Tour {
+export function bareExamTour(kata: string, language: Language, dialect: Dialect): Tour {
   const tour = bareTour(kata, language);
+  const address = examAddress(kata, dialect);
   const exam = { signIn: bare({ path: '/sign-in' }), result: tour.refresh };
-  return { ...tour, others: [], begin: tour.reload, asksDue: false, exam };
+  return { ...tour, address, others: [], enter: bareRefresh(address), begin: tour.reload, asksDue: false, exam };
 }
