@@ -74,8 +74,8 @@ async function someLearner() {
   }
 
   async function download() {
-    const lists = ['cohorts', 'adjustments', 'excusedLateness', 'otherWindows', 'exams'];
-    return Promise.all(lists.map(async (name) => Array.fromAsync(await ownLists[name]!(learner.id))));
+    const lists = ['cohorts', 'adjustments', 'excusedLateness', 'examWindows', 'homeworkDates', 'exams'];
+    return Promise.all(lists.map(async (name) => ownLists[name]!(learner.id)));
   }
   return { cohortId, learner, inEachWorld, read, download };
 }

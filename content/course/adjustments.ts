@@ -17,11 +17,12 @@ export function adjustmentsOf({ assignment, outOf, exam }: Adjustable, learner: 
   return all.filter((one) => one.points !== null && !isResitSince(one, counted));
 }
 
-/** Adjusted points keep their share of the worth. Earlier versions could leave them above it. */
+/** Adjusted points keep their share of the worth. Earlier versions could leave them above it, and those are no share. */
 function scaled(adjustment: Adjustment, worth: number): Adjustment {
   const { points, outOf } = adjustment;
   if (points === null || outOf === null || outOf === worth) return adjustment;
-  return { ...adjustment, points: Math.min(outOf === 0 ? points : roundPoints((points * worth) / outOf), worth) };
+  const isShare = outOf > 0 && points <= outOf;
+  return { ...adjustment, points: isShare ? roundPoints((points * worth) / outOf) : Math.min(points, worth) };
 }
 
 export const isResitSince = ({ atMs }: Adjustment, sitting: Sitting | undefined): boolean =>

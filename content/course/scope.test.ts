@@ -123,5 +123,5 @@ test('adjusted points keep their share when the worth changes', () => {
   };
   expect([pointsOf(36, 40, 20), pointsOf(10, 30, 20), pointsOf(0, 0, 20)]).toEqual([18, 6.67, 0]);
   // Earlier versions could leave more points than the worth.
-  expect([pointsOf(18, 10, 10), pointsOf(18, 10, 20)]).toEqual([18, 20]);
+  expect([20, 30, 40].map((worth) => pointsOf(36, 20, worth))).toEqual([36, 30, 36]);
 });

@@ -141,6 +141,7 @@ export const serverActions = {
   'exam/postExamStart': despiteExam(doneBy(['owner', 'classmate', ...managers])),
 
   // Other dates, and an exam's room: selectManagedCohort (cohort/managed.ts).
+  // A section's dates also need refusalToLead.
   'other-window/loadWindows': doneBy(managers),
   'other-window/setOtherWindow': doneBy(managers),
   'other-window/removeOtherWindow': doneBy(managers),

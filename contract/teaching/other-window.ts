@@ -1,6 +1,7 @@
 /** What an instructor types to give a section or a learner other dates for an assignment. */
 import { z } from 'zod';
 import { assignmentKeySchema } from './assignment-key.ts';
+import { confirmationSchema } from './point-changes.ts';
 import { wallSchema } from './wall-schema.ts';
 
 const holderSchema = z.union(
@@ -8,7 +9,7 @@ const holderSchema = z.union(
   'Choose a section or a learner.',
 );
 
-export const windowKeySchema = assignmentKeySchema.extend({ for: holderSchema });
+export const windowKeySchema = assignmentKeySchema.extend({ for: holderSchema, confirmation: confirmationSchema });
 
 /** Null leaves the date as it is for everybody else. */
 const date = wallSchema.nullable().default(null);

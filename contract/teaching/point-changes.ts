@@ -1,4 +1,7 @@
 /** What an instructor is shown before a change moves learners' points. */
+import { z } from 'zod';
+
+export const confirmationSchema = z.string().max(200).optional();
 
 export interface NamedLearner {
   id: string;
@@ -19,6 +22,6 @@ export interface Preview {
   moved: readonly ChangeGroup[];
   /** Why the instructor is asked again: what has changed since the preview that they confirmed. */
   outdatedBy: 'course' | 'grades' | null;
-  /** The fingerprints of the two courses and of the list, and the moment until which the list may differ. */
+  /** The fingerprints of the change and of the list, and the moment until which the list may differ. */
   confirmation: string;
 }

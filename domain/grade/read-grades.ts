@@ -1,5 +1,6 @@
 /** Reads a cohort's grades as they stand now, in a fixed number of queries. Checks no policy, not even for an archive. */
 import type { Course } from '#content/course/course.ts';
+import type { Enrolment } from '#content/course/enrolment.ts';
 import { countedIn, gradesOf, type Grade } from '#content/course/grade.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import type { Reading } from '../bulk-sql.ts';
@@ -43,30 +44,35 @@ export async function readGrades(
   known: Known = {},
 ): Promise<CohortGrades> {
   const course = known.course ?? (await readCourse(reading, cohortId));
-  const [grades] = await readGradesUnder(reading, cohortId, [course], among, known.versions);
+  const [grades] = await readGradesUnder(reading, cohortId, [course], among, known);
   return grades!;
 }
 
-/** Grades one reading of the work under each course, so that a verdict which arrives meanwhile makes no difference. */
+/**
+ * Grades one reading of the work under each course, so that a verdict which arrives meanwhile makes no difference.
+ * `former` has the enrolments for the first course, if a transaction may have changed their dates since.
+ */
 export async function readGradesUnder(
   reading: Reading,
   cohortId: string,
   courses: readonly [Course, ...Course[]],
   among?: readonly string[],
-  knownVersions?: Promise<Versions>,
+  known: Pick<Known, 'versions'> & { former?: ReadonlyMap<string, Enrolment> } = {},
 ): Promise<CohortGrades[]> {
   const enrol = (zone: string) => readEnrolments(reading, { id: cohortId, zone }, among);
   const enrolling = enrol(courses[0].zone);
   const ids = among ?? [...(await enrolling).keys()];
   // A sitting ends as its last draft is submitted. Work that was read before that would pass for the final work.
   if (courses.some(({ assignments }) => assignments.some(({ supervised }) => supervised))) await enrolling;
-  const [first, versions] = await Promise.all([enrolling, knownVersions ?? readVersions(reading, ids)]);
+  const [first, versions] = await Promise.all([enrolling, known.versions ?? readVersions(reading, ids)]);
   const enrolled = await Promise.all(
     courses.map(async (course) => ({
       course,
       enrolments: course.zone === courses[0].zone ? first : await enrol(course.zone),
     })),
   );
+  if (known.former)
+    enrolled[0]!.enrolments = new Map([...first].map(([id, one]) => [id, known.former!.get(id) ?? one]));
 
   const work = await readWork(reading, versions, enrolled);
   const nowMs = now().getTime();

@@ -35,6 +35,8 @@ export function Modal({ label, onClose, className = '', children }: ModalProps) 
       className={`max-w-[calc(100vw-2rem)] rounded-2 border border-line bg-raised p-0 shadow-float ${className}`}
       onCancel={(event) => {
         event.preventDefault();
+        // React would pass the event on to a dialog around this one.
+        event.stopPropagation();
         onClose();
       }}
       onPointerDown={(event) => {

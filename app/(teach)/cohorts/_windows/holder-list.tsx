@@ -33,7 +33,7 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
   return (
     <>
       <label className="field mt-4">
-        <span className="field-label">Find a learner or a section</span>
+        <span className="field-label">Find a learner{windows.sections && ' or a section'}</span>
         <input
           ref={search}
           type="search"
@@ -69,7 +69,9 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
           <li className="px-1 py-3 text-ink-2">
             {words.length > 0
               ? 'Nobody matches.'
-              : 'Everyone has the usual dates. Find a learner to give them others. Sections come from the roster.'}
+              : windows.sections
+                ? 'Everyone has the usual dates. Find a learner to give them others. Sections come from the roster.'
+                : 'No learner has dates of their own. Only an instructor can change a section’s.'}
           </li>
         )}
         {found.length > shownMax && (

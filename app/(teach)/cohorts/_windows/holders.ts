@@ -21,7 +21,7 @@ export interface Holder extends SectionHolder {
 }
 
 export const holdersOf = (windows: Windows): Holder[] => [
-  ...windows.sections.map((section) => ofSection(section, windows)),
+  ...(windows.sections ?? []).map((section) => ofSection(section, windows)),
   ...windows.learners.map(ofLearner),
 ];
 
@@ -36,7 +36,8 @@ function ofSection({ name, window, inherited }: SectionHolder, { learners }: Win
       `This includes ${counted(shared.length, 'learner')} in several sections, such as “${listedNames([shared[0]!.section!])}”. If more than one has other dates, the latest apply.`,
     unplaced > 0 &&
       `The usual dates apply to ${counted(unplaced, 'learner')} without a section. Match them to the roster under Invite people.`,
-    started > 0 && `This changes nothing for ${counted(started, 'learner')} who already started the exam.`,
+    started > 0 &&
+      `For ${counted(started, 'learner')} who already started the exam, a later close only extends running clocks.`,
     apart > 0 && `The personal dates of ${counted(apart, 'learner')} come first.`,
   ];
   return {

@@ -46,7 +46,7 @@ export function WindowDialog({ cohort, assignment, account, onClose }: WindowDia
   };
   const cancel = account === undefined ? () => choose() : onClose;
   const finish = (message: string, moved = '') => {
-    // Even one learner's dialog stays open, if it must say that points have moved.
+    // Even one learner's dialog stays open, if it must say that points have risen.
     if (account !== undefined && moved === '') onClose();
     setChosen(undefined);
     setTold(`${message} ${moved}`);

@@ -4,6 +4,7 @@ import { useEffect, useId, useRef, useState, useTransition, type SubmitEvent } f
 import { fieldOf } from '#content/course/terms.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
+import type { Preview } from '#contract/teaching/point-changes.ts';
 import { closeAfter, minutesBetween, shortWindowWords } from '#contract/teaching/window-length.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -14,6 +15,7 @@ import type { DateName } from '#server/summaries/other-window/other-dates.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
+import { ConfirmChanges } from '#ui/grade/confirm-changes.tsx';
 import { answered, unreachable } from '../_adjust/answered.ts';
 import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
 import { suggestedDates } from './suggested-dates.ts';
@@ -23,7 +25,7 @@ interface WindowFormProps {
   windows: Windows;
   holder: Holder;
   reload: () => Promise<void>;
-  /** `moved` says what happened to anybody's points. */
+  /** `moved` says whose points rose, or whose clocks were extended. */
   onDone: (message: string, moved: string | undefined) => void;
   onCancel: () => void;
 }
@@ -36,16 +38,20 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
   // An exam's close follows its opening, until the instructor enters one.
   const [length, setLength] = useState(minutes && minutesBetween(dates.opens!, dates.closes!, zone));
   const [refusal, setRefusal] = useState<string | null>(null);
+  const [asked, setAsked] = useState<{ preview: Preview; onConfirm(confirmation: string): void } | null>(null);
   const [sending, startSending] = useTransition();
   useEffect(() => form.current?.querySelector('input')?.focus(), []);
   const key = { ...of, for: holder.for };
   const resit = holder.next > 1 ? holder.next : undefined;
   const isUnused = hasUnusedWindow(holder);
 
-  const send = (request: () => Promise<WindowChanged>, message: string) => {
+  const send = (request: (confirmation?: string) => Promise<WindowChanged>, message: string, confirmed?: string) => {
     if (sending) return;
     startSending(async () => {
-      const answer = await answered(request());
+      const answer: WindowChanged = await answered(request(confirmed));
+      if ('preview' in answer)
+        return setAsked({ preview: answer.preview, onConfirm: (confirmation) => send(request, message, confirmation) });
+      setAsked(null);
       if (answer !== unreachable) await reload();
       if (answer.kind === 'refused') setRefusal(visibleText(answer.message));
       else onDone(message, answer.moved);
@@ -53,7 +59,7 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
   };
   const save = (event: SubmitEvent) => {
     event.preventDefault();
-    send(() => setOtherWindow({ ...key, ...dates, resit }), 'Saved.');
+    send((confirmation) => setOtherWindow({ ...key, ...dates, resit, confirmation }), 'Saved.');
   };
   const enter = (name: DateName, wall: string) => {
     const closes = name === 'opens' && length !== null ? closeAfter(wall, length, zone) : dates.closes;
@@ -108,12 +114,13 @@ export function WindowForm({ of, windows, holder, reload, onDone, onCancel }: Wi
           <Button
             className="wide:ml-auto"
             aria-disabled={sending}
-            onClick={() => send(() => removeOtherWindow(key), 'Removed.')}
+            onClick={() => send((confirmation) => removeOtherWindow({ ...key, confirmation }), 'Removed.')}
           >
             {resit ? 'Withdraw the resit' : 'Remove dates'}
           </Button>
         )}
       </div>
+      {asked && <ConfirmChanges {...asked} pending={sending} onClose={() => setAsked(null)} />}
     </form>
   );
 }

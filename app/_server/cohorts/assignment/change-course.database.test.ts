@@ -18,7 +18,7 @@ import { choose } from '../incident/choose.ts';
 import { saveOwn } from '../incident/save-own.ts';
 import { added, drafted, fields, received, reviewed, someCohort } from '../incident/testing/own-incident.ts';
 import { setWithdrawn } from '../incident/withdraw.ts';
-import type { Unconfirmed } from './change-course.ts';
+import type { Unconfirmed } from './preview.ts';
 import { someEditor } from './testing/editor.ts';
 
 withServerDatabase();

@@ -1,5 +1,8 @@
 /** What every change to a course's assignments or settings goes through: the policy, the preview and the exams' clocks. */
 import { z } from 'zod';
+import { findAssignment } from '#content/course/course.ts';
+import { confirmationSchema } from '#contract/teaching/point-changes.ts';
+import { ranOutWords } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
@@ -7,9 +10,10 @@ import type { Prisma } from '#prisma/generated/client.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { refusalToLead } from '../cohort/managed.ts';
-import { changeCourse, type Unconfirmed } from './change-course.ts';
+import { changeCourse } from './change-course.ts';
+import { readUses } from './exam-uses.ts';
 import { extendClocks } from './extend-clocks.ts';
-import { confirmationSchema } from './preview.ts';
+import type { CourseChange, Unconfirmed } from './preview.ts';
 import { readEditable, type EditableCourse } from './select-course.ts';
 
 export const editSchema = z.object({ cohort: z.uuid(missing.cohort), confirmation: confirmationSchema });
@@ -51,14 +55,18 @@ export async function editCourse(
       return write({ transaction, cohort, stored: await readEditable(transaction, cohort), log });
     },
     async (answer, transaction, change) => {
-      const { moved, cut } = await extendClocks(transaction, change, actor.id);
-      const sentences = [
-        answer.message,
-        moved > 0 && `${counted(moved, 'running clock was', 'running clocks were')} extended.`,
-        cut > 0 &&
-          `The close still cuts ${counted(cut, 'learner')} short. Move it later, or grant minutes in the room.`,
-      ];
+      const extended = await extendClocks(transaction, change, actor.id);
+      const sentences = [answer.message, extended, await tooLateWords(transaction, change)];
       return { ...answer, message: sentences.filter(Boolean).join(' ') };
     },
   );
+}
+
+/** Whom an exam's further minutes no longer reach. */
+async function tooLateWords(transaction: Prisma.TransactionClient, { cohort, before, after }: CourseChange) {
+  const raised = after.assignments.find(
+    ({ id, examMinutes }) => (examMinutes ?? 0) > (findAssignment(before, id)?.examMinutes ?? Infinity),
+  );
+  const use = raised && (await readUses(transaction, cohort)).get(raised.id);
+  return use && ranOutWords(use);
 }

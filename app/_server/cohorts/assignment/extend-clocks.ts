@@ -8,7 +8,9 @@ import { findAssignment, type Assignment } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { examDeadlineMs, examOf } from '#content/course/exam.ts';
 import { extraMinutesOf } from '#contract/teaching/extra-time.ts';
+import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { uuids } from '#domain/bulk-sql.ts';
 import { readEnrolments } from '#domain/grade/read-enrolments.ts';
 import { tellAll } from '#domain/queue.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
@@ -21,27 +23,35 @@ const include = {
 
 type Sitting = Prisma.AttemptGetPayload<{ include: typeof include }>;
 
-/** Counts the clocks that `moved`, and those that a close has `cut` short all the same. Call it under the cohort's lock. */
+/** What decides a learner's clock. */
+interface Rules {
+  assignment: Assignment;
+  learner: Enrolment;
+}
+
+interface Correction {
+  from: Rules;
+  to: Rules;
+}
+
+/** Says what it did, if anything. Call it under the cohort's lock. */
 export async function extendClocks(
   transaction: Prisma.TransactionClient,
-  { cohort, before, after }: CourseChange,
+  change: CourseChange,
   by: string,
-): Promise<{ moved: number; cut: number }> {
-  const longer = after.assignments.filter((one) => isLonger(one, findAssignment(before, one.id))).map(({ id }) => id);
-  if (longer.length === 0) return { moved: 0, cut: 0 };
+): Promise<string> {
+  const corrections = await readCorrections(transaction, change);
+  if (corrections.size === 0) return '';
   // The lock keeps out grants and the deadline's worker. A later statement then sees what they have written.
-  const locked = await transaction.$queryRaw<{ id: string; accountId: string }[]>`
-    select id, "accountId" from "Attempt"
-    where "examCohortId" = ${cohort}::uuid and assignment = any(${longer}::text[])
-      and sitting is not null and "endedAt" is null
+  const locked = await transaction.$queryRaw<{ id: string }[]>`
+    select id from "Attempt" where id = any(${uuids([...corrections.keys()])}) and "endedAt" is null
     order by id for no key update`;
-  if (locked.length === 0) return { moved: 0, cut: 0 };
+  if (locked.length === 0) return '';
   const sittings = await transaction.attempt.findMany({ where: { id: { in: locked.map(({ id }) => id) } }, include });
-  const accounts = locked.map(({ accountId }) => accountId);
-  const learners = await readEnrolments(transaction, { id: cohort, zone: after.zone }, accounts);
-  const clocks = sittings.map((one) =>
-    clockOf(one, findAssignment(after, one.assignment!)!, learners.get(one.accountId)!),
-  );
+  const reopened = await transaction.$queryRaw<{ id: string }[]>`
+    select detail->>'attempt' as id from "Change" where "cohortId" = ${change.cohort}::uuid and kind = 'exam-reopened'`;
+  const reopenedIds = new Set(reopened.map(({ id }) => id));
+  const clocks = sittings.map((one) => clockOf(one, corrections.get(one.id)!, reopenedIds.has(one.id)));
 
   await transaction.$executeRaw`
     with clock as (
@@ -60,26 +70,53 @@ export async function extendClocks(
     transaction,
     clocks.map(({ id }) => ({ kind: 'attempt', id })),
   );
-  return { moved: clocks.filter(({ isMoved }) => isMoved).length, cut: clocks.filter(({ isCut }) => isCut).length };
+  const moved = clocks.filter(({ isMoved }) => isMoved).length;
+  const cut = clocks.filter(({ isCut }) => isCut).length;
+  const sentences = [
+    moved > 0 && `${counted(moved, 'running clock was', 'running clocks were')} extended.`,
+    cut > 0 && `The close still cuts ${counted(cut, 'learner')} short. Move it later, or grant minutes in the room.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
-const isLonger = (exam: Assignment, old: Assignment | undefined): boolean =>
-  exam.supervised &&
-  old?.supervised === true &&
-  (exam.examMinutes! > old.examMinutes! || exam.closesMs! > old.closesMs!);
+/** By attempt, for the running sittings whose learner now has more minutes or a later close. */
+async function readCorrections(
+  transaction: Prisma.TransactionClient,
+  { cohort, before, after, former }: CourseChange,
+): Promise<Map<string, Correction>> {
+  const corrections = new Map<string, Correction>();
+  const writing = [...former.keys()].filter((id) => former.get(id)!.sittings.some(({ endedMs }) => endedMs === null));
+  if (writing.length === 0) return corrections;
+  for (const [id, learner] of await readEnrolments(transaction, { id: cohort, zone: after.zone }, writing)) {
+    const sitting = learner.sittings.find(({ endedMs }) => endedMs === null);
+    const [old, assignment] = [before, after].map((course) => sitting && findAssignment(course, sitting.assignment));
+    if (!sitting || !old?.supervised || !assignment?.supervised) continue;
+    const from = { assignment: old, learner: former.get(id)! };
+    const [was, is] = [examOf(old, from.learner, 0), examOf(assignment, learner, 0)];
+    if (is.minutes > was.minutes || is.closesMs > was.closesMs)
+      corrections.set(sitting.attempt, { from, to: { assignment, learner } });
+  }
+  return corrections;
+}
 
 /** The times that work/exam/open-exam.ts would give the sitting today, with the minutes that were granted live. */
-function clockOf(sitting: Sitting, assignment: Assignment, learner: Enrolment) {
+function clockOf(sitting: Sitting, { from, to }: Correction, isReopened: boolean) {
   const startMs = sitting.startedAt.getTime();
   const oldMs = sitting.deadlineAt!.getTime();
   // Extra time is a grant that is dated at the start.
   const extra = sitting.grants.find(({ grantedAt }) => grantedAt.getTime() === startMs);
   const liveMs = sitting.grants.reduce((sum, one) => sum + (one === extra ? 0 : one.minutes * minuteMs), 0);
 
-  const minutes = Math.max(assignment.examMinutes!, sitting.limitSeconds! / 60);
-  const exam = examOf({ ...assignment, examMinutes: minutes }, learner, startMs);
-  const extraMinutes = Math.max(exam.extraMinutes, extra?.minutes ?? 0);
-  const deadlineMs = Math.max(oldMs, examDeadlineMs({ ...exam, extraMinutes }, startMs) + liveMs);
+  const under = ({ assignment, learner }: Rules) => {
+    const examMinutes = Math.max(assignment.examMinutes!, sitting.limitSeconds! / 60);
+    const own = examOf({ ...assignment, examMinutes }, learner, startMs);
+    return { ...own, extraMinutes: Math.max(own.extraMinutes, extra?.minutes ?? 0) };
+  };
+  const exam = under(to);
+  const { minutes, extraMinutes } = exam;
+  // A reopening writes no grant, so what it gave is the distance from the usual end.
+  const givenMs = isReopened ? Math.max(liveMs, oldMs - examDeadlineMs(under(from), startMs)) : liveMs;
+  const deadlineMs = Math.max(oldMs, examDeadlineMs(exam, startMs) + givenMs);
   const leewayMs = Math.max(0, Math.min(exam.closesMs + liveMs - deadlineMs, deadlineMs - startMs));
 
   // If the standard's clock ends before the exam's, the kata's own limit or a reopening has stopped it.

@@ -1,5 +1,9 @@
 /** Numbers a new assignment. The lowest number is best, because a kata's first has its released columns and addresses. */
+import { isDeepStrictEqual } from 'node:util';
+import { findKata } from '#content/catalogue.ts';
+import { defaultTerms } from '#content/course/terms.ts';
 import type { Editing } from './edit-course.ts';
+import type { Entry } from './select-course.ts';
 
 export interface Place {
   id: string;
@@ -7,16 +11,20 @@ export interface Place {
   number: number;
 }
 
-/** It may be a removed assignment's, but never one whose id still has a learner's sittings, points or dates. */
+/** Whether it was removed just as a new cohort has it, so that replacing it loses nothing. */
+const isBlank = ({ kata, isSet, earlier, terms }: Entry): boolean =>
+  !isSet && earlier === null && isDeepStrictEqual(terms, { ...defaultTerms, title: findKata(kata)!.title });
+
+/** It follows the kata's last, or replaces a blank last one. Its id has no learner's sittings, points or dates. */
 export async function findFreePlace({ transaction, cohort, stored }: Editing, kata: string): Promise<Place> {
   const used = await transaction.$queryRaw<{ id: string }[]>`
     select assignment as id from "Attempt" where "examCohortId" = ${cohort}::uuid and sitting is not null
     union select kata from "Adjustment" where "cohortId" = ${cohort}::uuid
     union select kata from "ExamWindow" where "cohortId" = ${cohort}::uuid
     union select kata from "Excuse" where "cohortId" = ${cohort}::uuid`;
-  const taken = new Set([...used, ...stored.entries.filter(({ isSet }) => isSet)].map(({ id }) => id));
-  for (let number = 1; ; number++) {
+  const last = stored.entries.findLast((one) => one.kata === kata);
+  for (let number = last ? last.number + (isBlank(last) ? 0 : 1) : 1; ; number++) {
     const id = number === 1 ? kata : `${kata}--${number}`;
-    if (!taken.has(id)) return { id, kata, number };
+    if (!used.some((one) => one.id === id)) return { id, kata, number };
   }
 }

@@ -30,6 +30,12 @@ test('another cohort lifts a lock once it has opened the kata, but not if it lea
   expect(until(locking, someCourse({ [raft]: { isSet: false } }))).toBe(terms.opens);
 });
 
+test('an exam lifts the lock of another cohort, but not that of its own', () => {
+  const exam = { title: 'Quiz', opens: '2027-01-10T09:00', due: '2027-01-10T10:00', examMinutes: 30, examNamed: true };
+  expect(until(someCourse({ [raft]: terms, [`${raft}--2`]: exam }))).toBe(terms.opens);
+  expect(until(locking, someCourse({ [raft]: exam }))).toBeNull();
+});
+
 test('a lock’s refusal says when the kata opens, and in which time zone', () => {
   const course = someCourse({ [raft]: terms }, { timeZone: 'America/New_York' });
   expect(mayOpenAttempt([course], findKata(raft)!, earlyMs)).toEqual({

@@ -11,8 +11,13 @@ import { examClosing, ownExamsOf } from './own-exams.ts';
 
 /** When the lock ends, which is when the first of the cohorts opens the kata. Null if it is not locked. */
 export function lockedUntil(courses: readonly OwnCourse[], kata: string, nowMs: number): DateAt | null {
-  const all = assignmentsOn(courses, kata);
-  if (!all.some(({ assignment }) => assignment.earlier?.locked)) return null;
+  const known = assignmentsOn(courses, kata);
+  const locks = known.filter(({ assignment }) => assignment.earlier?.locked);
+  if (locks.length === 0) return null;
+  // A cohort's exam does not open the kata for its own locked homework.
+  const all = known.filter(
+    (one) => !one.assignment.supervised || locks.includes(one) || !locks.some(({ course }) => course === one.course),
+  );
   if (all.some(({ assignment }) => (assignment.opensMs ?? 0) <= nowMs)) return null;
   return earliest(all.map(({ course, assignment }) => dateIn(course, assignment.opensMs!)));
 }

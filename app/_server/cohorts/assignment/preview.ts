@@ -1,16 +1,15 @@
 /** What a change to a course does to its learners' points, and whether the instructor has seen that. */
 import { hash } from 'node:crypto';
-import { z } from 'zod';
 import type { Course } from '#content/course/course.ts';
+import type { Enrolment } from '#content/course/enrolment.ts';
 import type { Preview } from '#contract/teaching/point-changes.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import type { Reading } from '#domain/bulk-sql.ts';
 import { now } from '#domain/clock.ts';
 import { nameChanges } from '#domain/grade/name-changes.ts';
-import { pointChanges } from '#domain/grade/point-changes.ts';
+import { pointChanges, type PointChange } from '#domain/grade/point-changes.ts';
 import { readGradesUnder } from '#domain/grade/read-grades.ts';
-
-export const confirmationSchema = z.string().max(200).optional();
+import { refused, type Refused } from '#server/refusal.ts';
 
 /**
  * A class at work changes the list faster than anyone can read it. So a second preview also covers the next minute's
@@ -22,32 +21,62 @@ export interface CourseChange {
   cohort: string;
   before: Course;
   after: Course;
+  /** The learners' enrolments before it, because it may change their other dates. */
+  former: ReadonlyMap<string, Enrolment>;
 }
 
-/** Null if the change may be stored: it touches nobody's points, or `confirmation` covers it. */
-export async function previewUnlessConfirmed(
+/** Nothing was stored. The same save goes through if it carries the preview's `confirmation`. */
+export type Unconfirmed = Refused & { preview: Preview };
+
+/** Prisma rolls a transaction back only if it throws. */
+class RolledBack extends Error {
+  readonly preview: Preview;
+
+  constructor(preview: Preview) {
+    super('Nothing was saved, because this would change learners’ points. Confirm it first.');
+    this.preview = preview;
+  }
+}
+
+/** Catches what `requireConfirmation` throws, outside its transaction. */
+export function asUnconfirmed(error: unknown): Unconfirmed {
+  if (error instanceof RolledBack) return { ...refused(error.message), preview: error.preview };
+  throw error;
+}
+
+/** `among` narrows the learners to some accounts. */
+export async function readChanges(
   reading: Reading,
-  { cohort, before, after }: CourseChange,
-  confirmation?: string,
-): Promise<Preview | null> {
-  if (scoringOf(before) === scoringOf(after)) return null;
-  const courses = fingerprintOf([cohort, scoringOf(before), scoringOf(after)]);
-  const [seenCourses, seenList, untilMs] = confirmation?.split('.') ?? [];
-  if (seenCourses === courses && now().getTime() < Number(untilMs)) return null;
+  { cohort, before, after, former }: CourseChange,
+  among?: readonly string[],
+): Promise<PointChange[]> {
+  const [old, next] = await readGradesUnder(reading, cohort, [before, after], among, { former });
+  return pointChanges(old!, next!);
+}
 
-  const [old, next] = await readGradesUnder(reading, cohort, [before, after]);
-  const changes = pointChanges(old!, next!);
+/** Throws unless the change touches nobody's points, or `confirmation` covers it. `subject` identifies the change. */
+export async function requireConfirmation(
+  reading: Reading,
+  { cohort, confirmation }: { cohort: string; confirmation?: string },
+  subject: unknown,
+  listChanges: () => PointChange[] | Promise<PointChange[]>,
+): Promise<void> {
+  const change = fingerprintOf([cohort, subject]);
+  const [seenChange, seenList, untilMs] = confirmation?.split('.') ?? [];
+  if (seenChange === change && now().getTime() < Number(untilMs)) return;
+
+  const changes = await listChanges();
   const list = fingerprintOf(changes);
-  if (seenCourses === courses && seenList === list) return null;
+  if (seenChange === change && seenList === list) return;
   const moved = await nameChanges(reading, cohort, changes);
-  if (moved.length === 0) return null;
+  if (moved.length === 0) return;
 
-  const outdatedBy = confirmation === undefined ? null : seenCourses === courses ? 'grades' : 'course';
-  return {
+  const outdatedBy = confirmation === undefined ? null : seenChange === change ? 'grades' : 'course';
+  throw new RolledBack({
     moved,
     outdatedBy,
-    confirmation: [courses, list, outdatedBy === 'grades' ? now().getTime() + leewayMs : 0].join('.'),
-  };
+    confirmation: [change, list, outdatedBy === 'grades' ? now().getTime() + leewayMs : 0].join('.'),
+  });
 }
 
 const fingerprintOf = (value: unknown): string => hash('sha256', JSON.stringify(value), 'base64url');
@@ -55,5 +84,5 @@ const fingerprintOf = (value: unknown): string => hash('sha256', JSON.stringify(
 /** It names the terms that decide no points, so that a term which is added later is previewed unless it is listed. */
 const unscored = new Set(['title', 'examMinutes', 'examFromMemory', 'examHints', 'examNamed']);
 
-const scoringOf = (course: Course): string =>
+export const scoringOf = (course: Course): string =>
   JSON.stringify(course, (term, value: unknown) => (unscored.has(term) ? undefined : value));

@@ -72,7 +72,7 @@ export async function selectOptionalCourse(actor: Actor, id: string): Promise<Ma
     readEditable(database(), id),
     listPassedIn(id, absent),
     cohort.leads && !cohort.archived ? countUnstaged(id) : new Map<string, number>(),
-    readUses(id),
+    readUses(database(), id),
   ]);
   // A language that is no longer offered stays listed while it earns points, so that no save drops it unseen.
   const earning = course.entries.flatMap(({ terms }) => (terms.languages.length > 0 ? terms.languages : passedIn));

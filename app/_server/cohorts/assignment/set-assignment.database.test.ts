@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { findKata } from '#content/catalogue.ts';
+import type { Terms } from '#content/course/terms.ts';
 import { database } from '#server/database.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { editorOf, someEditor } from './testing/editor.ts';
@@ -56,21 +58,47 @@ it('titles stay unique, also through a restore, and a course keeps one assignmen
   expect((await place(redis, false)).message).toContain('at least one assignment');
 });
 
-it('a new assignment takes the lowest number that holds nothing of a learner’s, up to 50 in a course', async () => {
-  const { cohort: cohortId, add, place, entry } = await someEditor();
-  await add(redis, { title: 'First', points: 9 });
-  await place(redis, false);
-  await add(redis, { title: 'Second' });
-  expect((await entry(redis)).terms).toMatchObject({ title: 'Second', points: 1 });
-  await database().otherWindow.create({ data: { cohortId, assignment: redis, section: 'A', due: friday } });
-  await place(redis, false);
+it('a new assignment replaces a removed one only if that loses nothing, up to 50 in a course', async () => {
+  const { cohort: cohortId, add, place, read } = await someEditor();
+  const title = findKata(redis)!.title;
+  const titlesOn = async (kata: string) =>
+    (await read()).entries.filter((one) => one.kata === kata).map(({ terms }) => terms.title);
+  const replace = async (id: string, terms: Partial<Terms>) => {
+    await place(id, false);
+    await add(redis, terms);
+  };
+  await add(redis, { title });
+  await replace(redis, { title, points: 9 });
+  expect(await titlesOn(redis)).toEqual([title]);
+  await replace(redis, { title });
   await add(redis, { title: 'Third' });
-  expect((await entry(`${redis}--2`)).terms.title).toBe('Third');
+  await replace(`${redis}--2`, { title });
+  await database().otherWindow.create({ data: { cohortId, assignment: `${redis}--4`, section: 'A', due: friday } });
+  await replace(`${redis}--4`, { title: 'Fifth' });
+  expect(await titlesOn(redis)).toEqual([title, title, 'Third', title, 'Fifth']);
+  await place(raft, false);
+  await add(raft, { title: 'Today’s' });
+  expect(await titlesOn(raft)).toEqual([findKata(raft)!.title, 'Today’s']);
 
-  const data = Array.from({ length: 44 }, (_, index) => ({ cohortId, kata: raft, number: index + 2, isSet: false }));
-  await database().assignment.createMany({ data });
-  expect((await add(redis, { title: 'Fourth' })).message).toContain('at most 50 assignments');
-  expect((await add(raft, { title: 'Fourth' })).kind).toBe('done');
+  const blank = { cohortId, kata: raft, title: findKata(raft)!.title, isSet: false };
+  await database().assignment.createMany({
+    data: Array.from({ length: 40 }, (_, at) => ({ ...blank, number: at + 3 })),
+  });
+  expect((await add(redis, { title: 'Last' })).message).toContain('at most 50 assignments');
+  expect((await add(raft, { title: 'Last' })).kind).toBe('done');
+});
+
+it('an edit of earlier homework deletes the windows from its days as an exam, but keeps its extensions', async () => {
+  const { cohort: cohortId, change } = await someEditor();
+  const of = { cohortId, assignment: raft };
+  await database().otherWindow.createMany({
+    data: [
+      { ...of, section: 'A', opens: friday, closes: monday },
+      { ...of, section: 'B', due: monday },
+    ],
+  });
+  await change(raft, { title: 'Week 2' });
+  expect(await database().otherWindow.findMany({ where: of })).toMatchObject([{ section: 'B' }]);
 });
 
 it('an instructor changes the settings, but not over a colleague’s time zone', async () => {

@@ -14,7 +14,7 @@ import { countWriting } from '../cohort/running-exams.ts';
 import { done, editCourse, editSchema, noAssignment, overtaken, unchanged, whileWriting } from './edit-course.ts';
 import type { Edited, Editing, Saved } from './edit-course.ts';
 import { findFreePlace, type Place } from './free-place.ts';
-import { titlesBeside } from './select-course.ts';
+import { titlesBeside, type Entry } from './select-course.ts';
 
 const slugSchema = z.string().max(100);
 
@@ -80,6 +80,7 @@ async function change(editing: Editing, id: string, seen: Seen, given: Terms): P
   const writing = (await countWriting(editing.transaction, editing.cohort)).get(id);
   const rule = ruleBroken(current, terms, kata);
   if (writing && rule) return whileWriting(writing, rule);
+  await dropWindows(editing, entry, terms);
   await store(editing, entry, current, terms);
   return done('Saved.');
 }
@@ -92,6 +93,18 @@ function ruleBroken(before: Terms, after: Terms, { languages }: Kata): string | 
   if (before.supervised && !after.supervised) return 'It must stay supervised until they finish.';
   const dropsLanguage = languages.some((one) => takesLanguage(before, one) && !takesLanguage(after, one));
   return dropsLanguage ? 'Its languages must stay until they finish.' : null;
+}
+
+/** An exam's other dates must never apply to homework, or the reverse. Earlier homework's have an opening only from an exam. */
+async function dropWindows(
+  { transaction, cohort }: Editing,
+  { id, earlier, terms }: Entry,
+  after: Terms,
+): Promise<void> {
+  const where = { cohortId: cohort, assignment: id };
+  if (terms.supervised !== after.supervised) await transaction.otherWindow.deleteMany({ where });
+  else if (earlier && !terms.supervised)
+    await transaction.otherWindow.deleteMany({ where: { ...where, opens: { not: null } } });
 }
 
 /** The row gets a title, and with it today's rules. `before` is null for a new assignment. */

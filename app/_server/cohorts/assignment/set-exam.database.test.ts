@@ -2,8 +2,10 @@ import { expect, it } from 'vitest';
 import type { Terms } from '#content/course/terms.ts';
 import type { Preview } from '#contract/teaching/point-changes.ts';
 import { minuteMs } from '#contract/time-units.ts';
+import { withClock } from '#domain/clock.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { reopen } from '#server/summaries/room/reopen.ts';
 import { someActor, withServerDatabase } from '#server/testing/database.ts';
 import { examKata as kata, examMinute, inBrowser, storeSitting } from '#server/testing/exam.ts';
 import { judged, pass, pastAttempt } from '#server/testing/stored-work.ts';
@@ -74,13 +76,58 @@ it('an instructor sees whose points move before homework becomes an exam, or sto
   expect(await save(homework)).toEqual(['1: 0 to 40']);
 });
 
+it('other dates go when “Supervised” changes, and the preview shows the points that they had earned', async () => {
+  const { cohort: cohortId, change, save, enrol } = await someCourse({ closes: '2001-01-01T23:59' });
+  const learner = await enrol();
+  await judged(await pastAttempt(learner, { kata }), 5, pass);
+  const where = { cohortId, assignment: kata, accountId: learner.id };
+  const give = () =>
+    database().otherWindow.create({ data: { ...where, opens: '2000-01-01T09:00', closes: '2090-01-01T09:00' } });
+  const count = () => database().otherWindow.count({ where });
+  await give();
+  await change(kata, exam);
+  expect(await count()).toBe(1);
+  expect([await save(exam), await count()]).toEqual([['1: 40 to 0'], 0]);
+  await give();
+  expect([await save({ supervised: false, opens: null, closes: '2001-01-01T23:59' }), await count()]).toEqual([
+    'Saved.',
+    0,
+  ]);
+});
+
+it('more minutes keep what a reopening gave, and the answer counts those whose time had run out', async () => {
+  const { cohort, instructor, save, enrol } = await someCourse();
+  const ranOut = { endedAt: examMinute(30), end: 'expired' } as const;
+  const { id } = await storeSitting(await enrol(), cohort, ranOut);
+  await storeSitting(await enrol(), cohort, ranOut);
+  await storeSitting(await enrol(), cohort, ended);
+  await withClock(examMinute(30), () => reopen(instructor, { cohort, assignment: kata, attempts: [id], minutes: 15 }));
+  const saveAt = (minute: number, edits: Partial<Terms>) => withClock(examMinute(minute), () => save(edits));
+  expect(await saveAt(35, { examMinutes: 60 })).toBe(
+    'Saved. 1 running clock was extended. 1 learner has already run out of time. To give them more, use Reopen in the exam room.',
+  );
+  expect(await saveAt(36, { closes: '2026-03-01T12:00' })).toBe('Saved.');
+  expect(await database().attempt.findUnique({ where: { id } })).toMatchObject({
+    deadlineAt: examMinute(75),
+    standardDeadlineAt: examMinute(30),
+  });
+  expect(await saveAt(30 + 12 * 60 + 1, { examMinutes: 61 })).toMatch(/run out of time\. Only a resit/);
+});
+
 it('no change to the course or the cohort cuts a running sitting short', async () => {
   const { cohort, instructor, read, save, setTo, enrol } = await someCourse();
   const learner = await enrol();
   const sitting = await storeSitting(learner, cohort);
   const where = { id: sitting.id };
   await storeSitting(instructor, cohort, { sitting: null, sessionId: null });
-  expect((await read()).uses.get(kata)).toEqual({ writing: 1, started: 1, lastStart: examMinute(0), otherWindows: 0 });
+  expect((await read()).uses.get(kata)).toEqual({
+    writing: 1,
+    started: 1,
+    lastStart: examMinute(0),
+    ranOut: 0,
+    reopenable: 0,
+    otherWindows: 0,
+  });
 
   for (const answer of [await save(homework), await setTo(false), await save({ languages: ['typescript'] })])
     expect(answer).toContain('because 1 learner is sitting');

@@ -2,14 +2,15 @@
 import { z } from 'zod';
 import { offersEnough, tooFewTicked } from '#content/course/incident-choice.ts';
 import { fieldLimits } from '#content/katas/outage-postmortem/structure.ts';
+import { confirmationSchema } from '#contract/teaching/point-changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import { answerJson } from '#server/requests/request/json-action.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { Caller } from '#server/requests/session/caller.ts';
-import { changeCourse, type Unconfirmed } from '../assignment/change-course.ts';
-import { confirmationSchema } from '../assignment/preview.ts';
+import { changeCourse } from '../assignment/change-course.ts';
+import type { Unconfirmed } from '../assignment/preview.ts';
 import { refusalToLead } from '../cohort/managed.ts';
 import { readChoices } from './select-choice.ts';
 

@@ -7,6 +7,7 @@ import { withClock } from '#domain/clock.ts';
 import { readGrades } from '#domain/grade/read-grades.ts';
 import { ownCoursesOf } from '#server/cohorts/assignment/own-course.ts';
 import { ownExamsOf } from '#server/cohorts/assignment/own-exams.ts';
+import type { Unconfirmed } from '#server/cohorts/assignment/preview.ts';
 import { archiveCohort } from '#server/cohorts/cohort/cohorts.ts';
 import { addLearner } from '#server/cohorts/cohort/members.ts';
 import { readMemberships } from '#server/cohorts/cohort/own-memberships.ts';
@@ -47,7 +48,7 @@ async function someExam(cell = 'Lab 2') {
     learner,
     async set(over: Partial<NewWindow> = {}, by = instructor) {
       const answer = await withClock(noon, () => setWindow(by, newWindowSchema.parse({ ...key, ...span, ...over })));
-      return answer.kind === 'done' ? 'done' : answer.message;
+      return answer.kind === 'done' ? (answer.moved ?? 'done') : answer.message;
     },
     remove: (whom: NewWindow['for'] = key.for) => removeWindow(instructor, { ...key, for: whom }),
     state: async () => ownExamsOf(ownCoursesOf(await readMemberships(database(), accountId)), +noon)[0]!.state,
@@ -95,6 +96,30 @@ it('a learner in two sections waits for the later window, unless their whole cel
   await set({ for: { section: 'Design and Lab 2' } });
   expect(await state()).toMatchObject({ kind: 'due' });
   expect((await holders()).at(-1)).toMatchObject({ inherited: span });
+});
+
+it('a section’s later close extends its running clocks, and an earlier one shortens none', async () => {
+  const { cohort, learner, set } = await someExam();
+  const closeAt = (time: string) => set({ for: section, opens: '2026-03-01T11:00', closes: `2026-03-01T${time}` });
+  await closeAt('12:10');
+  const { id } = await storeSitting(learner, cohort, { startedAt: noon, deadlineAt: examMinute(130) });
+  expect(await closeAt('12:20')).toMatch(/^1 running clock was extended\. The close still cuts 1 learner short/);
+  expect(await closeAt('13:00')).toBe('1 running clock was extended.');
+  expect([await closeAt('12:05'), await closeAt('13:00')]).toEqual(['done', 'done']);
+  expect(await database().attempt.findUnique({ where: { id } })).toMatchObject({ deadlineAt: examMinute(150) });
+});
+
+it('an assistant sets a learner’s dates, but neither sees nor changes a section’s', async () => {
+  const { cohort, set } = await someExam();
+  const assistant = await someActor();
+  await database().membership.create({
+    data: { cohortId: cohort, accountId: assistant.id, role: 'instructor', assistant: true },
+  });
+  await set({ for: section });
+  expect(await set({}, assistant)).toBe('done');
+  expect(await set({ for: section, ...evening }, assistant)).toMatch(/assistant|instructor/i);
+  expect(await removeWindow(assistant, { cohort, assignment, for: section })).toMatchObject({ kind: 'refused' });
+  expect(await selectWindows(assistant, { cohort, assignment })).toMatchObject({ sections: null });
 });
 
 it('only a resit lets a learner sit again, and an instructor can move or withdraw it', async () => {
@@ -165,7 +190,7 @@ it('a midterm’s sitting and resit leave a final on the same kata alone', async
   expect(await database().otherWindow.count({ where: { cohortId: cohort } })).toBe(2);
 });
 
-it('other dates forgive late homework, and the answer says whose points moved', async () => {
+it('other dates forgive late homework, and need a confirmation only to lower points', async () => {
   const { cohortId: cohort, instructor, member, invite } = await someTerm();
   const terms = { title: 'Raft', closes: '2020-10-26T23:59' };
   await database().assignment.updateMany({ where: { cohortId: cohort, id: raft }, data: terms });
@@ -181,7 +206,14 @@ it('other dates forgive late homework, and the answer says whose points moved', 
   const all = { ...own, for: { section: 'A' } };
   expect(await setWindow(instructor, { ...all, ...later })).toEqual({ kind: 'done' });
   expect(await removeWindow(instructor, own)).toEqual({ kind: 'done' });
-  expect(await removeWindow(instructor, all)).toMatchObject({ moved: 'This lowered the points of 1 learner.' });
+  const points = async () => (await readGrades(database(), cohort)).learners.get(ada.id)!.grades[0]!.points;
+  const { moved, confirmation } = ((await removeWindow(instructor, all)) as Unconfirmed).preview;
+  expect(moved).toMatchObject([{ from: 20, to: 0, learners: [{ name: 'Ada' }] }]);
+  const sooner = { ...all, ...later, due: '2020-10-27T12:00', confirmation };
+  expect(await setWindow(instructor, sooner)).toMatchObject({ preview: { outdatedBy: 'course' } });
+  expect(await points()).toBe(20);
+  expect(await removeWindow(instructor, { ...all, confirmation })).toEqual({ kind: 'done' });
+  expect(await points()).toBe(0);
 });
 
 it('an earlier version’s personal due time is the learner’s window, and goes without its points', async () => {

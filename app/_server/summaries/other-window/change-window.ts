@@ -1,19 +1,21 @@
-/** Sets and removes an assignment's other dates. Each request is safe to repeat, and none touches an attempt. */
+/** Sets and removes an assignment's other dates. Each request is safe to repeat. */
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { NewWindow, WindowKey } from '#contract/teaching/other-window.ts';
 import { counted } from '#contract/text/counted.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
-import { pointChanges, type PointChange } from '#domain/grade/point-changes.ts';
-import { readGrades } from '#domain/grade/read-grades.ts';
+import type { PointChange } from '#domain/grade/point-changes.ts';
+import { readEnrolments } from '#domain/grade/read-enrolments.ts';
+import { extendClocks } from '#server/cohorts/assignment/extend-clocks.ts';
+import { readChanges, requireConfirmation, scoringOf, type Unconfirmed } from '#server/cohorts/assignment/preview.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdWindow, type Held } from './hold-window.ts';
 import { allDates, faultIn, type OtherDates } from './other-dates.ts';
 
-/** `moved` says what happened to anybody's points. */
-export type WindowChanged = { kind: 'done'; moved?: string | undefined } | Refused;
+/** `moved` says whose points rose, or whose clocks were extended. */
+export type WindowChanged = { kind: 'done'; moved?: string | undefined } | Refused | Unconfirmed;
 
 /** A learner who has sat an exam gets a window only if `resit` names their next sitting. */
 export const setWindow = (actor: Actor, given: NewWindow): Promise<WindowChanged> =>
@@ -50,11 +52,10 @@ export const removeWindow = (actor: Actor, key: WindowKey): Promise<WindowChange
   });
 
 async function replace(actor: Actor, held: Held, dates: OtherDates | null, change: ChangeOf): Promise<WindowChanged> {
-  const { transaction, cohortId, course, assignment, holder } = held;
+  const { transaction, cohortId, course, assignment, holder, confirmation } = held;
   const { section, accountId } = holder;
-  const grade = () => readGrades(transaction, cohortId, accountId ? [accountId] : undefined, { course });
-  // An exam's dates decide who may start it, but move no points.
-  const before = assignment.supervised ? null : await grade();
+  const among = accountId ? [accountId] : undefined;
+  const former = await readEnrolments(transaction, { id: cohortId, zone: course.zone }, among);
 
   const where = { cohortId, assignment: assignment.id, section, accountId };
   await transaction.otherWindow.deleteMany({ where });
@@ -62,8 +63,15 @@ async function replace(actor: Actor, held: Held, dates: OtherDates | null, chang
   if (accountId && !assignment.supervised) await clearAdjustedDue(held, accountId);
   await keepChange(transaction, { ...change, by: actor.id, cohort: cohortId, about: accountId });
 
-  const changes = before ? pointChanges(before, await grade()).filter((one) => one.assignment === assignment.id) : [];
-  return { kind: 'done', moved: changes.length > 0 ? movedWords(changes, section) : undefined };
+  const made = { cohort: cohortId, before: course, after: course, former };
+  // An exam's dates decide who may start it and until when, but move no points.
+  if (assignment.supervised)
+    return { kind: 'done', moved: (await extendClocks(transaction, made, actor.id)) || undefined };
+  const changes = await readChanges(transaction, made, among);
+  if (changes.every(({ from, to }) => to > from)) return { kind: 'done', moved: raisedWords(changes, section) };
+  const subject = [scoringOf(course), where, dates];
+  await requireConfirmation(transaction, { cohort: cohortId, confirmation }, subject, () => changes);
+  return { kind: 'done' };
 }
 
 /** Earlier versions stored a personal due time with an adjustment, and it would show through the new dates. */
@@ -73,12 +81,8 @@ async function clearAdjustedDue({ transaction, cohortId, assignment }: Held, acc
   await transaction.adjustment.updateMany({ where, data: { due: null } });
 }
 
-function movedWords(changes: readonly PointChange[], section: string | null): string {
+function raisedWords(changes: readonly PointChange[], section: string | null): string | undefined {
+  if (changes.length === 0) return undefined;
   if (section === null) return `This changed their points from ${changes[0]!.from} to ${changes[0]!.to}.`;
-  const raised = changes.filter(({ from, to }) => to > from).length;
-  const moves = [
-    raised > 0 && `raised the points of ${counted(raised, 'learner')}`,
-    raised < changes.length && `lowered the points of ${counted(changes.length - raised, 'learner')}`,
-  ];
-  return `This ${moves.filter(Boolean).join(', and ')}.`;
+  return `This raised the points of ${counted(changes.length, 'learner')}.`;
 }

@@ -3,8 +3,9 @@ import { findAssignment, type Assignment, type Course } from '#content/course/co
 import type { WindowKey } from '#contract/teaching/other-window.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
+import { asUnconfirmed, type Unconfirmed } from '#server/cohorts/assignment/preview.ts';
 import { holdCohort } from '#server/cohorts/cohort/hold-cohort.ts';
-import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
+import { refusalToLead, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { archived, notSet } from '../adjustment/hold-grades.ts';
@@ -22,6 +23,7 @@ export interface Held {
   course: Course;
   assignment: Assignment;
   holder: Holder;
+  confirmation: string | undefined;
 }
 
 /** Runs `change` while nobody can start an exam, change the course or archive its cohort. */
@@ -29,9 +31,12 @@ export async function holdWindow<Answer>(
   actor: Actor,
   key: WindowKey,
   change: (held: Held) => Promise<Answer | Refused>,
-): Promise<Answer | Refused> {
-  const { cohort: cohortId } = key;
+): Promise<Answer | Refused | Unconfirmed> {
+  const { cohort: cohortId, confirmation } = key;
   if ((await selectManagedCohort(actor, cohortId)) === null) return refused(missing.cohort);
+  // A section's dates are part of the course.
+  const refusal = 'section' in key.for ? await refusalToLead(actor, cohortId) : null;
+  if (refusal !== null) return refusal;
   return holdCohort<Answer | Refused>(cohortId, 'grades', async (transaction, isOpen) => {
     if (!isOpen) return archived;
     const course = await readCourse(transaction, cohortId);
@@ -42,8 +47,8 @@ export async function holdWindow<Answer>(
     if (holder.accountId === actor.id) return refused('You can’t change your own dates.');
     if (holder.isWriting)
       return refused(`${holder.name} is sitting this exam now. Grant them minutes, or wait until it ends.`);
-    return change({ transaction, cohortId, course, assignment, holder });
-  });
+    return change({ transaction, cohortId, course, assignment, holder, confirmation });
+  }).catch(asUnconfirmed);
 }
 
 async function findHolder(

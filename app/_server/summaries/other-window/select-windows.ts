@@ -24,7 +24,8 @@ export interface Windows {
   /** Wall-clock times in that zone. */
   today: string;
   usual: WallDates;
-  sections: readonly SectionHolder[];
+  /** Null for an assistant, who may set only a learner's dates. */
+  sections: readonly SectionHolder[] | null;
   learners: readonly (LearnerHolder & { section: string | null })[];
 }
 
@@ -36,7 +37,7 @@ export async function selectWindows(actor: Actor, key: AssignmentKey): Promise<W
   const assignment = findAssignment(course, key.assignment);
   if (assignment === undefined) return notSet;
   const [sections, learners, sectionOf] = await Promise.all([
-    readSectionHolders(database(), cohort.id, assignment),
+    cohort.leads ? readSectionHolders(database(), cohort.id, assignment) : null,
     readLearnerHolders(database(), cohort.id, assignment),
     readSections(cohort.id),
   ]);

@@ -56,13 +56,26 @@ export const excusedLateness = async (accountId: string): Promise<object[]> =>
     }),
   );
 
-export const otherWindows = async (accountId: string): Promise<object[]> =>
+/** The rows that fit the released list of exams' windows. */
+const spans = { opens: { not: null }, due: null, closes: { not: null } };
+
+export const examWindows = async (accountId: string): Promise<object[]> =>
   named(
     accountId,
     await database().otherWindow.findMany({
-      where: { accountId },
+      where: { accountId, ...spans },
       orderBy: [{ opens: 'asc' }, { id: 'asc' }],
-      select: { cohort, ...about, opens: true, due: true, closes: true, sitting: true },
+      select: { cohort, ...about, opens: true, closes: true, sitting: true },
+    }),
+  );
+
+export const homeworkDates = async (accountId: string): Promise<object[]> =>
+  named(
+    accountId,
+    await database().otherWindow.findMany({
+      where: { accountId, NOT: spans },
+      orderBy: { id: 'asc' },
+      select: { cohort, ...about, opens: true, due: true, closes: true },
     }),
   );
 

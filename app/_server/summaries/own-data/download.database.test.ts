@@ -81,6 +81,10 @@ it('a download holds a learner’s exams, windows and browsers’ times, but no 
   const learner = await learnerIn(cohortId);
   const window = { opens: '2020-03-02T10:00', closes: '2020-03-02T11:00', sitting: 2 };
   await database().otherWindow.create({ data: { ...window, assignment: examKata, cohortId, accountId: learner.id } });
+  const extension = { opens: null, due: '2020-03-09T23:59', closes: null };
+  await database().otherWindow.create({
+    data: { ...extension, assignment: 'raft-election', cohortId, accountId: learner.id },
+  });
   const sessionId = randomUUID();
   const times = { arrivedAt: examMinute(0).toISOString(), seenAt: examMinute(9).toISOString() };
   const browsers = { create: { ...times, sessionId } };
@@ -93,7 +97,8 @@ it('a download holds a learner’s exams, windows and browsers’ times, but no 
   const text = await download(learner);
   expect(JSON.parse(text)).toMatchObject({
     exams: [{ attemptId: id, cohort: { name: 'Autumn' }, sitting: 1, browsers: [times] }],
-    otherWindows: [{ ...window, kata: examKata }],
+    examWindows: [{ ...window, kata: examKata }],
+    homeworkDates: [{ ...extension, kata: 'raft-election' }],
   });
   expect(text).not.toMatch(new RegExp(`HERON|${sessionId}`));
 });

@@ -8,7 +8,7 @@ import { modeOf } from '#domain/attempt/mode.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';
 import type { Draft } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
-import { adjustments, cohorts, excusedLateness, otherWindows } from './courses.ts';
+import { adjustments, cohorts, examWindows, excusedLateness, homeworkDates } from './courses.ts';
 import { exams } from './exams.ts';
 
 type Rows = Promise<readonly object[]> | AsyncIterable<object>;
@@ -55,7 +55,8 @@ export const ownLists: Readonly<Record<string, (accountId: string) => Rows>> = {
     }),
   adjustments,
   excusedLateness,
-  otherWindows,
+  examWindows,
+  homeworkDates,
   exams,
   attempts,
   drafts,

@@ -35,6 +35,12 @@ it('an accepted incident stays accepted after later writings', () => {
   });
 });
 
+it('an analysis from before the opening is marked early, until a later one is accepted', () => {
+  const old = writing('1', accepted, 1);
+  expect(howFar('a', [old], null, +at(2))).toEqual({ kind: 'accepted', id: '1', early: true });
+  expect(howFar('a', [old, writing('2', accepted, 3)], null, +at(2))).toEqual({ kind: 'accepted', id: '2' });
+});
+
 it('an incident already counts once an analysis is accepted or awaits review', () => {
   const counts = (state: Parameters<typeof writing>[1]) => countsAlready(howFar('a', [writing('1', state, 1)], null));
   expect(counts(accepted)).toBe(true);

@@ -20,8 +20,9 @@ export function IncidentList({ rows }: { rows: readonly IncidentRow[] }) {
             </Link>
             <span className="block text-12 text-ink-3">{aboutRow(row)}</span>
           </span>
-          <span className="flex-none">
+          <span className="flex-none text-right">
             <HowFarStatus far={row.far} />
+            {'early' in row.far && <span className="block text-12 text-ink-3">Too early to earn points</span>}
           </span>
         </li>
       ))}

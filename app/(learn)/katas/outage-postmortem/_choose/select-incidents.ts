@@ -1,4 +1,5 @@
 /** Reads what one learner can choose from. */
+import { windowOf } from '#content/course/window.ts';
 import { incidents } from '#content/katas/outage-postmortem/incidents/incidents.ts';
 import { personalSlug } from '#content/katas/outage-postmortem/own-incident.ts';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -30,7 +31,12 @@ export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { 
     listOwnCohorts(actor.id),
   ]);
   const open = attempt?.state.kind === 'open' && attempt.incident !== null ? attempt : null;
-  const farOf = (incident: string) => howFar(incident, writings, open?.incident ?? null);
+  const courses = ownCoursesOf(cohorts);
+  const openings = assignmentsOn(courses, kata).map(
+    (one) => windowOf(one.assignment, one.course.enrolment).opensMs ?? 0,
+  );
+  const opensMs = openings.length > 0 ? Math.min(...openings) : 0;
+  const farOf = (incident: string) => howFar(incident, writings, open?.incident ?? null, opensMs);
   const published = incidents.map((incident) =>
     incidentRow(incident, dayOf(incident), farOf(incident.slug), lengths.get(incident.slug) ?? null),
   );
@@ -50,9 +56,7 @@ export async function selectIncidents(actor: Actor): Promise<IncidentsProps & { 
     isFirst: writings.length === 0,
     isSolved: writings.some(({ state }) => state.kind === 'accepted'),
     inCohort: cohorts.length > 0,
-    withoutPoints: ownCoursesOf(cohorts)
-      .filter(withholdsPoints)
-      .map(({ cohort }) => visibleText(cohort)),
+    withoutPoints: courses.filter(withholdsPoints).map(({ cohort }) => visibleText(cohort)),
   };
 }
 

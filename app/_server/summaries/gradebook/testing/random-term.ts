@@ -13,7 +13,7 @@ import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { adjustAs } from '#server/summaries/adjustment/testing/adjusting.ts';
 import { undo } from '#server/summaries/adjustment/undo.ts';
-import { removeWindow, setWindow } from '#server/summaries/other-window/change-window.ts';
+import { removeWindow, setWindow, type WindowChanged } from '#server/summaries/other-window/change-window.ts';
 import { saved, started } from '#server/testing/attempt.ts';
 import { someActor } from '#server/testing/database.ts';
 import { failure, judged, pass } from '#server/testing/stored-work.ts';
@@ -87,6 +87,11 @@ const otherDates: readonly (Pick<WallDates, 'due'> & Partial<WallDates>)[] = [
   { opens: wallAt(7), due: wallAt(8) },
 ];
 
+async function confirming(request: (confirmation?: string) => Promise<WindowChanged>): Promise<WindowChanged> {
+  const answer = await request();
+  return 'preview' in answer ? request(answer.preview.confirmation) : answer;
+}
+
 /** The site may refuse any of them. */
 const acts = {
   submit,
@@ -102,9 +107,14 @@ const acts = {
     const rows = await database().adjustment.findMany({ where: { accountId: turn.learner.id } });
     return undo(turn.cohort.instructor, { ...keyOf(turn), adjustments: rows.map(({ id }) => id) });
   },
-  setDates: (turn) =>
-    setWindow(turn.cohort.instructor, { ...keyOf(turn), opens: null, closes: null, ...turn.random.pick(otherDates) }),
-  removeDates: (turn) => removeWindow(turn.cohort.instructor, keyOf(turn)),
+  setDates(turn) {
+    const given = { ...keyOf(turn), opens: null, closes: null, ...turn.random.pick(otherDates) };
+    return confirming((confirmation) => setWindow(turn.cohort.instructor, { ...given, confirmation }));
+  },
+  removeDates(turn) {
+    const key = keyOf(turn);
+    return confirming((confirmation) => removeWindow(turn.cohort.instructor, { ...key, confirmation }));
+  },
   leave: ({ learner, cohort }) => leaveCohort(learner, cohort.id),
   dismiss: ({ learner, cohort }) => dismissMember(cohort.instructor, cohort.id, learner.id),
   rejoin: ({ learner, cohort }) => joinCohort(learner, cohort.joinCode),

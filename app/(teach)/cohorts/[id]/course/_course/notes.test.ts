@@ -37,13 +37,35 @@ it('the form warns that learners know the kata of homework that becomes an exam'
   expect(notes(exam, { terms: homework })).toEqual([expect.stringContaining('may have seen')]);
 });
 
+const unused = { writing: 0, started: 0, ranOut: 0, reopenable: 0, otherWindows: 0, lastStart: null };
+
 it('the form says when the close still cuts a longer exam short, and whom a change does not reach', () => {
-  const use = { writing: 2, started: 3, otherWindows: 1, lastStart: new Date('2027-03-01T10:11:30Z') };
+  const use = { ...unused, writing: 2, started: 3, otherWindows: 1, lastStart: new Date('2027-03-01T10:11:30Z') };
   expect(notes({ examMinutes: 60, closes: '2027-03-01T11:05' }, {}, use)).toEqual([
     expect.stringMatching(/^2 learners are sitting.*extend their clocks/),
     'The close at 11:05 cuts running clocks short. To give everyone 60 minutes, close at 11:12 or later.',
     expect.stringMatching(/^1 learner has already sat/),
     'This doesn’t move its other dates, which 1 learner or section has.',
+  ]);
+});
+
+it.each([
+  [2, 'To give them more, use Reopen in the exam room.'],
+  [1, 'To give 1 of them more, use Reopen in the exam room.'],
+  [0, 'Only a resit lets them sit again.'],
+])(
+  'if more minutes come too late for two learners and %i can be reopened, the form says “%s”',
+  (reopenable, remedy) => {
+    const use = { ...unused, started: 2, ranOut: 2, reopenable };
+    expect(notes({ examMinutes: 60, closes: '2027-03-01T11:30' }, {}, use)).toEqual([
+      `2 learners have already run out of time. ${remedy}`,
+    ]);
+  },
+);
+
+it('the form warns that other dates go when an exam becomes homework', () => {
+  expect(notes({ supervised: false }, {}, { ...unused, otherWindows: 2 })).toEqual([
+    'Changing “Supervised” deletes its other dates, which 2 learners or sections have.',
   ]);
 });
 

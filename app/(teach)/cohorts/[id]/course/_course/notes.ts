@@ -1,6 +1,7 @@
 /** What an instructor should know about an assignment's terms before saving them. Pure. Code is in backticks. */
 import type { Terms } from '#content/course/terms.ts';
 import { momentOf, oddHourOf, wallAt } from '#contract/teaching/moment-of.ts';
+import { ranOutWords } from '#contract/teaching/reopening.ts';
 import { shortWindowWords } from '#contract/teaching/window-length.ts';
 import { counted } from '#contract/text/counted.ts';
 import { timeOf } from '#contract/text/wall-time.ts';
@@ -27,13 +28,14 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
   const isMoved = (['opens', 'due', 'closes', 'examMinutes'] as const).some(
     (name) => terms[name] !== entry?.terms[name],
   );
+  const isTurned = terms.supervised !== entry?.terms.supervised;
   return [
     earlierNote(terms, editing),
     ...(['opens', 'due', 'closes'] as const).map((name) => oddHourNote(terms[name], name, course.zone)),
     ...(terms.supervised ? [...secrecyNotes(terms, editing), ...examNotes(terms, editing)] : []),
-    isMoved &&
+    (isMoved || isTurned) &&
       others &&
-      `This doesn’t move its other dates, which ${counted(others, 'learner or section has', 'learners or sections have')}.`,
+      `${isTurned ? 'Changing “Supervised” deletes' : 'This doesn’t move'} its other dates, which ${counted(others, 'learner or section has', 'learners or sections have')}.`,
     terms.partial &&
       !terms.supervised &&
       unstaged &&
@@ -76,7 +78,9 @@ function examNotes(terms: Terms, editing: Editing): Note[] {
   const { opens, closes, examMinutes, examFromMemory, partial } = terms;
   if (opens === null || closes === null || examMinutes === null) return [];
   const { course, kata, entry } = editing;
-  const { writing = 0, started = 0 } = (entry && course.uses.get(entry.id)) ?? {};
+  const use = entry && course.uses.get(entry.id);
+  const { writing = 0, started = 0 } = use ?? {};
+  const ranOut = use && examMinutes > (entry.terms.examMinutes ?? Infinity) && ranOutWords(use);
   const today = wallAt(course.nowMs, course.zone);
   const isMoved = !entry?.terms.supervised || opens !== entry.terms.opens || closes !== entry.terms.closes;
   return [
@@ -88,7 +92,9 @@ function examNotes(terms: Terms, editing: Editing): Note[] {
     cutShortNote(closes, examMinutes, editing) ?? shortWindowWords(opens, closes, examMinutes, course.zone),
     isMoved && closes <= today && 'This window is already over, so nobody can start in it.',
     isMoved && started === 0 && opens <= today && today < closes && 'Learners can start as soon as you save.',
+    ranOut,
     isMoved &&
+      !ranOut &&
       started > writing &&
       `${counted(started - writing, 'learner has', 'learners have')} already sat this exam. Only a resit lets them sit again.`,
   ];

@@ -40,7 +40,7 @@ export function useSaving(onDone: (outcome: { message: string }) => void) {
     save<Input>(action: (input: Input) => Promise<Edited>, input: NoInfer<Input>): void {
       if (!pending) void send(action, input);
     },
-    /** The preview's dialog. It must stand outside any other, or Escape would close both. */
+    /** The preview's dialog. */
     confirmation: asked && (
       <ConfirmChanges
         preview={asked.preview}
