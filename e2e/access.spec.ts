@@ -2,7 +2,7 @@
 import { decode } from 'next-auth/jwt';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { addresses, type Answer } from '#contract/access/addresses.ts';
-import { examRoles, roles, type ExamRole } from '#contract/access/roles.ts';
+import { examRoles, roles, type ExamRole, type Role } from '#contract/access/roles.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { ask, keysOf, takesToken, type Asking } from './harness/access/ask.ts';
@@ -20,6 +20,8 @@ const ruleTitle = (await findRule('logical-clocks', 'merge-takes-maximum'))!.tit
 const subjects: [string, string][] = [
   ['/attempts/', `Attempt 1 · ${clocks}`],
   ['/break-it/', levels.name],
+  ['/cohorts/[id]/assignments/', `Results · ${cohortName}`],
+  ['/cohorts/[id]/course', `Course · ${cohortName}`],
   ['/cohorts/[id]/learners/', `${ownerName} · ${cohortName}`],
   ['/cohorts/[id]/rules/', `${ruleTitle} · ${cohortName}`],
   ['/cohorts/', cohortName],
@@ -60,6 +62,13 @@ function* faultsInTitles(pages: ReadonlyMap<string, string>): Generator<string> 
   }
 }
 
+/** The addresses that do not treat all accounts alike. */
+const restricted = Object.keys(addresses).filter((address) => new Set(addresses[address]!.slice(1)).size > 1);
+
+/** These differ from `owner` or `instructor` only in their rights, so the other addresses would show nothing new. */
+const variants: readonly Role[] = ['classmate', 'assistant', 'stranger', 'unagreed'];
+const addressesFor = (role: Role): string[] => (variants.includes(role) ? restricted : Object.keys(addresses));
+
 test.describe('one person in every role', () => {
   const people: TestAccount[] = [];
   test.afterEach(async ({ database }) => {
@@ -79,15 +88,28 @@ test.describe('one person in every role', () => {
     const owner = await somebody();
     const classmate = await somebody();
     const instructor = await somebody();
+    const assistant = await somebody();
     const stranger = await somebody();
     const operator = await somebody(true);
     const cohortId = await makeCohort(database, instructor, owner);
     await database.membership.create({ data: { cohortId, accountId: classmate.id, role: 'learner' } });
+    await database.membership.create({
+      data: { cohortId, accountId: assistant.id, role: 'instructor', assistant: true },
+    });
     const otherCohort = await makeCohort(database, stranger, await somebody());
     await database.cohort.update({ where: { id: otherCohort }, data: { name: 'Another cohort' } });
     await database.account.update({ where: { id: owner.id }, data: { name: ownerName } });
     const examples = await someWork(database, owner, cohortId);
-    const asking = { owner, classmate, instructor, stranger, operator, unagreed: instructor, 'signed out': null };
+    const asking = {
+      owner,
+      classmate,
+      instructor,
+      assistant,
+      stranger,
+      operator,
+      unagreed: instructor,
+      'signed out': null,
+    };
 
     // The site answers before its worker is ready.
     await expect.poll(async () => (await fetch(`${installation.url}/api/ready`)).status, { timeout: 60_000 }).toBe(200);
@@ -97,7 +119,6 @@ test.describe('one person in every role', () => {
       expect.soft(await faultsInExam(installation, database, examinee, cohortId, examples)).toEqual([]);
 
     const operatorsKeys = await keysOf(installation, database, operator);
-    const found: Record<string, string[]> = {};
     for (const role of roles) {
       if (role === 'unagreed')
         await database.membership.updateMany({
@@ -107,14 +128,15 @@ test.describe('one person in every role', () => {
       const own = await keysOf(installation, database, asking[role]);
       const opened = new Map<string, string>();
       const leaks: string[] = [];
+      const found: Record<string, Answer | number> = {};
       await Promise.all(
-        Object.keys(addresses).map(async (address) => {
+        addressesFor(role).map(async (address) => {
           // Each request also carries the operator's key of the other kind, which must open nothing.
           const keys = takesToken(address)
             ? { ...own, cookie: operatorsKeys.cookie }
             : { ...operatorsKeys, cookie: own.cookie };
           const { answer, text: html } = await ask(address, { site: installation.url, keys, examples });
-          (found[address] ??= []).push(`${role}: ${answer}`);
+          found[address] = answer;
           // The root is a second address for the katas.
           if (answer === 'opens' && address.startsWith('/') && address !== '/') opened.set(address, html);
           if (answer !== 'not-found' && answer !== 'sign-in') return;
@@ -122,14 +144,11 @@ test.describe('one person in every role', () => {
           for (const secret of secrets) if (html.includes(secret)) leaks.push(`${address}: ${secret}`);
         }),
       );
+      const told = addressesFor(role).map((address) => [address, addresses[address]![roles.indexOf(role)]]);
+      expect.soft(found, `The answers that ${role} gets`).toEqual(Object.fromEntries(told));
       expect(leaks, `A closed page tells ${role} nothing`).toEqual([]);
       expect([...faultsInTitles(opened)], `The titles that ${role} sees`).toEqual([]);
     }
-    const told = ([address, row]: [string, readonly Answer[]]) => [
-      address,
-      row.map((answer, column) => `${roles[column]}: ${answer}`),
-    ];
-    expect(found).toEqual(Object.fromEntries(Object.entries(addresses).map(told)));
   });
 });
 
@@ -149,7 +168,7 @@ async function faultsInExam(
     limitSeconds: 1800,
     deadlineAt: new Date(Date.now() + 1_800_000),
   } as const;
-  const seat = { kata: examKata, examCohortId, sitting: 1, sessionId: session!['jti'] as string };
+  const seat = { kata: examKata, examCohortId, assignment: examKata, sitting: 1, sessionId: session!['jti'] as string };
   const sitting = await someAttempt(database, account.id, { ...clock, ...seat });
   const site = installation.url;
   const seated = { site, keys, kata: examKata, examples: [...(await workIn(database, sitting)), ...earlier] };
@@ -161,9 +180,10 @@ async function faultsInExam(
   };
   const faults: string[] = [];
   // An operator adds only the rows that no learner can open, and one role shows that they close too.
+  const tried = account.operator ? restricted : Object.keys(addresses);
   for (const role of account.operator ? (['straying'] as const) : examRoles)
     await Promise.all(
-      Object.keys(addresses).map(async (address) => {
+      tried.map(async (address) => {
         const { answer, location, text } = await ask(address, askings[role]);
         const leadsToExam = address !== '/exam' && (location === '/exam' || location === `/katas/${examKata}`);
         const isKeptOut = leadsToExam || (answer === 'refused' && /(your|an) exam/i.test(text));

@@ -1,6 +1,6 @@
 /**
  * What each role gets at every page and route. Pages are named by their folders, and routes by their methods too. A
- * unit test checks that every address has a row, and a browser test checks each cell against the site.
+ * unit test checks that every address has a row, and a browser test checks the cells against the site.
  */
 import { all, despiteExam, leaders, managers, partOfExam, readers, rowOf, type Role, type Row } from './roles.ts';
 

@@ -65,8 +65,9 @@ export async function someWork(database: PrismaClient, owner: TestAccount, cohor
   const { joinCode } = await database.cohort.findUniqueOrThrow({ where: { id: cohort } });
   return [
     ...(await workIn(database, await someAttempt(database, accountId))),
-    ['exams/[kata]/[account]', `exams/${examKata}/${accountId}`],
-    ['exams/[kata]', `exams/${examKata}`],
+    ['exams/[assignment]/[account]', `exams/${examKata}/${accountId}`],
+    ['exams/[assignment]', `exams/${examKata}`],
+    ['assignments/[assignment]', 'assignments/logical-clocks'],
     ['leisure/[kind]/[of]', `leisure/again/${returned}`],
     ['writings/[id]/again', `writings/${returned}/again`],
     ['writings/[id]', `writings/${waiting}`],
