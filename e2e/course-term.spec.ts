@@ -9,6 +9,7 @@ import { breakVotes } from './harness/data/broken-vote.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { passCodingKatas, sentences } from './harness/data/completion.ts';
 import { correctElection } from './harness/data/sources.ts';
+import { CoursePage } from './harness/pages/course.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -26,7 +27,7 @@ test.afterEach(async ({ database }) => {
 /** Counts in SQL, from the stored work alone, and shares no code with the gradebook. */
 const countInSql = (database: PrismaClient, cohort: string) => database.$queryRaw<object[]>`
   with work as (
-    select i."studentId", c.kata, c.points, c.due::timestamp at time zone k."timeZone" + interval '1 minute' as due,
+    select i."studentId", c.kata, c.title, c.points, c.due::timestamp at time zone k."timeZone" + interval '1 minute' as due,
       (select min(s."createdAt") from "Submission" s join "Attempt" a on a.id = s."attemptId"
         where s."accountId" = i."accountId" and s.kata = c.kata and s.outcome = 'passed'
           and s."createdAt" <= a."deadlineAt") as passed,
@@ -38,8 +39,8 @@ const countInSql = (database: PrismaClient, cohort: string) => database.$queryRa
     from "Invitation" i join "Cohort" k on k.id = i."cohortId" join "Assignment" c on c."cohortId" = k.id and c."isSet"
     where k.id = ${cohort}::uuid and i."accountId" is not null
   ), met as (
-    select *, case when passed is not null and explained is not null and (argued is not null or kata = ${raft})
-      then greatest(passed, explained, argued) end as at
+    select *, case when passed is not null and (explained is not null or title is not null)
+      and (argued is not null or kata = ${raft}) then greatest(passed, explained, argued) end as at
     from work
   )
   select "studentId" as id, kata, (case when at is null then 0 else points end)::text as points,
@@ -82,31 +83,32 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
     await expect(learner).toHaveURL('/');
   });
 
-  await test.step('the instructor sets two katas with points and dates', async () => {
-    await page.goto(`/cohorts/${cohort}/dates`);
-    await page.getByLabel('Time zone').fill('Asia/Kolkata');
-    for (const name of ['Lamport and vector clocks', 'Outage postmortem'])
-      await page.getByRole('checkbox', { name, exact: true }).uncheck();
-    await page.getByLabel('Raft leader election: Points').fill('60');
-    await page.getByLabel('Raft leader election: Due', { exact: true }).fill(daysAgo(1).toISOString().slice(0, 10));
-    await page.getByLabel('Idempotent payments API: Points').fill('40');
-    await page.getByLabel('Idempotent payments API: Due', { exact: true }).fill('2098-03-08');
-    await page.getByRole('button', { name: 'Save course' }).click();
-    await expect(page.getByText(/^Saved\./)).toBeVisible();
+  await test.step('the instructor edits one of two assignments, and the other keeps the earlier rules', async () => {
+    const removed = ['logical-clocks', 'outage-postmortem'].map((kata) => ({ kata, isSet: false }));
+    const create = [...removed, { kata: payments, points: 40, due: '2098-03-08T23:59' }];
+    await database.cohort.update({
+      where: { id: cohort },
+      data: { timeZone: 'Asia/Kolkata', assignments: { create } },
+    });
+    await page.goto(`/cohorts/${cohort}/course?edit=${raft}`);
+    const course = new CoursePage(page);
+    await course.fill({ Points: '60', Due: daysAgo(1).toISOString().slice(0, 10) });
+    await expect(course.form).toContainText('its points no longer need the one-sentence explanation');
+    await course.save();
   });
 
-  // Ada submitted everything three days ago, before Raft was due. Her reviews come only today.
+  // Ada submitted everything three days ago, before Raft was due. Her review comes only today.
   await passCodingKatas(database, punctual, { bothClocks: false });
-  await database.writing.createMany({
-    data: [raft, payments].map((kata) => ({
+  await database.writing.create({
+    data: {
       accountId: punctual.id,
-      kata,
+      kata: payments,
       words: 25,
       complete: true,
       createdAt: daysAgo(3),
-      kind: 'explanation' as const,
-      text: Buffer.from(JSON.stringify({ sentence: sentences[kata] })),
-    })),
+      kind: 'explanation',
+      text: Buffer.from(JSON.stringify({ sentence: sentences[payments] })),
+    },
   });
 
   await test.step('a stuck learner asks, and the instructor answers from the cohort’s page', async () => {
@@ -129,17 +131,11 @@ test('an instructor runs a term, and the gradebook agrees with a count in SQL', 
     await learner.getByRole('button', { name: 'Close dialog' }).click();
   });
 
-  await test.step('the learner passes late, and the instructor accepts the sentences', async () => {
+  await test.step('the learner passes late, and the instructor accepts Ada’s sentence', async () => {
     await workbench.judge(correctElection, 'passed');
-    await learner.goto(`/explanations/${raft}`);
-    await learner.getByRole('textbox', { name: 'Your sentence' }).fill(sentences[raft]!);
-    await learner.getByRole('button', { name: /^Submit/ }).click();
-    await expect(learner.locator('#sentence')).toContainText('Awaiting review');
-    for (const [kata, count] of Object.entries({ [raft]: 2, [payments]: 1 })) {
-      await page.goto(`/reviews/explanations/${kata}?cohort=${cohort}`);
-      await page.getByRole('button', { name: `Accept ${count} ticked` }).click();
-      await expect(page.getByText(`You accepted ${count} explanation`)).toBeVisible();
-    }
+    await page.goto(`/reviews/explanations/${payments}?cohort=${cohort}`);
+    await page.getByRole('button', { name: 'Accept 1 ticked' }).click();
+    await expect(page.getByText('You accepted 1 explanation')).toBeVisible();
     await learner.goto('/');
     await expect(learner.getByRole('region', { name: 'Your course', exact: true })).toContainText('60 of 100 points');
     await expect(learner.locator('[data-date=submitted-late]')).toBeVisible();

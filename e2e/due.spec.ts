@@ -4,6 +4,7 @@ import { signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { passCodingKatas } from './harness/data/completion.ts';
 import { moveToZone, zoneAtNoon } from './harness/data/time.ts';
+import { CoursePage } from './harness/pages/course.ts';
 import { expect, test } from './harness/test.ts';
 
 // `account` instructs, `other` learns.
@@ -21,20 +22,26 @@ test('a learner in Taipei sees New York’s due dates in local time, across a cl
   await page.goto(`/cohorts/${cohort}`);
   const step = page.getByRole('listitem').filter({ hasText: 'Set the course' });
   await expect(step).toContainText('To do:');
-  await step.getByRole('link', { name: 'Edit course' }).click();
-  await page.getByLabel('Time zone').fill('EST');
-  await page.getByRole('button', { name: 'Save course' }).click();
-  await expect(page.getByText('Did you mean America/New York?')).toBeVisible();
-  await takeScreenshots(page, 'dates-refused');
-  await page.getByLabel('Time zone').fill('New York');
   // New York puts its clocks forward on 9 March 2098, and back on 2 November.
-  await page.getByLabel('Lamport and vector clocks: Due', { exact: true }).fill('2098-03-08');
-  await page.getByLabel('Raft leader election: Due', { exact: true }).fill('2098-03-09');
-  await page.getByLabel('Idempotent payments API: Due', { exact: true }).fill('2098-11-01');
-  await page.getByLabel('Outage postmortem: Opens', { exact: true }).fill('2098-11-02');
-  await page.getByRole('button', { name: 'Save course' }).click();
+  await database.assignment.createMany({
+    data: [
+      { cohortId: cohort, kata: 'raft-election', due: '2098-03-09T23:59' },
+      { cohortId: cohort, kata: 'idempotent-payments', due: '2098-11-01T23:59' },
+      { cohortId: cohort, kata: 'outage-postmortem', opens: '2098-11-02T09:00' },
+    ],
+  });
+  await step.getByRole('link', { name: 'Edit course' }).click();
+  const course = new CoursePage(page);
+  await course.edit('logical-clocks', { Due: '2098-03-08' });
+  await course.save();
+  await page.getByLabel('Time zone').fill('EST');
+  await page.getByRole('button', { name: 'Save settings' }).click();
+  await expect(page.getByText('Did you mean America/New York?')).toBeVisible();
+  await takeScreenshots(page, 'zone-refused');
+  await page.getByLabel('Time zone').fill('New York');
+  await page.getByRole('button', { name: 'Save settings' }).click();
   await expect(page.getByText('Saved. All dates keep the same day and time, now in New York.')).toBeVisible();
-  await takeScreenshots(page, 'dates', expectAccessible, { thorough: true });
+  await takeScreenshots(page, 'course', expectAccessible, { thorough: true });
 
   const context = await anotherBrowser();
   await signIn(context, installation, other);
@@ -83,18 +90,18 @@ test('a kata that was due yesterday shows as late, and can still be started @ful
 
   await page.goto(`/cohorts/${cohortId}`);
   await page.getByRole('button', { name: 'Late 1' }).click();
-  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText('not met, overdue');
+  await expect(page.getByRole('row', { name: /Ada Learner/ })).toContainText(/not met.*overdue/);
 
   await database.assignment.create({ data: { cohortId, kata: 'election-on-etcd', due: `${yesterday}T12:00` } });
   await learner.goto('/');
   await expect(learner.locator('[data-kata=raft-election] [data-kata]')).toHaveText([/^Leader election on etcd.*Late/]);
   await page.reload();
   await expect(page.getByRole('columnheader', { name: 'etcd' })).toContainText('due');
-  await expect(page.locator('td[data-stop=election-on-etcd]')).toContainText('not met, overdue');
+  await expect(page.locator('td[data-stop=election-on-etcd]')).toContainText(/not met.*overdue/);
   await context.close();
 });
 
-test('an instructor sets two katas in Python and locks one, and the learner’s pages follow', async ({
+test('an instructor sets one kata in Python and opens another later, and the learner’s pages follow', async ({
   signedIn: page,
   context,
   installation,
@@ -103,44 +110,42 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
   database,
 }) => {
   const cohort = await makeCohort(database, account, other);
+  const locked = { kata: 'logical-clocks', points: 0, opens: '2098-02-01T09:00', locked: true };
+  await database.assignment.create({ data: { cohortId: cohort, ...locked } });
+  const course = new CoursePage(page);
   await page.goto(`/cohorts/${cohort}/dates`);
-  const tick = (name: string) => page.getByRole('checkbox', { name, exact: true });
-  const save = () => page.getByRole('button', { name: 'Save course' }).click();
-  for (const name of ['Lamport and vector clocks', 'Outage postmortem', 'TypeScript', 'JavaScript'])
-    await tick(name).press('Space');
+  await expect(page).toHaveURL(`/cohorts/${cohort}/course`);
+  await course.edit('outage-postmortem');
+  await course.form.getByRole('button', { name: 'Remove from course' }).click();
+  await course.edit('raft-election', { Points: '60', TypeScript: false, JavaScript: false, Due: '2020-02-14' });
   // Go is listed only if the installation has it.
-  for (const go of await tick('Go').all()) await go.uncheck();
-  await page.getByLabel('Raft leader election: Points').fill('60');
-  await page.getByLabel('Raft leader election: Due', { exact: true }).fill('2020-02-14');
-  await page.getByLabel('Idempotent payments API: Points').fill('40');
-  await page.getByLabel('Idempotent payments API: Kind').selectOption('Locked');
-  await page.getByLabel('Leader election on etcd: Due', { exact: true }).fill('2098-03-08');
-  await save();
-  await expect(page.getByText('Idempotent payments API is locked, but has no opening date.')).toHaveCount(2);
+  for (const go of await course.field('Go').all()) await go.uncheck();
+  await course.save();
+  await course.edit('idempotent-payments', { Points: '40', Opens: '2098-03-01', Due: '2098-02-08' });
+  await course.submit();
+  await expect(course.field('Due')).toBeFocused();
+  await expect(course.field('Due')).toHaveAccessibleDescription('It must be due after it opens.');
   await takeScreenshots(page, 'course-refused', expectAccessible);
-  await expect(tick('Leader election on etcd')).toBeChecked();
-  await tick('Leader election on etcd').uncheck();
-  await page.getByLabel('Idempotent payments API: Opens', { exact: true }).fill('2098-03-01');
-  await save();
-  await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
-  await expect(page.getByText('2 katas set').locator('..')).toHaveText('2 katas set 100 points in all');
-  await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(4);
-  await expect(page.getByLabel('Idempotent payments API: Kind')).toHaveValue('locked');
+  await course.fill({ Due: '2098-03-08' });
+  await course.save();
+  await expect(page.getByRole('heading', { name: '3 assignments, 100 points' })).toBeVisible();
 
   await page.goto('/robots.txt');
   await signIn(context, installation, other);
   await page.goto('/');
-  const course = page.getByRole('region', { name: 'Your course', exact: true });
-  await expect(course).toContainText('0 of 100 points');
-  await expect(course.locator('[data-kata]')).toHaveText([
+  const own = page.getByRole('region', { name: 'Your course', exact: true });
+  await expect(own).toContainText('0 of 100 points');
+  await expect(own.locator('[data-kata]')).toHaveText([
+    /clocks.*Locked until/,
     /Raft.*60 points.*In Python.*Late/,
-    /payments.*40 points.*Locked until/,
+    /payments.*40 points.*Opens .* 2098, 09:00/,
   ]);
   await takeScreenshots(page, 'home-course', expectAccessible);
   await page.goto('/katas/idempotent-payments');
-  await expect(page.getByRole('region', { name: 'Start' })).toContainText(/Opens .* 2098/);
-  await expect(page.getByRole('button', { name: /^Start/ })).toHaveCount(0);
-  await takeScreenshots(page, 'start-locked', expectAccessible);
+  const early = /An attempt that starts now earns no points\. The assignment opens .* 2098/;
+  await expect(page.getByRole('region', { name: 'Start' }).getByText(early)).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Start/ })).toBeEnabled();
+  await takeScreenshots(page, 'start-early', expectAccessible);
   await page.goto('/katas/raft-election');
   await expect(page.getByRole('radio', { name: 'Python' })).toBeChecked();
   await page.getByRole('radio', { name: 'TypeScript' }).check();
@@ -159,21 +164,18 @@ test('an instructor sets two katas in Python and locks one, and the learner’s 
     await passCodingKatas(database, other, { bothClocks: false });
     await page.goto('/robots.txt');
     await signIn(context, installation, account);
-    await page.goto(`/cohorts/${cohort}/dates`);
-    await tick('TypeScript').check();
-    await tick('Raft leader election: Partial credit').check();
-    await expect(page.getByText('10 points for each of its 5 stages, and 10 for the sentence.')).toBeVisible();
-    await save();
-    const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('Raft leader election: from 0 to 50');
+    await page.goto(`/cohorts/${cohort}/course?edit=raft-election`);
+    await course.fill({ TypeScript: true });
+    await course.submit();
+    const dialog = page.getByRole('dialog', { name: 'Change these learners’ points?' });
+    await expect(dialog).toContainText('Raft leader election: from 0 to 60');
     await expect(dialog.getByRole('listitem')).toHaveText([other.name]);
     await takeScreenshots(page, 'course-confirm', expectAccessible);
     await dialog.getByRole('button', { name: 'Go back' }).click();
-    await expect(page.getByText('Unsaved changes.')).toBeVisible();
-    await save();
+    await course.submit();
     await dialog.getByRole('button', { name: 'Confirm and save' }).click();
     await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
-    await expect(tick('Raft leader election: Partial credit')).toBeChecked();
+    await expect(course.row('raft-election')).toContainText('TypeScript, Python');
   });
 });
 

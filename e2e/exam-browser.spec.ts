@@ -26,11 +26,11 @@ test('an exam takes nothing from earlier tabs, copies or the clipboard, and the 
 
   const cohortId = await makeCohort(database, other, account);
   await database.assignment.create({
-    data: { cohortId, kata, opens: '2020-01-01T09:00', due: '2099-01-01T09:00', examMinutes: 30 },
+    data: { cohortId, kata, title: 'Midterm', opens: '2020-01-01T09:00', due: '2099-01-01T09:00', examMinutes: 30 },
   });
   const page = await context.newPage();
   const exam = new Workbench(page);
-  await page.goto(`/katas/${kata}`);
+  await page.goto('/exam');
   await page.getByRole('button', { name: 'Start the exam' }).click();
   await exam.untilReady();
 

@@ -39,7 +39,8 @@ test('killing the site, the worker and PostgreSQL across an exam’s end loses n
     const account = await makeAccount(database, false);
     await database.membership.create({ data: { cohortId, accountId: account.id, role: 'learner' } });
     const page = await pageOf(account);
-    await page.goto(`/katas/${kata}?language=javascript`);
+    await page.goto('/exam');
+    await page.getByRole('radio', { name: 'JavaScript' }).check();
     await page.getByRole('button', { name: 'Start the exam' }).click();
     const desk = new Workbench(page);
     await desk.untilReady();

@@ -1,17 +1,18 @@
 // @slow
 /** app/_server/work/exam/fair-points.database.test.ts plays the ways around an exam that need no browser. */
 import type { Page } from '@playwright/test';
-import { findKata } from '#content/catalogue.ts';
 import { jobAddresses } from '#contract/job/submit.ts';
 import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { makeAccount, removeAccount, signIn, type TestAccount } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { exportedPoints, inMinutes, kata, solution } from './harness/data/exam.ts';
 import { passMinutes, tellOf } from './harness/data/time.ts';
+import { CoursePage } from './harness/pages/course.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
-const { title } = findKata(kata)!;
+/** The kata's second assignment. */
+const exam = `${kata}--2`;
 const withoutKeepTtl = solution.replace('{ IFEQ: claim, KEEPTTL: true }', '{ IFEQ: claim }');
 const people: TestAccount[] = [];
 
@@ -59,6 +60,8 @@ test('an instructor sets an exam, runs the room and exports the points that each
     expect(await (await request.get(`${jobAddresses.submission}/${id}/events`)).text()).toContain('"kind":"passed"');
     return id;
   }
+  const course = new CoursePage(room);
+  const exported = (assignment = exam) => exportedPoints(room.request, cohortId, assignment);
   const ada = await learner('Ada');
   const ben = await learner('Ben', 50);
   const cleo = await learner('Cleo');
@@ -68,25 +71,23 @@ test('an instructor sets an exam, runs the room and exports the points that each
   await laptop.page.goto('/');
   await spare.open(`/katas/${kata}`);
 
-  await test.step('the instructor sets the exam', async () => {
-    await room.goto(`/cohorts/${cohortId}/dates`);
-    await room.getByLabel('Time zone').fill('UTC');
-    await room.getByRole('checkbox', { name: title, exact: true }).check();
-    const field = (name: string) => room.getByLabel(`${title}: ${name}`, { exact: true });
-    await field('Kind').selectOption('Exam');
-    await field('Points').fill('40');
-    await field('Partial credit').check();
-    for (const [name, wall] of Object.entries({ Opens: inMinutes(-1), Closes: inMinutes(60) })) {
-      await field(name).fill(wall.slice(0, 10));
-      await field(`${name} at`).fill(wall.slice(11));
-    }
-    await field('Exam').getByLabel('Room code').fill('QUORUM');
-    await press(room, 'Save course');
-    await field('Exam').getByRole('link', { name: 'Room' }).click();
-    await expect(room.getByRole('region', { name: 'Not started 3' })).toBeVisible();
+  await test.step('the instructor sets homework and an exam on one kata', async () => {
+    await room.goto(`/cohorts/${cohortId}/course`);
+    await course.add(kata, { Points: '10' });
+    await expect(course.row(kata)).toBeVisible();
+    await course.add(kata, {
+      Title: 'Midterm',
+      Points: '40',
+      'Partial credit': true,
+      Supervised: true,
+      Minutes: '30',
+      Opens: inMinutes(-1),
+      Closes: inMinutes(120),
+      'Room code': 'QUORUM',
+    });
   });
 
-  await test.step('the blue button leads Ada to the exam, which starts from the starter', async () => {
+  await test.step('the blue button leads Ada to the exam, and she learns its kata only as she starts', async () => {
     const { page } = laptop;
     for (const path of [`/submissions/${practised}`, `/katas/${kata}/passed`, `/katas/${kata}`])
       expect(await (await page.request.get(path)).text()).not.toContain('IFEQ: claim');
@@ -94,7 +95,11 @@ test('an instructor sets an exam, runs the room and exports the points that each
     for (const open of [page, spare.page])
       await open.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
     await expect(spare.page.getByRole('button', { name: 'Start the exam' })).toBeVisible();
+    await expect(page.locator(`[data-kata=${kata}]`)).toContainText('Closed for your exam');
+    await expect(page.locator('[data-kata]').filter({ hasText: 'Midterm' })).toHaveCount(0);
     await page.getByRole('link', { name: 'Go to the exam', exact: true }).click();
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Exam: Midterm');
+    await expect(page.getByRole('main')).not.toContainText(/payments|redis/i);
     await expect(page.getByRole('main')).toContainText('This attempt and its grade stay with');
     await takeScreenshots(page, 'exam-start', expectAccessible);
     await startWith(page, 'wrong');
@@ -102,7 +107,15 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await startWith(page, 'quorum');
     await laptop.untilReady();
     expect(await page.content()).not.toContain('From practice');
+  });
+
+  await test.step('the instructor raises the minutes, and her open page follows', async () => {
+    await course.edit(exam, { Minutes: '40' });
+    await course.save('Saved. 1 running clock was extended.');
+    await expect(laptop.page.getByRole('timer')).toHaveText(/^3[789]:\d\d.*left of 40:00/);
+    await course.row(exam).getByRole('link', { name: 'Exam room' }).click();
     await expect(room.getByRole('region', { name: 'Writing 1' })).toContainText('Ada');
+    await expect(room.getByRole('region', { name: 'Not started 2' })).toBeVisible();
   });
 
   await test.step('history and a sibling’s solutions lead back to the exam', async () => {
@@ -144,16 +157,17 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await takeScreenshots(spare.page, 'exam-passed', expectAccessible);
     await press(spare.page, 'Finish the exam');
     await spare.page.getByRole('dialog').getByRole('button', { name: 'Finish the exam' }).click();
-    await expect(points(spare.page)).toContainText('Exam: 40 of 40 points.');
+    await expect(points(spare.page)).toContainText(/Midterm.*: 40 of 40 points\./);
     await expect(spare.page.getByRole('button', { name: 'Start the exam' })).toHaveCount(0);
     expect(await (await spare.page.request.get(`/submissions/${practised}/source`)).text()).toContain('From practice');
+    await spare.page.goto('about:blank');
   });
 
   await test.step('Ben gets his extra time, five minutes more and a notice, but lacks KEEPTTL at the end', async () => {
     const { page } = laptop;
     await signIn(page.context(), installation, ben);
-    await page.goto(`/katas/${kata}`);
-    await expect(page.getByRole('main')).toContainText('45 minutes');
+    await page.goto('/exam');
+    await expect(page.getByRole('main')).toContainText('60 minutes');
     await startWith(page, 'QUORUM');
     await laptop.untilReady();
     await laptop.type(withoutKeepTtl);
@@ -170,37 +184,27 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await press(room, 'Grant minutes to all');
     await room.getByLabel('Minutes to add').fill('5');
     await press(room, 'Grant minutes');
-    await expect(page.getByRole('timer')).toContainText(/4[789]:\d\d/);
+    await expect(page.getByRole('timer')).toContainText(/6[234]:\d\d/);
     await expect(page.locator('[data-said=grant]')).toContainText('5 minutes added to your time');
     await press(room, /notice/i);
     await room.getByRole('textbox', { name: 'Notice for all learners' }).fill('Keys live for a day.');
     await press(room, /^Post/);
     await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Keys live for a day.');
-    expect(await exportedPoints(room.request, cohortId)).toEqual({
-      [ada.email]: '40',
-      [ben.email]: '',
-      [cleo.email]: '',
-    });
+    expect(await exported()).toEqual({ [ada.email]: '40', [ben.email]: '', [cleo.email]: '' });
 
     const { id } = await database.attempt.findFirstOrThrow({ where: { accountId: ben.id } });
-    await passMinutes(database, id, 51);
+    await passMinutes(database, id, 66);
     await tellOf(database, id);
-    await expect(points(page)).toContainText('Exam: 32 of 40 points.', { timeout: 120_000 });
+    await expect(points(page)).toContainText(/Midterm.*: 32 of 40 points\./, { timeout: 120_000 });
     await expect(page.locator('[data-verdict]')).toHaveAttribute('data-verdict', 'failed');
     await takeScreenshots(page, 'exam-result');
   });
 
-  await test.step('Cleo stays away, and passes afterwards', async () => {
-    const past = { opens: inMinutes(-90), due: inMinutes(-30) };
-    await database.assignment.updateMany({ where: { cohortId, kata }, data: past });
-    await spare.page.goto('about:blank');
-    await signIn(spare.page.context(), installation, cleo);
-    await passOutside(spare.page);
-    expect(await exportedPoints(room.request, cohortId)).toEqual({
-      [ada.email]: '40',
-      [ben.email]: '32',
-      [cleo.email]: '0',
-    });
+  await test.step('Cleo stays away, and the exam earns nobody the homework’s points', async () => {
+    const past = { opens: inMinutes(-120), due: inMinutes(-60) };
+    await database.assignment.updateMany({ where: { cohortId, id: exam }, data: past });
+    expect(await exported()).toEqual({ [ada.email]: '40', [ben.email]: '32', [cleo.email]: '0' });
+    expect(await exported(kata)).toEqual({ [ada.email]: '0', [ben.email]: '0', [cleo.email]: '0' });
   });
 
   await test.step('the instructor goes through the code by keyboard, and adjusts Ben’s points', async () => {
@@ -215,7 +219,7 @@ test('an instructor sets an exam, runs the room and exports the points that each
     await room.getByLabel('Reason').fill('Only KEEPTTL is missing.');
     await press(room, 'Save');
     await expect(room.getByText('Adjusted from 32: Only KEEPTTL is missing.')).toBeVisible();
-    expect(await exportedPoints(room.request, cohortId)).toMatchObject({ [ben.email]: '36' });
+    expect(await exported()).toMatchObject({ [ben.email]: '36' });
     expect(await (await room.request.get(`/cohorts/${cohortId}/changes`)).text()).toContain('Admitted another browser');
   });
 });

@@ -6,6 +6,7 @@ import { expectAccessible, takeScreenshots } from './harness/browser/looks.ts';
 import { removeAccount, signIn } from './harness/data/account.ts';
 import { makeCohort, removeCohorts } from './harness/data/cohort.ts';
 import { inMinutes } from './harness/data/exam.ts';
+import { CoursePage } from './harness/pages/course.ts';
 import { Workbench } from './harness/pages/workbench.ts';
 import { expect, test } from './harness/test.ts';
 
@@ -106,19 +107,9 @@ test.describe('with a cohort', () => {
   }) => {
     test.slow();
     const cohortId = await makeCohort(database, account, other);
-    await page.goto(`/cohorts/${cohortId}/dates`);
-    await page.getByLabel('Time zone').fill('UTC');
-    await page.getByRole('checkbox', { name: title, exact: true }).check();
-    const field = (name: string) => page.getByLabel(`${title}: ${name}`, { exact: true });
-    await field('Kind').selectOption('Exam');
-    await field('Points').fill('40');
-    await field('Partial credit').check();
-    for (const [name, wall] of Object.entries({ Opens: inMinutes(-1), Closes: inMinutes(60) })) {
-      await field(name).fill(wall.slice(0, 10));
-      await field(`${name} at`).fill(wall.slice(11));
-    }
-    await page.getByRole('button', { name: 'Save course' }).click();
-    await expect(page.getByText('Saved.', { exact: true })).toBeVisible();
+    await page.goto(`/cohorts/${cohortId}/course`);
+    const window = { Opens: inMinutes(-1), Closes: inMinutes(60) };
+    await new CoursePage(page).add(kata, { Points: '40', 'Partial credit': true, Supervised: true, ...window });
     await takeScreenshots(page, 'sequel-course');
 
     const context = await anotherBrowser();

@@ -16,9 +16,13 @@ export const solution = readFileSync(
 export const inMinutes = (minutes: number): string =>
   new Date(Date.now() + minutes * minuteMs).toISOString().slice(0, 16);
 
-/** The exam's column in the gradebook's file, by email. */
-export async function exportedPoints(instructor: APIRequestContext, cohort: string): Promise<Record<string, string>> {
+/** An assignment's column in the gradebook's file, by email. */
+export async function exportedPoints(
+  instructor: APIRequestContext,
+  cohort: string,
+  assignment = kata,
+): Promise<Record<string, string>> {
   const file = await instructor.get(`/cohorts/${cohort}/export/gradebook.csv`);
   const { data } = Papa.parse<Record<string, string>>(await file.text(), { header: true, skipEmptyLines: true });
-  return Object.fromEntries(data.map((row) => [row['email']!, row['payments_on_redis_points']!]));
+  return Object.fromEntries(data.map((row) => [row['email']!, row[`${assignment.replaceAll('-', '_')}_points`]!]));
 }
