@@ -3,6 +3,7 @@ import { decode } from 'next-auth/jwt';
 import { findRule } from '#content/kata-files/read-rules.ts';
 import { addresses, type Answer } from '#contract/access/addresses.ts';
 import { examRoles, roles, type ExamRole, type Role } from '#contract/access/roles.ts';
+import { isFull } from '#contract/testing/depth.ts';
 import type { PrismaClient } from '#prisma/generated/client.ts';
 import { someAttempt } from '#prisma/testing/attempt.ts';
 import { ask, keysOf, takesToken, type Asking } from './harness/access/ask.ts';
@@ -65,9 +66,10 @@ function* faultsInTitles(pages: ReadonlyMap<string, string>): Generator<string> 
 /** The addresses that do not treat all accounts alike. */
 const restricted = Object.keys(addresses).filter((address) => new Set(addresses[address]!.slice(1)).size > 1);
 
-/** These differ from `owner` or `instructor` only in their rights, so the other addresses would show nothing new. */
+/** These differ from `owner` or `instructor` only in their rights, so only the full run tries them at the other addresses. */
 const variants: readonly Role[] = ['classmate', 'assistant', 'stranger', 'unagreed'];
-const addressesFor = (role: Role): string[] => (variants.includes(role) ? restricted : Object.keys(addresses));
+const addressesFor = (role: Role): string[] =>
+  variants.includes(role) && !isFull ? restricted : Object.keys(addresses);
 
 test.describe('one person in every role', () => {
   const people: TestAccount[] = [];
@@ -180,7 +182,7 @@ async function faultsInExam(
   };
   const faults: string[] = [];
   // An operator adds only the rows that no learner can open, and one role shows that they close too.
-  const tried = account.operator ? restricted : Object.keys(addresses);
+  const tried = account.operator && !isFull ? restricted : Object.keys(addresses);
   for (const role of account.operator ? (['straying'] as const) : examRoles)
     await Promise.all(
       tried.map(async (address) => {

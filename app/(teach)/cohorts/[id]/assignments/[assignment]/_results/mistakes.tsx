@@ -2,6 +2,7 @@
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
+import { now } from '#domain/clock.ts';
 import type { Result } from '#server/summaries/results/mistakes.ts';
 import type { Results } from '#server/summaries/results/select-results.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
@@ -13,6 +14,7 @@ const unfoldedMax = 12;
 
 export function Mistakes({ cohort: { id: cohort }, assignment, mistakes }: Results) {
   if (mistakes.length === 0) return <p className="py-3 text-13 text-ink-3">No one has lost points.</p>;
+  const isAhead = (assignment.dueMs ?? assignment.closesMs ?? 0) > now().getTime();
   const workOf = ({ id, deciding }: Result): string => {
     if (assignment.supervised) return `${roomAddress(cohort, assignment.id)}/${id}`;
     return deciding ? `/submissions/${deciding.id}` : `/cohorts/${cohort}/learners/${id}`;
@@ -33,7 +35,7 @@ export function Mistakes({ cohort: { id: cohort }, assignment, mistakes }: Resul
             </h3>
             <details open={learners.length <= unfoldedMax}>
               <summary className="py-1 text-ink-2">
-                {counted(learners.length, 'learner')}, {counted(lost, 'point')} lost
+                {counted(learners.length, 'learner')}, {counted(lost, 'point')} lost{isAhead && ' so far'}
               </summary>
               <ul className="flex flex-wrap gap-x-4 gap-y-1">
                 {learners.map((learner) => (
