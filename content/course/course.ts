@@ -4,7 +4,7 @@ import type { Language } from '#contract/language/languages.ts';
 import { catalogue } from '../catalogue.ts';
 import { earlierRulesOf, withImplied, type EarlierCohort, type EarlierRules } from './earlier.ts';
 import { termsOf, type StoredAssignment } from './stored-terms.ts';
-import type { Terms } from './terms.ts';
+import type { DateName, Terms } from './terms.ts';
 
 /** In ms since 1970. Each is null if it is not set. */
 export interface Dates {
@@ -39,7 +39,7 @@ export interface StoredCourse extends EarlierCohort {
   assignments: readonly StoredAssignment[];
 }
 
-export type WallDates = Pick<Terms, 'opens' | 'due' | 'closes'>;
+export type WallDates = Pick<Terms, DateName>;
 
 /** A cohort's rows in a course's order, with the removed ones. */
 export const rowsOf = ({ assignments }: Pick<StoredCourse, 'assignments'>): StoredAssignment[] =>

@@ -121,6 +121,9 @@ export type TermName = keyof Terms;
 /** In the order of the form. */
 export const termNames: readonly TermName[] = termsSchema.keyof().options;
 
+export const dateNames = ['opens', 'due', 'closes'] as const;
+export type DateName = (typeof dateNames)[number];
+
 export const fieldOf = (name: TermName): Field => fields.get(termsSchema.shape[name])!;
 
 export const defaultTerms: Terms = termsSchema.parse({});

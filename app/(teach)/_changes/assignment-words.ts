@@ -1,7 +1,7 @@
 /** How the change log names an assignment, and words its terms. Dates are in the cohort's time zone. */
 import { findKata } from '#content/catalogue.ts';
 import type { WallDates } from '#content/course/course.ts';
-import { fieldOf, termNames, type Field } from '#content/course/terms.ts';
+import { dateNames, fieldOf, termNames, type Field } from '#content/course/terms.ts';
 import { languageTraits, type Language } from '#contract/language/languages.ts';
 import type { ChangeOf } from '#domain/change/changes.ts';
 
@@ -19,9 +19,7 @@ export const languagesText = (ids: readonly string[]): string =>
 export const wallText = (wall: string | null): string => wall?.replace('T', ' ') ?? 'none';
 
 export const datesText = (dates: Partial<WallDates>): string =>
-  (['opens', 'due', 'closes'] as const)
-    .flatMap((name) => (dates[name] ? `${name} ${wallText(dates[name])}` : []))
-    .join(', ');
+  dateNames.flatMap((name) => (dates[name] ? `${name} ${wallText(dates[name])}` : [])).join(', ');
 
 export function savedWords({ isNew, terms, ...about }: Saved): string {
   const name = assignmentName(about);

@@ -1,12 +1,11 @@
 'use client';
 /** Lists a cohort's open attempts with their time left, so that instructors can grant extra time. */
-import { useState } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { modeNames } from '#ui/attempt/mode-words.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { GrantMinutes } from './grant-minutes.tsx';
 import { TimeLeft, useServerTime } from './time-left.tsx';
+import { useFirst } from './use-first.tsx';
 
 const examNames = { here: 'exam', elsewhere: 'another cohort’s exam' };
 
@@ -28,40 +27,34 @@ const firstEntries = 8;
 /** `serverMs`: the server's time when it rendered this page. */
 export function AtWork({ entries, serverMs }: { entries: readonly AtWorkEntry[]; serverMs: number }) {
   const nowMs = useServerTime(serverMs);
-  const [all, setAll] = useState(false);
+  const { shown, showAll } = useFirst(entries, firstEntries);
   if (entries.length === 0) return <p className="py-3 text-13 text-ink-3">No open attempts.</p>;
   return (
     <>
       <ul className="lines">
-        {(all ? entries : entries.slice(0, firstEntries)).map(
-          ({ attempt, name, title, mode, exam, deadlineMs, minutesGranted }) => (
-            <li key={attempt} className="items-center" data-attempt={attempt}>
-              <span className="min-w-0 grow">
-                <b className="block truncate">
-                  <bdi>{visibleText(name)}</bdi>
-                </b>
-                <span className="block text-12 text-ink-2">
-                  {title}, {exam ? examNames[exam] : modeNames[mode].toLowerCase()}
-                  {minutesGranted > 0 && `, ${minutesGranted} min added`}
-                </span>
+        {shown.map(({ attempt, name, title, mode, exam, deadlineMs, minutesGranted }) => (
+          <li key={attempt} className="items-center" data-attempt={attempt}>
+            <span className="min-w-0 grow">
+              <b className="block truncate">
+                <bdi>{visibleText(name)}</bdi>
+              </b>
+              <span className="block text-12 text-ink-2">
+                {title}, {exam ? examNames[exam] : modeNames[mode].toLowerCase()}
+                {minutesGranted > 0 && `, ${minutesGranted} min added`}
               </span>
-              {deadlineMs === null ? (
-                <span className="text-12 text-ink-3">untimed</span>
-              ) : (
-                <>
-                  <TimeLeft leftMs={deadlineMs - nowMs} />
-                  {exam !== 'elsewhere' && <GrantMinutes attempt={attempt} name={name} />}
-                </>
-              )}
-            </li>
-          ),
-        )}
+            </span>
+            {deadlineMs === null ? (
+              <span className="text-12 text-ink-3">untimed</span>
+            ) : (
+              <>
+                <TimeLeft leftMs={deadlineMs - nowMs} />
+                {exam !== 'elsewhere' && <GrantMinutes attempt={attempt} name={name} />}
+              </>
+            )}
+          </li>
+        ))}
       </ul>
-      {entries.length > firstEntries && (
-        <Button look="ghost" className="-ml-3" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? 'Show fewer' : `Show all ${entries.length}`}
-        </Button>
-      )}
+      {showAll}
     </>
   );
 }

@@ -1,10 +1,9 @@
 'use client';
 /** The rules of one kata that most of a cohort still breaks, each with how many ever did and how long it took them to fix it. */
-import { useState } from 'react';
 import type { BrokenRule } from '#server/summaries/board/board.ts';
-import { Button } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
 import { WithCode } from '#ui/text/with-code.tsx';
+import { useFirst } from './use-first.tsx';
 import './counts.css';
 
 /** As many as one lesson can cover. */
@@ -17,13 +16,13 @@ interface BrokenRulesProps {
 }
 
 export function BrokenRules({ cohort, kata, rules }: BrokenRulesProps) {
-  const [all, setAll] = useState(false);
+  const { shown, showAll } = useFirst(rules, firstRules);
   if (rules.length === 0) return <p className="py-3 text-13 text-ink-3">No learner has broken a rule yet.</p>;
   const most = Math.max(...rules.map(({ learners }) => learners));
   return (
     <>
       <ol className="broken-rules">
-        {(all ? rules : rules.slice(0, firstRules)).map(({ rule, title, learners: broke, still, triesUntilMended }) => (
+        {shown.map(({ rule, title, learners: broke, still, triesUntilMended }) => (
           <li key={rule}>
             <Link href={`/cohorts/${cohort}/rules/${kata}/${rule}`} className="quiet wrap-anywhere">
               <WithCode>{title}</WithCode>
@@ -42,11 +41,7 @@ export function BrokenRules({ cohort, kata, rules }: BrokenRulesProps) {
           </li>
         ))}
       </ol>
-      {rules.length > firstRules && (
-        <Button look="ghost" className="-ml-3" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? 'Show fewer' : `Show all ${rules.length}`}
-        </Button>
-      )}
+      {showAll}
     </>
   );
 }

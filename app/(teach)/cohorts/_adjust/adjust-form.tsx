@@ -1,6 +1,5 @@
 'use client';
 /** Chooses an assignment and learners, and saves their adjustment. */
-import { ChevronDown } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef, useState, useTransition, type FormEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
@@ -10,7 +9,7 @@ import { adjustGrades } from '#server/summaries/adjustment/actions.ts';
 import type { Choices, AssignmentChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { Select } from '../_cohort/select.tsx';
 import { AdjustFields } from './adjust-fields.tsx';
 import { answered, unreachable } from './answered.ts';
 import { LearnerPicker } from './learner-picker.tsx';
@@ -40,17 +39,8 @@ type Outcome =
 const focusIn = (form: HTMLFormElement | null, field: AdjustmentFault['field']): void =>
   form?.querySelector<HTMLElement>(`[name="${field}"]`)?.focus();
 
-export function AdjustForm({
-  cohort,
-  account,
-  firstField,
-  choices,
-  assignment,
-  typed,
-  onType,
-  reload,
-  onClose,
-}: AdjustFormProps) {
+export function AdjustForm(props: AdjustFormProps) {
+  const { cohort, account, firstField, choices, assignment, typed, onType, reload, onClose } = props;
   const router = useRouter();
   const form = useRef<HTMLFormElement>(null);
   const [outcome, setOutcome] = useState<Outcome | null>(null);
@@ -92,24 +82,21 @@ export function AdjustForm({
     <form ref={form} onSubmit={save} className="mt-3 grid grid-cols-1 gap-3">
       <label className="field">
         <span className="field-label">Assignment</span>
-        <span className="select w-full">
-          <select
-            name="assignment"
-            className="h-10 w-full text-14"
-            value={assignment?.id ?? ''}
-            onChange={({ target }) => type({ assignment: target.value })}
-          >
-            <option value="" disabled>
-              Choose an assignment
+        <Select
+          name="assignment"
+          className="h-10 w-full text-14"
+          value={assignment?.id ?? ''}
+          onChoose={(id) => type({ assignment: id })}
+        >
+          <option value="" disabled>
+            Choose an assignment
+          </option>
+          {choices.assignments.map((one) => (
+            <option key={one.id} value={one.id}>
+              {visibleText(one.title)}
             </option>
-            {choices.assignments.map((one) => (
-              <option key={one.id} value={one.id}>
-                {visibleText(one.title)}
-              </option>
-            ))}
-          </select>
-          <ChevronDown {...smallIcon} />
-        </span>
+          ))}
+        </Select>
       </label>
       {account === undefined ? (
         <LearnerPicker

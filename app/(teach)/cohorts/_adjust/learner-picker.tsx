@@ -1,14 +1,13 @@
 'use client';
 /** Ticks learners one by one, or all that a search or a section shows. The list is one stop for Tab. */
-import { ChevronDown } from 'lucide-react';
 import { useState, type KeyboardEvent } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
 import { listsSection, sectionsAmong } from '#contract/roster/sections.ts';
 import { counted, grouped } from '#contract/text/counted.ts';
 import type { AssignmentChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
-import { plain } from '../_board/board-view.ts';
+import { searchFor } from '../_board/board-view.ts';
+import { SectionSelect } from '../_cohort/select.tsx';
 import { PresentGrade } from './present-grade.tsx';
 import type { Typed } from './typed.ts';
 
@@ -26,7 +25,10 @@ export function LearnerPicker({ learners, assignment, typed, onTick }: LearnerPi
   // A group that came ticked stands at the top, where the instructor can check it.
   const [first] = useState(typed.ticked);
   const sections = sectionsAmong(learners.map((one) => one.section));
-  const shown = learners.filter((one) => (section === '' || listsSection(one.section, section)) && matches(one, find));
+  const finds = searchFor(find);
+  const shown = learners
+    .filter((one) => section === '' || listsSection(one.section, section))
+    .filter(({ name, email, studentId }) => finds(`${name} ${email} ${studentId ?? ''}`));
   shown.sort((one, other) => Number(first.has(other.id)) - Number(first.has(one.id)));
   const tabStop = shown.find(({ id }) => id === focused) ?? shown[0];
   const isTicked = ({ id }: LearnerChoice) => typed.ticked.has(id);
@@ -53,24 +55,13 @@ export function LearnerPicker({ learners, assignment, typed, onTick }: LearnerPi
           onChange={({ target }) => setFind(target.value)}
           onKeyDown={moveFocus}
         />
-        {sections.length > 0 && (
-          <span className="select flex-none">
-            <select
-              aria-label="Section"
-              className="h-full max-w-36 truncate"
-              value={section}
-              onChange={({ target }) => setSection(target.value)}
-            >
-              <option value="">All sections</option>
-              {sections.map((one) => (
-                <option key={one} value={one}>
-                  {visibleText(one)}
-                </option>
-              ))}
-            </select>
-            <ChevronDown {...smallIcon} />
-          </span>
-        )}
+        <SectionSelect
+          box="flex-none"
+          className="h-full max-w-36 truncate"
+          sections={sections}
+          value={section}
+          onChoose={setSection}
+        />
       </div>
       <div className="flex items-center justify-between gap-2 border-b border-line-strong px-1">
         <label className="flex min-h-11 items-center gap-2.5 font-medium">
@@ -121,13 +112,6 @@ export function LearnerPicker({ learners, assignment, typed, onTick }: LearnerPi
       )}
     </fieldset>
   );
-}
-
-function matches({ name, email, studentId }: LearnerChoice, find: string): boolean {
-  const known = plain(`${name} ${email} ${studentId ?? ''}`);
-  return plain(find)
-    .split(/\s+/)
-    .every((word) => known.includes(word));
 }
 
 const steps: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1, Enter: 1 };

@@ -1,10 +1,10 @@
 /** The board's filters, its choice of a section, the name search, and the signs that someone needs help. */
-import { ChevronDown, CircleHelp } from 'lucide-react';
+import { CircleHelp } from 'lucide-react';
 import type { RefObject } from 'react';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
-import { visibleText } from '#content/words/visible-text.ts';
 import { Tip } from '#ui/controls/tip.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
+import { SectionSelect } from '../_cohort/select.tsx';
 import { shows, type BoardView, type Show } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {
@@ -53,24 +53,12 @@ export function BoardFilters({ sections, view, counts, field, onChange }: BoardF
       >
         <CircleHelp {...smallIcon} />
       </Tip>
-      {sections.length > 0 && (
-        <span className="select board-section">
-          <select
-            aria-label="Section"
-            className="w-full truncate"
-            value={sections.includes(view.section) ? view.section : ''}
-            onChange={({ target }) => onChange({ section: target.value })}
-          >
-            <option value="">All sections</option>
-            {sections.map((section) => (
-              <option key={section} value={section}>
-                {visibleText(section)}
-              </option>
-            ))}
-          </select>
-          <ChevronDown {...smallIcon} />
-        </span>
-      )}
+      <SectionSelect
+        box="board-section"
+        sections={sections}
+        value={sections.includes(view.section) ? view.section : ''}
+        onChoose={(section) => onChange({ section })}
+      />
       <input
         ref={field}
         type="search"

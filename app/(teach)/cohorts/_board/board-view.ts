@@ -98,10 +98,10 @@ export function countShown({ columns, rows }: BoardTable, section: string): Reco
 /** A view's rows in order. `rows` arrive sorted by name, which breaks ties. */
 export function rowsOf({ columns, rows }: BoardTable, view: BoardView): readonly BoardRow[] {
   const { by, reversed } = view.sort;
-  const words = plain(view.find).split(/\s+/).filter(Boolean);
+  const finds = searchFor(view.find);
   const found = inSection(rows, view.section)
     .filter(filtersOf(columns)[view.show])
-    .filter((row) => words.every((word) => plain(row.name).includes(word)));
+    .filter(({ name }) => finds(name));
   if (by === 'name') return reversed ? found.toReversed() : found;
   const index = columns.findIndex(({ id }) => id === by);
   const ranked = found.map((row) => ({ row, rank: rankOf(row, by, index) }));
@@ -113,11 +113,17 @@ export function rowsOf({ columns, rows }: BoardTable, view: BoardView): readonly
 }
 
 /** Ignores case and accents, so "novak" finds "Novák". */
-export const plain = (text: string): string =>
+const plain = (text: string): string =>
   text
     .normalize('NFD')
     .replaceAll(/[\p{M}\p{Cf}]/gu, '')
     .toLowerCase();
+
+/** Finds the texts that have every typed word. */
+export function searchFor(typed: string): (text: string) => boolean {
+  const words = plain(typed).split(/\s+/).filter(Boolean);
+  return (text) => words.every((word) => plain(text).includes(word));
+}
 
 const stateRanks: Record<BoardCell['state'], number> = {
   met: 0,

@@ -50,7 +50,7 @@ export function MakeCohort({ sources, copy }: { sources: readonly CopySource[]; 
             name="source"
             defaultValue={source?.id}
             key={typed['source']}
-            onChange={({ target }) => setChosen(target.value)}
+            onChoose={setChosen}
             aria-describedby={`${id}-hint`}
           >
             <option value="">The standard course</option>

@@ -9,29 +9,19 @@ import { AskFirst } from '#ui/controls/ask-first.tsx';
 import { Moment } from '#ui/time/moment.tsx';
 import { staffRights } from './appoint-instructor.tsx';
 
-interface Member {
-  id: string;
-  name: string;
-  email: string;
-  role: 'learner' | 'instructor' | 'assistant';
-  joinedMs: number;
-  removed: boolean;
-  /** A learner who has not agreed that their grades stay with the cohort. */
-  earlierTerms: boolean;
-}
-
 /** A member on the way to the browser. The names of the fields would double the size of a large cohort's list. */
 export type PackedMember = [
   id: string,
   name: string,
   email: string,
-  role: Member['role'],
+  role: 'learner' | 'instructor' | 'assistant',
   joinedMs: number,
   removed: boolean,
+  /** A learner who has not agreed that their grades stay with the cohort. */
   earlierTerms: 0 | 1,
 ];
 
-const unpack = ([id, name, email, role, joinedMs, removed, earlierTerms]: PackedMember): Member => ({
+const unpack = ([id, name, email, role, joinedMs, removed, earlierTerms]: PackedMember) => ({
   id,
   name,
   email,
@@ -102,7 +92,7 @@ export function Members({ cohort, count, members, own, leads }: MembersProps) {
 
 interface ChangeProps {
   cohort: string;
-  member: Member;
+  member: ReturnType<typeof unpack>;
   onDone: (message: string) => void;
 }
 

@@ -1,13 +1,31 @@
-/** A native select in the site's look, which fills its column. */
+/** Native selects in the site's look. */
 import { ChevronDown } from 'lucide-react';
 import type { ComponentProps } from 'react';
+import { visibleText } from '#content/words/visible-text.ts';
 import { smallIcon } from '#ui/signs/icon.ts';
 
-export function Select(props: ComponentProps<'select'>) {
-  return (
-    <span className="select w-full">
-      <select className="w-full min-w-0 truncate" {...props} />
-      <ChevronDown {...smallIcon} />
-    </span>
-  );
+interface SelectProps extends ComponentProps<'select'> {
+  /** The classes of the box around it, which otherwise fills its column. */
+  box?: string;
+  onChoose?: (value: string) => void;
 }
+
+export const Select = ({ box = 'w-full', onChoose, ...select }: SelectProps) => (
+  <span className={`select ${box}`}>
+    <select className="w-full min-w-0 truncate" onChange={({ target }) => onChoose?.(target.value)} {...select} />
+    <ChevronDown {...smallIcon} />
+  </span>
+);
+
+/** Shows nothing in a cohort without sections. */
+export const SectionSelect = ({ sections, ...select }: SelectProps & { sections: readonly string[] }) =>
+  sections.length > 0 && (
+    <Select aria-label="Section" {...select}>
+      <option value="">All sections</option>
+      {sections.map((section) => (
+        <option key={section} value={section}>
+          {visibleText(section)}
+        </option>
+      ))}
+    </Select>
+  );

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { grouped } from '#contract/text/counted.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
-import { plain } from '../_board/board-view.ts';
+import { searchFor } from '../_board/board-view.ts';
 import { datesWords, hasUnusedWindow, type Holder } from './holders.ts';
 
 interface HolderListProps {
@@ -18,11 +18,10 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
   const search = useRef<HTMLInputElement>(null);
   const [find, setFind] = useState('');
   useEffect(() => search.current?.focus(), []);
-  const words = plain(find).split(/\s+/).filter(Boolean);
+  const isSearching = find.trim() !== '';
+  const finds = searchFor(find);
   const found = holders.filter((one) =>
-    words.length === 0
-      ? one.window !== null || 'section' in one.for
-      : words.every((word) => plain(`${one.name} ${one.detail}`).includes(word)),
+    isSearching ? finds(`${one.name} ${one.detail}`) : one.window !== null || 'section' in one.for,
   );
   const chooseTheOnly = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' || event.nativeEvent.isComposing || found.length !== 1) return;
@@ -67,7 +66,7 @@ export function HolderList({ holders, windows, onChoose }: HolderListProps) {
         ))}
         {found.length === 0 && (
           <li className="px-1 py-3 text-ink-2">
-            {words.length > 0
+            {isSearching
               ? 'Nobody matches.'
               : windows.sections
                 ? 'Everyone has the usual dates. Find a learner to give them others. Sections come from the roster.'

@@ -1,7 +1,7 @@
 'use client';
 /** One section's or learner's other dates. For a learner who has sat an exam, they are a resit. */
 import { useEffect, useId, useRef, useState, useTransition, type SubmitEvent } from 'react';
-import { fieldOf } from '#content/course/terms.ts';
+import { fieldOf, type DateName } from '#content/course/terms.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import type { Preview } from '#contract/teaching/point-changes.ts';
@@ -11,7 +11,6 @@ import { counted } from '#contract/text/counted.ts';
 import { wallWords } from '#contract/text/wall-time.ts';
 import { removeOtherWindow, setOtherWindow } from '#server/summaries/other-window/actions.ts';
 import type { WindowChanged } from '#server/summaries/other-window/change-window.ts';
-import type { DateName } from '#server/summaries/other-window/other-dates.ts';
 import type { Windows } from '#server/summaries/other-window/select-windows.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';

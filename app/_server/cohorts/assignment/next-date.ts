@@ -1,4 +1,5 @@
 /** Picks the date of a kata that matters to a learner now. Pure. */
+import type { DateName } from '#content/course/terms.ts';
 import type { Lateness } from '#content/course/window.ts';
 import type { RequirementStanding } from '#content/standing/standing.ts';
 
@@ -14,7 +15,7 @@ export interface DateAt {
 }
 
 /** How a learner stands with one homework's dates. `owed`: some of the work is not submitted yet. */
-export interface DatedWork extends Record<'opens' | 'due' | 'closes', DateAt | null> {
+export interface DatedWork extends Record<DateName, DateAt | null> {
   label: string | null;
   phase: 'early' | 'open' | 'closed';
   owed: boolean;
@@ -45,7 +46,7 @@ export function nextDateOf(all: readonly DatedWork[], lock: DateAt | null, nowMs
   const due = earliest(ahead.map((one) => one.due));
   if (lock !== null) return { kind: 'locked', due, closes: null, label: null, ...lock };
 
-  const first = (kind: NextDate['kind'], some: readonly DatedWork[], name: 'opens' | 'due' | 'closes') => {
+  const first = (kind: NextDate['kind'], some: readonly DatedWork[], name: DateName) => {
     const date = earliest(some.map((one) => one[name]));
     const work = some.find((one) => one[name] === date);
     if (!date || !work) return null;

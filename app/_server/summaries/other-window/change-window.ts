@@ -1,4 +1,5 @@
 /** Sets and removes an assignment's other dates. Each request is safe to repeat. */
+import { dateNames } from '#content/course/terms.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import type { NewWindow, WindowKey } from '#contract/teaching/other-window.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -12,7 +13,7 @@ import { readChanges, requireConfirmation, scoringOf, type Unconfirmed } from '#
 import { refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { holdWindow, type Held } from './hold-window.ts';
-import { allDates, faultIn, type OtherDates } from './other-dates.ts';
+import { faultIn, type OtherDates } from './other-dates.ts';
 
 /** `moved` says whose points rose, or whose clocks were extended. */
 export type WindowChanged = { kind: 'done'; moved?: string | undefined } | Refused | Unconfirmed;
@@ -29,7 +30,7 @@ export const setWindow = (actor: Actor, given: NewWindow): Promise<WindowChanged
     if (resit < sitting)
       return refused(`Nothing was saved, because ${name} has already sat this exam. Only a resit lets them sit again.`);
     if (resit > sitting) return refused('Only a learner who has sat the exam can resit it.');
-    if (window?.sitting === sitting && allDates.every((date) => window[date] === given[date])) return { kind: 'done' };
+    if (window?.sitting === sitting && dateNames.every((date) => window[date] === given[date])) return { kind: 'done' };
     if (assignment.supervised && closes! < wallAt(now().getTime(), course.zone))
       return refused('This window is already over. Enter a later close.');
 

@@ -1,7 +1,6 @@
 /** Which other dates an assignment can have, and which of the stored ones apply. Pure. */
 import type { Assignment, WallDates } from '#content/course/course.ts';
-
-export type DateName = keyof WallDates;
+import { dateNames, type DateName } from '#content/course/terms.ts';
 
 export interface OtherDates extends WallDates {
   /** The exam's sitting that they are for. */
@@ -10,16 +9,14 @@ export interface OtherDates extends WallDates {
 
 type Kind = Pick<Assignment, 'supervised' | 'earlier'>;
 
-export const allDates: readonly DateName[] = ['opens', 'due', 'closes'];
-
 /** Those that have an effect. */
 export function dateNamesOf({ supervised, earlier }: Kind): readonly DateName[] {
   if (supervised) return ['opens', 'closes'];
-  return earlier ? ['due'] : allDates;
+  return earlier ? ['due'] : dateNames;
 }
 
 /** Each date from the first of the windows that has it. */
-export function firstDates(windows: readonly WallDates[], names = allDates): WallDates {
+export function firstDates(windows: readonly WallDates[], names: readonly DateName[] = dateNames): WallDates {
   const dateOf = (name: DateName): string | null =>
     names.includes(name) ? (windows.find((one) => one[name] !== null)?.[name] ?? null) : null;
   return { opens: dateOf('opens'), due: dateOf('due'), closes: dateOf('closes') };
@@ -38,7 +35,7 @@ export function applyingDates(windows: readonly OtherDates[], assignment: Kind):
 /** Why the dates cannot be saved, or null. `inherited` has those that apply where `given` has none. */
 export function faultIn(given: WallDates, inherited: WallDates, assignment: Kind): string | null {
   const names = dateNamesOf(assignment);
-  const entered = allDates.filter((name) => given[name] !== null);
+  const entered = dateNames.filter((name) => given[name] !== null);
   if (assignment.supervised && entered.join() !== names.join())
     return 'An exam needs an opening and a close, and has no due time.';
   if (entered.length === 0) return 'Enter at least one date.';

@@ -1,5 +1,6 @@
 /** What the dialog for an assignment's other dates shows. */
 import { findAssignment, type WallDates } from '#content/course/course.ts';
+import type { DateName } from '#content/course/terms.ts';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { now } from '#domain/clock.ts';
@@ -10,7 +11,7 @@ import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { archived, notSet } from '../adjustment/hold-grades.ts';
-import { dateNamesOf, firstDates, type DateName } from './other-dates.ts';
+import { dateNamesOf, firstDates } from './other-dates.ts';
 import { readLearnerHolders, readSectionHolders, type LearnerHolder, type SectionHolder } from './read-holders.ts';
 
 export interface Windows {

@@ -5,9 +5,8 @@ import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { selectCohortWins } from '#server/work/level/cohort-wins.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { KeepFresh } from '#ui/browser/keep-fresh.tsx';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
-import { SubpageHead } from '../../_cohort/subpage-head.tsx';
+import { Subpage } from '../../_cohort/subpage.tsx';
 import { ByLearner, ByLevel } from './win-tables.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
@@ -20,24 +19,20 @@ export default async function CohortWinsPage({ params }: { params: Promise<{ id:
   if (cohort === null) notFound();
   const wins = await selectCohortWins(actor, cohort);
   return (
-    <>
-      <TopBar person={actor} />
+    <Subpage actor={actor} cohort={cohort} title="Levels won">
       <KeepFresh />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <SubpageHead cohort={cohort} title="Levels won" />
-        <p className="mt-1 max-w-[68ch] text-ink-2">
-          In Break it, learners who have passed a kata play the network against programs with one bug each. To play a
-          level together, open it and choose Show in class. Its program is nearly a solution.
-        </p>
-        <div className="mt-6 grid grid-cols-[minmax(0,2fr)_minmax(0,1fr)] items-start gap-x-16 gap-y-8 max-wide:grid-cols-1">
-          <div className="grid gap-8">
-            {wins.katas.map((kata) => (
-              <ByLevel key={kata.kata} {...kata} sharing={wins.sharing} />
-            ))}
-          </div>
-          <ByLearner {...wins} cohort={cohort} />
+      <p className="mt-1 max-w-[68ch] text-ink-2">
+        In Break it, learners who have passed a kata play the network against programs with one bug each. To play a
+        level together, open it and choose Show in class. Its program is nearly a solution.
+      </p>
+      <div className="mt-6 grid grid-cols-[minmax(0,2fr)_minmax(0,1fr)] items-start gap-x-16 gap-y-8 max-wide:grid-cols-1">
+        <div className="grid gap-8">
+          {wins.katas.map((kata) => (
+            <ByLevel key={kata.kata} {...kata} sharing={wins.sharing} />
+          ))}
         </div>
-      </main>
-    </>
+        <ByLearner {...wins} cohort={cohort} />
+      </div>
+    </Subpage>
   );
 }

@@ -2,12 +2,10 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { ChangeList } from '#app/(teach)/_changes/change-list.tsx';
-import { visibleText } from '#content/words/visible-text.ts';
 import { selectOptionalCohortChanges } from '#server/cohorts/change/queries.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { Link } from '#ui/controls/link.tsx';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
+import { Subpage } from '../../_cohort/subpage.tsx';
 
 interface CohortChangesPageProps {
   params: Promise<{ id: string }>;
@@ -25,18 +23,9 @@ export default async function CohortChangesPage({ params, searchParams }: Cohort
   const found = await selectOptionalCohortChanges(actor, id, after);
   if (found === null) notFound();
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <p className="mb-1 text-13">
-          <Link href={`/cohorts/${id}`}>
-            <bdi>{visibleText(found.cohort.name)}</bdi>
-          </Link>
-        </p>
-        <h1>Changes</h1>
-        <p className="mt-1 text-ink-2">Who changed what in this cohort, newest first.</p>
-        <ChangeList {...found.page} path={`/cohorts/${id}/changes`} withCohort={false} />
-      </main>
-    </>
+    <Subpage actor={actor} cohort={{ id, name: found.cohort.name }} title="Changes">
+      <p className="mt-1 text-ink-2">Who changed what in this cohort, newest first.</p>
+      <ChangeList {...found.page} path={`/cohorts/${id}/changes`} withCohort={false} />
+    </Subpage>
   );
 }

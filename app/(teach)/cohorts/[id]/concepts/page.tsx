@@ -4,11 +4,10 @@ import { notFound } from 'next/navigation';
 import { listSharing, selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { listMissedConcepts } from '#server/summaries/board/concepts.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { EmptyRing } from '#ui/signs/empty-ring.tsx';
 import { MissedTable } from '#ui/spotting/missed-table.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
-import { SubpageHead } from '../../_cohort/subpage-head.tsx';
+import { Subpage } from '../../_cohort/subpage.tsx';
 
 export async function generateMetadata({ params }: { params: Promise<{ id: string }> }): Promise<Metadata> {
   return cohortTitle((await params).id, 'Concepts missed');
@@ -20,26 +19,22 @@ export default async function CohortConceptsPage({ params }: { params: Promise<{
   if (cohort === null) notFound();
   const missed = await listMissedConcepts(await listSharing(cohort));
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <SubpageHead cohort={cohort} title="Concepts missed" />
-        <p className="mt-1 max-w-[68ch] text-ink-2">
-          Results from the spotting drill, where learners read a short outage story and name the concept behind it.
+    <Subpage actor={actor} cohort={cohort} title="Concepts missed">
+      <p className="mt-1 max-w-[68ch] text-ink-2">
+        Results from the spotting drill, where learners read a short outage story and name the concept behind it.
+      </p>
+      {missed.length === 0 ? (
+        <p className="mt-8 flex items-center gap-4 text-ink-2">
+          <EmptyRing size={48} />
+          {cohort.archived
+            ? 'This cohort is archived. Restore it to see learners’ work.'
+            : 'No answers yet from learners who share their work.'}
         </p>
-        {missed.length === 0 ? (
-          <p className="mt-8 flex items-center gap-4 text-ink-2">
-            <EmptyRing size={48} />
-            {cohort.archived
-              ? 'This cohort is archived. Restore it to see learners’ work.'
-              : 'No answers yet from learners who share their work.'}
-          </p>
-        ) : (
-          <div className="mt-5 max-w-[60rem]">
-            <MissedTable missed={missed} />
-          </div>
-        )}
-      </main>
-    </>
+      ) : (
+        <div className="mt-5 max-w-[60rem]">
+          <MissedTable missed={missed} />
+        </div>
+      )}
+    </Subpage>
   );
 }

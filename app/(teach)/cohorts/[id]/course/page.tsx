@@ -4,9 +4,8 @@ import { notFound } from 'next/navigation';
 import { catalogue } from '#content/catalogue.ts';
 import { selectOptionalCourse } from '#server/cohorts/assignment/select-course.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
-import { SubpageHead } from '../../_cohort/subpage-head.tsx';
+import { Subpage } from '../../_cohort/subpage.tsx';
 import { AssignmentLinks } from './_course/assignment-links.tsx';
 import { Assignments } from './_course/assignments.tsx';
 import { listedKata } from './_course/listed-kata.ts';
@@ -32,26 +31,22 @@ export default async function CoursePage({ params, searchParams }: CoursePagePro
     .filter(({ isSet }) => isSet)
     .map((entry) => [entry.id, <AssignmentLinks key={entry.id} cohort={cohort.id} entry={entry} />] as const);
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <SubpageHead cohort={cohort} title="Course" />
-        {!editable && (
-          <p className="mt-1 max-w-[80ch] text-ink-2">
-            {cohort.archived
-              ? 'This cohort is archived. Until it is restored, nobody can change this course, and learners don’t see it.'
-              : 'As an assistant, you can read this course but not change it.'}
-          </p>
-        )}
-        <Assignments
-          course={course}
-          katas={catalogue.map(listedKata)}
-          links={Object.fromEntries(links)}
-          editable={editable}
-          edit={String((await searchParams).edit ?? '')}
-        />
-        <Settings course={course} editable={editable} />
-      </main>
-    </>
+    <Subpage actor={actor} cohort={cohort} title="Course">
+      {!editable && (
+        <p className="mt-1 max-w-[80ch] text-ink-2">
+          {cohort.archived
+            ? 'This cohort is archived. Until it is restored, nobody can change this course, and learners don’t see it.'
+            : 'As an assistant, you can read this course but not change it.'}
+        </p>
+      )}
+      <Assignments
+        course={course}
+        katas={catalogue.map(listedKata)}
+        links={Object.fromEntries(links)}
+        editable={editable}
+        edit={String((await searchParams).edit ?? '')}
+      />
+      <Settings course={course} editable={editable} />
+    </Subpage>
   );
 }

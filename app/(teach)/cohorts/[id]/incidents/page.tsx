@@ -5,9 +5,8 @@ import { selectOptionalCohortIncidents } from '#server/cohorts/incident/select-c
 import { selectIncidentTitles } from '#server/cohorts/incident/titles.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
 import { incidentName, incidentTitle } from '#ui/prose/incident-name.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
-import { SubpageHead } from '../../_cohort/subpage-head.tsx';
+import { Subpage } from '../../_cohort/subpage.tsx';
 import { ChoiceForm } from './_incidents/choice-form.tsx';
 
 interface IncidentsPageProps {
@@ -31,23 +30,19 @@ export default async function IncidentsPage({ params }: IncidentsPageProps) {
     edit: own && cohort.leads ? `/cohorts/${cohort.id}/incidents/${own.id}` : null,
   }));
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <SubpageHead cohort={cohort} title="Incidents" />
-        <p className="mt-1 max-w-[68ch] text-ink-2">
-          {cohort.archived
-            ? 'This cohort is archived. Until you restore it, you can’t change its incidents, and learners don’t see them.'
-            : 'Learners earn the postmortem’s points by analysing two of the ticked incidents. The others count only towards the completion standard.'}
-        </p>
-        <ChoiceForm
-          cohort={cohort.id}
-          rows={rows}
-          personal={personal}
-          analysesFromElsewhere={analysesFromElsewhere}
-          readOnly={cohort.archived || !cohort.leads}
-        />
-      </main>
-    </>
+    <Subpage actor={actor} cohort={cohort} title="Incidents">
+      <p className="mt-1 max-w-[68ch] text-ink-2">
+        {cohort.archived
+          ? 'This cohort is archived. Until you restore it, you can’t change its incidents, and learners don’t see them.'
+          : 'Learners earn the postmortem’s points by analysing two of the ticked incidents. The others count only towards the completion standard.'}
+      </p>
+      <ChoiceForm
+        cohort={cohort.id}
+        rows={rows}
+        personal={personal}
+        analysesFromElsewhere={analysesFromElsewhere}
+        readOnly={cohort.archived || !cohort.leads}
+      />
+    </Subpage>
   );
 }

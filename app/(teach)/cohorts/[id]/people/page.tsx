@@ -9,11 +9,10 @@ import { listPeople } from '#server/cohorts/roster/queries.ts';
 import { signUpSetting } from '#server/settings.ts';
 import { selectOptionalPulse } from '#server/summaries/board/pulse.ts';
 import { requireTeacher } from '#server/work/review/teaching.ts';
-import { TopBar } from '#ui/shell/top-bar.tsx';
 import { cohortTitle } from '../../_cohort/cohort-title.ts';
 import { JoinCode } from '../../_cohort/join-code.tsx';
 import { LiveCohort } from '../../_cohort/live-cohort.tsx';
-import { SubpageHead } from '../../_cohort/subpage-head.tsx';
+import { Subpage } from '../../_cohort/subpage.tsx';
 import { PeopleDesk } from './_import/people-desk.tsx';
 import { LinksTable } from './_links/links-table.tsx';
 
@@ -34,46 +33,42 @@ export default async function PeoplePage({ params }: { params: Promise<{ id: str
   const rows = mails ? await withDeliveries(cohort.id, learners) : learners;
   const joined = learners.filter(({ place }) => place === 'learner').length;
   return (
-    <>
-      <TopBar person={actor} />
-      <main id="main" tabIndex={-1} className="page outline-none">
-        <SubpageHead cohort={cohort} title="People" />
-        <p className="mt-1 mb-4 max-w-[68ch] text-ink-2">
-          {learners.length > 0 && `${joined} of ${learners.length} have joined. `}
-          {!mailIsOn() && 'This site doesn’t send email. '}Everyone gets a personal link
-          {mails ? ', which you can email or copy.' : ' for you to send them.'}{' '}
-          {learners.length > 0 && !cohort.archived && (
-            <a href="#add" className="wide:hidden">
-              Add people
-            </a>
-          )}
-        </p>
-        {cohort.archived ? (
-          <p className="note">
-            This cohort is archived, so its invitation links don’t work. Restore it to invite people.
-          </p>
-        ) : (
-          <PeopleDesk
-            cohort={cohort.id}
-            account={actor.id}
-            mails={mails}
-            people={JSON.stringify(people)}
-            links={learners.length > 0 && <LinksTable cohort={cohort.id} people={JSON.stringify(rows)} />}
-            aside={
-              <section className="mt-8">
-                <h2 className="mb-2">Or share one join code</h2>
-                <JoinCode code={showJoinCode(cohort.joinCode!)} link={`/join/${cohort.joinCode}`} />
-                {signUpSetting() === 'closed' && (
-                  <p className="mt-2 text-13 text-ink-2">
-                    Sign-up is closed, so the code works only for people who already have an account.
-                  </p>
-                )}
-              </section>
-            }
-          />
+    <Subpage actor={actor} cohort={cohort} title="People">
+      <p className="mt-1 mb-4 max-w-[68ch] text-ink-2">
+        {learners.length > 0 && `${joined} of ${learners.length} have joined. `}
+        {!mailIsOn() && 'This site doesn’t send email. '}Everyone gets a personal link
+        {mails ? ', which you can email or copy.' : ' for you to send them.'}{' '}
+        {learners.length > 0 && !cohort.archived && (
+          <a href="#add" className="wide:hidden">
+            Add people
+          </a>
         )}
-      </main>
+      </p>
+      {cohort.archived ? (
+        <p className="note">
+          This cohort is archived, so its invitation links don’t work. Restore it to invite people.
+        </p>
+      ) : (
+        <PeopleDesk
+          cohort={cohort.id}
+          account={actor.id}
+          mails={mails}
+          people={JSON.stringify(people)}
+          links={learners.length > 0 && <LinksTable cohort={cohort.id} people={JSON.stringify(rows)} />}
+          aside={
+            <section className="mt-8">
+              <h2 className="mb-2">Or share one join code</h2>
+              <JoinCode code={showJoinCode(cohort.joinCode!)} link={`/join/${cohort.joinCode}`} />
+              {signUpSetting() === 'closed' && (
+                <p className="mt-2 text-13 text-ink-2">
+                  Sign-up is closed, so the code works only for people who already have an account.
+                </p>
+              )}
+            </section>
+          }
+        />
+      )}
       {!cohort.archived && <LiveCohort cohort={id} pulse={pulse} />}
-    </>
+    </Subpage>
   );
 }

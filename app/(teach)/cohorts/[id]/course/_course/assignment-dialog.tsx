@@ -1,8 +1,8 @@
 'use client';
 /** The form for one assignment. Its fields follow from content/course/terms.ts. */
-import { ChevronDown } from 'lucide-react';
 import { useId, useState, type SubmitEvent } from 'react';
 import { flushSync } from 'react-dom';
+import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
 import { isApplying, termNames } from '#content/course/terms.ts';
 import { zoneWords } from '#contract/teaching/zones.ts';
 import { saveAssignment, setAssignmentInCourse } from '#server/cohorts/assignment/actions.ts';
@@ -10,7 +10,6 @@ import type { Entry, ManagedCourse } from '#server/cohorts/assignment/select-cou
 import { Button } from '#ui/controls/button.tsx';
 import { Modal } from '#ui/controls/modal.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { smallIcon } from '#ui/signs/icon.ts';
 import { WithCode } from '#ui/text/with-code.tsx';
 import type { ListedKata } from './listed-kata.ts';
 import { notesOn } from './notes.ts';
@@ -61,23 +60,15 @@ export function AssignmentDialog({ course, katas, entry, onClose }: AssignmentDi
                 <label htmlFor={`${id}-kata`} className="field-label">
                   Kata
                 </label>
-                <span className="select max-w-full">
-                  <select
-                    id={`${id}-kata`}
-                    className="min-w-0"
-                    value={kata.slug}
-                    onChange={({ target }) => choose(target.value)}
-                  >
-                    {katas
-                      .filter(({ status }) => status === 'open')
-                      .map(({ slug, title }) => (
-                        <option key={slug} value={slug}>
-                          {title}
-                        </option>
-                      ))}
-                  </select>
-                  <ChevronDown {...smallIcon} />
-                </span>
+                <Select id={`${id}-kata`} box="max-w-full" className="min-w-0" value={kata.slug} onChoose={choose}>
+                  {katas
+                    .filter(({ status }) => status === 'open')
+                    .map(({ slug, title }) => (
+                      <option key={slug} value={slug}>
+                        {title}
+                      </option>
+                    ))}
+                </Select>
               </div>
             )}
             {termNames

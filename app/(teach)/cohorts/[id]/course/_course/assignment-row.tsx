@@ -1,6 +1,6 @@
 /** One assignment in the course's list. */
 import { useId, type ReactNode } from 'react';
-import { fieldOf } from '#content/course/terms.ts';
+import { dateNames, fieldOf } from '#content/course/terms.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { languageTraits } from '#contract/language/languages.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -25,7 +25,7 @@ export function AssignmentRow({ entry: { id, terms, earlier }, kataTitle, today,
     terms.languages.map((one) => languageTraits[one].name).join(', '),
     earlier?.locked && 'locked until it opens',
   ];
-  const dates = (['opens', 'due', 'closes'] as const).filter((name) => terms[name] !== null);
+  const dates = dateNames.filter((name) => terms[name] !== null);
   return (
     <li
       data-assignment={id}

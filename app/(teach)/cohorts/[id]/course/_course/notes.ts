@@ -1,5 +1,5 @@
 /** What an instructor should know about an assignment's terms before saving them. Pure. Code is in backticks. */
-import type { Terms } from '#content/course/terms.ts';
+import { dateNames, type DateName, type Terms } from '#content/course/terms.ts';
 import { momentOf, oddHourOf, wallAt } from '#contract/teaching/moment-of.ts';
 import { ranOutWords } from '#contract/teaching/reopening.ts';
 import { shortWindowWords } from '#contract/teaching/window-length.ts';
@@ -25,13 +25,11 @@ export function notesOn(terms: Terms, editing: Editing): string[] {
   const { course, kata, entry } = editing;
   const unstaged = course.unstaged.get(kata.slug);
   const others = entry && course.uses.get(entry.id)?.otherWindows;
-  const isMoved = (['opens', 'due', 'closes', 'examMinutes'] as const).some(
-    (name) => terms[name] !== entry?.terms[name],
-  );
+  const isMoved = [...dateNames, 'examMinutes' as const].some((name) => terms[name] !== entry?.terms[name]);
   const isTurned = terms.supervised !== entry?.terms.supervised;
   return [
     earlierNote(terms, editing),
-    ...(['opens', 'due', 'closes'] as const).map((name) => oddHourNote(terms[name], name, course.zone)),
+    ...dateNames.map((name) => oddHourNote(terms[name], name, course.zone)),
     ...(terms.supervised ? [...secrecyNotes(terms, editing), ...examNotes(terms, editing)] : []),
     (isMoved || isTurned) &&
       others &&
@@ -55,7 +53,7 @@ function earlierNote({ supervised, opens, closes }: Terms, { kata, entry }: Edit
   return listed && `This assignment is from an earlier version, so if you save a change, ${listed}.`;
 }
 
-function oddHourNote(wall: string | null, name: 'opens' | 'due' | 'closes', zone: string): Note {
+function oddHourNote(wall: string | null, name: DateName, zone: string): Note {
   const odd = wall && oddHourOf(wall, zone, name === 'opens' ? 'opens' : 'due');
   if (!odd) return null;
   return odd.kind === 'twice'

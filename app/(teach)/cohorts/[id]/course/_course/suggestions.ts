@@ -1,5 +1,6 @@
 /** What the form fills in by itself, so that an exam needs little more than its opening. Pure. */
 import { isTaken } from '#content/course/faults.ts';
+import type { DateName } from '#content/course/terms.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
 import { arrivalMinutes, closeAfter } from '#contract/teaching/window-length.ts';
 import { dayMs } from '#contract/time-units.ts';
@@ -21,7 +22,7 @@ export function freeTitle(wanted: string, titles: readonly string[], number = 1)
   return isTaken(title, titles) ? freeTitle(wanted, titles, number + 1) : title;
 }
 
-const wallOf = (draft: Draft, name: 'opens' | 'due' | 'closes') => (valueOf(draft, name) ?? '') as string;
+const wallOf = (draft: Draft, name: DateName) => (valueOf(draft, name) ?? '') as string;
 
 /** Fields are empty or invalid between two keys, and the close must still follow afterwards. */
 const lengthOf = (draft: Draft): number => (Number(valueOf(draft, 'examMinutes')) || 0) + arrivalMinutes;

@@ -3,6 +3,7 @@ import type { CSSProperties } from 'react';
 import { counted } from '#contract/text/counted.ts';
 import type { Bar } from '#server/summaries/results/distribution.ts';
 import type { Results } from '#server/summaries/results/select-results.ts';
+import { Fact } from '#ui/history/fact.tsx';
 
 export function Points({ assignment, distribution, unshared }: Results) {
   const { bars, graded, median, late, overdue, absent, undecided } = distribution;
@@ -20,17 +21,13 @@ export function Points({ assignment, distribution, unshared }: Results) {
   return (
     <>
       <dl className="facts mt-3">
-        <div>
-          <dt>Median</dt>
-          <dd>
-            {median ?? '–'} <span className="unit text-13 font-normal">of {assignment.points}</span>
-          </dd>
-        </div>
+        <Fact name="Median">
+          {median ?? '–'} <span className="unit text-13 font-normal">of {assignment.points}</span>
+        </Fact>
         {[{ name: 'Counted', count: graded }, ...others].map(({ name, count }) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{count}</dd>
-          </div>
+          <Fact key={name} name={name}>
+            {count}
+          </Fact>
         ))}
       </dl>
       {graded > 0 && <Histogram bars={bars} />}

@@ -2,7 +2,7 @@
 import { SubpageHead } from '#app/(teach)/cohorts/_cohort/subpage-head.tsx';
 import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
 import { findKata } from '#content/catalogue.ts';
-import { fieldOf } from '#content/course/terms.ts';
+import { dateNames, fieldOf } from '#content/course/terms.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { placeOf } from '#contract/teaching/zones.ts';
 import { counted } from '#contract/text/counted.ts';
@@ -15,7 +15,7 @@ import { Link } from '#ui/controls/link.tsx';
 
 export function ResultsHead({ cohort, assignment }: Results) {
   const { id, kata, title, points, supervised } = assignment;
-  const dates = (['opens', 'due', 'closes'] as const).flatMap((name) => {
+  const dates = dateNames.flatMap((name) => {
     const wall = assignment[name];
     return wall === null ? [] : `${fieldOf(name).label} ${wallWords(wall, now().toISOString())}`;
   });

@@ -1,5 +1,5 @@
 /** Sorts the room's learners into groups, with those who need an instructor first. Pure. */
-import { plain } from '#app/(teach)/cohorts/_board/board-view.ts';
+import { searchFor } from '#app/(teach)/cohorts/_board/board-view.ts';
 import { listsSection } from '#contract/roster/sections.ts';
 import type { Done, Writing } from '#server/summaries/room/place.ts';
 import type { RoomRow } from '#server/summaries/room/room-row.ts';
@@ -39,9 +39,6 @@ export interface Filter {
 type Person = Pick<RoomRow, 'name' | 'section'>;
 
 export function matching<One extends Person>(people: readonly One[], { section, find }: Filter): One[] {
-  const words = plain(find).split(/\s+/).filter(Boolean);
-  return people.filter(
-    (one) =>
-      (section === '' || listsSection(one.section, section)) && words.every((word) => plain(one.name).includes(word)),
-  );
+  const finds = searchFor(find);
+  return people.filter((one) => (section === '' || listsSection(one.section, section)) && finds(one.name));
 }

@@ -1,6 +1,6 @@
 'use client';
 /** One group of the room's learners. Rows come and go, so each button only opens a dialog that names its learner. */
-import { useState } from 'react';
+import { useFirst } from '#app/(teach)/cohorts/_activity/use-first.tsx';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { RoomRow } from '#server/summaries/room/room-row.ts';
@@ -24,7 +24,7 @@ interface Setting {
 const firstRows = 20;
 
 export function LearnerGroup({ group, rows, ...setting }: Setting & { group: Group; rows: readonly RoomRow[] }) {
-  const [all, setAll] = useState(false);
+  const { shown, showAll } = useFirst(rows, firstRows, { className: 'mt-2' });
   if (rows.length === 0) return null;
   return (
     <section aria-labelledby={group}>
@@ -35,15 +35,11 @@ export function LearnerGroup({ group, rows, ...setting }: Setting & { group: Gro
         {group === 'silent' && <span className="text-12 text-ink-3">no contact with their browser for a minute</span>}
       </div>
       <ul className="room-rows">
-        {(all ? rows : rows.slice(0, firstRows)).map((row) => (
+        {shown.map((row) => (
           <LearnerLine key={row.id} row={row} {...setting} />
         ))}
       </ul>
-      {rows.length > firstRows && (
-        <Button className="mt-2" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? 'Show fewer' : `Show all ${rows.length}`}
-        </Button>
-      )}
+      {showAll}
     </section>
   );
 }

@@ -3,13 +3,13 @@
 import { useState } from 'react';
 import { MinutesDialog } from '#app/(teach)/cohorts/_activity/minutes-dialog.tsx';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
+import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';
 import { minuteMs } from '#contract/time-units.ts';
 import { reopenExams } from '#server/summaries/room/actions.ts';
 import { listedNames } from '#ui/text/listed-names.ts';
-import { Choice } from './choice.tsx';
 import type { DoneRow } from './groups.ts';
 import { LearnerName } from './learner-name.tsx';
 
@@ -94,14 +94,14 @@ export function ReopenMany({
       </p>
       <p className="mt-2 flex flex-wrap items-center gap-2 text-ink-2">
         from
-        <Choice data-first-focus required aria-label="Ran out from" value={from} onChoose={setFrom}>
+        <Select box="max-w-44" data-first-focus required aria-label="Ran out from" value={from} onChoose={setFrom}>
           <option value="">Choose a time</option>
           {options}
-        </Choice>
+        </Select>
         to
-        <Choice aria-label="Ran out up to" value={to} onChoose={setTo}>
+        <Select box="max-w-44" aria-label="Ran out up to" value={to} onChoose={setTo}>
           {options}
-        </Choice>
+        </Select>
       </p>
       <ul className="lines mt-3 max-h-44 overflow-y-auto border-y border-line px-1 empty:hidden">
         {ended.map((row) => (

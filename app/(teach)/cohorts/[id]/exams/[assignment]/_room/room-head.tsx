@@ -12,6 +12,7 @@ import { roomAddress } from '#server/summaries/room/address.ts';
 import type { Room } from '#server/summaries/room/select-room.ts';
 import { buttonClass } from '#ui/controls/button.tsx';
 import { Link } from '#ui/controls/link.tsx';
+import { Fact } from '#ui/history/fact.tsx';
 
 const phaseWords = { upcoming: 'not open yet', open: 'open now', closed: 'closed' };
 
@@ -47,14 +48,9 @@ export function RoomHead({ room }: { room: Room }) {
         )}
       </div>
       <dl className="facts">
-        <div>
-          <dt>
-            {rows.some((row) => row.window !== null) ? 'Usual window' : 'Window'}, {phaseWords[phase]}
-          </dt>
-          <dd>
-            {zoneClock(zone, nowMs).window(window)} <span className="text-ink-3">{zone.replaceAll('_', ' ')}</span>
-          </dd>
-        </div>
+        <Fact name={`${rows.some((row) => row.window !== null) ? 'Usual window' : 'Window'}, ${phaseWords[phase]}`}>
+          {zoneClock(zone, nowMs).window(window)} <span className="text-ink-3">{zone.replaceAll('_', ' ')}</span>
+        </Fact>
         <div className="min-w-0">
           <dt>Room code</dt>
           <dd>
@@ -67,26 +63,20 @@ export function RoomHead({ room }: { room: Room }) {
             )}
           </dd>
         </div>
-        <div>
-          <dt>Kata</dt>
-          <dd>
-            {/* The hall may see this page on a projector, for the room code. */}
-            {exam.examNamed ? (
-              kata
-            ) : (
-              <details>
-                <summary className="cursor-pointer text-ai">Show</summary>
-                {kata}
-              </details>
-            )}
-          </dd>
-        </div>
-        <div>
-          <dt>Rules</dt>
-          <dd>
-            {rulesOf(exam)}. {cohort.leads && <Link href={`/cohorts/${cohort.id}/course?edit=${exam.id}`}>Change</Link>}
-          </dd>
-        </div>
+        <Fact name="Kata">
+          {/* The hall may see this page on a projector, for the room code. */}
+          {exam.examNamed ? (
+            kata
+          ) : (
+            <details>
+              <summary className="cursor-pointer text-ai">Show</summary>
+              {kata}
+            </details>
+          )}
+        </Fact>
+        <Fact name="Rules">
+          {rulesOf(exam)}. {cohort.leads && <Link href={`/cohorts/${cohort.id}/course?edit=${exam.id}`}>Change</Link>}
+        </Fact>
       </dl>
     </header>
   );

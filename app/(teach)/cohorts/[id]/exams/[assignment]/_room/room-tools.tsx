@@ -1,11 +1,10 @@
 'use client';
 /** The search, the choice of a section, and what an instructor does for everyone in that section. */
 import { NoticeButton } from '#app/(teach)/cohorts/_announce/notice-button.tsx';
-import { visibleText } from '#content/words/visible-text.ts';
+import { SectionSelect } from '#app/(teach)/cohorts/_cohort/select.tsx';
 import { sectionsAmong } from '#contract/roster/sections.ts';
 import type { Room } from '#server/summaries/room/select-room.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Choice } from './choice.tsx';
 import { canReopen, isWriting, matching, type Filter } from './groups.ts';
 import type { Asked } from './room-dialog.tsx';
 
@@ -39,16 +38,12 @@ export function RoomTools({ room, notice, filter, onFilter, onAsk }: RoomToolsPr
         )}
       </div>
       <div className="flex gap-2">
-        {sections.length > 0 && (
-          <Choice aria-label="Section" value={section} onChoose={(chosen) => onFilter({ section: chosen, find })}>
-            <option value="">All sections</option>
-            {sections.map((one) => (
-              <option key={one} value={one}>
-                {visibleText(one)}
-              </option>
-            ))}
-          </Choice>
-        )}
+        <SectionSelect
+          box="max-w-44"
+          sections={sections}
+          value={section}
+          onChoose={(chosen) => onFilter({ section: chosen, find })}
+        />
         <input
           type="search"
           className="input min-h-control w-52 min-w-0 grow wide:text-13"

@@ -1,8 +1,9 @@
 'use client';
 /** The learner's open attempts: time left, last save, and a button to grant minutes. */
 import { useRouter } from 'next/navigation';
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { GrantMinutes } from '#app/(teach)/cohorts/_activity/grant-minutes.tsx';
+import { useServerTime } from '#app/(teach)/cohorts/_activity/time-left.tsx';
 import type { Mode } from '#contract/attempt/attempt.ts';
 import { countdownAt, timerText } from '#ui/attempt/countdown.ts';
 import { grantedText, modeNames, ordinalWord } from '#ui/attempt/mode-words.ts';
@@ -42,17 +43,11 @@ const refreshMs = 15_000;
 
 export function AtWorkNow({ attempts, name, grants, saves, serverMs }: AtWorkNowProps) {
   const router = useRouter();
-  const [nowMs, setNow] = useState(serverMs);
+  const nowMs = useServerTime(serverMs);
   useEffect(() => {
-    // A monotonic clock, which the user cannot set.
-    const began = performance.now();
-    const ticking = setInterval(() => setNow(serverMs + performance.now() - began), 1000);
     const refreshing = setInterval(() => document.visibilityState === 'visible' && router.refresh(), refreshMs);
-    return () => {
-      clearInterval(ticking);
-      clearInterval(refreshing);
-    };
-  }, [router, serverMs]);
+    return () => clearInterval(refreshing);
+  }, [router]);
   return (
     <section aria-label="Working now" className="grid gap-2 print:hidden">
       {attempts.map(({ attempt, title, mode, number, startedMs, deadlineMs, savedMs, granted }) => (

@@ -3,10 +3,11 @@ import type { ReactNode } from 'react';
 import { AdjustButton } from '#app/(teach)/cohorts/_adjust/adjust-button.tsx';
 import { findKata } from '#content/catalogue.ts';
 import { readKataTexts } from '#content/kata-files/read-kata.ts';
+import type { SubmissionItem } from '#content/standing/work.ts';
 import { now } from '#domain/clock.ts';
 import type { LearnerPlace } from '#server/cohorts/cohort/learner-place.ts';
 import { listTimeLimits } from '#server/cohorts/extra-time/queries.ts';
-import { selectLearnerGrades } from '#server/summaries/gradebook/learner-grades.ts';
+import { selectLearnerGrades, type LearnerGrades } from '#server/summaries/gradebook/learner-grades.ts';
 import type { LearnerSheet, SheetAttempt } from '#server/summaries/learner/sheet.ts';
 import { PrintButton } from '#ui/controls/print-button.tsx';
 import { HiddenNotes } from '#ui/history/hidden-note.tsx';
@@ -47,6 +48,11 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
   const open = openAttempts(attempts, work !== null, time, titles);
   const hasSat = sheet.sittings.length > 0;
   const exams = !work && !kept && hasSat ? await selectLearnerGrades(place) : null;
+  const coursePanel = (course: LearnerGrades | null, submissions: readonly SubmissionItem[]) =>
+    course && (
+      <CoursePanel place={place} course={course} hidden={hidden} submissions={submissions} nowMs={time.getTime()} />
+    );
+  const submitted = attempts.flatMap(({ submissions }) => submissions);
   const texts = <TextsPanel writings={writings} titles={titles} />;
   return (
     <main id="main" tabIndex={-1} className="page learner outline-none">
@@ -85,38 +91,22 @@ export async function LearnerView({ place, sheet, query, base, cohortHref, pager
       </div>
       {exams && (
         <aside className="learner-side" aria-label="Exams">
-          <CoursePanel place={place} course={exams} hidden={hidden} submissions={[]} nowMs={time.getTime()} />
+          {coursePanel(exams, [])}
         </aside>
       )}
       {kept && (
         <aside className="learner-side" aria-label="Grades and written work">
-          {kept.course && (
-            <CoursePanel
-              place={place}
-              course={kept.course}
-              hidden={hidden}
-              submissions={kept.submissions}
-              nowMs={time.getTime()}
-            />
-          )}
+          {coursePanel(kept.course, kept.submissions)}
           {texts}
         </aside>
       )}
       {work && (
         <aside className="learner-side" aria-label="Grades, written work and help">
-          {work.course && (
-            <CoursePanel
-              place={place}
-              course={work.course}
-              hidden={hidden}
-              submissions={attempts.flatMap(({ submissions }) => submissions)}
-              nowMs={time.getTime()}
-            />
-          )}
+          {coursePanel(work.course, submitted)}
           <ConversationsPanel place={place} />
           <StagesPanel stages={work.stages} />
           <StandingPanel standing={work.standing} titles={titles} />
-          <OptionalPanel attempts={attempts} set={work.course?.grades ?? []} />
+          <OptionalPanel submitted={submitted} grades={work.course?.grades ?? []} />
           {texts}
           <HelpPanel attempts={attempts} hintTitles={await hintTitlesOf(attempts)} />
           <WinsPanel scores={work.scores} />

@@ -1,19 +1,18 @@
-/** How far a learner is with the optional katas that they have tried, other than those that their cohort has set. */
+/** How far a learner is with the optional katas that they have tried, other than those in their course. */
 import { optionalKatas } from '#content/catalogue.ts';
 import { passesThatCount } from '#content/standing/evidence.ts';
-import type { SheetAttempt } from '#server/summaries/learner/sheet.ts';
+import type { SheetSubmission } from '#server/summaries/learner/sheet.ts';
 import { clockText } from '#ui/attempt/countdown.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { RequirementGlyph } from '#ui/standing/requirement-state.tsx';
 
 interface OptionalPanelProps {
-  attempts: readonly SheetAttempt[];
-  set: readonly { kata: string }[];
+  submitted: readonly SheetSubmission[];
+  grades: readonly { kata: string }[];
 }
 
-export function OptionalPanel({ attempts, set }: OptionalPanelProps) {
-  const submitted = attempts.flatMap(({ submissions }) => submissions);
-  const optional = optionalKatas.filter(({ slug }) => !set.some(({ kata }) => kata === slug));
+export function OptionalPanel({ submitted, grades }: OptionalPanelProps) {
+  const optional = optionalKatas.filter(({ slug }) => !grades.some(({ kata }) => kata === slug));
   const tried = optional.filter(({ slug }) => submitted.some(({ kata }) => kata === slug));
   if (tried.length === 0) return null;
   return (

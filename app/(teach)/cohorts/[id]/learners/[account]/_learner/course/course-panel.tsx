@@ -44,7 +44,7 @@ interface CoursePanelProps {
   nowMs: number;
 }
 
-export function CoursePanel({ place, course: { grades, zone }, submissions, hidden, nowMs }: CoursePanelProps) {
+export function CoursePanel({ course: { grades, zone }, nowMs, ...setting }: CoursePanelProps) {
   const outOf = grades.reduce((sum, grade) => sum + grade.outOf, 0);
   const when = (ms: number) => wallWords(wallAt(ms, zone), wallAt(nowMs, zone));
   return (
@@ -58,14 +58,7 @@ export function CoursePanel({ place, course: { grades, zone }, submissions, hidd
       <ul className="lines">
         {/* Keys reach the browser, and an id such as `raft-election--2` would betray an exam on that kata. */}
         {grades.map((grade) => (
-          <GradeLine
-            key={grade.title}
-            grade={grade}
-            place={place}
-            submissions={submissions}
-            hidden={hidden}
-            when={when}
-          />
+          <GradeLine key={grade.title} grade={grade} when={when} {...setting} />
         ))}
       </ul>
       {grades.some(
