@@ -4,11 +4,11 @@ import type { IdStretch } from '#contract/api/paging.ts';
 import { isAmong, ms, readBulk } from '#domain/bulk-sql.ts';
 import { storedZone } from '#domain/cohort/time-zone.ts';
 import { examinedIn, sharesGrades } from '#domain/grade/read-enrolments.ts';
-import { Prisma } from '#prisma/generated/client.ts';
+import { Prisma, type Cohort } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { isUuid } from '#server/uuid.ts';
-import { mayLeadCohort, mayManageCohort, type Role } from './policy.ts';
+import { mayLeadCohort, mayManageCohort, type Role, type StaffPlace } from './policy.ts';
 
 export type CohortRow = {
   id: string;
@@ -57,6 +57,17 @@ const present = { leftAt: null };
 const listedFor = (actor: Actor): Prisma.CohortWhereInput =>
   actor.operator ? {} : { memberships: { some: { ...present, accountId: actor.id } } };
 
+type Listed = Omit<CohortRow, 'learners' | 'joinCode'>;
+
+const rowOf = ({ id, name, archivedAt, timeZone, memberships }: Cohort & { memberships: StaffPlace[] }): Listed => ({
+  id,
+  name,
+  role: memberships[0]?.role ?? null,
+  assistant: memberships[0]?.assistant ?? false,
+  archived: archivedAt !== null,
+  timeZone: storedZone(timeZone),
+});
+
 /**
  * Lists the actor's cohorts, or all cohorts for an operator: open ones first, then by name. `id` restricts the list to
  * one.
@@ -70,41 +81,22 @@ export async function listCohorts(actor: Actor, id?: string): Promise<CohortRow[
     },
     orderBy: [{ archivedAt: { sort: 'asc', nulls: 'first' } }, { name: 'asc' }, { id: 'asc' }],
   });
-  return cohorts.map(({ id, name, archivedAt, timeZone, joinCode, memberships, _count }) => {
-    const role = memberships[0]?.role ?? null;
-    const manages = mayManageCohort(actor, role).kind === 'allowed';
-    return {
-      id,
-      name,
-      role,
-      assistant: memberships[0]?.assistant ?? false,
-      archived: archivedAt !== null,
-      timeZone: storedZone(timeZone),
-      learners: _count.memberships,
-      joinCode: manages ? joinCode : null,
-    };
+  return cohorts.map((cohort) => {
+    const row = rowOf(cohort);
+    const manages = mayManageCohort(actor, row.role).kind === 'allowed';
+    return { ...row, learners: cohort._count.memberships, joinCode: manages ? cohort.joinCode : null };
   });
 }
 
 /** A page of the same list. It leaves out the learners, because Prisma would count those of every cohort. */
-export async function pageCohorts(
-  actor: Actor,
-  { after, take }: IdStretch,
-): Promise<Omit<CohortRow, 'learners' | 'joinCode'>[]> {
+export async function pageCohorts(actor: Actor, { after, take }: IdStretch): Promise<Listed[]> {
   const cohorts = await database().cohort.findMany({
     where: { id: { gt: after }, ...listedFor(actor) },
     include: { memberships: { where: { ...present, accountId: actor.id }, select: { role: true, assistant: true } } },
     orderBy: { id: 'asc' },
     take,
   });
-  return cohorts.map(({ id, name, archivedAt, timeZone, memberships }) => ({
-    id,
-    name,
-    role: memberships[0]?.role ?? null,
-    assistant: memberships[0]?.assistant ?? false,
-    archived: archivedAt !== null,
-    timeZone: storedZone(timeZone),
-  }));
+  return cohorts.map(rowOf);
 }
 
 /** Returns a cohort with all its members, or null unless the actor manages it. Read once per page. */
@@ -127,20 +119,8 @@ export async function readMembers(id: string, among?: readonly string[]): Promis
       and (m."leftAt" is null or m.role = 'learner' and m."gradesStaySince" is not null or examined)
     order by m.role desc, m."joinedAt", a.id`;
   const detail: Members = { members: [], former: [] };
-  for (const row of await readBulk<MemberRow>(database(), query)) {
-    const { name, email, role, assistant, removed, shares, gradesStay, examined, joinedMs, leftMs } = row;
-    const member = {
-      id: row.id,
-      name,
-      email,
-      role,
-      assistant,
-      removed,
-      shares,
-      gradesStay,
-      examined,
-      joinedAt: new Date(joinedMs),
-    };
+  for (const { joinedMs, leftMs, ...row } of await readBulk<MemberRow>(database(), query)) {
+    const member = { ...row, joinedAt: new Date(joinedMs) };
     if (leftMs === null) detail.members.push(member);
     else detail.former.push({ ...member, leftAt: new Date(leftMs) });
   }

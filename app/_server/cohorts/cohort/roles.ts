@@ -33,19 +33,14 @@ export async function instructsLearner(actor: Actor, accountId: string): Promise
     where: { accountId, role: 'learner', leftAt: null, cohort: { archivedAt: null } },
     select: { cohortId: true },
   });
-  return actor.id !== accountId && (await instructsIn(actor, cohorts, database()));
+  if (actor.id === accountId || cohorts.length === 0) return false;
+  const cohortId = { in: cohorts.map((one) => one.cohortId) };
+  return (
+    (await database().membership.count({
+      where: { accountId: actor.id, role: 'instructor', leftAt: null, cohortId },
+    })) > 0
+  );
 }
-
-const instructsIn = async (actor: Actor, cohorts: readonly { cohortId: string }[], from: Source): Promise<boolean> =>
-  cohorts.length > 0 &&
-  (await from.membership.count({
-    where: {
-      accountId: actor.id,
-      role: 'instructor',
-      leftAt: null,
-      cohortId: { in: cohorts.map(({ cohortId }) => cohortId) },
-    },
-  })) > 0;
 
 /**
  * The cohort in which one instructs the other, for the change log. If there are several, the one that the learner

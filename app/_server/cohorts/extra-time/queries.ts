@@ -33,19 +33,21 @@ export async function findExtraMinutes(
   return { minutes: most.minutes, by: giver?.id ?? null };
 }
 
+const mostMinutes = (extras: readonly ExtraTime[], limitMinutes: number): number =>
+  Math.max(0, ...extras.map((extra) => extraMinutesOf(extra, limitMinutes)));
+
 /** The extra minutes for the learner's next attempt at a kata with this limit. */
 export async function selectExtraMinutes({ id }: { id: string }, { limitMinutes }: Kata): Promise<number> {
-  const extras = extraTimesOf(await listOwnMemberships(id));
-  return Math.max(0, ...extras.map((extra) => extraMinutesOf(extra, limitMinutes)));
+  return mostMinutes(extraTimesOf(await listOwnMemberships(id)), limitMinutes);
 }
 
 /** The catalogue, with the learner's extra time added to its limits. */
 export async function selectOwnKatas({ id }: { id: string }): Promise<readonly Kata[]> {
   const extras = extraTimesOf(await listOwnMemberships(id));
-  return catalogue.map((kata) => {
-    const more = extras.map((extra) => extraMinutesOf(extra, kata.limitMinutes));
-    return { ...kata, limitMinutes: kata.limitMinutes + Math.max(0, ...more) };
-  });
+  return catalogue.map((kata) => ({
+    ...kata,
+    limitMinutes: kata.limitMinutes + mostMinutes(extras, kata.limitMinutes),
+  }));
 }
 
 export interface TimeLimit {
@@ -65,6 +67,6 @@ export async function listTimeLimits({ id: account, cohort }: LearnerPlace): Pro
   return course.assignments.map(({ id, title, kata, examMinutes }) => {
     if (examMinutes !== null) return { id, title, minutes: examMinutes, elsewhere: 0 };
     const minutes = findKata(kata)!.limitMinutes;
-    return { id, title, minutes, elsewhere: Math.max(0, ...others.map((extra) => extraMinutesOf(extra, minutes))) };
+    return { id, title, minutes, elsewhere: mostMinutes(others, minutes) };
   });
 }

@@ -3,6 +3,7 @@ import type { Person } from '#contract/roster/person.ts';
 import { showJoinCode } from '#domain/cohort/join-code.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
+import { byName } from '../cohort/queries.ts';
 
 /** How many people a cohort's rosters have named, and how many of them have joined. */
 export async function countInvitations(cohortId: string): Promise<{ invited: number; joined: number }> {
@@ -52,8 +53,6 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
 }
 
 const noDetails = { studentId: null, username: null, section: null };
-
-const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
 type Membership = Prisma.MembershipGetPayload<{
   include: { account: { select: { name: true; email: true; emailConfirmedAt: true } } };

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Assignment } from '#content/course/course.ts';
 import { now } from '#domain/clock.ts';
 import { wallAt } from '#contract/teaching/moment-of.ts';
-import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import { missing, refused, type Refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
@@ -64,7 +64,6 @@ export const choicesSchema = z.object({
   account: z.uuid('Learner not found.').optional(),
 });
 
-const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 const namesMax = 3;
 
 export async function selectChoices(actor: Actor, given: z.infer<typeof choicesSchema>): Promise<Choices | Refused> {

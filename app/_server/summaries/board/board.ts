@@ -15,15 +15,9 @@ export interface BoardColumn {
   /** The address of its results, and below it that of its room if it is an exam. */
   results: string;
   room?: string;
-  due: BoardDue | null;
+  /** When it is due, or else when it closes: in the cohort's time zone, and in ms since 1970. */
+  due: { wall: string; atMs: number } | null;
   points: number;
-}
-
-/** When an assignment is due, or else when it closes, in the cohort's time zone. */
-interface BoardDue {
-  wall: string;
-  /** ms since 1970. */
-  atMs: number;
 }
 
 /** One learner's grade in one column. */

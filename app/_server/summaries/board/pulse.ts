@@ -1,10 +1,9 @@
 /** A short fingerprint of everything that a cohort's page and its exams' rooms show. They change only if it does. */
 import { minuteMs } from '#contract/time-units.ts';
 import { now } from '#domain/clock.ts';
-import { mayManageCohort } from '#server/cohorts/cohort/policy.ts';
+import { selectManagedCohort } from '#server/cohorts/cohort/managed.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { isUuid } from '#server/uuid.ts';
 import { examPulse } from '../room/pulse.ts';
 
 /** Inactivity makes a learner stuck but triggers no event, so the page checks for it at this interval. */
@@ -35,14 +34,9 @@ interface Counts {
  * only counts index entries. That is enough because rows are only ever added, or erased with a member.
  */
 export async function selectOptionalPulse(actor: Actor, cohortId: string): Promise<string | null> {
-  if (!isUuid(cohortId)) return null;
-  const membership = { where: { accountId: actor.id, leftAt: null }, select: { role: true } };
-  const cohort = await database().cohort.findUnique({
-    where: { id: cohortId },
-    select: { archivedAt: true, memberships: membership },
-  });
-  if (cohort === null || mayManageCohort(actor, cohort.memberships[0]?.role ?? null).kind === 'denied') return null;
-  if (cohort.archivedAt !== null) return 'archived';
+  const cohort = await selectManagedCohort(actor, cohortId);
+  if (cohort === null) return null;
+  if (cohort.archived) return 'archived';
   const tick = Math.floor(now().getTime() / silenceMs);
   const since = new Date(tick * silenceMs - recentMs);
   const [counts] = await database().$queryRaw<Counts[]>`

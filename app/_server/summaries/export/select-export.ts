@@ -1,6 +1,6 @@
 /** Exports a cohort's work as a file, for its managers. */
 import { encodeText } from '#contract/text/codec.ts';
-import { selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
+import { byName, selectOptionalCohort } from '#server/cohorts/cohort/queries.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import { attempts } from './attempts.ts';
 import { fileNameOf, type ExportedFile } from './exported-file.ts';
@@ -12,7 +12,6 @@ import { columnNames, rowsOf, type Table } from './table.ts';
 const tables = { matrix, attempts, submissions };
 
 const fileName = /^(matrix|attempts|submissions)[.](csv|json)$/;
-const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
 /**
  * `file` is a name such as `matrix.csv` or `submissions.json`. Returns null if there is no such file or the actor does

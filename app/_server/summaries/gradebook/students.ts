@@ -1,6 +1,6 @@
 /** Decides who has a row in a gradebook: learners, former learners whose grades stay, and the rest of the roster. */
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
-import type { Members } from '#server/cohorts/cohort/queries.ts';
+import { byName, type Members } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import type { Student, Ungraded } from './gradebook.ts';
 
@@ -8,8 +8,6 @@ export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded }
 
 /** An account may have used two invitations. The one that the roster still lists comes first, and then the newer. */
 const inOrder = [{ unlistedAt: { sort: 'desc', nulls: 'first' } }, { invitedAt: 'desc' }, { id: 'desc' }] as const;
-
-const byName = new Intl.Collator('en-GB', { sensitivity: 'base', numeric: true });
 
 /**
  * Lists them by name, without instructors and removed accounts.
