@@ -17,7 +17,7 @@ export const followsStandard = ({ assignments }: Pick<Course, 'assignments'>): b
   requiredKatas.every((slug) => assignments.some(({ kata }) => kata === slug)) &&
   assignments.every((one) => requiredKatas.includes(one.kata) || isOnlyDated(one));
 
-/** Cohorts could give a variant a date before they could set katas, and that never made it a requirement. */
+/** Cohorts could give a variant a date before they could choose a course's katas, and that never made it a requirement. */
 const isOnlyDated = ({ kata, opens, due, points, supervised, earlier }: Assignment): boolean =>
   earlier?.datesOnly === true &&
   !earlier.locked &&

@@ -140,7 +140,7 @@ export const gradebookRowSchema = z.object({
 export const gradebookSchema = z.object({
   katas: z
     .array(z.object({ kata: z.string(), points: z.number() }))
-    .describe('Each set kata’s first assignment, and its worth.'),
+    .describe('The first assignment on each of the course’s katas, and its worth.'),
   assignments: z
     .array(z.object({ assignment: assignmentId, kata: z.string(), title: z.string(), points: z.number() }))
     .describe('All of them: those in `katas`, and then the further ones.'),

@@ -26,7 +26,7 @@ const incident = 'github-2018-10-21';
 const inMinutes = (minutes: number) => wallAt(Date.now() + minutes * 60_000, 'UTC');
 
 /** A learner whose cohort sets the kata, for 20 points unless `terms` say otherwise. */
-async function setKata(kata: string, terms: Partial<Prisma.AssignmentUncheckedCreateInput> = {}) {
+async function assign(kata: string, terms: Partial<Prisma.AssignmentUncheckedCreateInput> = {}) {
   const cohortId = await cohortOf();
   await database().assignment.create({ data: { cohortId, kata, points: 20, ...terms } });
   const learner = await learnerIn(cohortId);
@@ -36,7 +36,7 @@ async function setKata(kata: string, terms: Partial<Prisma.AssignmentUncheckedCr
 }
 
 it('a beginner starts in practice, and hears before and during it that it earns no points', async () => {
-  const { learner, read } = await setKata(redis, { due: '2999-01-01T09:00' });
+  const { learner, read } = await assign(redis, { due: '2999-01-01T09:00' });
   const start = await read();
   expect(start.text).toMatch(/20 points, due [^.]*09:00[^.]*\. Only a timed pass earns them\./);
   expect(start.checked()).toContain('practice');
@@ -47,7 +47,7 @@ it('a beginner starts in practice, and hears before and during it that it earns 
 });
 
 it('a course in Python opens Redis in Python, and gives its points for no other language', async () => {
-  const { cohortId, learner, read } = await setKata(redis);
+  const { cohortId, learner, read } = await assign(redis);
   await database().cohort.update({ where: { id: cohortId }, data: { languages: ['python'] } });
   const start = await read();
   expect(start.checked()).toContain('python');
@@ -61,7 +61,7 @@ it('a course in Python opens Redis in Python, and gives its points for no other 
 });
 
 it('near the due time the start page selects the clock, and warns that it would run past', async () => {
-  const { learner, read } = await setKata(redis, { due: inMinutes(20) });
+  const { learner, read } = await assign(redis, { due: inMinutes(20) });
   const start = await read();
   expect(start.checked()).toContain('timed');
   expect(start.text).toContain('The clock would run past the due time.');
@@ -71,7 +71,7 @@ it('near the due time the start page selects the clock, and warns that it would 
 });
 
 it('extra time moves the due time as far as the clock', async () => {
-  const { cohortId, read } = await setKata(redis, { due: inMinutes(40) });
+  const { cohortId, read } = await assign(redis, { due: inMinutes(40) });
   await database().membership.updateMany({ where: { cohortId }, data: { extraPercent: 100 } });
   const { text } = await read();
   expect(text).toContain('including your 30 extra minutes');
@@ -79,7 +79,7 @@ it('extra time moves the due time as far as the clock', async () => {
 });
 
 it('the page after a pass gives the points instead of the standard, and leads to what they lack', async () => {
-  const { learner, read } = await setKata(raft);
+  const { learner, read } = await assign(raft);
   await judged(await pastAttempt(learner, { kata: raft, ...untimed }), 5, pass);
   expect((await read(PassedPage)).text).toMatch(
     /0 of 20 points\. To earn them, you need a timed pass.*Next: Raft leader election.*Timed, \d+ min/,
@@ -99,7 +99,7 @@ it('the page after a pass gives the points instead of the standard, and leads to
 });
 
 it('a learner who passed in another language reads which one earns the points', async () => {
-  const { cohortId, learner, read } = await setKata(redis);
+  const { cohortId, learner, read } = await assign(redis);
   await database().cohort.update({ where: { id: cohortId }, data: { languages: ['javascript'] } });
   await judged(await pastAttempt(learner, { kata: redis }), 5, pass);
   expect((await read()).text).toContain(
@@ -108,7 +108,7 @@ it('a learner who passed in another language reads which one earns the points', 
 });
 
 it('the start page selects from memory once only that pass adds points', async () => {
-  const { learner, read } = await setKata(clocks);
+  const { learner, read } = await assign(clocks);
   await judged(await pastAttempt(learner), 5, pass);
   const start = await read();
   expect(start.checked()).toContain('from-memory');
@@ -116,7 +116,7 @@ it('the start page selects from memory once only that pass adds points', async (
 });
 
 it.each(['abandoned', 'expired'] as const)('a stage’s share stays once its attempt is %s', async (end) => {
-  const { learner, read } = await setKata(clocks, { partial: true });
+  const { learner, read } = await assign(clocks, { partial: true });
   const stages = [{ id: 'process', title: 'Process', outcome: 'held', rules: [] }];
   await judged(await pastAttempt(learner, { end }), 5, { ...failure, stages } as Verdict);
   const { text } = await read();
@@ -127,7 +127,7 @@ it.each(['abandoned', 'expired'] as const)('a stage’s share stays once its att
 });
 
 it('each cohort gets a line, and an attempt from memory is not sent an adjustment’s reason', async () => {
-  const { cohortId, learner, read } = await setKata(raft);
+  const { cohortId, learner, read } = await assign(raft);
   const { id: evening } = await database().cohort.update({
     where: { id: await cohortOf() },
     data: { name: 'Evening' },
@@ -145,7 +145,7 @@ it('each cohort gets a line, and an attempt from memory is not sent an adjustmen
 
 it('the outage kata’s pages give its points, and say that an incident earns none', async () => {
   const kata = 'outage-postmortem';
-  const { cohortId, learner, read } = await setKata(kata);
+  const { cohortId, learner, read } = await assign(kata);
   await database().cohort.update({ where: { id: cohortId }, data: { incidents: ['aws-s3-2017-02-28'] } });
   expect((await read(ChoosePage)).text).toContain('20 points. To earn them, you need timed analyses of two incidents');
   expect((await read(AnalysisPage)).text).toMatch(
@@ -157,14 +157,14 @@ it('the outage kata’s pages give its points, and say that an incident earns no
 });
 
 it.each([{ points: 0 }, { isSet: false }])('a kata with %o says nothing of points', async (terms) => {
-  const { read } = await setKata(raft, { due: inMinutes(20), ...terms });
+  const { read } = await assign(raft, { due: inMinutes(20), ...terms });
   const start = await read();
   expect(start.text).not.toMatch(/(\d|no|your) points|due time/);
   expect(start.checked()).toContain('practice');
 });
 
 it('points cost one statement besides the memberships, and none unless a cohort sets the kata', async () => {
-  const { learner } = await setKata(raft);
+  const { learner } = await assign(raft);
   const alone = await someActor();
   expect(await statementsOf(() => listOwnGrades(learner, raft))).toHaveLength(2);
   expect(await statementsOf(() => listOwnGrades(learner, redis))).toHaveLength(1);
@@ -172,7 +172,7 @@ it('points cost one statement besides the memberships, and none unless a cohort 
 });
 
 it('a kata’s page names each assignment, and says what its window means for a start', async () => {
-  const { cohortId, learner, read } = await setKata(redis, { title: 'Warm-up', closes: '2020-01-01T09:00' });
+  const { cohortId, learner, read } = await assign(redis, { title: 'Warm-up', closes: '2020-01-01T09:00' });
   await database().assignment.createMany({
     data: [
       { cohortId, kata: redis, number: 2, title: 'Drill', opens: inMinutes(-9), closes: inMinutes(5) },

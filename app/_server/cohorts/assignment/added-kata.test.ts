@@ -1,4 +1,4 @@
-/** A learner who follows the next step must earn all of a set kata's points, however that kata is defined. */
+/** A learner who follows the next step must earn all of an assignment's points, however that kata is defined. */
 import { afterAll, expect, test, vi } from 'vitest';
 import type * as Catalogue from '#content/catalogue.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -43,7 +43,7 @@ function see(kata: string, work: WorkItem[], due: string | null = '2099-01-01T12
 
 const onwards = '/katas/logical-clocks?start=practice';
 
-test('a set kata without a sentence needs one timed pass', () => {
+test('an assignment without a sentence needs one timed pass', () => {
   expect(see('raft-log', [])).toEqual([0, '/katas/raft-log?start=practice']);
   expect(see('raft-log', [submission(attempt('raft-log', 'practice'))])).toEqual([0, '/katas/raft-log?start=timed']);
   expect(see('raft-log', [submission(attempt('raft-log', 'timed'))])).toEqual([10, onwards]);

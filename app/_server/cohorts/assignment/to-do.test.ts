@@ -69,7 +69,7 @@ describe('the next step', () => {
     expect(see([someCourse({ 'raft-log': { due: wall(1) } }, { datesOnly: true })]).step.kata).toBe('raft-log');
   });
 
-  test('next steps cover the set katas, sentences and variants before the rest of the standard', () => {
+  test('next steps cover the course’s katas, sentences and variants before the rest of the standard', () => {
     const course = someCourse({ ...others, [raft]: { points: 20 }, [etcd]: {} });
     const journey = [[], [pass], [pass, sentence], [pass, sentence, submission(attempt(etcd, 'timed'))]];
     expect(journey.map((work) => see([course], work).step).map(({ kind, kata }) => [kind, kata])).toEqual([

@@ -20,7 +20,7 @@ import type { OwnGrade } from './own-grade.ts';
 export interface ToDo {
   /** The standard's requirements and those of a course's unfinished optional katas, in the order of their dates. */
   requirements: readonly RequirementStanding[];
-  /** The catalogue as the courses see it: they require the set katas, and a locked or closed kata is still to come. */
+  /** The catalogue as the courses see it: they require their assignments' katas, and a locked or closed kata is still to come. */
   katas: readonly Kata[];
 }
 

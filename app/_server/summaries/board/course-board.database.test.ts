@@ -74,7 +74,7 @@ async function tried(
   });
 }
 
-it('the board has a column per set kata and variant', async () => {
+it('the board has a column per assignment', async () => {
   const learner = await someActor();
   await tried(learner, etcd, 1, [passed]);
   const { columns, work } = await cohortOf([learner], { [raft]: {}, [etcd]: {} });

@@ -7,8 +7,8 @@ import { database } from '#server/database.ts';
 
 /**
  * Joins the attempts `a` to `shown`, whose `since` and `until` bound the work. A member's are infinite. A former learner
- * has `hasLeft`, and only attempts at set katas. A sitting of the cohort's exams has `ownSitting` and `ownExam`, and
- * shows whole.
+ * has `hasLeft`, and only attempts at the course's katas. A sitting of the cohort's exams has `ownSitting` and
+ * `ownExam`, and shows whole.
  */
 export async function joinShown(learners: readonly Member[], cohortId: string): Promise<Prisma.Sql> {
   const { assignments } = await readCourse(database(), cohortId);

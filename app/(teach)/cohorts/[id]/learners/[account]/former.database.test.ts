@@ -79,7 +79,7 @@ it.each<[string, Opening]>([
   ['source and verdict', selectOptionalSubmission],
   ['title', selectOptionalSubmissionName],
   ['stream', streams],
-])('only managers get a former learner’s %s, and only for set katas while a member', async (_what, open) => {
+])('only managers get a former learner’s %s, and only for the course’s katas while a member', async (_what, open) => {
   expect(await opened(open, instructor)).toEqual(kept);
   expect(await opened(open, await someActor(true))).toEqual(kept);
   expect(await opened(open, (await someTerm()).instructor)).toEqual([]);
