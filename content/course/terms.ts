@@ -58,7 +58,7 @@ export const termsSchema = z.object({
   partial: term(z.boolean().default(false), {
     label: 'Partial credit',
     input: 'tick',
-    hint: 'Each stage earns a share.',
+    hint: 'Each stage earns a share, up to the first that doesn’t pass.',
     applies: (_, kata) => Boolean(kata.stages?.length),
   }),
   /** Empty for all, which also admits languages that are added later. */

@@ -18,32 +18,32 @@ export const bothTimes = ({ when, there }: DateWords): string => (there ? `${whe
 export const examName = (grade: OwnGrade): string =>
   `${grade.exam?.isResit ? 'Exam resit' : 'Exam'}${quotedLabel(grade)}${inCohort(grade)}`;
 
-/** Two sentences or more. The `lead` stands out. */
+/** The `lead` stands out. */
 export function examWords(grade: ExamGrade, wordsOf: (date: DateAt) => DateWords): { lead: string; rest: string } {
   const { exam } = grade;
   const name = examName(grade);
   const isSet = grade.adjustedPoints !== null;
   const worth = `${name}: ${isSet ? scoreWords(grade) : counted(grade.outOf, 'point')}, ${counted(exam.minutes, 'minute')}.`;
   const closes = bothTimes(wordsOf(exam.closes));
-  const practice = grade.kata === null ? '' : 'Practice earns no points.';
   switch (exam.state) {
     case 'upcoming': {
       const window = `It opens ${bothTimes(wordsOf(exam.opens))} and closes ${closes}.`;
       const earlier = exam.isResit && !exam.awaits ? `So far you have ${scoreWords(grade)}. ` : '';
-      return { lead: worth, rest: `${window} ${earlier}${practice || 'You’ll see its kata when you start.'}` };
+      const ahead = grade.kata === null ? 'You’ll see its kata when you start.' : 'Practice earns no points.';
+      return { lead: worth, rest: `${window} ${earlier}${ahead}` };
     }
     case 'due':
     case 'running':
       return { lead: worth, rest: `It is open now, and closes ${closes}.` };
     case 'missed':
-      if (isSet) return { lead: `${name}: ${scoreWords(grade)}.`, rest: practice };
+      if (isSet) return { lead: `${name}: ${scoreWords(grade)}.`, rest: '' };
       return {
         lead: `${name}: missed.`,
-        rest: `It closed ${closes}. Only your instructor can give you another window. ${practice}`,
+        rest: `It closed ${closes}. Only your instructor can give you another window.`,
       };
     case 'sat': {
       const { result, why } = resultWords(grade);
-      return { lead: `${name}: ${result}.`, rest: `${why} ${practice}`.trim() };
+      return { lead: `${name}: ${result}.`, rest: why };
     }
   }
 }

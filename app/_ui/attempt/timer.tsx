@@ -43,7 +43,7 @@ function Figures({ timing, attempt, clock, drafted }: TimerProps & { timing: Tim
         </span>
       </span>
       <Announcer countdown={countdown} drafted={drafted} />
-      <GrantAnnouncer key={attempt.id} grants={attempt.minutesGranted} />
+      <GrantAnnouncer key={attempt.id} {...attempt} />
     </>
   );
 }
@@ -99,8 +99,11 @@ function Announcer({ countdown, drafted }: { countdown: Countdown; drafted: bool
 }
 
 /** Has a region of its own, because a grant moves the clock, which empties the other. */
-function GrantAnnouncer({ grants }: { grants: PageAttempt['minutesGranted'] }) {
-  const minutes = grants.reduce((sum, grant) => sum + grant.minutes, 0);
+function GrantAnnouncer({ minutesGranted, limitSeconds }: Pick<PageAttempt, 'minutesGranted' | 'limitSeconds'>) {
+  // An instructor may also raise an exam's minutes.
+  const [firstSeconds] = useState(limitSeconds);
+  const raised = ((limitSeconds ?? 0) - (firstSeconds ?? 0)) / 60;
+  const minutes = minutesGranted.reduce((sum, grant) => sum + grant.minutes, raised);
   const [last, setLast] = useState({ minutes, said: '' });
   if (minutes !== last.minutes) setLast({ minutes, said: grantNews(last.minutes, minutes) });
   return (

@@ -1,4 +1,5 @@
 /** The katas' rows: in one list, or the course's first if it leaves out a required kata. */
+import { Fragment } from 'react';
 import { GradeChanges } from '#app/(learn)/_course/grade-changes.tsx';
 import { keyOf } from '#app/(learn)/_course/grade-words.ts';
 import type { Kata } from '#content/kata-definition/kata.ts';
@@ -105,16 +106,20 @@ function rowOf(home: Home, kata: Kata): Row {
   const languages = course.languages[slug]!.map((one) => languageTraits[one].name);
   // Titled assignments name their own languages.
   const isRestricted = languages.length < kata.languages.length && grades.every(({ label }) => label === null);
+  const homework = grades.filter(({ exam }) => !exam);
   const terms = grades.length > 0 && (
     <>
-      {grades.filter(isWorthShowing).map((grade) => (
+      {homework.filter(isWorthShowing).map((grade) => (
         <Points key={keyOf(grade)} grade={grade} />
       ))}
-      {isRestricted && <p className="text-13">In {withOr.format(languages)}</p>}
-      {date && <KataDate date={date} mixed={course.mixed} titled={grades.length > 1} />}
-      {grades.map((grade) => (
-        <GradeChanges key={keyOf(grade)} grade={grade} />
+      {date && <KataDate date={date} mixed={course.mixed} titled={homework.length > 1} />}
+      {[...homework, ...grades.filter(({ exam }) => exam)].map((grade) => (
+        <Fragment key={keyOf(grade)}>
+          {grade.exam && <Points grade={grade} />}
+          <GradeChanges grade={grade} />
+        </Fragment>
       ))}
+      {isRestricted && <p className="text-13">In {withOr.format(languages)}</p>}
     </>
   );
   const optional = !kata.required && grades.length === 0 && (isVariant(kata) || !course.narrowed);

@@ -14,11 +14,11 @@ export const stateWords: Record<RequirementState, string> = {
   open: 'not met',
 };
 
-/** The state that its glyph shows. It follows the work, whatever points an instructor has set. */
-function glyphOf({ state, points, adjusted, missing, exam }: BoardCell): RequirementState {
+/** The state that its glyph shows. Only the work can make it `met`, whatever points an instructor has set. */
+function glyphOf({ state, points, missing, exam }: BoardCell): RequirementState {
   if (state === 'met' || state === 'in-review') return state;
   const hasBegun = !exam && !missing.includes('pass') && !missing.includes('analyses');
-  return state !== 'open' || hasBegun || (points > 0 && adjusted === 'no') ? 'partly' : 'open';
+  return state !== 'open' || hasBegun || points > 0 ? 'partly' : 'open';
 }
 
 const latenessWords: Record<Lateness, string> = {

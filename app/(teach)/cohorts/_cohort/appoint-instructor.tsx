@@ -28,7 +28,7 @@ export function AppointInstructor({ cohort }: { cohort: string }) {
     <>
       <form noValidate action={find}>
         <label htmlFor={id} className="field-label">
-          Appoint an instructor
+          Appoint an instructor or assistant
         </label>
         <div className="flex gap-2">
           <input

@@ -82,6 +82,7 @@ function examNotes(terms: Terms, editing: Editing): Note[] {
   const today = wallAt(course.nowMs, course.zone);
   const isMoved = !entry?.terms.supervised || opens !== entry.terms.opens || closes !== entry.terms.closes;
   return [
+    !entry?.terms.supervised && 'Until the exam opens, a learner who passes this kata can read its solutions.',
     examFromMemory &&
       kata.fromMemory &&
       `From memory, this kata examines ${kata.fromMemory.asks}${partial ? ', so its points are all or nothing' : ''}.`,
