@@ -29,6 +29,8 @@ const copyTable = (
   { name, columns }: { name: string; columns: string },
 ): Promise<void> =>
   from.$transaction(async (reading) => {
+    // The transaction is idle while the other database inserts.
+    await reading.$executeRaw`set local idle_in_transaction_session_timeout = 0`;
     await reading.$executeRawUnsafe(`declare copied cursor for select to_json(own)::text as row from ${name} own`);
     for (;;) {
       const rows = await reading.$queryRawUnsafe<{ row: string }[]>(`fetch ${rowsAtOnce} from copied`);
