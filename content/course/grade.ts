@@ -9,8 +9,8 @@ import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { examOf, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
 import { remembered } from './remembered.ts';
-import { scopeOf, type Scope } from './scope.ts';
-import { isPast, latenessOf, windowOf, type Lateness, type OwnWindow } from './window.ts';
+import { homeworkOf, type Scope } from './scope.ts';
+import { isPast, latenessOf, type Lateness, type OwnWindow } from './window.ts';
 
 /** What a grade is for. */
 export interface Graded {
@@ -39,9 +39,8 @@ export interface Grade extends Graded, Omit<Credit, 'sharedMs'>, OwnWindow {
 
 /** One grade per assignment, in the course's order. `work` is the learner's own: this picks what the cohort counts. */
 export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enrolment, nowMs: number): Grade[] {
-  const windows = course.assignments.map((one) => (one.supervised ? null : windowOf(one, learner)));
-  const scopes = windows.map((window, index) => window && scopeOf(course.assignments[index]!, learner, window));
-  const credits = homeworkCredits(countedIn(work, learner), course, JSON.stringify(scopes));
+  const { windows, key } = homeworkOf(course, learner);
+  const credits = homeworkCredits(countedIn(work, learner), course, key);
 
   return course.assignments.map((assignment, index) => {
     const { id, kata, title, points: outOf, supervised } = assignment;

@@ -1,10 +1,6 @@
 /** Measures a learner's work against their cohort's course. The cohort's page and the learner's share it. Pure. */
 import { minuteMs } from '#contract/time-units.ts';
-import { catalogue } from '../catalogue.ts';
 import { passesThatCount } from '../standing/evidence.ts';
-import { isOwed } from '../standing/next-best-step.ts';
-import { standingOn } from '../standing/standard.ts';
-import type { RequirementStanding } from '../standing/standing.ts';
 import type { WorkItem } from '../standing/work.ts';
 import type { TryInLanguage } from '../trouble/rule-language.ts';
 import { isSetAside, stuckOn, type KataWork, type OpenAttempt, type Stuck } from '../trouble/stuck.ts';
@@ -12,8 +8,7 @@ import { takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Grade } from './grade.ts';
 import { lacksFigure } from './pending.ts';
 import { remembered } from './remembered.ts';
-import { followsStandard, isNeeded, kataOf, requirementOf } from './requirements.ts';
-import { ofAssignment } from './scope.ts';
+import { followsStandard, isNeeded } from './requirements.ts';
 import { isPast } from './window.ts';
 
 /** All of one learner's judged submissions for a kata. */
@@ -40,10 +35,8 @@ export interface Activity {
   seenAt: Date | null;
 }
 
-/** Its `work`, `katas` and `open` hold only work that belongs to the course. */
+/** Its `katas` and `open` hold only work that belongs to the course. */
 export interface Measured extends Activity {
-  /** One per assignment. */
-  standings: readonly RequirementStanding[];
   /** The most urgent first. */
   stuck: readonly Stuck[];
 }
@@ -52,8 +45,7 @@ export function measure(activity: Activity, course: Course, at: Date): Measured 
   const isStandard = followsStandard(course);
   const belongs = ({ kata }: { kata: string }): boolean =>
     isStandard || course.assignments.some((one) => one.kata === kata);
-  const { work, standings, required } = assess(activity.work, course);
-  const { grades, seenAt } = activity;
+  const { grades, work, seenAt } = activity;
   const katas = activity.katas
     .filter(belongs)
     .map((tried) => triedIn(course, tried))
@@ -67,22 +59,15 @@ export function measure(activity: Activity, course: Course, at: Date): Measured 
     const isOpen = (startsMs ?? 0) <= at.getTime() && !isPast(grade.closesMs, at.getTime());
     return isOpen && leavesWork(grade) && isNeeded(assignment, course);
   });
+  // More tries earn nothing for an exam or after a close, so a failure there must not leave its learner stuck for good.
+  const asking = grades.filter(
+    ({ exam, closesMs }, index) =>
+      !exam && !isPast(closesMs, at.getTime()) && isNeeded(course.assignments[index]!, course),
+  );
+  const required = asking.map(({ kata, state }) => ({ kata, isOwed: state === 'open' }));
   const stuck = stuckOn({ left, katas: withDone(katas, required, work, at), open, seenAt }, at);
-  return { grades, work, katas, open, seenAt, standings, stuck };
+  return { grades, work, katas, open, seenAt, stuck };
 }
-
-/** The part that does not depend on the time. */
-const assess = remembered((work: readonly WorkItem[], course: Course) => {
-  const { assignments } = course;
-  const standings = assignments.map((one) =>
-    standingOn(requirementOf(one), ofAssignment(work, one, course), catalogue),
-  );
-  // More tries earn nothing for an exam, so a failed one must not leave its learner stuck for good.
-  const required = standings.filter(
-    (_, index) => !assignments[index]!.supervised && isNeeded(assignments[index]!, course),
-  );
-  return { work, standings, required };
-});
 
 /** A learner can only wait for a review, and has nothing to gain once an instructor has given them all the points. */
 const leavesWork = ({ missing, adjusted, points, outOf }: Grade): boolean =>
@@ -95,13 +80,16 @@ export const isUndecided = (grade: Grade): boolean =>
 /** Says of each kata whether its code needs no more work. One that is not `required` may also be set aside. */
 export const withDone = (
   katas: readonly Tried[],
-  required: readonly RequirementStanding[],
+  required: readonly { kata: string | null; isOwed: boolean }[],
   work: readonly WorkItem[],
   at: Date,
 ): KataWork[] =>
   katas.map(({ kata, tries, triedAt, passedAt }) => {
-    const own = required.find(({ requirement }) => kataOf(requirement) === kata);
-    const done = own ? !isOwed(own) : isSetAside(triedAt, at) || passesThatCount(work, kata).length > 0;
+    const own = required.filter((one) => one.kata === kata);
+    const done =
+      own.length > 0
+        ? !own.some(({ isOwed }) => isOwed)
+        : isSetAside(triedAt, at) || passesThatCount(work, kata).length > 0;
     return { kata, tries, triedAt, passedAt, done };
   });
 

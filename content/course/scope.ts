@@ -3,6 +3,7 @@ import type { WorkItem } from '../standing/work.ts';
 import { takesLanguage, type Assignment, type Course } from './course.ts';
 import type { Enrolment } from './enrolment.ts';
 import { earnsPoints } from './incident-choice.ts';
+import { remembered } from './remembered.ts';
 import { isPast, otherSittings, windowOf, type OwnWindow } from './window.ts';
 
 /** The part of that which differs between learners. */
@@ -20,6 +21,31 @@ export const scopeOf = (
   closesMs,
   sittings: otherSittings(assignment, learner).map(({ attempt }) => attempt),
 });
+
+/** A learner's window and scope in each assignment. An exam's are null. */
+export interface Homework {
+  windows: readonly (OwnWindow | null)[];
+  scopes: readonly (Scope | null)[];
+  /** Equal for equal scopes. */
+  key: string;
+}
+
+/** Most of a class has the usual dates, and shares one answer. */
+export const homeworkOf = (course: Course, learner: Enrolment): Homework =>
+  isUsual(learner) ? usualHomework(course, learner) : ownHomework(learner, course);
+
+const isUsual = ({ windows, granted, excused, sittings, extra }: Enrolment): boolean =>
+  windows.length + granted.length + excused.length + sittings.length + extra.percent + extra.minutes === 0;
+
+const ownHomework = remembered((learner: Enrolment, { assignments }: Course): Homework => {
+  const windows = assignments.map((one) => (one.supervised ? null : windowOf(one, learner)));
+  const scopes = windows.map((window, index) => window && scopeOf(assignments[index]!, learner, window));
+  return { windows, scopes, key: JSON.stringify(scopes) };
+});
+
+const usual = new WeakMap<Course, Homework>();
+const usualHomework = (course: Course, learner: Enrolment): Homework =>
+  usual.get(course) ?? usual.set(course, ownHomework(learner, course)).get(course)!;
 
 /** The kata's work in the assignment's languages, or on the course's incidents, whenever it was done. */
 export const ofAssignment = (work: readonly WorkItem[], assignment: Assignment, course: Course): WorkItem[] =>

@@ -20,6 +20,8 @@ const towers = /(\p{M}{4})\p{M}+/gu;
  * (⟨U+202E⟩). Keeps \n and \t.
  */
 export function visibleText(text: string): string {
+  // A large cohort's page or workbook has thousands of texts, and most are plain ASCII.
+  if (/^[ -~]*$/.test(text)) return text;
   return text
     .replace(escapeSequences, '')
     .replace(/\r\n?/g, '\n')

@@ -3,7 +3,7 @@ import { findKata } from '#content/catalogue.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { inScope, scopeOf } from '#content/course/scope.ts';
+import { homeworkOf, outsideOf, type Homework } from '#content/course/scope.ts';
 import { heldStages } from '#content/course/shares.ts';
 import type { AttemptItem, InstructorReview, ReviewState, SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { usedMs } from '../attempt/state.ts';
@@ -61,14 +61,19 @@ const givesShares = ({ partial, supervised }: Assignment): boolean => partial &&
 /** Whether one of the learner's passes earns an assignment nothing, so that a failure may earn it more. */
 function passedOutside(id: string, passes: Rows, { course, enrolments }: Enrolled): boolean {
   const learner = enrolments.get(id);
-  if (learner === undefined) return false;
-  return course.assignments.filter(givesShares).some((assignment) => {
-    const own = passItems(passes).filter(({ kata }) => kata === assignment.kata);
-    return inScope(own, scopeOf(assignment, learner)).length < own.length;
-  });
+  if (learner === undefined || !course.assignments.some(givesShares)) return false;
+  return isAnyOutside(passes, course, homeworkOf(course, learner).scopes);
 }
 
-const passItems = remembered((passes: Rows) => passes.map(passItem));
+const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: Homework['scopes']) =>
+  passes
+    .map(passItem)
+    .some((pass) =>
+      assignments.some(
+        (one, index) => givesShares(one) && one.kata === pass.kata && outsideOf(pass, [], scopes[index]!),
+      ),
+    ),
+);
 
 type Rows = readonly SubmissionRow[];
 

@@ -2,7 +2,7 @@
 import { catalogue, folderKatas, optionalKatas } from '#content/catalogue.ts';
 import { withDone, type Activity } from '#content/course/measure.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { onePass } from '#content/course/requirements.ts';
+import { kataOf, onePass } from '#content/course/requirements.ts';
 import { isVariant } from '#content/kata-definition/variants.ts';
 import { isOwed } from '#content/standing/next-best-step.ts';
 import { standard, standingOn } from '#content/standing/standard.ts';
@@ -98,7 +98,8 @@ function workOf(learner: Activity, at: Date): Work {
   const { work, open, seenAt } = learner;
   const standings = standingsOf(work);
   const required = standings.slice(0, standard.length);
-  const katas = withDone(learner.katas, required, work, at);
+  const asked = required.map((standing) => ({ kata: kataOf(standing.requirement), isOwed: isOwed(standing) }));
+  const katas = withDone(learner.katas, asked, work, at);
   return {
     cells: standings.map((standing) => ({ state: standing.state, ...effortOf(standing, learner) })),
     met: required.filter(({ state }) => state === 'met').length,

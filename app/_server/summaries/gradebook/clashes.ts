@@ -42,12 +42,12 @@ export function findClashes<Person extends Claimant>(people: readonly Person[]):
   const bestFirst = people.toSorted((one, other) => claimOf(other) - claimOf(one));
   for (const identifierOf of columns) {
     const holders = Map.groupBy(bestFirst, (person) => plainIdentifier(identifierOf(person)));
-    for (const person of people) {
-      const identifier = identifierOf(person);
-      const rival = holders.get(plainIdentifier(identifier))!.find(({ id }) => id !== person.id);
-      if (rival && claimOf(rival) >= claimOf(person))
-        clashes.set(person, { name: person.name, identifier, rival: rival.name });
-    }
+    for (const alike of holders.values().filter(({ length }) => length > 1))
+      for (const person of alike) {
+        const rival = alike.find(({ id }) => id !== person.id);
+        if (rival && claimOf(rival) >= claimOf(person))
+          clashes.set(person, { name: person.name, identifier: identifierOf(person), rival: rival.name });
+      }
   }
   return clashes;
 }

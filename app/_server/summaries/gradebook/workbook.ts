@@ -36,6 +36,8 @@ export async function workbookOf(gradebook: Gradebook): Promise<Uint8Array<Array
 const textCell = (text: string) => ({ value: visibleText(text), type: String, format: '@' });
 
 function typed(cell: PlainCell): Cell {
+  // Formats are most of the cost of writing, and the late columns' words need none.
+  if (cell === 'yes' || cell === 'no') return cell;
   if (typeof cell === 'string') return { ...textCell(cell), wrap: cell.length > widthMax };
   return cell instanceof Date ? { value: cell, type: Date, format: dateFormat, align: 'left' } : cell;
 }

@@ -68,7 +68,7 @@ export async function selectOptionalResults(actor: Actor, cohortId: string, id: 
       lacking.map((result) => ({ ...result, deciding: deciding.get(result.id) })),
       titleOf,
     ),
-    times: timesOf(measured, assignment, index),
+    times: timesOf(measured, course, index),
     tries: assignment.supervised ? null : await readTriesOf(measured, assignment, index, titleOf),
   };
 }
