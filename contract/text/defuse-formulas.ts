@@ -10,5 +10,9 @@ const atStart = new RegExp(`^(?=[\\t\\r\\n]| *${sign})`);
  */
 const afterSeparator = new RegExp(`([;\\t\\r\\n])(?=[ "]*${sign})`, 'g');
 
+/** Most of an export's thousands of cells match neither pattern, and one test is quicker than two replacements. */
+const either = new RegExp(`${atStart.source}|${afterSeparator.source}`);
+
 /** Puts an apostrophe wherever a spreadsheet could see the start of a formula. Other text stays as it is. */
-export const defuseFormulas = (text: string): string => text.replace(atStart, "'").replace(afterSeparator, "$1'");
+export const defuseFormulas = (text: string): string =>
+  either.test(text) ? text.replace(atStart, "'").replace(afterSeparator, "$1'") : text;
