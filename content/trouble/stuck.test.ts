@@ -156,5 +156,6 @@ it('the explanation of “stuck” states every threshold', () => {
     'no activity for 2 days after a failure',
     'no activity for 7 days, with requirements still unmet',
     '5 min or less left, and nothing has passed',
+    'under half of the points due so far, and well below the class’s median',
   ]);
 });

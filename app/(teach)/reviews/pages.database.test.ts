@@ -83,7 +83,7 @@ it.for(ways)('a return stands, and hides the key, after another cohort accepts t
   expect(await reviewersText(sam, id)).toContain('In “Spring”, Sam’s return counts.');
   const text = await writersText(learner, id);
   expect(text).toMatch(
-    /Needs another try By Sam, Name the disk\. In “Autumn”, it’s still accepted.*In “Spring”, .*no points.*Submit sentence/,
+    /Needs another try By Sam, Name the disk\. In “Autumn”, it’s still accepted.*In “Spring”, .*doesn’t count.*Submit sentence/,
   );
   expect(await selectOptionalWriting(learner, id)).toMatchObject({ rubric: null });
   expect(await listWritings(learner)).toMatchObject([{ state: { kind: 'returned' } }]);

@@ -28,7 +28,7 @@ it.each<[shown: string, spoken: string, cell: Partial<BoardCell>]>([
   ['excused', 'not met, lateness excused', { lateness: 'excused' }],
   ['3.33', 'partly met, 3.33 of 20 points, needs a timed pass', { points: 3.33 }],
   ['0', 'partly met, 0 of 20 points, needs a pass from memory', { missing: ['from-memory'] }],
-  ['18.5*', 'not met, 18.5 of 20 points, adjusted', { points: 18.5, adjusted: 'yes' }],
+  ['18.5*', 'partly met, 18.5 of 20 points, adjusted, needs a timed pass', { points: 18.5, adjusted: 'yes' }],
   [
     '0* now earns more',
     'met, 0 of 20 points, adjusted, and the work now earns more',

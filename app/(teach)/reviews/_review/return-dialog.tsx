@@ -74,11 +74,13 @@ export function ReturnDialog({
 
 function Costs({ id, kind, costs }: Pick<ReturnDialogProps, 'kind' | 'costs'> & { id: string }) {
   const until = kind === 'argument' ? 'they submit a new one' : 'a new version is accepted';
+  // A sentence holds points back only in assignments from earlier versions.
+  const mayCost = costs.some(({ before, after, outOf }) => after < (kind === 'explanation' ? before : outOf));
   return (
     <p className="mt-2 wrap-anywhere text-ink-2" id={id}>
       {costs.length === 0
         ? 'They have no grade for this kata in your cohort, so no points change.'
-        : !costs.every(({ after, outOf }) => after === outOf) && `A returned ${kind} earns no points until ${until}.`}
+        : mayCost && `A returned ${kind} earns no points until ${until}.`}
       {costs.map(({ cohort, before, after, outOf }, index) => (
         <span key={index}>
           {' '}

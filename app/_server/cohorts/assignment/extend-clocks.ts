@@ -92,7 +92,8 @@ async function readCorrections(
     const [old, assignment] = [before, after].map((course) => sitting && findAssignment(course, sitting.assignment));
     if (!sitting || !old?.supervised || !assignment?.supervised) continue;
     const from = { assignment: old, learner: former.get(id)! };
-    const [was, is] = [examOf(old, from.learner, 0), examOf(assignment, learner, 0)];
+    const was = examOf(old, from.learner, 0);
+    const is = examOf(assignment, learner, 0);
     if (is.minutes > was.minutes || is.closesMs > was.closesMs)
       corrections.set(sitting.attempt, { from, to: { assignment, learner } });
   }

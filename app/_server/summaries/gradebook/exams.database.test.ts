@@ -195,5 +195,5 @@ test('homework keeps its final grade despite an earlier internal error', async (
   await judged(attempt, 5, holding(4));
   expect(await previewArchiving(instructor, cohortId, true)).toMatchObject({ pending: [] });
   await archiveCohort(instructor, cohortId, true);
-  expect(await listPlaces(ada)).toMatchObject([{ finalGrades: [{ points: 0 }, { points: 32 }] }]);
+  expect(await listPlaces(ada)).toMatchObject([{ finalGrades: [{ points: 32 }, { points: 0 }] }]);
 });

@@ -111,7 +111,8 @@ it('an exam’s verdict comes without notes until the exam has ended', async () 
   const { admit, note, cohort } = await someClass();
   const learner = await admit();
   await note('a', 'On a.');
-  const sitting = { ...fromMemory, mode: 'timed', examCohortId: cohort, sitting: 1, sessionId: learner.id };
+  const exam = { examCohortId: cohort, assignment: 'logical-clocks' };
+  const sitting = { ...fromMemory, ...exam, mode: 'timed', sitting: 1, sessionId: learner.id };
   const id = await judged(learner, breaksA, sitting);
   const state = await streamed(learner, id);
   expect([state.kind, notesIn(state)]).toEqual(['done', []]);

@@ -34,7 +34,10 @@ it.each<[Partial<Terms>, string[]]>([
 });
 
 it('the form warns that learners know the kata of homework that becomes an exam', () => {
-  expect(notes(exam, { terms: homework })).toEqual([expect.stringContaining('may have seen')]);
+  expect(notes(exam, { terms: homework })).toEqual([
+    expect.stringContaining('may have seen'),
+    expect.stringContaining('can read its solutions'),
+  ]);
 });
 
 const unused = { writing: 0, started: 0, ranOut: 0, reopenable: 0, otherWindows: 0, lastStart: null };
