@@ -3,7 +3,8 @@ import type { Mode } from '#contract/attempt/attempt.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { catalogue } from '../catalogue.ts';
 import { earlierRulesOf, withImplied, type EarlierCohort, type EarlierRules } from './earlier.ts';
-import { termsOf, type StoredAssignment } from './stored-terms.ts';
+import type { StoredAssignment } from './stored-assignment.ts';
+import { termsOf } from './stored-terms.ts';
 import type { DateName, Terms } from './terms.ts';
 
 /** In ms since 1970. Each is null if it is not set. */

@@ -4,7 +4,7 @@
  * and closes only that kata's variants. Pure.
  */
 import { catalogue, findKata } from '../catalogue.ts';
-import type { StoredAssignment } from './stored-terms.ts';
+import type { StoredAssignment } from './stored-assignment.ts';
 
 export interface EarlierCohort {
   /** Empty for all. */

@@ -1,18 +1,8 @@
 /** Converts between an assignment's terms and its row. Pure. */
 import { languages } from '#contract/language/languages.ts';
 import { earlierTerms, type EarlierCohort } from './earlier.ts';
+import type { StoredAssignment } from './stored-assignment.ts';
 import { defaultTerms, termsFrom, type Terms } from './terms.ts';
-
-/** A reader may leave a column out, as learners' pages do with the room code. */
-export interface StoredAssignment extends Partial<Omit<Terms, 'title' | 'languages'>> {
-  id: string;
-  kata: string;
-  number: number;
-  isSet: boolean;
-  title: string | null;
-  languages?: readonly string[];
-  locked?: boolean;
-}
 
 /** It checks no limits, because a row must open even if an earlier version's were wider. */
 export function termsOf(row: StoredAssignment, cohort: EarlierCohort): Terms {

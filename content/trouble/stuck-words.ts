@@ -77,7 +77,7 @@ function wordsOf(stuck: Stuck, nameRule: NameRule, endings: Endings): StuckWords
   }
 }
 
-/** The signs that a learner needs help, for a tooltip: one line per threshold. The last is in behind.ts. */
+/** The signs that a learner needs help, for a tooltip: one line per threshold. The last is in course/behind.ts. */
 export const stuckRules: readonly string[] = [
   `${stuckThresholds.sameRuleTries} tries in a row break the same rule or end the same way`,
   `${stuckThresholds.failedTries} tries in a row fail`,

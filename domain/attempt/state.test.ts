@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { graceMs } from '#contract/attempt/attempt.ts';
-import { attemptState, deadlineOf, inTime, isAtWork, takesWork, usedMs } from './state.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
+import { attemptState, deadlineOf, inTime, isAtWork, takesWork } from './state.ts';
 
 const startedAt = new Date('2026-03-01T10:00:00Z');
 const deadlineAt = new Date('2026-03-01T10:20:00Z');

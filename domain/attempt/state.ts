@@ -41,16 +41,6 @@ export function deadlineOf(
 export const inTime = ({ deadlineAt }: { deadlineAt: Date | null }, at: Date): boolean => arrivedInTime(deadlineAt, at);
 
 /**
- * Milliseconds from the start to `at`. Work within the grace counts as using exactly the whole time; overtime keeps
- * counting.
- */
-export function usedMs(attempt: { startedAt: Date; deadlineAt: Date | null }, at: Date): number {
-  const { startedAt, deadlineAt } = attempt;
-  const until = deadlineAt !== null && at > deadlineAt && inTime(attempt, at) ? deadlineAt : at;
-  return Math.max(0, until.getTime() - startedAt.getTime());
-}
-
-/**
  * Practice stays open until the next attempt begins, so it counts as active only if the learner worked on it this
  * recently.
  */

@@ -6,7 +6,7 @@ import { remembered } from '#content/course/remembered.ts';
 import { homeworkOf, outsideOf, type Homework } from '#content/course/scope.ts';
 import { heldStages } from '#content/course/shares.ts';
 import type { AttemptItem, InstructorReview, ReviewState, SubmissionItem, WorkItem } from '#content/standing/work.ts';
-import { usedMs } from '../attempt/state.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
 import { dateOf, type Reading } from '../bulk-sql.ts';
 import type { Versions } from './rows-by-learner.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { StoredAssignment } from '#content/course/stored-terms.ts';
+import type { StoredAssignment } from '#content/course/stored-assignment.ts';
 import type { WorkItem } from '#content/standing/work.ts';
 import { attempt, submission } from '#content/testing/work-items.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';

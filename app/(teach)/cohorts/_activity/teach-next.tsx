@@ -2,7 +2,7 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import { dayWords } from '#contract/text/wall-time.ts';
 import type { Lesson } from '#server/summaries/board/board.ts';
-import { resultsAddress } from '#server/summaries/results/address.ts';
+import { resultsAddress } from '#server/summaries/board/results-address.ts';
 import { Link } from '#ui/controls/link.tsx';
 import { BrokenRules } from './broken-rules.tsx';
 

@@ -9,7 +9,7 @@ import { adjustGrades } from '#server/summaries/adjustment/actions.ts';
 import type { Choices, AssignmentChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { RefusalNote } from '#ui/controls/refusal-text.tsx';
-import { Select } from '../_cohort/select.tsx';
+import { Select } from '#ui/controls/select.tsx';
 import { AdjustFields } from './adjust-fields.tsx';
 import { answered, unreachable } from './answered.ts';
 import { LearnerPicker } from './learner-picker.tsx';

@@ -7,7 +7,7 @@ import { counted, grouped } from '#contract/text/counted.ts';
 import type { AssignmentChoice, LearnerChoice } from '#server/summaries/adjustment/select-choices.ts';
 import { Button } from '#ui/controls/button.tsx';
 import { searchFor } from '../_board/board-view.ts';
-import { SectionSelect } from '../_cohort/select.tsx';
+import { SectionSelect } from '#ui/controls/select.tsx';
 import { PresentGrade } from './present-grade.tsx';
 import type { Typed } from './typed.ts';
 

@@ -4,7 +4,7 @@ import type { RefObject } from 'react';
 import { stuckRules } from '#content/trouble/stuck-words.ts';
 import { Tip } from '#ui/controls/tip.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
-import { SectionSelect } from '../_cohort/select.tsx';
+import { SectionSelect } from '#ui/controls/select.tsx';
 import { shows, type BoardView, type Show } from './board-view.ts';
 
 const showTitles: Record<Show, string> = {

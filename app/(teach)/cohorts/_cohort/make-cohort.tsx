@@ -7,7 +7,7 @@ import { dayMs } from '#contract/time-units.ts';
 import { makeCohortByForm } from '#server/cohorts/cohort/actions.ts';
 import type { CopySource } from '#server/cohorts/cohort/copy-course.ts';
 import { Button } from '#ui/controls/button.tsx';
-import { Select } from './select.tsx';
+import { Select } from '#ui/controls/select.tsx';
 
 /** Only the browser knows its zone, so the server leaves the field empty. */
 function fillInZone(field: HTMLInputElement | null): void {

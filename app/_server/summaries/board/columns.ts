@@ -2,7 +2,7 @@
 import { findKata } from '#content/catalogue.ts';
 import { isFirstOfKata, type Course } from '#content/course/course.ts';
 import { isNeeded } from '#content/course/requirements.ts';
-import { resultsAddress } from '../results/address.ts';
+import { resultsAddress } from './results-address.ts';
 import { roomAddress } from '../room/address.ts';
 import type { BoardColumn } from './board.ts';
 

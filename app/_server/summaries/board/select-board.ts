@@ -2,7 +2,7 @@
 import { cache } from 'react';
 import type { Course } from '#content/course/course.ts';
 import { measure, type Activity, type Measured } from '#content/course/measure.ts';
-import { farBehind } from '#content/trouble/behind.ts';
+import { farBehind } from '#content/course/behind.ts';
 import { now } from '#domain/clock.ts';
 import { readCourse } from '#domain/grade/read-course.ts';
 import { selectOptionalCohort, byName, type CohortDetail } from '#server/cohorts/cohort/queries.ts';

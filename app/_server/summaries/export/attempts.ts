@@ -1,6 +1,7 @@
 /** The export of attempts and their results. A former learner's attempts appear as they stood when the learner left. */
 import type { AttemptItem } from '#content/standing/work.ts';
-import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
+import { inTime } from '#domain/attempt/state.ts';
 import { erasedName } from '#domain/erasure/erased-name.ts';
 import { database } from '#server/database.ts';
 import { joinShown } from './shown-work.ts';

@@ -1,7 +1,8 @@
 /** The export of submissions, without their sources. */
 import type { AttemptItem, SubmissionItem } from '#content/standing/work.ts';
 import { rulesIn } from '#content/trouble/broken-rules.ts';
-import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
+import { inTime } from '#domain/attempt/state.ts';
 import { database } from '#server/database.ts';
 import { joinShown } from './shown-work.ts';
 import { secondsOf, type Table } from './table.ts';

@@ -1,10 +1,11 @@
 /** A learner's attempts, without those that are hidden now. */
 import { progressIn, stagesHeld } from '#content/trouble/progress.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
 import type { Verdict } from '#contract/verdict/verdict.ts';
-import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { inTime } from '#domain/attempt/state.ts';
 import { now } from '#domain/clock.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';

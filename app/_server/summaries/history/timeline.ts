@@ -2,10 +2,11 @@
 import { findKata } from '#content/catalogue.ts';
 import { countWords } from '#content/prose/prose.ts';
 import type { End } from '#contract/attempt/attempt.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
 import type { Language } from '#contract/language/languages.ts';
 import { examKindOf, type ExamKind } from '#contract/teaching/exam-kind.ts';
 import type { ShownOutcome } from '#contract/verdict/shown-outcome.ts';
-import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { inTime } from '#domain/attempt/state.ts';
 import { decodeProse } from '#domain/attempt/stored-prose.ts';
 import { now } from '#domain/clock.ts';
 import { nameOrErased } from '#domain/erasure/erased-name.ts';

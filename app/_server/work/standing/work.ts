@@ -6,8 +6,8 @@ import { isOwnIncident } from '#content/katas/outage-postmortem/own-incident.ts'
 import { standingOf } from '#content/standing/standard.ts';
 import type { Standing } from '#content/standing/standing.ts';
 import type { AttemptItem, Reviewer, WorkItem, SubmissionItem, WritingItem } from '#content/standing/work.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
 import { endOf } from '#domain/attempt/mode.ts';
-import { usedMs } from '#domain/attempt/state.ts';
 import { decodeWriting } from '#domain/writing/texts.ts';
 import type { Attempt } from '#prisma/generated/client.ts';
 import { isOfCohort } from '#server/cohorts/cohort/sharing.ts';

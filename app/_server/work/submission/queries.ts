@@ -1,11 +1,12 @@
 /** Queries about submissions, for pages. They treat forbidden work as if it did not exist. */
 import type { Mode } from '#contract/attempt/attempt.ts';
+import { usedMs } from '#contract/attempt/used-time.ts';
 import type { SubmissionState } from '#contract/job/progress.ts';
 import type { SubmissionRow } from '#contract/job/submit.ts';
 import { languageSchema, type Language } from '#contract/language/languages.ts';
 import { decodeText } from '#contract/text/codec.ts';
 import { modeOf } from '#domain/attempt/mode.ts';
-import { inTime, usedMs } from '#domain/attempt/state.ts';
+import { inTime } from '#domain/attempt/state.ts';
 import { Prisma, type SubmittedBy } from '#prisma/generated/client.ts';
 import { selectSubmitter, whereStaying } from '#server/cohorts/cohort/kept-work.ts';
 import { listOwnCohorts } from '#server/cohorts/cohort/own-memberships.ts';

@@ -1,5 +1,5 @@
 /** A learner's course for tests that need no database. */
-import type { StoredAssignment } from '#content/course/stored-terms.ts';
+import type { StoredAssignment } from '#content/course/stored-assignment.ts';
 import type { OwnMembership } from '#server/cohorts/cohort/own-memberships.ts';
 import { ownCoursesOf, type OwnCourse } from '../own-course.ts';
 

@@ -2,7 +2,7 @@
 /** The form for one assignment. Its fields follow from content/course/terms.ts. */
 import { useId, useState, type SubmitEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
+import { Select } from '#ui/controls/select.tsx';
 import { isApplying, termNames } from '#content/course/terms.ts';
 import { zoneWords } from '#contract/teaching/zones.ts';
 import { saveAssignment, setAssignmentInCourse } from '#server/cohorts/assignment/actions.ts';

@@ -1,7 +1,7 @@
 /** Where an assignment leads. */
 import { OtherDatesButton } from '#app/(teach)/cohorts/_windows/other-dates-button.tsx';
 import type { Entry } from '#server/cohorts/assignment/select-course.ts';
-import { resultsAddress } from '#server/summaries/results/address.ts';
+import { resultsAddress } from '#server/summaries/board/results-address.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import { Link } from '#ui/controls/link.tsx';
 

@@ -1,7 +1,7 @@
 'use client';
 /** Says which sheet and columns were read, and lets the instructor choose others. */
 import { type ReactNode, useId } from 'react';
-import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
+import { Select } from '#ui/controls/select.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Details } from '#contract/roster/details.ts';
 import {

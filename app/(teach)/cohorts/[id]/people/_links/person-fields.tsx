@@ -1,7 +1,7 @@
 'use client';
 /** The fields of the dialogs that change one row of the roster. Their state keeps what was typed after a refusal. */
 import { type ComponentProps, useState } from 'react';
-import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
+import { Select } from '#ui/controls/select.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import { plainName } from '#contract/roster/compare.ts';
 import type { Person } from '#contract/roster/person.ts';

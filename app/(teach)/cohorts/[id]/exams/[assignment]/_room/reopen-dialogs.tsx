@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { MinutesDialog } from '#app/(teach)/cohorts/_activity/minutes-dialog.tsx';
 import type { ZoneClock } from '#app/(teach)/cohorts/_activity/zone-clock.ts';
-import { Select } from '#app/(teach)/cohorts/_cohort/select.tsx';
+import { Select } from '#ui/controls/select.tsx';
 import type { AssignmentKey } from '#contract/teaching/assignment-key.ts';
 import { reopenHoursMax } from '#contract/teaching/reopening.ts';
 import { counted } from '#contract/text/counted.ts';

@@ -7,7 +7,7 @@ import { findKata } from '#content/catalogue.ts';
 import { earnsByStages } from '#content/course/exam.ts';
 import { visibleText } from '#content/words/visible-text.ts';
 import { counted } from '#contract/text/counted.ts';
-import { resultsAddress } from '#server/summaries/results/address.ts';
+import { resultsAddress } from '#server/summaries/board/results-address.ts';
 import { roomAddress } from '#server/summaries/room/address.ts';
 import type { Room } from '#server/summaries/room/select-room.ts';
 import { buttonClass } from '#ui/controls/button.tsx';

@@ -1,7 +1,7 @@
 'use client';
 /** The search, the choice of a section, and what an instructor does for everyone in that section. */
 import { NoticeButton } from '#app/(teach)/cohorts/_announce/notice-button.tsx';
-import { SectionSelect } from '#app/(teach)/cohorts/_cohort/select.tsx';
+import { SectionSelect } from '#ui/controls/select.tsx';
 import { sectionsAmong } from '#contract/roster/sections.ts';
 import type { Room } from '#server/summaries/room/select-room.ts';
 import { Button } from '#ui/controls/button.tsx';

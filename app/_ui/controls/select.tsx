@@ -2,7 +2,7 @@
 import { ChevronDown } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { visibleText } from '#content/words/visible-text.ts';
-import { smallIcon } from '#ui/signs/icon.ts';
+import { smallIcon } from '../signs/icon.ts';
 
 interface SelectProps extends ComponentProps<'select'> {
   /** The classes of the box around it, which otherwise fills its column. */

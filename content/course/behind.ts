@@ -1,10 +1,10 @@
 /** Finds the learners who are far behind their class in points. Pure. */
 import { counted } from '#contract/text/counted.ts';
-import type { Grade } from '../course/grade.ts';
-import { isUndecided } from '../course/measure.ts';
-import { roundPoints } from '../course/points.ts';
-import { isPast } from '../course/window.ts';
-import { medianOf } from './broken-rules.ts';
+import type { Grade } from './grade.ts';
+import { isUndecided } from './measure.ts';
+import { roundPoints } from './points.ts';
+import { isPast } from './window.ts';
+import { medianOf } from '../trouble/broken-rules.ts';
 
 /** A learner's points in the assignments that are already due for them. */
 interface SoFar {

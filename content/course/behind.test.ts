@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { dayMs } from '#contract/time-units.ts';
-import { hiddenGrade, type Grade } from '../course/grade.ts';
+import { hiddenGrade, type Grade } from './grade.ts';
 import { farBehind } from './behind.ts';
 
 const nowMs = 9 * dayMs;
