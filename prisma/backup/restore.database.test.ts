@@ -35,7 +35,7 @@ const addExam = `
   insert into "Assignment" ("cohortId", kata, opens, due, "examMinutes", "roomCode")
   select id, 'logical-clocks', '2026-03-01T10:00', '2026-03-01T11:00', 30, 'HERON' from "Cohort";
   insert into "ExamWindow" (id, "cohortId", kata, "accountId", opens, closes, sitting)
-  select gen_random_uuid(), "cohortId", kata, id, opens, due, 2 from "Assignment", "Account";
+  select gen_random_uuid(), "cohortId", kata, "Account".id, opens, due, 2 from "Assignment", "Account";
   insert into "Attempt" (id, "accountId", kata, mode, number, "startedAt", "deadlineAt", "limitSeconds", "contentHash", "examCohortId", assignment, sitting, "sessionId")
   select gen_random_uuid(), a.id, kata, 'timed', 1, now(), now(), 1800, '', c.id, kata, sitting, gen_random_uuid()
   from "Account" a, "Cohort" c, (values ('logical-clocks', 2), ('payments-on-redis', null)) as exam (kata, sitting);
