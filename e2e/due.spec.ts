@@ -137,7 +137,7 @@ test('an instructor sets one kata in Python and opens another later, and the lea
   await expect(own).toContainText('0 of 100 points');
   await expect(own.locator('[data-kata]')).toHaveText([
     /clocks.*Locked until/,
-    /Raft.*60 points.*In Python.*Late/,
+    /Raft.*60 points.*Late.*In Python/,
     /payments.*40 points.*Opens .* 2098, 09:00/,
   ]);
   await takeScreenshots(page, 'home-course', expectAccessible);
