@@ -14,7 +14,7 @@ export const stateWords: Record<RequirementState, string> = {
   open: 'not met',
 };
 
-/** The state that its glyph shows. Only the work can make it `met`, whatever points an instructor has set. */
+/** The state that its glyph shows. Adjusted points never make it `met`. */
 function glyphOf({ state, points, missing, exam }: BoardCell): RequirementState {
   if (state === 'met' || state === 'in-review') return state;
   const hasBegun = !exam && !missing.includes('pass') && !missing.includes('analyses');

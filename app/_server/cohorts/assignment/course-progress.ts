@@ -21,7 +21,7 @@ export interface Score {
 
 export type ExamGrade = OwnGrade & { exam: ExamProgress };
 
-/** Whatever goes by kata leaves out an exam whose kata is secret. */
+/** The fields that are keyed by kata leave out secret exams. */
 export interface CourseProgress {
   /** The slugs of the katas that any of the cohorts sets. */
   set: readonly string[];

@@ -38,7 +38,7 @@ export interface OwnAssignment {
   assignment: Assignment;
 }
 
-/** The kata's assignments that the learner knows of. Whatever depends on a kata asks this, so no exam shows through. */
+/** The kata's assignments that the learner knows of. Every lookup by kata must use this, or it could reveal an exam. */
 export const assignmentsOn = (courses: readonly OwnCourse[], kata: string): OwnAssignment[] =>
   courses.flatMap((course) =>
     course.assignments

@@ -114,7 +114,7 @@ function ownGradeOf(grade: Grade, course: OwnCourse, reader: Reader): OwnGrade {
 const phaseOf = ({ opensMs, closesMs }: Grade, nowMs: number): OwnGrade['phase'] =>
   nowMs < (opensMs ?? 0) ? 'early' : isPast(closesMs, nowMs) ? 'closed' : 'open';
 
-/** A secret kata could be any, so whatever hides one kata's reasons hides its reasons too. */
+/** A secret exam could be on any kata, so its reasons are hidden while any kata's are. */
 const hidesReasons = (kata: string | null, { exams, attempts }: Reader): boolean =>
   (kata === null ? exams : examsOver(exams, kata)).some(({ state }) => ['due', 'running'].includes(state.kind)) ||
   attempts.some((one) => one.kata === (kata ?? one.kata) && one.mode === 'from-memory' && one.end === null);

@@ -26,7 +26,7 @@ export function DateLines({ grade, when }: { grade: Grade; when: (ms: number) =>
   );
 }
 
-/** An exam's covers the sitting that counts. Homework's covers its kata outside exams, whatever the dates. */
+/** For an exam, it covers the sitting that counts. For homework, it covers the kata's other attempts at any date. */
 export function EffortLine({ grade, submissions }: { grade: Grade; submissions: readonly SubmissionItem[] }) {
   const own = submissions.filter(({ kata, attempt }) =>
     grade.exam ? attempt.id === grade.exam.attempt : kata === grade.kata && !attempt.standardDeadlineAt,
