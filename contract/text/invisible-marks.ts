@@ -9,5 +9,6 @@ const regionalFlag = /\u{1F3F4}[\u{E0061}-\u{E007A}]{5}\u{E007F}/u;
 const invisible = /[\p{Cf}\u115F\u1160\u3164\uFFA0\uFFFC]/u;
 const marks = new RegExp(`(${joinerInUse.source}|${regionalFlag.source})|${invisible.source}`, 'gu');
 
-/** Removes invisible marks, except those that shape a visible character. */
-export const withoutInvisibleMarks = (text: string): string => text.replaceAll(marks, '$1');
+/** Removes invisible marks, except those that shape a visible character. `marks` is slow, and most texts have none. */
+export const withoutInvisibleMarks = (text: string): string =>
+  invisible.test(text) ? text.replaceAll(marks, '$1') : text;

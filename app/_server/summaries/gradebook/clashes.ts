@@ -1,15 +1,8 @@
 /** Finds the people whom a learning platform would take for someone else. Pure. */
 import { plainIdentifier } from '#contract/roster/details.ts';
+import type { Student } from './gradebook.ts';
 
-interface Claimant {
-  id: string;
-  name: string;
-  email: string;
-  studentId: string | null;
-  username: string | null;
-  offRoster: boolean;
-  invited: boolean;
-}
+type Claimant = Omit<Student, 'section' | 'left'>;
 
 export interface Clash {
   name: string;
@@ -39,15 +32,16 @@ function claimOf({ offRoster, invited, email }: Claimant): number {
  */
 export function findClashes<Person extends Claimant>(people: readonly Person[]): Map<Person, Clash> {
   const clashes = new Map<Person, Clash>();
-  const bestFirst = people.toSorted((one, other) => claimOf(other) - claimOf(one));
   for (const identifierOf of columns) {
-    const holders = Map.groupBy(bestFirst, (person) => plainIdentifier(identifierOf(person)));
-    for (const alike of holders.values().filter(({ length }) => length > 1))
+    const holders = Map.groupBy(people, (person) => plainIdentifier(identifierOf(person)));
+    for (const alike of holders.values().filter(({ length }) => length > 1)) {
+      alike.sort((one, other) => claimOf(other) - claimOf(one));
       for (const person of alike) {
         const rival = alike.find(({ id }) => id !== person.id);
         if (rival && claimOf(rival) >= claimOf(person))
           clashes.set(person, { name: person.name, identifier: identifierOf(person), rival: rival.name });
       }
+    }
   }
   return clashes;
 }

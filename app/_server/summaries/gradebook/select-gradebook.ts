@@ -13,9 +13,9 @@ import { formats } from '../export/formats.ts';
 import { selectOptionalExport } from '../export/select-export.ts';
 import type { Gradebook, GradebookRow } from './gradebook.ts';
 import { brightspaceCsv, canvasCsv, moodleCsv } from './lms-layouts.ts';
-import { pageStudents } from './page-students.ts';
+import { pageStudentIds } from './page-students.ts';
 import { plainCsv } from './plain.ts';
-import { listStudents } from './students.ts';
+import { hasGrades, listStudents } from './students.ts';
 import { workbookOf, workbookType } from './workbook.ts';
 
 /** For an archived cohort without final grades. A file of empty cells could pass for them. */
@@ -31,22 +31,24 @@ export async function selectGradebook(
 ): Promise<{ kind: 'found'; cohortName: string; gradebook: Gradebook } | Refused> {
   const cohort = await selectManagedCohort(actor, cohortId);
   if (cohort === null) return refused(missing.cohort);
-  const students = page
-    ? await pageStudents(cohortId, page)
-    : await listStudents({ id: cohortId, ...(await readMembers(cohortId)) });
-  const ids = students.flatMap((one) => ('accountId' in one ? one.accountId : []));
-  const final = cohort.archived ? await readFinalGrades(database(), cohortId, ids) : null;
-  if (cohort.archived && final === null) return archived;
-  const { course, learners } = final ?? (await readGrades(database(), cohortId, ids));
-  const atMs = final?.atMs ?? now().getTime();
+  const among = page && (await pageStudentIds(cohortId, page));
+  const people = await readMembers(cohortId, among);
+  const ids = [...people.members, ...people.former].filter(hasGrades).map(({ id }) => id);
+  const [students, graded] = await Promise.all([
+    listStudents({ id: cohortId, ...people }, among),
+    cohort.archived ? readFinalGrades(database(), cohortId, ids) : readGrades(database(), cohortId, ids),
+  ]);
+  if (graded === null) return archived;
+  if (page) students.sort((one, other) => (one.id < other.id ? -1 : 1));
+  const atMs = 'atMs' in graded ? graded.atMs : now().getTime();
   const rows = students.map((one): GradebookRow => {
     if ('ungraded' in one) return one;
-    const learner = learners.get(one.accountId);
+    const learner = graded.learners.get(one.accountId);
     if (learner) return { ...one, left: learner.leftMs !== null, grades: learner.grades };
     // On the earlier terms, sharing ends with archiving, or with leaving between the two reads.
-    return final ? { ...one, ungraded: 'not shared' } : { ...one, left: true, ungraded: 'left' };
+    return cohort.archived ? { ...one, ungraded: 'not shared' } : { ...one, left: true, ungraded: 'left' };
   });
-  const { assignments, zone } = course;
+  const { assignments, zone } = graded.course;
   return { kind: 'found', cohortName: cohort.name, gradebook: { assignments, zone, atMs, rows } };
 }
 

@@ -1,6 +1,6 @@
 /** Decides who has a row in a gradebook: learners, former learners whose grades stay, and the rest of the roster. */
 import { nameFromAddress } from '#contract/roster/name-from-address.ts';
-import { byName, type Members } from '#server/cohorts/cohort/queries.ts';
+import { byName, type Member, type Members } from '#server/cohorts/cohort/queries.ts';
 import { database } from '#server/database.ts';
 import type { Student, Ungraded } from './gradebook.ts';
 
@@ -8,6 +8,11 @@ export type Enrolled = Student & ({ accountId: string } | { ungraded: Ungraded }
 
 /** An account may have used two invitations. The one that the roster still lists comes first, and then the newer. */
 const inOrder = [{ unlistedAt: { sort: 'desc', nulls: 'first' } }, { invitedAt: 'desc' }, { id: 'desc' }] as const;
+
+export const hasGrades = ({ removed, shares, examined }: Member): boolean => !removed && (shares || examined);
+
+/** A roster of bare addresses has only guessed the names. */
+const isGuessed = ({ name, email }: Pick<Student, 'name' | 'email'>): boolean => name === nameFromAddress(email);
 
 /**
  * Lists them by name, without instructors and removed accounts.
@@ -41,20 +46,20 @@ export async function listStudents(
   const formerIds = new Set(former.map(({ id }) => id));
   const learners = known
     .filter(({ role, removed }) => role === 'learner' && !removed)
-    .map(({ id, name, email, shares, examined }): Enrolled => {
+    .map((member): Enrolled => {
+      const { id, name, email } = member;
       const invited = byAccount.get(id)?.[0];
       return {
         id,
         studentId: invited?.studentId ?? null,
         username: invited?.username ?? null,
         section: invited?.section ?? null,
-        // A roster of bare addresses has only guessed the names.
-        name: invited && invited.name !== nameFromAddress(invited.email) ? invited.name : name,
+        name: invited && invited.name !== name && !isGuessed(invited) ? invited.name : name,
         email: invited?.email ?? email,
         offRoster: hasRoster && invited?.unlistedAt !== null,
         invited: invited !== undefined,
         left: formerIds.has(id),
-        ...(shares || examined ? { accountId: id } : { ungraded: 'not shared' }),
+        ...(hasGrades(member) ? { accountId: id } : { ungraded: 'not shared' }),
       };
     });
   const knownIds = new Set<string | null>(known.map(({ id }) => id));
