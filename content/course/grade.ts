@@ -9,7 +9,7 @@ import { examCreditOf, type ExamBasis } from './exam-credit.ts';
 import { examOf, type OwnExam } from './exam.ts';
 import { roundPoints } from './points.ts';
 import { remembered } from './remembered.ts';
-import { homeworkOf, type Scope } from './scope.ts';
+import { homeworkOf, scopesIn } from './scope.ts';
 import { isPast, latenessOf, type Lateness, type OwnWindow } from './window.ts';
 
 /** What a grade is for. */
@@ -39,8 +39,8 @@ export interface Grade extends Graded, Omit<Credit, 'sharedMs'>, OwnWindow {
 
 /** One grade per assignment, in the course's order. `work` is the learner's own: this picks what the cohort counts. */
 export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enrolment, nowMs: number): Grade[] {
-  const { windows, key } = homeworkOf(course, learner);
-  const credits = homeworkCredits(countedIn(work, learner), course, key);
+  const { windows, scopes } = homeworkOf(course, learner);
+  const credits = homeworkCredits(countedIn(work, learner), course, scopes);
 
   return course.assignments.map((assignment, index) => {
     const { id, kata, title, points: outOf, supervised } = assignment;
@@ -84,11 +84,9 @@ export function gradesOf(work: readonly WorkItem[], course: Course, learner: Enr
   });
 }
 
-/** The scopes come as JSON, because `remembered` compares its arguments by identity. An exam's is null. */
+/** An exam's is null. */
 const homeworkCredits = remembered((work: readonly WorkItem[], course: Course, scopes: string) =>
-  (JSON.parse(scopes) as (Scope | null)[]).map(
-    (scope, index) => scope && homeworkCreditOf(work, course.assignments[index]!, course, scope),
-  ),
+  scopesIn(scopes).map((scope, index) => scope && homeworkCreditOf(work, course.assignments[index]!, course, scope)),
 );
 
 /** An exam is due when the learner's own window closes. */

@@ -23,12 +23,13 @@ export const scopeOf = (
 });
 
 /** A learner's window and scope in each assignment. An exam's are null. */
-export interface Homework {
+interface Homework {
   windows: readonly (OwnWindow | null)[];
-  scopes: readonly (Scope | null)[];
-  /** Equal for equal scopes. */
-  key: string;
+  /** As JSON, because `remembered` compares its arguments by identity. */
+  scopes: string;
 }
+
+export const scopesIn = (json: Homework['scopes']): (Scope | null)[] => JSON.parse(json) as (Scope | null)[];
 
 /** Most of a class has the usual dates, and shares one answer. */
 export const homeworkOf = (course: Course, learner: Enrolment): Homework =>
@@ -40,7 +41,7 @@ const isUsual = ({ windows, granted, excused, sittings, extra }: Enrolment): boo
 const ownHomework = remembered((learner: Enrolment, { assignments }: Course): Homework => {
   const windows = assignments.map((one) => (one.supervised ? null : windowOf(one, learner)));
   const scopes = windows.map((window, index) => window && scopeOf(assignments[index]!, learner, window));
-  return { windows, scopes, key: JSON.stringify(scopes) };
+  return { windows, scopes: JSON.stringify(scopes) };
 });
 
 const usual = new WeakMap<Course, Homework>();

@@ -3,7 +3,7 @@ import { findKata } from '#content/catalogue.ts';
 import type { Assignment, Course } from '#content/course/course.ts';
 import type { Enrolment } from '#content/course/enrolment.ts';
 import { remembered } from '#content/course/remembered.ts';
-import { homeworkOf, outsideOf, type Homework } from '#content/course/scope.ts';
+import { homeworkOf, outsideOf, scopesIn } from '#content/course/scope.ts';
 import { heldStages } from '#content/course/shares.ts';
 import type { AttemptItem, InstructorReview, ReviewState, SubmissionItem, WorkItem } from '#content/standing/work.ts';
 import { usedMs } from '#contract/attempt/used-time.ts';
@@ -65,14 +65,12 @@ function passedOutside(id: string, passes: Rows, { course, enrolments }: Enrolle
   return isAnyOutside(passes, course, homeworkOf(course, learner).scopes);
 }
 
-const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: Homework['scopes']) =>
-  passes
-    .map(passItem)
-    .some((pass) =>
-      assignments.some(
-        (one, index) => givesShares(one) && one.kata === pass.kata && outsideOf(pass, [], scopes[index]!),
-      ),
-    ),
+const isAnyOutside = remembered((passes: Rows, { assignments }: Course, scopes: string) =>
+  scopesIn(scopes).some((scope, index) => {
+    const assignment = assignments[index]!;
+    const own = givesShares(assignment) ? passes.filter(({ kata }) => kata === assignment.kata) : [];
+    return own.some((pass) => outsideOf(passItem(pass), [], scope!));
+  }),
 );
 
 type Rows = readonly SubmissionRow[];
