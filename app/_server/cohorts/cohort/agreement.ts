@@ -105,14 +105,7 @@ export async function selectOptionalQuestion(actor: Actor): Promise<Question | n
 export async function answerSharing(actor: Actor, cohortId: string, agrees: boolean): Promise<CohortDone> {
   const present = { cohortId, accountId: actor.id, leftAt: null };
   const membership = await database().membership.findFirst({ where: present, include: { cohort: true } });
-  const decision = mayAnswerSharing(
-    membership && {
-      role: membership.role,
-      archived: membership.cohort.archivedAt !== null,
-      gradesStay: membership.gradesStaySince !== null,
-    },
-    agrees,
-  );
+  const decision = mayAnswerSharing(membership, agrees);
   if (decision.kind === 'denied') return refused(decision.message);
   const at = now();
   // If two tabs both agree, the earlier time is kept.

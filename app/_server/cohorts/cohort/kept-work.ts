@@ -45,12 +45,7 @@ export async function listKept(actor: Actor, accountId: string): Promise<(Kept &
       cohort: managedBy(actor),
     },
     orderBy: { leftAt: 'desc' },
-    select: {
-      joinedAt: true,
-      leftAt: true,
-      account: { select: { name: true } },
-      cohort: { include: { assignments: true } },
-    },
+    include: { account: { select: { name: true } }, cohort: { include: { assignments: true } } },
   });
   return rows.map(({ joinedAt, leftAt, account, cohort }) => ({
     katas: rowsOf(cohort).flatMap(({ kata, isSet }) => (isSet ? kata : [])),

@@ -1,8 +1,8 @@
 /** A learner's membership of a cohort. Its managers can see it, and the learner sees the same view. */
-import { z } from 'zod';
 import type { ExtraTime } from '#contract/teaching/extra-time.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { isUuid } from '#server/uuid.ts';
 import { mayManageCohort } from './policy.ts';
 
 export interface LearnerPlace {
@@ -30,7 +30,7 @@ export async function selectOptionalPlace(
   cohortId: string,
   accountId: string,
 ): Promise<LearnerPlace | null> {
-  if (!z.tuple([z.uuid(), z.uuid()]).safeParse([cohortId, accountId]).success) return null;
+  if (!isUuid(cohortId) || !isUuid(accountId)) return null;
   const found = await database().membership.findFirst({
     where: {
       cohortId,
@@ -39,13 +39,7 @@ export async function selectOptionalPlace(
       cohort: { archivedAt: null },
       OR: [{ leftAt: null }, { gradesStaySince: { not: null } }],
     },
-    select: {
-      joinedAt: true,
-      leftAt: true,
-      sharesSince: true,
-      gradesStaySince: true,
-      extraPercent: true,
-      extraMinutes: true,
+    include: {
       account: { select: { name: true } },
       cohort: {
         select: { name: true, memberships: { where: { accountId: actor.id, leftAt: null }, select: { role: true } } },

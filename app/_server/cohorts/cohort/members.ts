@@ -3,7 +3,6 @@ import { mailIsOn } from '#contract/installation/mail-settings.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { listGrading } from '#domain/change/keep-for-cohorts.ts';
 import { now } from '#domain/clock.ts';
-import { readJoinCode } from '#domain/cohort/join-code.ts';
 import { linkRows } from '#domain/cohort/link-rows.ts';
 import { tell } from '#domain/queue.ts';
 import type { Account, Prisma } from '#prisma/generated/client.ts';
@@ -12,19 +11,16 @@ import { refused } from '#server/refusal.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
 import type { CohortDone } from './cohorts.ts';
 import { holdCohort } from './hold-cohort.ts';
+import { findJoinable } from './join-code-lookup.ts';
 import { refusalToLead } from './managed.ts';
-import { mayBeAppointed, mayDemote, mayDismiss, mayJoin, mayLeadCohort, mayStepDown, type Role } from './policy.ts';
+import { mayBeAppointed, mayDemote, mayDismiss, mayLeadCohort, mayStepDown, type Role } from './policy.ts';
 import { placeIn, readDeparting, roleIn } from './roles.ts';
 import { countWriting, hasExamDue } from './running-exams.ts';
 
-/** Joins the cohort with this code. An archived cohort's code gets the same answer as a wrong one. */
+/** Joins the cohort with this code, as it was typed. */
 export async function joinCohort(actor: Actor, typed: string): Promise<CohortDone<{ name: string }>> {
-  const code = readJoinCode(typed);
-  const cohort = code === null ? null : await database().cohort.findUnique({ where: { joinCode: code } });
-  const role = cohort && (await roleIn(cohort.id, actor.id));
-  const decision = mayJoin(cohort && { archived: cohort.archivedAt !== null }, role);
-  if (decision.kind === 'denied' || cohort === null)
-    return refused(decision.kind === 'denied' ? decision.message : 'This join code isn’t valid.');
+  const cohort = await findJoinable(actor, typed);
+  if (cohort.kind !== 'open') return refused(cohort.message);
   return holdCohort(cohort.id, 'member', async (transaction, isOpen) => {
     if (!isOpen) return refused('This join code isn’t valid.');
     await addLearner(transaction, cohort.id, actor);
@@ -144,13 +140,8 @@ export const leaveCohort = (actor: Actor, cohortId: string): Promise<CohortDone>
       data: { leftAt: now() },
     });
     if (count === 0) return refused('You aren’t in this cohort.');
-    await keepChange(transaction, {
-      kind: 'learner-left',
-      detail: {},
-      by: actor.id,
-      cohort: cohortId,
-      about: actor.id,
-    });
+    const kept = { by: actor.id, cohort: cohortId, about: actor.id };
+    await keepChange(transaction, { kind: 'learner-left', detail: {}, ...kept });
     return { kind: 'done' };
   });
 

@@ -24,9 +24,8 @@ export function mayLeadCohort(actor: Actor, place: StaffPlace): Decision {
   return denied('An assistant can’t do this. Ask one of the cohort’s instructors.');
 }
 
-/** `cohort` is null if the code matches none. An archived cohort gets the same denial. */
-export function mayJoin(cohort: { archived: boolean } | null, role: Role): Decision {
-  if (cohort === null || cohort.archived) return denied('This join code isn’t valid. Check it with your instructor.');
+/** Whether someone who has an open cohort's join code may use it. */
+export function mayJoin(role: Role): Decision {
   if (role === 'instructor') return denied('You’re an instructor in this cohort.');
   return role === 'learner' ? denied('You’re already in this cohort.') : allowed;
 }
@@ -77,16 +76,14 @@ export function mayDismiss(actor: Actor, own: StaffPlace, member: Departing): De
   return member.place.role === 'learner' ? allowed : mayDemote(actor, own, member);
 }
 
-/**
- * Whether a learner may accept today's terms, or decline for now. `place` is null if they are not in the cohort.
- */
+/** Whether a learner may accept today's terms, or decline for now. `place` is null if they are not in the cohort. */
 export function mayAnswerSharing(
-  place: { role: 'learner' | 'instructor'; archived: boolean; gradesStay: boolean } | null,
+  place: { role: Role; gradesStaySince: Date | null; cohort: { archivedAt: Date | null } } | null,
   answer: boolean,
 ): Decision {
   if (place?.role !== 'learner') return denied('You aren’t a learner in this cohort.');
-  if (place.archived) return denied('This cohort is archived, so its instructors can’t see your work.');
-  return place.gradesStay && !answer
+  if (place.cohort.archivedAt) return denied('This cohort is archived, so its instructors can’t see your work.');
+  return place.gradesStaySince && !answer
     ? denied('You’ve already agreed. To stop sharing new work, leave the cohort in Settings.')
     : allowed;
 }

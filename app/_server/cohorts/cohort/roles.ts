@@ -27,19 +27,25 @@ export async function readDeparting(cohortId: string, id: string, from: Source):
   return { id, place, isLastInstructor: (await from.membership.count({ where: others })) === 0 };
 }
 
+/** The names of a cohort's instructors, in the order they joined, without removed accounts. */
+export async function listInstructors(cohortId: string): Promise<string[]> {
+  const instructors = await database().$select<{ name: string }[]>`
+    select a.name from "Membership" m join "Account" a on a.id = m."accountId"
+    where m."cohortId" = ${cohortId}::uuid and m.role = 'instructor' and m."leftAt" is null and a."removedAt" is null
+    order by m."joinedAt"`;
+  return instructors.map(({ name }) => name);
+}
+
+/** Matches the open cohorts that this account instructs. */
+export const instructedBy = (accountId: string): Prisma.CohortWhereInput => ({
+  archivedAt: null,
+  memberships: { some: { accountId, role: 'instructor', leftAt: null } },
+});
+
 /** Whether this actor currently instructs the learner, regardless of any submitted text. */
 export async function instructsLearner(actor: Actor, accountId: string): Promise<boolean> {
-  const cohorts = await database().membership.findMany({
-    where: { accountId, role: 'learner', leftAt: null, cohort: { archivedAt: null } },
-    select: { cohortId: true },
-  });
-  if (actor.id === accountId || cohorts.length === 0) return false;
-  const cohortId = { in: cohorts.map((one) => one.cohortId) };
-  return (
-    (await database().membership.count({
-      where: { accountId: actor.id, role: 'instructor', leftAt: null, cohortId },
-    })) > 0
-  );
+  const where = { accountId, role: 'learner', leftAt: null, cohort: instructedBy(actor.id) } as const;
+  return actor.id !== accountId && (await database().membership.count({ where })) > 0;
 }
 
 /**
@@ -51,9 +57,8 @@ export async function cohortBetween(
   instructorId: string,
   learnerId: string,
 ): Promise<string | undefined> {
-  const instructed = { some: { accountId: instructorId, role: 'instructor', leftAt: null } } as const;
   const membership = await from.membership.findFirst({
-    where: { accountId: learnerId, role: 'learner', cohort: { archivedAt: null, memberships: instructed } },
+    where: { accountId: learnerId, role: 'learner', cohort: instructedBy(instructorId) },
     orderBy: [{ leftAt: { sort: 'desc', nulls: 'first' } }, { joinedAt: 'desc' }],
     select: { cohortId: true },
   });

@@ -2,6 +2,7 @@
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
+import { instructedBy } from './roles.ts';
 
 /**
  * Matches memberships whose work the cohort's managers see: the cohort is open, and the learner is still in it and has
@@ -15,10 +16,8 @@ export const sharing = {
 } as const;
 
 /** Matches the open cohorts that the actor manages. */
-export const managedBy = (actor: Actor): Prisma.CohortWhereInput => ({
-  archivedAt: null,
-  ...(!actor.operator && { memberships: { some: { accountId: actor.id, role: 'instructor', leftAt: null } } }),
-});
+export const managedBy = (actor: Actor): Prisma.CohortWhereInput =>
+  actor.operator ? { archivedAt: null } : instructedBy(actor.id);
 
 /** A learner whose work this actor sees, and the cohort in which they share it. */
 export interface WorkOwner {

@@ -9,9 +9,8 @@ import { insertLinkedAccount } from '#server/people/sign-on/identities.ts';
 import type { Person as Identified } from '#server/people/sign-on/person.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { addLearner } from '../cohort/members.ts';
-import { roleIn } from '../cohort/roles.ts';
-import { mayAccept } from './policy.ts';
-import { holdsRow } from './queries.ts';
+import { mayAccept, unknownLink } from './policy.ts';
+import { readComer } from './queries.ts';
 
 type Person = { id: string; email: string };
 type Row = { id: string; cohortId: string; name: string; email: string };
@@ -46,8 +45,6 @@ export const signOnInvited = (typed: string, person: Identified): Promise<Accept
     accept(transaction, typed, { email: person.email }, (row) => insertLinkedAccount(transaction, person, row)),
   );
 
-const codeOf = (typed: string): string => readJoinCode(typed, personalLength) ?? '';
-
 /** `comer` has an id if they are signed in. `account` finds or creates their account, once nothing else can refuse. */
 async function accept(
   transaction: Prisma.TransactionClient,
@@ -55,17 +52,11 @@ async function accept(
   comer: { id?: string; email: string | null },
   account: (row: Row) => Promise<Person | null>,
 ): Promise<Accepted> {
-  const row = await lockRow(transaction, codeOf(typed));
-  const decision =
-    row && comer.id
-      ? mayAccept(
-          row,
-          await roleIn(row.cohortId, comer.id, transaction),
-          await holdsRow(row.cohortId, comer.id, transaction),
-        )
-      : mayAccept(row, null);
-  if (decision.kind === 'denied' || row === null) return refused(decision.kind === 'denied' ? decision.message : '');
+  const row = await lockRow(transaction, readJoinCode(typed, personalLength) ?? '');
+  if (row === null) return unknownLink;
   const { id, cohortId } = row;
+  const decision = mayAccept(row, await readComer(cohortId, comer.id, transaction));
+  if (decision.kind === 'denied') return refused(decision.message);
   const addressed = await transaction.invitation.findFirst({ where: { cohortId, email: comer.email ?? row.email } });
   if (addressed !== null && addressed.id !== id && addressed.accountId !== comer.id)
     return refused('This email belongs to another invitation. Use that invitation’s link, or ask your instructor.');
@@ -78,7 +69,7 @@ async function accept(
 
 type LockedRow = Row & { used: boolean; archived: boolean };
 
-/** The row's lock lets only one of two concurrent users join. The cohort's keeps imports and matches out meanwhile. */
+/** The row's lock admits only one of two concurrent users. The cohort's lock keeps imports and matches out. */
 async function lockRow(transaction: Prisma.TransactionClient, code: string): Promise<LockedRow | null> {
   await transaction.$queryRaw`
     select id from "Cohort" where id = (select "cohortId" from "Invitation" where code = ${code}) for share`;

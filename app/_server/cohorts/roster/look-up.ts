@@ -6,8 +6,9 @@ import { refused, type Refused } from '#server/refusal.ts';
 import { limits } from '#server/requests/limit/limits.ts';
 import { overLimit } from '#server/requests/limit/over-limit.ts';
 import type { Actor } from '#server/requests/session/actor.ts';
-import { mayAccept } from './policy.ts';
-import { holdsRow } from './queries.ts';
+import { listInstructors } from '../cohort/roles.ts';
+import { mayAccept, unknownLink } from './policy.ts';
+import { readComer } from './queries.ts';
 
 export type OpenedLink = { kind: 'open'; cohort: string; instructors: string[]; name: string; email: string } | Refused;
 
@@ -16,30 +17,12 @@ export async function lookUpInvitation(typed: string, actor: Actor | null, addre
   const tooMany = await overLimit('invitationsByAddress', address);
   if (tooMany !== null) return tooMany;
   const code = readJoinCode(typed, personalLength);
-  const invitation =
-    code === null
-      ? null
-      : await database().invitation.findUnique({
-          where: { code },
-          include: {
-            cohort: {
-              include: {
-                memberships: { where: { leftAt: null }, include: { account: true }, orderBy: { joinedAt: 'asc' } },
-              },
-            },
-          },
-        });
-  if (invitation !== null) await limits.invitationsByAddress.giveBack(address);
-  const members = invitation?.cohort.memberships ?? [];
-  const decision = mayAccept(
-    invitation && { used: invitation.accountId !== null, archived: invitation.cohort.archivedAt !== null },
-    members.find(({ accountId }) => accountId === actor?.id)?.role ?? null,
-    invitation !== null && actor !== null && (await holdsRow(invitation.cohortId, actor.id)),
-  );
+  const invitation = code && (await database().invitation.findUnique({ where: { code }, include: { cohort: true } }));
+  if (!invitation) return unknownLink;
+  await limits.invitationsByAddress.giveBack(address);
+  const { cohort, name, email, accountId } = invitation;
+  const link = { used: accountId !== null, archived: cohort.archivedAt !== null };
+  const decision = mayAccept(link, await readComer(cohort.id, actor?.id));
   if (decision.kind === 'denied') return refused(decision.message);
-  const { cohort, name, email } = invitation!;
-  const instructors = members
-    .filter(({ role, account }) => role === 'instructor' && account.removedAt === null)
-    .map(({ account }) => account.name);
-  return { kind: 'open', cohort: cohort.name, instructors, name, email };
+  return { kind: 'open', cohort: cohort.name, instructors: await listInstructors(cohort.id), name, email };
 }

@@ -1,18 +1,18 @@
 /** Decides whom an invitation link admits. */
 import { allowed, denied, type Decision } from '#domain/decision.ts';
+import { refused } from '#server/refusal.ts';
 import type { Role } from '../cohort/policy.ts';
 
-/**
- * `invitation` is null if no invitation has the link's code. `role` is the signed-in user's role in its cohort, and
- * `hasRow` says whether its roster lists them. A learner who joined by the join code uses their link to get their row.
- */
-export function mayAccept(
-  invitation: { used: boolean; archived: boolean } | null,
-  role: Role,
-  hasRow = false,
-): Decision {
-  if (invitation === null)
-    return denied('This link was replaced, removed or mistyped. Ask your instructor for a new one.');
+export const unknownLink = refused('This link was replaced, removed or mistyped. Ask your instructor for a new one.');
+
+/** The user who opens a link: their role in its cohort, and whether its latest roster lists them. */
+export interface Comer {
+  role: Role;
+  hasRow: boolean;
+}
+
+/** A learner who joined by the join code uses their link to get their row. */
+export function mayAccept(invitation: { used: boolean; archived: boolean }, { role, hasRow }: Comer): Decision {
   if (role === 'learner' && hasRow) return denied('You’re already in this cohort.');
   if (role === 'instructor') return denied('You’re an instructor in this cohort. This link is for a learner.');
   if (invitation.archived) return denied('This cohort is archived, so no one can join. Contact your instructor.');

@@ -4,6 +4,8 @@ import { showJoinCode } from '#domain/cohort/join-code.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 import { database } from '#server/database.ts';
 import { byName } from '../cohort/queries.ts';
+import { roleIn } from '../cohort/roles.ts';
+import type { Comer } from './policy.ts';
 
 /** How many people a cohort's rosters have named, and how many of them have joined. */
 export async function countInvitations(cohortId: string): Promise<{ invited: number; joined: number }> {
@@ -16,17 +18,17 @@ export async function countInvitations(cohortId: string): Promise<{ invited: num
 
 type Reader = Pick<Prisma.TransactionClient, 'invitation' | 'membership'>;
 
-/** Whether the account holds a row of the cohort's latest roster. */
-export const holdsRow = async (cohortId: string, accountId: string, from: Reader = database()): Promise<boolean> =>
-  (await from.invitation.count({ where: { cohortId, accountId, unlistedAt: null } })) > 0;
+/** `accountId` is undefined for a visitor who is not signed in. */
+export async function readComer(cohortId: string, accountId?: string, from: Reader = database()): Promise<Comer> {
+  if (accountId === undefined) return { role: null, hasRow: false };
+  const role = await roleIn(cohortId, accountId, from);
+  return { role, hasRow: (await from.invitation.count({ where: { cohortId, accountId, unlistedAt: null } })) > 0 };
+}
 
 /** Lists everyone known to a cohort, by name. Omits people who left without grades and were never on a roster. */
 export async function listPeople(cohortId: string, from: Reader = database()): Promise<Person[]> {
   const invitations = await from.invitation.findMany({ where: { cohortId } });
-  const memberships = await from.membership.findMany({
-    where: { cohortId },
-    include: { account: { select: { name: true, email: true, emailConfirmedAt: true } } },
-  });
+  const memberships = await from.membership.findMany({ where: { cohortId }, include: withAccount });
   const places = new Map(memberships.map((membership) => [membership.accountId, membership]));
   const invited = invitations.map(({ id, name, email, studentId, username, section, code, ...invitation }): Person => {
     const membership = places.get(invitation.accountId ?? '');
@@ -54,9 +56,8 @@ export async function listPeople(cohortId: string, from: Reader = database()): P
 
 const noDetails = { studentId: null, username: null, section: null };
 
-type Membership = Prisma.MembershipGetPayload<{
-  include: { account: { select: { name: true; email: true; emailConfirmedAt: true } } };
-}>;
+const withAccount = { account: { select: { name: true, email: true, emailConfirmedAt: true } } } as const;
+type Membership = Prisma.MembershipGetPayload<{ include: typeof withAccount }>;
 
 const placeOf = ({ accountId, account, role, leftAt, joinedAt }: Membership) => ({
   account: { id: accountId, email: account.email, confirmed: account.emailConfirmedAt !== null },
