@@ -21,7 +21,7 @@ export const correctInvitation = (
 ): Promise<Outcome> =>
   // Takes the same lock as an import, so that the two cannot assign one email twice.
   holdCohort(invitation.cohortId, 'grades', async (transaction) => {
-    const { id, cohortId } = invitation;
+    const { id, cohortId, accountId: about } = invitation;
     const others = (await listPeople(cohortId, transaction)).filter((person) => person.invitation !== id);
     const [problem] = findProblems([{ row: 1, ...typed }], new Set());
     if (problem) return refused(problem.message);
@@ -50,13 +50,7 @@ export const correctInvitation = (
     const { count } = await transaction.invitation.updateMany({ where, data: { name, email, ...details, ...joined } });
     if (count === 0) return { kind: 'refused', message: `${invitation.name} has already joined.` };
     const detail = { from: invitation.email, to: email };
-    await keepChange(transaction, {
-      kind: 'invitation-corrected',
-      detail,
-      by,
-      cohort: cohortId,
-      about: invitation.accountId,
-    });
+    await keepChange(transaction, { kind: 'invitation-corrected', detail, by, cohort: cohortId, about });
     return {
       kind: 'done',
       message: owner

@@ -10,13 +10,14 @@ import { invitationsMax, type RosterRow } from '#contract/roster/row.ts';
 import { keepChange } from '#domain/change/keep-change.ts';
 import { now } from '#domain/clock.ts';
 import { newJoinCode } from '#domain/cohort/join-code.ts';
+import { linkRows } from '#domain/cohort/link-rows.ts';
 import { personalLength } from '#domain/cohort/typed-code.ts';
 import { queueInvitations } from '#domain/mail/outbox.ts';
 import { tell } from '#domain/queue.ts';
 import { refused, type Refused } from '#server/refusal.ts';
 import { holdCohort } from '../cohort/hold-cohort.ts';
 import { listPeople } from './queries.ts';
-import { insertInvitations, type Kept, linkMembers, type Made, updateInvitations } from './store.ts';
+import { insertInvitations, type Kept, type Made, type Updated, updateInvitations } from './store.ts';
 
 export interface Roster {
   cohortId: string;
@@ -40,7 +41,8 @@ export type Imported = { kind: 'done'; added: number; updated: number; unlisted:
 export const importRoster = (by: string, { cohortId, rows, gone, dropped = [], mail }: Roster): Promise<Imported> =>
   holdCohort(cohortId, 'grades', async (transaction, isOpen) => {
     if (!isOpen) return refused('This cohort is archived. Restore it to invite people.');
-    await linkMembers(transaction, cohortId);
+    // Joining and confirming link a learner too, but not one who used a classmate's link, which was then replaced.
+    await linkRows(transaction, { cohortId });
     const people = await listPeople(cohortId, transaction);
     const problem = firstProblem(rows, people);
     if (problem !== null) return refused(problem);
@@ -49,6 +51,7 @@ export const importRoster = (by: string, { cohortId, rows, gone, dropped = [], m
     const emails = new Set(rows.map(({ email }) => plainEmail(email)));
     const changes = rows.flatMap((row, index) => changeOf(row, known[index] ?? null, emails));
     const made = changes.flatMap((change) => (change.kind === 'make' ? change.data : []));
+    const updated = changes.flatMap((change) => (change.kind === 'update' ? change.data : []));
     const find = byAddress(people);
     const kept = new Set(known);
     const leavers = [...new Set(dropped.map((email) => find({ email })))].filter((person) => mayDrop(person, kept));
@@ -59,16 +62,13 @@ export const importRoster = (by: string, { cohortId, rows, gone, dropped = [], m
     const invitations = people.filter(({ invitation }) => invitation !== null).length + made.length + marked.length;
     if (made.length + marked.length > 0 && invitations > invitationsMax) return refused(tooMany(invitations));
     await insertInvitations(transaction, cohortId, [...made, ...marked]);
-    await updateInvitations(
-      transaction,
-      changes.filter((change) => change.kind === 'update'),
-    );
+    await updateInvitations(transaction, updated);
     const shown = new Set(gone);
     const absent = new Set([...missing.filter(({ invitation }) => shown.has(invitation!)), ...leavers]);
     const unlisted = [...absent].flatMap(({ invitation }) => invitation ?? []);
     await transaction.invitation.updateMany({ where: { id: { in: unlisted } }, data: { unlistedAt: now() } });
 
-    const detail = { added: made.length, updated: changes.length - made.length, unlisted: absent.size };
+    const detail = { added: made.length, updated: updated.length, unlisted: absent.size };
     if (changes.length + absent.size > 0)
       await keepChange(transaction, { kind: 'roster-imported', detail, by, cohort: cohortId });
     await tell(transaction, { kind: 'cohort', id: cohortId });
@@ -89,7 +89,7 @@ function firstProblem(rows: readonly RosterRow[], people: readonly Person[]): st
   return at === -1 ? null : `No one was invited. Row ${rows[at]!.row}: ${problems[at]!.message}`;
 }
 
-type Change = { kind: 'make'; data: Made } | { kind: 'update'; id: string; data: Kept };
+type Change = { kind: 'make'; data: Made } | { kind: 'update'; data: Updated };
 
 /** The change that a row causes, if any. Someone who is already in the cohort gets an invitation marked as used. */
 function changeOf(row: RosterRow, person: Person | null, emails: ReadonlySet<string>): [] | Change {
@@ -100,7 +100,7 @@ function changeOf(row: RosterRow, person: Person | null, emails: ReadonlySet<str
   const data = { name, email, ...detailsOf(row, person) };
   if (!person?.invitation) return { kind: 'make', data: madeFor(data, person) };
   const same = person.listed && (['name', 'email', ...detailFields] as const).every((key) => person[key] === data[key]);
-  return same ? [] : { kind: 'update', id: person.invitation, data };
+  return same ? [] : { kind: 'update', data: { id: person.invitation, ...data } };
 }
 
 function madeFor({ name, email, studentId, username, section }: Kept, member: Person | null): Made {

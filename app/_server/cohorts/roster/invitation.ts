@@ -50,14 +50,8 @@ export const replaceLink = (by: string, invitation: Invitation): Promise<boolean
 export const removeInvitation = (by: string, invitation: Invitation): Promise<boolean> =>
   database().$transaction(async (transaction) => {
     const { count } = await transaction.invitation.deleteMany({ where: isOpen(invitation) });
-    const { cohortId: cohort, email, accountId: about } = invitation;
-    if (count > 0)
-      await keepChange(transaction, {
-        kind: 'invitation-removed',
-        detail: { email, id: invitation.id },
-        by,
-        cohort,
-        about,
-      });
-    return count > 0;
+    if (count === 0) return false;
+    const { id, cohortId: cohort, email, accountId: about } = invitation;
+    await keepChange(transaction, { kind: 'invitation-removed', detail: { email, id }, by, cohort, about });
+    return true;
   });

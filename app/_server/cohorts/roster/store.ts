@@ -1,10 +1,10 @@
 /** Writes a roster's invitations, in one statement for all rows. With 2,000, Prisma would hold up the site. */
 import type { Details } from '#contract/roster/details.ts';
-import { linkRows } from '#domain/cohort/link-rows.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
 
 export type Kept = Details & { name: string; email: string };
 export type Made = Kept & { code: string; invitedAt: Date; accountId?: string; joinedAt?: Date; unlistedAt?: Date };
+export type Updated = Kept & { id: string };
 
 export async function insertInvitations(
   transaction: Prisma.TransactionClient,
@@ -21,11 +21,7 @@ export async function insertInvitations(
 }
 
 /** Also puts these people back on the list. */
-export async function updateInvitations(
-  transaction: Prisma.TransactionClient,
-  changes: readonly { id: string; data: Kept }[],
-) {
-  const rows = changes.map(({ id, data }) => ({ id, ...data }));
+export async function updateInvitations(transaction: Prisma.TransactionClient, rows: readonly Updated[]) {
   await transaction.$executeRaw`
     update "Invitation" invitation
     set name = given.name, email = given.email, "studentId" = given."studentId", username = given.username,
@@ -34,7 +30,3 @@ export async function updateInvitations(
       as given(id uuid, name text, email text, "studentId" text, username text, section text)
     where invitation.id = given.id`;
 }
-
-/** Joining and confirming link a learner too, but not one who used a classmate's link, which was then replaced. */
-export const linkMembers = (transaction: Prisma.TransactionClient, cohortId: string): Promise<void> =>
-  linkRows(transaction, { cohortId });

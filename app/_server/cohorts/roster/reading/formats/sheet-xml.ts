@@ -41,24 +41,12 @@ export function numberFormats(styles: string): string[] {
   return elements(cellStyles, 'xf').map((one) => formats.get(attribute(one, 'numFmtId')) ?? '');
 }
 
-export interface FormattedCell {
-  row: number;
-  column: number;
-  format: string;
-  isText: boolean;
-}
+/** Counts from 1. */
+type Position = { row: number; column: number };
 
-export interface Link {
-  row: number;
-  column: number;
-  target: string;
-}
-
-export interface Merge {
-  row: number;
-  column: number;
-  lastRow: number;
-}
+export type FormattedCell = Position & { format: string; isText: boolean };
+export type Link = Position & { target: string };
+export type Merge = Position & { lastRow: number };
 
 export interface PreparedSheet {
   xml: string;
@@ -69,8 +57,7 @@ export interface PreparedSheet {
   formatted: FormattedCell[];
 }
 
-/** Counts from 1. */
-function positionOf(reference = ''): { row: number; column: number } | null {
+function positionOf(reference = ''): Position | null {
   const [, letters, digits] = /^([A-Z]+)(\d+)/.exec(reference) ?? [];
   if (letters === undefined) return null;
   return { row: Number(digits), column: [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) };
