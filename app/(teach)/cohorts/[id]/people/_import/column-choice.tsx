@@ -1,6 +1,6 @@
 'use client';
 /** Says which sheet and columns were read, and lets the instructor choose others. */
-import { type ReactNode, useId } from 'react';
+import { type ComponentProps, type ReactNode, useId } from 'react';
 import { Select } from '#ui/controls/select.tsx';
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Details } from '#contract/roster/details.ts';
@@ -28,45 +28,36 @@ function labelOf(column: Column, all: readonly Column[]): string {
   return isKnown || column.sample === '' ? headingOf(column) : `${headingOf(column)}: ${visibleText(column.sample)}`;
 }
 
-export function ColumnChoice({
-  reading: { layout, sheets, guessed },
-  choice,
-  onChoose,
-}: ChoiceProps & { reading: Reading }) {
+export function ColumnChoice({ reading, choice, onChoose }: ChoiceProps & { reading: Reading }) {
+  const { layout, sheets, guessed } = reading;
   return (
     <div className="my-4 grid grid-cols-5 items-start gap-3 empty:hidden max-wide:grid-cols-2">
       {sheets && (
-        <Field label="Sheet" className="col-span-2">
-          {(id) => (
-            <Select
-              id={id}
-              value={choice.sheet ?? sheets.taken}
-              onChange={({ target }) => onChoose({ encoding: choice.encoding, sheet: Number(target.value) })}
-            >
-              {sheets.names.map((name, index) => (
-                <option key={index} value={index}>
-                  {visibleText(name)}
-                </option>
-              ))}
-            </Select>
-          )}
+        <Field
+          label="Sheet"
+          className="col-span-2"
+          value={choice.sheet ?? sheets.taken}
+          onChoose={(sheet) => onChoose({ encoding: choice.encoding, sheet: Number(sheet) })}
+        >
+          {sheets.names.map((name, index) => (
+            <option key={index} value={index}>
+              {visibleText(name)}
+            </option>
+          ))}
         </Field>
       )}
       {guessed && (
-        <Field label="Characters look wrong? Read the file as" className="col-span-2">
-          {(id) => (
-            <Select
-              id={id}
-              value={choice.encoding ?? guessed}
-              onChange={({ target }) => onChoose({ ...choice, encoding: target.value as LegacyEncoding })}
-            >
-              {Object.entries(legacyEncodings).map(([encoding, name]) => (
-                <option key={encoding} value={encoding}>
-                  {name}
-                </option>
-              ))}
-            </Select>
-          )}
+        <Field
+          label="Characters look wrong? Read the file as"
+          className="col-span-2"
+          value={choice.encoding ?? guessed}
+          onChoose={(encoding) => onChoose({ ...choice, encoding: encoding as LegacyEncoding })}
+        >
+          {Object.entries(legacyEncodings).map(([encoding, name]) => (
+            <option key={encoding} value={encoding}>
+              {name}
+            </option>
+          ))}
         </Field>
       )}
       {layout && layout.taken.email !== null && <Columns layout={layout} choice={choice} onChoose={onChoose} />}
@@ -81,55 +72,38 @@ function Columns({ layout: { columns, taken, rivals }, choice, onChoose }: Choic
       {labelOf(column, columns)}
     </option>
   ));
-  const columnIn = (value: string) => (value === '' ? null : Number(value));
-  const choosePart = (index: number, at: number | null) =>
-    onChoose({ ...choice, name: name.toSpliced(index, 1, ...(at === null ? [] : [at])) });
+  const choosePart = (index: number) => (at: string) =>
+    onChoose({ ...choice, name: name.toSpliced(index, 1, ...(at === '' ? [] : [Number(at)])) });
   // One select more than there are parts, so that a part can be added.
-  const parts = [...name, null].slice(0, namePartsMax);
+  const laterParts = [...name, null].slice(1, namePartsMax).map((at, index) => (
+    <Select key={index} aria-label={`Part ${index + 2} of the name`} value={at ?? ''} onChoose={choosePart(index + 1)}>
+      <option value="">{at === null ? 'Add a column' : 'No column'}</option>
+      {options}
+    </Select>
+  ));
   const detail = (key: keyof Details, label: string) => (
-    <Field label={label}>
-      {(id) => (
-        <Select
-          id={id}
-          value={details[key] ?? ''}
-          onChange={({ target }) => onChoose({ ...choice, [key]: columnIn(target.value) })}
-        >
-          <option value="">No column</option>
-          {options}
-        </Select>
-      )}
+    <Field
+      label={label}
+      value={details[key] ?? ''}
+      onChoose={(at) => onChoose({ ...choice, [key]: at === '' ? null : Number(at) })}
+    >
+      <option value="">No column</option>
+      {options}
     </Field>
   );
   return (
     <>
-      <Field label="Name from" className="col-start-1">
-        {(id) =>
-          parts.map((at, index) => (
-            <Select
-              key={index}
-              {...(index === 0 ? { id } : { 'aria-label': `Part ${index + 1} of the name` })}
-              value={at ?? ''}
-              onChange={({ target }) => choosePart(index, columnIn(target.value))}
-            >
-              <option value="">{at === null && index > 0 ? 'Add a column' : 'No column'}</option>
-              {options}
-            </Select>
-          ))
-        }
+      <Field label="Name from" className="col-start-1" value={name[0] ?? ''} onChoose={choosePart(0)} more={laterParts}>
+        <option value="">No column</option>
+        {options}
       </Field>
-      <Field label="Email from">
-        {(id) => (
-          <Select
-            id={id}
-            value={email ?? ''}
-            onChange={({ target: { value } }) =>
-              onChoose({ ...choice, email: value === 'each' ? value : Number(value) })
-            }
-          >
-            {options}
-            {rivals.length > 1 && <option value="each">{each}</option>}
-          </Select>
-        )}
+      <Field
+        label="Email from"
+        value={email ?? ''}
+        onChoose={(at) => onChoose({ ...choice, email: at === 'each' ? at : Number(at) })}
+      >
+        {options}
+        {rivals.length > 1 && <option value="each">{each}</option>}
       </Field>
       {email !== 'each' && detail('studentId', 'Student ID from')}
       {email !== 'each' && detail('username', 'Username from')}
@@ -140,22 +114,18 @@ function Columns({ layout: { columns, taken, rivals }, choice, onChoose }: Choic
 
 export const each = 'Each address is a different person';
 
-function Field({
-  label,
-  className = '',
-  children,
-}: {
-  label: string;
-  className?: string;
-  children: (id: string) => ReactNode;
-}) {
+type FieldProps = ComponentProps<typeof Select> & { label: string; more?: ReactNode };
+
+/** A labelled select, with `more` below it. `className` places them in the grid. */
+function Field({ label, className = '', more, ...select }: FieldProps) {
   const id = useId();
   return (
     <div className={`grid min-w-0 grid-cols-1 gap-1 ${className}`}>
       <label htmlFor={id} className="field-label mb-0!">
         {label}
       </label>
-      {children(id)}
+      <Select id={id} {...select} />
+      {more}
     </div>
   );
 }

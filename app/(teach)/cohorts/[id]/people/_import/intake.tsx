@@ -6,19 +6,21 @@ import { Button } from '#ui/controls/button.tsx';
 import { isShortcut } from '#ui/keyboard/shortcut.ts';
 import { icon } from '#ui/signs/icon.ts';
 import { useGiven } from './use-given.ts';
+import type { Phase } from './use-import.ts';
 
 /** What the empty box shows. People paste it to see what happens, so it has to read cleanly. */
 export const exampleList = 'Ada Lovelace <ada@example.org>\nGrace Hopper, grace@example.org\nalan@example.org';
 
 interface IntakeProps {
   typed: string;
-  busy: boolean;
-  refusal: string | null;
+  phase: Phase;
   onType: (text: string) => void;
   onGiven: (what: File | string) => void;
 }
 
-export function Intake({ typed, busy, refusal, onType, onGiven }: IntakeProps) {
+export function Intake({ typed, phase, onType, onGiven }: IntakeProps) {
+  const busy = phase.kind === 'reading';
+  const refusal = phase.kind === 'refused' ? phase.message : null;
   const id = useId();
   const file = useRef<HTMLInputElement>(null);
   useGiven(onGiven);

@@ -13,12 +13,8 @@ const shownNames = 12;
 const people = ({ length }: readonly unknown[]) => counted(length, 'person', 'people');
 const are = ({ length }: readonly unknown[]) => (length === 1 ? 'is' : 'are');
 
-export function MissingPeople({
-  dropped,
-  missing,
-  whole,
-  onChoose,
-}: Pick<Review, 'dropped' | 'missing' | 'whole'> & { onChoose: (whole: boolean) => void }) {
+export function MissingPeople({ review, onChoose }: { review: Review; onChoose: (whole: boolean) => void }) {
+  const { dropped, missing, whole } = review;
   const id = useId();
   const choice = (value: boolean, label: string) => (
     <label className="mt-2 flex items-start gap-2 text-13 max-wide:py-2">

@@ -3,11 +3,14 @@
 import { visibleText } from '#content/words/visible-text.ts';
 import type { Review, Sheet } from './sheet.ts';
 
-interface MovedPeopleProps extends Pick<Review, 'moved'>, Pick<Sheet, 'namesakes'> {
-  onChange: (namesakes: number[]) => void;
+interface MovedPeopleProps extends Pick<Review, 'moved'> {
+  sheet: Sheet;
+  onChange: (sheet: Sheet) => void;
 }
 
-export function MovedPeople({ moved, namesakes, onChange }: MovedPeopleProps) {
+export function MovedPeople({ moved, sheet, onChange }: MovedPeopleProps) {
+  const toggle = (row: number) =>
+    sheet.namesakes.includes(row) ? sheet.namesakes.filter((other) => other !== row) : [...sheet.namesakes, row];
   return (
     <fieldset className="mt-4 mb-6">
       <legend className="text-14 font-semibold">
@@ -22,10 +25,8 @@ export function MovedPeople({ moved, namesakes, onChange }: MovedPeopleProps) {
           <input
             type="checkbox"
             className="mt-0.5 size-4 flex-none accent-ai"
-            checked={!namesakes.includes(row)}
-            onChange={({ target }) =>
-              onChange(target.checked ? namesakes.filter((other) => other !== row) : [...namesakes, row])
-            }
+            checked={!sheet.namesakes.includes(row)}
+            onChange={() => onChange({ ...sheet, namesakes: toggle(row) })}
           />
           <span>
             <b>

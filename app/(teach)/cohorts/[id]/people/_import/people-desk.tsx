@@ -25,7 +25,6 @@ export function PeopleDesk({ cohort, account, mails, people: json, links, aside 
   const people = useMemo(() => JSON.parse(json) as Person[], [json]);
   const { typed, sheet, phase, keepTyped, keepSheet, give, choose, close, send } = useImport(cohort, account);
   const review = useMemo(() => sheet && reviewSheet(sheet, people), [sheet, people]);
-  const refusal = phase.kind === 'refused' ? phase.message : null;
 
   if (sheet === null || review === null)
     return (
@@ -44,13 +43,7 @@ export function PeopleDesk({ cohort, account, mails, people: json, links, aside 
           <div>
             <section id="add">
               <h2 className="mb-3">Add people</h2>
-              <Intake
-                typed={typed}
-                busy={phase.kind === 'reading'}
-                refusal={refusal}
-                onType={keepTyped}
-                onGiven={give}
-              />
+              <Intake typed={typed} phase={phase} onType={keepTyped} onGiven={give} />
             </section>
             {aside}
           </div>
@@ -64,9 +57,7 @@ export function PeopleDesk({ cohort, account, mails, people: json, links, aside 
       sheet={sheet}
       review={review}
       mails={mails}
-      pending={phase.kind === 'reading' ? phase.choice : null}
-      importing={phase.kind === 'importing'}
-      refusal={refusal}
+      phase={phase}
       onChange={keepSheet}
       onChoose={choose}
       onImport={() => void send(review, mail)}

@@ -21,13 +21,8 @@ interface PreviewRowsProps {
 /** From this many rows on, some are not shown at first. */
 const findableFrom = 16;
 
-export function PreviewRows({
-  sheet,
-  review: { mend, ready, aside, moved },
-  wanted,
-  onWant,
-  onChange,
-}: PreviewRowsProps) {
+export function PreviewRows({ sheet, review, wanted, onWant, onChange }: PreviewRowsProps) {
+  const { mend, ready, aside, moved } = review;
   const [find, setFind] = useState('');
   const sought = plainName(useDeferredValue(find));
   const matches = ({ row }: Line) =>
@@ -52,13 +47,7 @@ export function PreviewRows({
           onType={(row, edit) => onChange(withEdit(sheet, row, edit))}
         />
       )}
-      {moved.length > 0 && (
-        <MovedPeople
-          moved={moved}
-          namesakes={sheet.namesakes}
-          onChange={(namesakes) => onChange({ ...sheet, namesakes })}
-        />
-      )}
+      {moved.length > 0 && <MovedPeople moved={moved} sheet={sheet} onChange={onChange} />}
       {sheet.reading.rows.length >= findableFrom && (
         <input
           type="search"

@@ -12,9 +12,7 @@ Ada,ada@uni.test,Enrolled
 Ben,ben@uni.test,Enrolled
 Cy,cy@uni.test,Dropped`;
 const idle = {
-  pending: null,
-  importing: false,
-  refusal: null,
+  phase: { kind: 'idle' } as const,
   onChange() {},
   onChoose() {},
   onImport() {},

@@ -14,36 +14,26 @@ import { ListedSections } from './listed-sections.tsx';
 import { MissingPeople } from './missing-people.tsx';
 import { PreviewRows } from './preview-rows.tsx';
 import type { Review, Sheet } from './sheet.ts';
+import type { Phase } from './use-import.ts';
 
 interface PreviewProps {
   sheet: Sheet;
   review: Review;
   /** Whether the site can email the links. */
   mails: boolean;
-  /** The choice under which the list is being read again, if any. */
-  pending: Choice | null;
-  importing: boolean;
-  refusal: string | null;
+  phase: Phase;
   onChange: (sheet: Sheet) => void;
   onChoose: (choice: Choice) => void;
   onImport: () => void;
   onClose: () => void;
 }
 
-export function Preview({
-  sheet,
-  review,
-  mails,
-  pending,
-  importing,
-  refusal,
-  onChange,
-  onChoose,
-  onImport,
-  onClose,
-}: PreviewProps) {
+export function Preview({ sheet, review, mails, phase, onChange, onChoose, onImport, onClose }: PreviewProps) {
+  const pending = phase.kind === 'reading' ? phase.choice : null;
+  const importing = phase.kind === 'importing';
+  const refusal = phase.kind === 'refused' ? phase.message : null;
   const { reading } = sheet;
-  const { mend, aside, bad, rows, dropped, missing, whole } = review;
+  const { mend, aside, bad, rows, dropped } = review;
   const asks = reading.layout?.taken.email === null;
   const box = useRef<HTMLElement>(null);
   const focus = (...selectors: string[]) =>
@@ -119,14 +109,7 @@ export function Preview({
         onWant={(row) => setWanted({ row })}
         onChange={onChange}
       />
-      {!asks && (
-        <MissingPeople
-          dropped={dropped}
-          missing={missing}
-          whole={whole}
-          onChoose={(chosen) => onChange({ ...sheet, whole: chosen })}
-        />
-      )}
+      {!asks && <MissingPeople review={review} onChoose={(whole) => onChange({ ...sheet, whole })} />}
       {mails && newcomers > 0 && (
         <label className="mt-6 flex items-start gap-2 max-wide:py-2">
           <input

@@ -18,13 +18,10 @@ export function useGiven(onGiven: (what: File | string) => void): void {
     const onDrop = (event: DragEvent) => take(event, event.dataTransfer);
     // Otherwise the browser opens the dropped file in place of the page.
     const onDragOver = (event: DragEvent) => event.preventDefault();
-    document.addEventListener('paste', onPaste);
-    document.addEventListener('drop', onDrop);
-    document.addEventListener('dragover', onDragOver);
-    return () => {
-      document.removeEventListener('paste', onPaste);
-      document.removeEventListener('drop', onDrop);
-      document.removeEventListener('dragover', onDragOver);
-    };
+    const listening = new AbortController();
+    document.addEventListener('paste', onPaste, { signal: listening.signal });
+    document.addEventListener('drop', onDrop, { signal: listening.signal });
+    document.addEventListener('dragover', onDragOver, { signal: listening.signal });
+    return () => listening.abort();
   }, [onGiven]);
 }

@@ -4,6 +4,7 @@ import { useCallback, useLayoutEffect, useRef, useState, useEffect } from 'react
 import { bodyTooLarge, isTooLarge } from '#contract/access/body-limits.ts';
 import { fileBytesMax, fileTooLarge, textTooLarge, type Choice, type GivenList } from '#contract/roster/row.ts';
 import { inviteRoster, readRoster } from '#server/cohorts/roster/actions.ts';
+import type { Imported } from '#server/cohorts/roster/import-roster.ts';
 import { useRefresh } from '#ui/browser/use-refresh.ts';
 import { openSheet, type Review, type Sheet } from './sheet.ts';
 
@@ -29,17 +30,7 @@ function useKept<Value>(name: string, initial: Value): [Value, (value: Value) =>
 }
 
 /** What an import did, in a sentence or two. */
-function importedWords({
-  added,
-  updated,
-  unlisted,
-  mailed = 0,
-}: {
-  added: number;
-  updated: number;
-  unlisted: number;
-  mailed?: number;
-}): string {
+function importedWords({ added, updated, unlisted, mailed = 0 }: Extract<Imported, { kind: 'done' }>): string {
   const people = (count: number) => (count === 1 ? '1 person' : `${count} people`);
   const parts = [
     ...(added > 0 ? [`${people(added)} added`] : []),
@@ -51,7 +42,7 @@ function importedWords({
   return `${parts.join(', ')}.${added > 0 ? ' Copy their links and send them out.' : ''}`;
 }
 
-type Phase =
+export type Phase =
   | { kind: 'idle' }
   | { kind: 'reading'; choice: Choice }
   | { kind: 'importing' }

@@ -20,10 +20,15 @@ interface LinkRowProps {
 }
 
 export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
-  const { invitation, name, email, place, listed, code, studentId, section, mail } = person;
+  const { invitation, name, place, listed, code, studentId, section, mail } = person;
   const shownName = visibleText(name);
   const open = place === 'invited' || place === 'left' || joinedByAnother(person);
   const remark = !listed ? 'not on the latest list' : invitation === null && roster.exists ? 'not on the roster' : null;
+  const offer = (change: LinkChange, label: string) => (
+    <button type="button" className={panelItem} onClick={() => onAsk(change)}>
+      {label}
+    </button>
+  );
   return (
     <tr>
       <th scope="row" className="truncate py-1! font-medium!">
@@ -41,9 +46,7 @@ export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
           </span>
         )}
         <span className="block truncate font-normal text-ink-2 wide:hidden">
-          <bdi>{visibleText(email)}</bdi>
-          <JoinedAs person={person} />
-          <Mailed person={person} />
+          <Address person={person} />
           {remark && <span className="block text-ink-3">{remark}</span>}
           {code === null && (
             <span className="block">
@@ -53,9 +56,7 @@ export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
         </span>
       </th>
       <td className="truncate py-1! text-ink-2 max-wide:hidden">
-        <bdi>{visibleText(email)}</bdi>
-        <JoinedAs person={person} />
-        <Mailed person={person} />
+        <Address person={person} />
       </td>
       <td className="max-wide:hidden">
         {code === null ? (
@@ -79,29 +80,11 @@ export function LinkRow({ person, roster, onAsk }: LinkRowProps) {
           )}
           {invitation !== null && (
             <Disclosure label={`More actions for ${shownName}`} button={<Ellipsis {...icon} />}>
-              <button type="button" className={panelItem} onClick={() => onAsk('correct')}>
-                Edit details
-              </button>
-              {mail !== undefined && listed && mail?.state !== 'waiting' && (
-                <button type="button" className={panelItem} onClick={() => onAsk('mail')}>
-                  Email link
-                </button>
-              )}
-              {place === 'invited' && roster.unmatched && (
-                <button type="button" className={panelItem} onClick={() => onAsk('match')}>
-                  Match to a learner
-                </button>
-              )}
-              {open && (
-                <>
-                  <button type="button" className={panelItem} onClick={() => onAsk('replace')}>
-                    {code === null ? 'Invite again' : 'Replace link'}
-                  </button>
-                  <button type="button" className={panelItem} onClick={() => onAsk('remove')}>
-                    Remove invitation
-                  </button>
-                </>
-              )}
+              {offer('correct', 'Edit details')}
+              {mail !== undefined && listed && mail?.state !== 'waiting' && offer('mail', 'Email link')}
+              {place === 'invited' && roster.unmatched && offer('match', 'Match to a learner')}
+              {open && (code === null ? offer('reinvite', 'Invite again') : offer('replace', 'Replace link'))}
+              {open && offer('remove', 'Remove invitation')}
             </Disclosure>
           )}
         </span>
@@ -124,12 +107,17 @@ function Detail({ label, value }: { label: string; value: string }) {
   );
 }
 
-function JoinedAs({ person }: { person: Person }) {
-  if (!joinedByAnother(person)) return null;
+function Address({ person }: { person: Person }) {
   return (
-    <span className="block text-12 whitespace-normal wrap-anywhere text-ink-3">
-      joined as <bdi>{visibleText(person.account!.email)}</bdi>
-    </span>
+    <>
+      <bdi>{visibleText(person.email)}</bdi>
+      {joinedByAnother(person) && (
+        <span className="block text-12 whitespace-normal wrap-anywhere text-ink-3">
+          joined as <bdi>{visibleText(person.account!.email)}</bdi>
+        </span>
+      )}
+      <Mailed person={person} />
+    </>
   );
 }
 

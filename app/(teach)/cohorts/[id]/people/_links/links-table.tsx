@@ -4,11 +4,13 @@ import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { plainName } from '#contract/roster/compare.ts';
 import { awaited, isUnmatched, type Person } from '#contract/roster/person.ts';
+import { Question } from '#ui/controls/ask-first.tsx';
 import { Button, buttonClass } from '#ui/controls/button.tsx';
+import { LedgerHead } from '#ui/controls/ledger-head.tsx';
 import { Told } from '#ui/controls/told.tsx';
 import { FollowDeliveries } from '#ui/mail/delivery.tsx';
 import { smallIcon } from '#ui/signs/icon.ts';
-import { ChangeLink, type LinkChange } from './change-link.tsx';
+import { questionAbout, type LinkChange } from './change-link.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { linkLines } from './link-lines.ts';
 import { LinkRow } from './link-row.tsx';
@@ -17,6 +19,8 @@ import { MailTheRest } from './mailing.tsx';
 const shownAtFirst = 60;
 /** From this many people on, typing a name is quicker than scanning the list. */
 const findableFrom = 20;
+
+const actionsHeading = <span className="sr-only">Actions</span>;
 
 const hasFailed = ({ mail }: Person): boolean => mail?.state === 'failed';
 
@@ -76,18 +80,10 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
         </div>
       )}
       <table className="ledger table-fixed">
-        <thead className="max-wide:sr-only">
-          <tr>
-            <th scope="col">Name</th>
-            <th scope="col">Email</th>
-            <th scope="col" className="w-52">
-              Single-use link
-            </th>
-            <th scope="col" className="w-32">
-              <span className="sr-only">Actions</span>
-            </th>
-          </tr>
-        </thead>
+        <LedgerHead
+          className="max-wide:sr-only"
+          columns={['Name', 'Email', ['Single-use link', 'w-52'], [actionsHeading, 'w-32']]}
+        />
         <tbody>
           {shown.map((person) => (
             <LinkRow
@@ -101,9 +97,9 @@ export function LinksTable({ cohort, people: json }: { cohort: string; people: s
       </table>
       <FollowDeliveries deliveries={waiting.map(({ mail }) => mail)} />
       {asked && (
-        <ChangeLink
-          {...asked}
-          unmatched={unmatched}
+        <Question
+          {...questionAbout(asked.change, asked.person, unmatched)}
+          fields={{ invitation: asked.person.invitation! }}
           onClose={() => setAsked(null)}
           onDone={(message) => setOutcome({ message })}
         />
